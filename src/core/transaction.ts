@@ -170,6 +170,8 @@ export const housekeeping = new Set([
   'notice_told',
   'notice_change',
   'agenda_change_seen',
+  // whose Today tells of a handover, derived from the records
+  'handover_notice',
   'session',
   'sign_in_failure',
   'session_mark',

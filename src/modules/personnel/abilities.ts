@@ -4,7 +4,7 @@ import {bareName} from '#thai'
 declare module '#core' {
   interface Permissions {
     Unit: 'read' | 'import' | 'open' | 'rename' | 'move' | 'merge' | 'close' | 'appraise' | 'setPhone'
-    Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat'
+    Official: 'read' | 'create' | 'correct' | 'export' | 'reveal' | 'erase' | 'certify' | 'ask' | 'seat' | 'handOver'
     CorrectionRequest: 'read' | 'answer'
     OfficialFamily: 'read' | 'edit'
     Import: 'read' | 'preview' | 'apply' | 'reverse' | 'remove'
@@ -144,6 +144,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'Official', fieldsOf('basic', 'contact', 'person', 'service', 'career'), within('head-of-office'))
   if (has('unit-head')) allow('read', 'Official', fieldsOf('basic', 'contact', 'person'), within('unit-head'))
   if (has('chief-auditor', 'auditor')) allow('read', 'Official', fieldsOf('basic'), within('chief-auditor', 'auditor'))
+  allow('handOver', 'Official', within(...registrars, 'governor', 'deputy-governor', 'head-of-office', 'unit-head'))
   if (actor.officialId === null) {
     // HR's account is older than the register, and may never be tied to its file
     const [firstName = '', ...surname] = bareName(actor.name).split(' ')
@@ -157,7 +158,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
   forbid(['create', 'correct'], 'Official', {id: actor.officialId})
   allow('read', 'OfficialFamily', {id: actor.officialId})
   forbid('edit', 'OfficialFamily', {id: actor.officialId})
-  allow(['certify', 'ask'], 'Official', {id: actor.officialId})
+  allow(['certify', 'ask', 'handOver'], 'Official', {id: actor.officialId})
   allow('read', 'CorrectionRequest', {id: actor.officialId})
   forbid('answer', 'CorrectionRequest', {id: actor.officialId})
 }

@@ -11,6 +11,8 @@ import {certificateAbilities, certificateRecord} from './certificate/certificate
 import {formerFiles} from './duplicate/former-file.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
+import {successionRecord} from './handover/handover.store.ts'
+import {handoverJob} from './handover/handover.ts'
 import {imports} from './import/import.store.ts'
 import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
@@ -160,6 +162,7 @@ export const personnel: Module = {
     ...letters.record,
     ...leaveRecords,
     ...savedLists.record,
+    Succession: successionRecord,
     Unit: unitRecord,
   },
   jobs: {
@@ -171,6 +174,7 @@ export const personnel: Module = {
     [exportRosterJob]: exportJob(lazy(async () => (await import('./roster/roster.export.ts')).rosterSheet)),
     'personnel.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': lazy(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
+    [handoverJob]: lazy(async () => (await import('./handover/handover.jobs.ts')).handOverNightly),
     [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),
     [applyOrdersJob]: lazy(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
   },
@@ -219,6 +223,10 @@ export const personnel: Module = {
       listen: lazy(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),
     },
     {hears: ['Official'], listen: forgetCounts},
+    {
+      hears: ['Order', 'RoleGrant'],
+      listen: lazy(async () => (await import('./handover/handover.tasks.ts')).planHandovers),
+    },
     {
       hears: ['Official', 'OfficialEntry'],
       listen: async () => (await import('./contract/contract.store.ts')).forgetContracts(),

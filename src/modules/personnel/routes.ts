@@ -3,6 +3,7 @@ import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
 import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
 import {entryRoutes} from './entry/entry.routes.ts'
+import {handoverRoutes} from './handover/handover.routes.ts'
 import {importRoutes} from './import/import.routes.ts'
 import {leaveRoutes} from './leave/leave.routes.ts'
 import {liaisonRoutes} from './liaison/liaison.routes.ts'
@@ -39,6 +40,7 @@ export const routes: DefinePages = (router, deps) => {
   probationRoutes(router, deps)
   importRoutes(router, deps)
   duplicateRoutes(router, deps)
+  handoverRoutes(router, deps)
   entryRoutes(router, deps)
   ownerRoutes(router, deps)
   certificateRoutes(router, deps)

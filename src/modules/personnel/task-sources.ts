@@ -26,4 +26,8 @@ export const taskSources: TaskSource[] = [
     async () => (await import('./official/forthcoming/index.ts')).lostRoleTasks,
   ),
   tasksFor(anyOfficial, async () => (await import('./tasks.ts')).leaveRefused),
+  tasksFor(
+    anyOf(anyOfficial, ({actor}) => actor.grants.length + actor.mandates.length > 0),
+    async () => (await import('./handover/handover.tasks.ts')).handoverTasks,
+  ),
 ]

@@ -67,6 +67,7 @@ export const nightly = [
   'personnel.forget-imports',
   'personnel.take-effect',
   'personnel.apply-orders',
+  'personnel.hand-over',
   'committee.follow-seats',
   'performance.follow-officials',
   'salary.recheck',

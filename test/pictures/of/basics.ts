@@ -1,4 +1,4 @@
-import type {Pictures} from '../picture.ts'
+import {type Pictures, record} from '../picture.ts'
 
 const as = 'hr-head'
 
@@ -17,4 +17,15 @@ export const pictures: Pictures = {
   comparisons: {as, path: '/recorded-later/comparisons'},
   alerts: {as: 'chief-auditor', path: '/alerts'},
   'in-my-name': {as: 'governor', path: '/recorded-later/mine'},
+  handover: {
+    as: 'chief-auditor',
+    path: record('/personnel/officials/:id/handover', ({db}) =>
+      db
+        .selectFrom('official')
+        .innerJoin('account', 'account.officialId', 'official.id')
+        .select('official.id')
+        .where('accountName', '=', 'auditor'),
+    ),
+    mark: '[name=successor]',
+  },
 }

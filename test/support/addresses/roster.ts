@@ -19,6 +19,9 @@ export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
   'GET /personnel/directory/filters': [...officials, ...superiors],
   'GET /personnel/directory/chart': [...officials, ...superiors],
   ...form('/personnel/directory/units/:id', registers),
+  // whoever may pass one of its rows, in any module
+  ...form('/personnel/officials/:id/handover', 'everybody'),
+  'GET /personnel/officials/:id/handover/print': 'everybody',
   'GET /personnel/officials/:id/photo': [...officials, ...superiors],
   ...form('/personnel/officials/:id/photo/change', registers),
   'POST /personnel/officials/:id/photo/removal': registers,

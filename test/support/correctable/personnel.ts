@@ -34,6 +34,7 @@ export const personnelCorrections: Record<string, CorrectedBy> = {
     derived: 'It notes that a file ended. A voided file is entered anew; a merger is final, and is previewed for that.',
   },
   official_trigram: {derived: 'It is the search index of the files.'},
+  succession: ['/personnel/officials/:id/handover'],
   official_certification: ['/personnel/officials/:id/certifications/:row/withdrawal'],
   correction_request: ['/personnel/correction-requests/:id/answer', '/personnel/correction-requests/:id/reopening'],
   certificate: ['/personnel/certificates/:id/issue', '/personnel/certificates/:id/withdrawal'],

@@ -111,6 +111,8 @@ const uncleared: Silent[] = [
   {table: 'paperRecord', column: 'subjectId'},
   {table: 'appraisalShare'},
   {table: 'keyedLine'},
+  {table: 'succession'},
+  {table: 'succession', column: 'successorId'},
 ]
 
 /** These keep the old id. */
@@ -122,6 +124,8 @@ export const unchanged: Silent[] = [
   {table: 'alert', column: 'subjectId'},
   // reversing the import would otherwise remove the survivor
   {table: 'importRow'},
+  // worked out anew each night
+  {table: 'handoverNotice'},
   // the rule checks move these themselves, when they hear of the former file
   {table: 'resultFollowUp', column: 'subjectId'},
   {table: 'resultFinding', column: 'subjectId'},

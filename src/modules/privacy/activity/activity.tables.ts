@@ -39,6 +39,8 @@ const ownActivities = {
     decoration: {subjects: ['DecorationProposal'], by: 'id', isHis: true},
     difference: {subjects: ['Comparison'], by: 'comparisonId', isHis: true},
     keyed_line: 'work',
+    succession: 'work',
+    handover_notice: 'work',
     former_file: 'corrected',
     import: 'passing',
     position_import: 'passing',

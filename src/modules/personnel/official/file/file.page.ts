@@ -6,6 +6,7 @@ import {mayEdit, mayRead} from '../../entry/entry.actions.ts'
 import {entryCards, entryMenu} from '../../entry/entry.page.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
+import {handoverPath} from '../../handover/handover.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
 import {mayPrintRecord} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
@@ -60,6 +61,8 @@ export function officialPage(file: OfficialFile, reader: FileReader, params: Mom
   const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
   const t = translator(reader.lang)
   const frame = frameOf(page, t)
+  if (can(reader.caller.ability, 'handOver', 'Official', file.row))
+    frame.menu.push({label: t('succession.one'), href: handoverPath(file.row.id), icon: 'people'})
   return {...page, ...frame, menu: [...frame.menu, ...closingMenu(reader.caller.ability, file, reader.today, t)]}
 }
 

@@ -1,0 +1,172 @@
+// Nobody gains a permission here: each thing passes by its own module's action, under the ability of whoever agreed.
+import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
+import {conflict, invalid, type Message, newId, Refusal} from '#lib'
+import {isOfOneRecord} from '#services/accounts'
+import type {Holder} from '#services/handover'
+import {addDays, type Day} from '#thai'
+import {rowField} from '#web'
+import {takeEffect} from '../official/forthcoming/index.ts'
+import {lockOfficials} from '../official/official-batch.store.ts'
+import {applyOrder, HeldUp} from '../order/effect/effect.actions.ts'
+import {comingLines} from './departure.store.ts'
+import {type Choice, type HandoverInput, readChoices} from './handover.fields.ts'
+import {
+  type Handover,
+  type HandoverView,
+  notBefore,
+  type Person,
+  peopleConcerned,
+  type Row,
+  seenBy,
+  versionOf,
+} from './handover.read.ts'
+import {successions, successionsOf} from './handover.store.ts'
+import {handoverPath, noticeDays, type Succession} from './handover.ts'
+
+const thai = translator('th')
+
+/** The event of a secret stands under an id that nobody's history has. */
+export const eventOf = ({kinds, from}: Handover, {kind, secret}: Pick<Succession, 'kind' | 'secret'>): EventExtras =>
+  secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
+
+/** @throws whatever is no refusal */
+export function reasonOf(error: unknown): Message {
+  if (!(error instanceof Refusal) || error.kind === 'busy') throw error
+  const message = error.problems[0]?.message ?? error.reason
+  // the record's own form offers only those who can take it
+  return message.key === 'form.choiceUnknown' ? {key: 'succession.problem.unfit'} : message
+}
+
+export async function passRow(
+  tx: Tx,
+  deps: Deps,
+  from: Holder,
+  choice: Pick<Choice, 'to' | 'orderNumber'> & {row: Row},
+  day: Day,
+) {
+  const {row, to, orderNumber} = choice
+  const reason = `ส่งมอบงานของ ${from.name}${orderNumber ? ` ตามคำสั่งที่ ${orderNumber}` : ''}`
+  await row.kind.pass?.(tx, {id: row.item.id, from, to, day, reason}, deps)
+}
+
+export const stillHis = async (tx: Tx, deps: Deps, from: Holder, {kind}: Pick<Row, 'kind'>, day: Day) =>
+  new Set((await kind.of(tx.db, from, day, thai, deps)).map(({id}) => id))
+
+/** Goes on after a refusal, to find them all. The caller must then roll back. */
+async function passAll(tx: Tx, deps: Deps, from: Holder, choices: readonly Choice[], day: Day) {
+  const refused = new Map<Choice, Message>()
+  const passed = new Set<Choice>()
+  for (const [kind, own] of Map.groupBy(choices, ({row}) => row.kind)) {
+    // an earlier kind may have taken some along
+    const ids = await stillHis(tx, deps, from, {kind}, day)
+    for (const choice of own.filter(({row}) => ids.has(row.item.id)))
+      await passRow(tx, deps, from, choice, day).then(
+        () => passed.add(choice),
+        (error) => refused.set(choice, reasonOf(error)),
+      )
+  }
+  return {refused, passed}
+}
+
+async function rolledBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
+  const rollBack = new Error('only a trial')
+  let result!: T
+  await transact(deps, {...caller, submission: null}, async (tx) => {
+    result = await act(tx)
+    throw rollBack
+  }).catch((error) => {
+    if (error !== rollBack) throw error
+  })
+  return result
+}
+
+/** For a trial: puts the successors where they will be on `tx.today`. */
+async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
+  for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
+    await takeEffect(tx, id)
+    for (const {orderId} of await comingLines(tx.db).where('line.officialId', '=', id).execute())
+      await applyOrder(tx, orderId).catch((error) => {
+        if (!(error instanceof HeldUp)) throw error
+      })
+  }
+}
+
+/** What passes at once, and what would be refused on the day. A dated thing waits too if it can pass only then. */
+async function tryOut(deps: Deps, caller: Caller, {from, today}: Handover, choices: Choice[], day: Day) {
+  if (day === today || choices.length === 0) return {atOnce: choices, refused: new Map<Choice, Message>()}
+  const dated = choices.filter(({row}) => row.kind.dated)
+  const tooEarly = (await rolledBack(deps, caller, (tx) => passAll(tx, deps, from, dated, day))).refused
+  const atOnce = dated.filter((choice) => !tooEarly.has(choice))
+  const later = choices.filter((choice) => !atOnce.includes(choice))
+  const {refused} = await rolledBack(deps, caller, async (tx) => {
+    await passAll(tx, deps, from, atOnce, day)
+    const then = {...tx, today: day}
+    await letArrive(then, later)
+    return passAll(then, deps, from, later, day)
+  })
+  return {atOnce, refused}
+}
+
+function changesNothing({row: {entry, state, mayPass}, way, to, orderNumber}: Choice, hasNewDay: boolean): boolean {
+  if (way === 'leave') return !entry
+  if (way === 'stay') return state === 'stays'
+  if (hasNewDay || entry?.orderNumber !== orderNumber) return false
+  return state === (mayPass ? 'agreed' : 'proposed') && entry?.successorId === (to?.officialId ?? null)
+}
+
+function frozenLabel({item}: Row, people: readonly Person[]) {
+  if (item.secret) return {secret: 1, label: null, readers: '{}'}
+  const readers = people
+    .filter(({ability}) => item.mayRead(ability) || item.mayPass(ability))
+    .map(({actor}) => [actor.accountId, actor.grants.flatMap(({id, role}) => (isOfOneRecord(role) ? [] : id))])
+  return {secret: 0, label: item.label.trim(), readers: JSON.stringify(Object.fromEntries(readers))}
+}
+
+/**
+ * Passes or agrees to what the sender may pass, and proposes the rest. `view` must have been read in Thai.
+ * @throws Refusal invalid, with the refusals of all rows; conflict when somebody else was first
+ */
+export async function handOver(deps: Deps, caller: Caller, view: HandoverView, input: HandoverInput, version: number) {
+  const {handover} = view
+  const {from, today, departure, departures} = handover
+  // what has happened since an earlier day was not the successor's doing
+  const day = notBefore(today, input.fromDay)
+  const {choices: all, problems} = await readChoices(deps.db, view, input, day)
+  const choices = all.filter((choice) => !changesNothing(choice, day !== view.day))
+  const own = choices.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
+  const trial = await tryOut(deps, caller, handover, own, day)
+  const people = [caller, ...(await peopleConcerned(deps, from.officialId)).filter((each) => seenBy(handover, each))]
+  const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, noticeDays))
+  await transact(deps, caller, async (tx) => {
+    await lockOfficials(tx.db, [from.officialId])
+    if (version !== versionOf(view.rows, await successionsOf(tx.db, from.officialId))) throw conflict('refusal.changed')
+    const {refused, passed} = await passAll(tx, deps, from, trial.atOnce, day)
+    const atRows = [...refused, ...trial.refused].map(([{row}, message]) => ({field: rowField('to', row.key), message}))
+    if (problems.length + atRows.length > 0) throw invalid([...problems, ...atRows])
+    function stateOf(choice: Choice): Succession['state'] {
+      if (choice.way === 'stay') return 'stays'
+      if (trial.atOnce.includes(choice)) return passed.has(choice) ? 'passed' : 'gone'
+      return choice.row.mayPass ? 'agreed' : 'proposed'
+    }
+    for (const choice of choices) {
+      const {row, way, to} = choice
+      const next = {
+        officialId: from.officialId,
+        kind: row.kindName,
+        itemKey: row.key,
+        ...frozenLabel(row, people),
+        successorId: to?.officialId ?? null,
+        successorName: to?.name ?? null,
+        fromDay: day,
+        orderNumber: choice.orderNumber,
+        departsOn: cause?.day ?? null,
+        state: stateOf(choice),
+        problem: null,
+        recordedBy: String(tx.actor.accountId),
+      }
+      if (way === 'leave' && row.entry) await successions.remove(tx, row.entry, 'withdrawn', eventOf(handover, next))
+      else await successions.put(tx, row.entry, next, next.state, eventOf(handover, next))
+    }
+    return handoverPath(from.officialId)
+  })
+}

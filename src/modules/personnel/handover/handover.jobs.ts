@@ -1,0 +1,178 @@
+// Passes what was agreed for today, and works out whose Today tells of which handover.
+import {type Caller, can, type Deps, type Tx, transact} from '#core'
+import {addMs, conflict, dayBegan, type Message} from '#lib'
+import {actorOfAccount} from '#services/accounts'
+import type {JobRunner} from '#services/jobs'
+import {addDays} from '#thai'
+import {lockOfficials} from '../official/official-batch.store.ts'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {departuresOf, isOutOn, possiblyDeparting} from './departure.store.ts'
+import {eventOf, passRow, reasonOf, stillHis} from './handover.actions.ts'
+import {
+  currentDeparture,
+  type Handover,
+  holderOf,
+  type Person,
+  peopleConcerned,
+  type Row,
+  readHandover,
+  readsLabel,
+} from './handover.read.ts'
+import {
+  allNotices,
+  grantsOnEve,
+  replaceNotice,
+  successions,
+  successionsOf,
+  unfinishedSuccessions,
+} from './handover.store.ts'
+import {noticeDays, type Step, type Succession} from './handover.ts'
+
+/** Whoever agreed, if he still may. Somebody who goes on that very day acts with the roles of his last day. */
+async function whoAgreed(deps: Deps, {from, units, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
+  const actor = await actorOfAccount(deps.db, recordedBy, today)
+  if (!actor) return null
+  const id = actor.officialId ?? ''
+  const departures = (await departuresOf(deps.db, [id], units, today)).get(id)
+  const goes = id === from.officialId || departures?.some(({day}) => day === fromDay)
+  // counted back from now, because `TODAY` moves days but not instants
+  const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
+  for (const each of goes
+    ? [actor, {...actor, grants: await grantsOnEve(deps.db, recordedBy, fromDay, began)}]
+    : [actor]) {
+    const ability = await deps.abilityOf(each)
+    if (item.mayPass(ability)) return {actor: each, ability, address: null, requestId: null}
+  }
+  return null
+}
+
+/** Does nothing if somebody has changed the entry since it was read. */
+const withEntry = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
+  transact(deps, caller, async (tx) => {
+    await lockOfficials(tx.db, [entry.officialId])
+    const current = await successionsOf(tx.db, entry.officialId)
+    if (current.some(({id, version}) => id === entry.id && version === entry.version)) await act(tx)
+  })
+
+const settle = (tx: Tx, handover: Handover, entry: Succession, state: Succession['state'], problem?: Message) =>
+  successions.change(
+    tx,
+    entry,
+    {state, problem: problem ? JSON.stringify(problem) : null, ...(state === 'passed' && {fromDay: tx.today})},
+    state,
+    eventOf(handover, entry),
+  )
+
+/** Closes what has lost its cause or its object. With a departure on another day it waits to be confirmed again. */
+async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Promise<void> {
+  for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
+    if (handover.hasLostCause(entry) && !handover.departure)
+      await withEntry(deps, system, entry, (tx) => successions.remove(tx, entry, 'withdrawn', eventOf(handover, entry)))
+    else if (entry.fromDay <= handover.today && !handover.rows.some((row) => row.entry === entry))
+      await withEntry(deps, system, entry, (tx) => settle(tx, handover, entry, 'gone'))
+  }
+}
+
+type Due = {handover: Handover; row: Row; entry: Succession; sender: Caller | null}
+
+async function passDue(deps: Deps, system: Caller, {handover, row, entry, sender}: Due): Promise<void> {
+  const {from, units, today} = handover
+  const {successorId: id} = entry
+  try {
+    if (!sender) throw conflict('succession.problem.powerless')
+    await withEntry(deps, sender, entry, async (tx) => {
+      if (!(await stillHis(tx, deps, from, row, today)).has(row.item.id)) return settle(tx, handover, entry, 'gone')
+      if (id && isOutOn((await departuresOf(tx.db, [id], units, today)).get(id), today))
+        throw conflict('succession.problem.out')
+      await passRow(
+        tx,
+        deps,
+        from,
+        {row, orderNumber: entry.orderNumber, to: id ? await holderOf(tx.db, id) : null},
+        today,
+      )
+      await settle(tx, handover, entry, 'passed')
+    })
+  } catch (error) {
+    const problem = reasonOf(error)
+    await withEntry(deps, system, entry, (tx) => settle(tx, handover, entry, 'failed', problem))
+  }
+}
+
+function stepOf(handover: Handover, person: Person): Step | null {
+  const {from, rows, done, departure, departures, today} = handover
+  const {actor, ability} = person
+  const follows =
+    actor.officialId === from.officialId
+      ? !isOutOn(departures, today)
+      : can(ability, 'correct', 'Official', {id: from.officialId, unitId: from.unitId})
+  const own = rows.filter(({item}) => item.mayPass(ability)).map(({state}) => state)
+  const all = [...own, ...rows.filter(({item}) => follows && !item.secret).map(({state}) => state)]
+  if (all.includes('failed')) return 'failed'
+  if (own.includes('proposed')) return 'confirm'
+  if (departure && all.includes('open')) return 'arrange'
+  const isHis = (entry: Succession) => follows || (entry.recordedBy === actor.accountId && readsLabel(entry, person))
+  const early = done.filter(({state, fromDay}) => state === 'passed' && fromDay >= today)
+  if (early.some((entry) => handover.hasLostCause(entry) && isHis(entry))) return 'undone'
+  return all.includes('proposed') ? 'waiting' : null
+}
+
+async function noticeFor(deps: Deps, handover: Handover) {
+  const {from, rows, done, departure} = handover
+  const people = rows.length + done.length > 0 ? await peopleConcerned(deps, from.officialId) : []
+  const steps = people.map((person) => [person.actor.accountId, stepOf(handover, person)]).filter(([, step]) => step)
+  if (!departure && steps.length === 0) return null
+  return {
+    officialId: from.officialId,
+    departsOn: departure?.day ?? null,
+    itemKeys: JSON.stringify(rows.flatMap(({key, state}) => (state === 'new' ? [] : key))),
+    steps: JSON.stringify(Object.fromEntries(steps)),
+    isOpen: Number(steps.length > 0),
+  }
+}
+
+/** Renews what Today says of one official. @returns his handover as it is now */
+export async function announce(deps: Deps, caller: Caller, officialId: string): Promise<Handover | null> {
+  const handover = await readHandover(deps, caller, officialId)
+  const notice = handover && (await noticeFor(deps, handover))
+  await transact(deps, caller, (tx) => replaceNotice(tx.db, officialId, notice))
+  return handover
+}
+
+/** Whoever went long ago and was found to hold nothing is not looked at again. */
+async function officialsToAnnounce({db, clock}: Deps, {ability}: Caller): Promise<string[]> {
+  const today = clock.today()
+  const notices = new Map((await allNotices(db)).map((notice) => [notice.officialId, notice]))
+  const ids = [...new Set([...notices.keys(), ...(await possiblyDeparting(db, today))])]
+  const departures = await departuresOf(db, ids, await directoryFor(db, ability), today)
+  return ids.filter((id) => {
+    const notice = notices.get(id)
+    const day = currentDeparture(departures.get(id) ?? [], notice, today)?.day
+    if (!notice || !day) return Boolean(notice ?? day)
+    return (
+      day !== notice.departsOn || day >= addDays(today, -noticeDays) || notice.itemKeys !== '[]' || notice.isOpen === 1
+    )
+  })
+}
+
+export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
+  const begun = (await unfinishedSuccessions(deps.db, deps.clock.today())).map(({officialId}) => officialId)
+  const due: Due[] = []
+  for (const id of begun) {
+    const handover = await readHandover(deps, caller, id)
+    if (!handover) continue
+    await dropOutdated(deps, caller, handover)
+    for (const row of handover.rows)
+      if (row.state === 'agreed' && row.entry && row.entry.fromDay <= handover.today)
+        due.push({handover, row, entry: row.entry, sender: await whoAgreed(deps, handover, row, row.entry)})
+  }
+  // Every sender's ability is built before a role passes, and every successor has his role before his work.
+  due.sort((a, b) => Number(b.entry.kind === 'role') - Number(a.entry.kind === 'role'))
+  for (const each of due) await passDue(deps, caller, each)
+  for (const id of new Set([...begun, ...(await officialsToAnnounce(deps, caller))])) {
+    if (signal.aborted) return null
+    await announce(deps, caller, id)
+  }
+  // no figures, which would count secrets
+  return {}
+}

@@ -1,0 +1,148 @@
+// What rests with an official in all modules, with what was decided of each thing, and how much of it a reader sees.
+import {crc32} from 'node:zlib'
+import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
+import {hashToken} from '#lib'
+import {cachedCaller} from '#services/accounts'
+import type {Holder, Responsibility, ResponsibilityKind} from '#services/handover'
+import {addDays, type Day, fullName, type Lang} from '#thai'
+import {directoryFor} from '../unit/unit-directory.ts'
+import {type Departure, departuresOf} from './departure.store.ts'
+import {accountsConcerned, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
+import {type HandoverNotice, noticeDays, pendingStates, type Succession} from './handover.ts'
+
+export type Person = Pick<Caller, 'actor' | 'ability'>
+
+export type Row = {
+  key: string
+  kindName: string
+  kind: ResponsibilityKind
+  item: Responsibility
+  entry: Succession | undefined
+  /** `new`: he got it after he moved. */
+  state: Succession['state'] | 'open' | 'new'
+}
+
+export type Handover = NonNullable<Awaited<ReturnType<typeof readHandover>>>
+export type HandoverView = NonNullable<ReturnType<typeof seenBy>>
+
+export const notBefore = (today: Day, day: Day | undefined): Day => (day && day > today ? day : today)
+
+export async function holderOf(db: Reader, officialId: string): Promise<(Holder & {unitId: string}) | null> {
+  const row = await officialWithAccount(db, officialId)
+  return row ? {officialId, accountId: row.accountId, name: fullName(row), unitId: row.unitId} : null
+}
+
+export async function peopleConcerned(deps: Deps, officialId: string): Promise<Person[]> {
+  const people: Person[] = []
+  for (const account of await accountsConcerned(deps.db, officialId))
+    people.push(await cachedCaller(deps, account, deps.clock.today()))
+  return people
+}
+
+/** Roles come first, because the guards of other kinds ask for the successor's role. */
+async function kindsFor(deps: Deps, caller: Person) {
+  const byModule = await Promise.all(modulesFor(deps, caller).map((module) => module.responsibilities?.()))
+  const all = byModule.flatMap((kinds) => (kinds ? Object.entries(kinds) : []))
+  return new Map(all.sort(([a], [b]) => Number(b === 'role') - Number(a === 'role')))
+}
+
+/** The next one if it is near, else the last. A move is forgotten once it is old and has left nothing behind. */
+export function currentDeparture(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
+  const known = all.filter(({day, until}) => !until && day <= addDays(today, noticeDays))
+  const isRemembered = ({day, isFinal}: Departure) =>
+    isFinal || day >= addDays(today, -noticeDays) || (day === notice?.departsOn && notice.itemKeys !== '[]')
+  return known.find(({day, isFinal}) => isFinal || day >= today) ?? known.findLast(isRemembered)
+}
+
+/** It checks no permission: show only what `seenBy` leaves of it. */
+export async function readHandover(deps: Deps, caller: Person, officialId: string, lang: Lang = 'th') {
+  const {db} = deps
+  const today = deps.clock.today()
+  const from = await holderOf(db, officialId)
+  if (!from) return null
+  const [kinds, entries, notice, units] = await Promise.all([
+    kindsFor(deps, caller),
+    successionsOf(db, officialId),
+    noticeOf(db, officialId),
+    directoryFor(db, caller.ability),
+  ])
+  const departures = (await departuresOf(db, [officialId], units, today)).get(officialId) ?? []
+  const departure = currentDeparture(departures, notice, today)
+  const hasLostCause = ({departsOn}: Succession) => departsOn !== null && !departures.some(({day}) => day === departsOn)
+  const hasMoved = departure && !departure.isFinal && departure.day <= today && departure.day === notice?.departsOn
+  function stateOf(key: string, entry: Succession | undefined): Row['state'] {
+    if (!entry) return hasMoved && !notice?.itemKeys.includes(key) ? 'new' : 'open'
+    if (entry.state !== 'stays') return hasLostCause(entry) ? 'failed' : entry.state
+    return departure && (departure.isFinal || departure.day !== entry.departsOn) ? 'open' : 'stays'
+  }
+  const pending = entries.filter(({state}) => pendingStates.includes(state))
+  const rows: Row[] = []
+  for (const [kindName, kind] of kinds) {
+    const days = pending.filter((entry) => entry.kind === kindName && !entry.secret).map(({fromDay}) => fromDay)
+    const day = notBefore(today, [departure?.day ?? today, ...days].sort()[0])
+    for (const item of await kind.of(db, from, day, translator(lang), deps)) {
+      const key = hashToken(`${kindName} ${item.id}`).slice(0, 16)
+      const last = entries.findLast(({itemKey}) => itemKey === key)
+      if (last?.state === 'passed' && last.fromDay > day) continue
+      const entry = last?.state === 'passed' || last?.state === 'gone' ? undefined : last
+      rows.push({key, kindName, kind, item, entry, state: stateOf(key, entry)})
+    }
+  }
+  const over = entries.filter(
+    ({kind, itemKey, secret, state}) =>
+      kinds.has(kind) && !secret && state !== 'stays' && !rows.some(({key}) => key === itemKey),
+  )
+  // those of an earlier handover stand only in the history
+  const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -noticeDays)
+  const isCurrent = ({fromDay, departsOn}: Succession) =>
+    fromDay >= since || departsOn === (departure?.day ?? over.at(-1)?.departsOn ?? '')
+  return {
+    from,
+    today,
+    units,
+    kinds,
+    departures,
+    departure,
+    hasLostCause,
+    entries,
+    pending,
+    rows,
+    done: over.filter(isCurrent),
+  }
+}
+
+export const mayArrange = ({from}: Handover, {ability}: Person): boolean =>
+  can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})
+
+export function readsLabel({readers, officialId}: Succession, {actor}: Person): boolean {
+  const grants = (JSON.parse(readers) as Record<string, string[]>)[actor.accountId ?? '']
+  return (
+    !!grants && (actor.officialId === officialId || grants.every((id) => actor.grants.some((grant) => grant.id === id)))
+  )
+}
+
+/** Changes with whatever is decided of these rows, and with nothing else. */
+export function versionOf(rows: readonly Row[], entries: readonly Succession[]): number {
+  const own = entries.filter(({itemKey}) => rows.some(({key}) => key === itemKey))
+  return 1 + crc32(own.map(({id, version}) => id + version).join())
+}
+
+/** Null for somebody who may not open it. */
+export function seenBy(handover: Handover, person: Person) {
+  const {ability, actor} = person
+  const {from, today, departure, departures} = handover
+  const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
+  // Whoever is here only for a secret sees nothing else: a proposal in his name would tell that there is one.
+  const seesWhole =
+    mayArrange(handover, person) ||
+    all.some(({item, mayPass}) => mayPass && !item.secret) ||
+    handover.done.some((entry) => entry.recordedBy === actor.accountId && readsLabel(entry, person))
+  const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
+  if (!seesWhole && rows.length === 0) return null
+  const planned = rows.filter(({state}) => state === 'proposed' || state === 'agreed')
+  const first = planned.find(({mayPass, state}) => mayPass && state === 'proposed') ?? planned[0]
+  const readsService = can(ability, 'read', 'Official', {id: from.officialId, unitId: from.unitId}, 'retiresOn')
+  const distant = departures.find(({day}) => readsService && day > today && day <= addDays(today, 330))
+  const day = notBefore(today, first?.entry?.fromDay ?? (departure ?? distant)?.day)
+  return {handover, person, seesWhole, rows, done: seesWhole ? handover.done : [], day}
+}

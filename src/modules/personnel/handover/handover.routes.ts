@@ -1,0 +1,51 @@
+import {notFound, orNotFound} from '#lib'
+import {showDocument} from '#services/documents'
+import type {Lang} from '#thai'
+import {type Ctx, callerOf, type DefinePages, formGroup, translatorFor} from '#web'
+import {officialPath} from '../official/official.ts'
+import {handOver} from './handover.actions.ts'
+import {handoverFields, readChoices, rowFields, storedValues} from './handover.fields.ts'
+import {announce} from './handover.jobs.ts'
+import {handoverPage, handoverPaper} from './handover.page.ts'
+import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
+import {handoverPath} from './handover.ts'
+
+export const handoverRoutes: DefinePages = (router, deps) => {
+  async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
+    return orNotFound(seenBy(orNotFound(await readHandover(deps, caller, String(params.id), lang)), caller))
+  }
+  const form = formGroup<HandoverView>(router, deps, {
+    messages: 'succession',
+    load: (ctx) => load(ctx, ctx.state.lang),
+    above: ({handover, person}) =>
+      mayArrange(handover, person) ? [{label: handover.from.name, href: officialPath(handover.from.officialId)}] : [],
+  })
+  form('arrange', {
+    path: handoverPath(':id'),
+    fields: handoverFields,
+    adapt: (view) => ({rows: rowFields(view)}),
+    values: (view) => storedValues(deps.db, view),
+    version: ({rows, handover}) => versionOf(rows, handover.entries),
+    page: ({handover}, t) => ({title: t('succession.title', {name: handover.from.name})}),
+    view: 'personnel/handover/show',
+    async model(view, {page}, ctx) {
+      const plain = await page()
+      return {...plain, ...handoverPage(view, plain.form, translatorFor(ctx))}
+    },
+    // with a day, wrong names are told together with the refusals of the other rows
+    check: async (input, view) => (input.fromDay ? [] : (await readChoices(deps.db, view, input, view.day)).problems),
+    async handle(view, input, {ctx, version}): Promise<string> {
+      const {caller, lang} = ctx.state
+      const {officialId} = view.handover.from
+      await handOver(deps, callerOf(ctx), lang === 'th' ? view : await load(ctx, 'th'), input, version)
+      const after = await announce(deps, caller, officialId)
+      return after && seenBy(after, caller) ? handoverPath(officialId) : '/'
+    },
+    redirect: (location) => location,
+  })
+  router.get(`${handoverPath(':id')}/print`, async (ctx) => {
+    const view = await load(ctx, 'th')
+    if (!view.seesWhole) throw notFound()
+    await showDocument(ctx, deps, 'personnel/handover/print', await handoverPaper(deps, view))
+  })
+}

@@ -1,0 +1,136 @@
+import {cachedQuery, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
+import {addDays, type Day} from '#thai'
+import {officialNames} from '../official/official-records.store.ts'
+import {emptiesPost, orderActions} from '../order/order.ts'
+import {type HandoverNotice, handoverPath, pendingStates} from './handover.ts'
+
+export const successions = withEvents('succession', {
+  subject: 'Succession',
+  of: 'officialId',
+  event: 'personnel.succession',
+  known: ['successorName', 'fromDay'],
+  // the thing itself is for the readers of its own record, whose history tells that it passed
+  unlogged: [
+    'kind',
+    'itemKey',
+    'secret',
+    'label',
+    'readers',
+    'problem',
+    'successorId',
+    'departsOn',
+    'state',
+    'recordedBy',
+  ],
+})
+
+export const successionRecord: RecordKind = {
+  label: 'succession.one',
+  messages: 'succession',
+  href: handoverPath,
+  names: officialNames,
+  readable: (db, ability) =>
+    canSome(ability, 'handOver', 'Official')
+      ? db
+          .selectFrom('official')
+          .select('official.id')
+          .where(visible(ability, 'handOver', 'Official', 'official'))
+      : null,
+}
+
+export const successionsOf = (db: Reader, officialId: string) =>
+  db.selectFrom('succession').selectAll().where('officialId', '=', officialId).orderBy('id').execute()
+
+/** The officials of those that wait for somebody, or for their day. */
+export const unfinishedSuccessions = (db: Reader, today: Day) =>
+  db
+    .selectFrom('succession')
+    .select('officialId')
+    .distinct()
+    .where((where) => where.or([where('state', 'in', pendingStates), where('fromDay', '>=', today)]))
+    .execute()
+
+/** With his open account, or else a closed one, with which things may still rest. */
+export const officialWithAccount = (db: Reader, id: string) =>
+  db
+    .selectFrom('official')
+    .leftJoin('account', 'account.officialId', 'official.id')
+    .select(['official.id', 'title', 'firstName', 'surname', 'unitId', 'account.id as accountId'])
+    .where('official.id', '=', id)
+    .orderBy('account.closedAt')
+    .executeTakeFirst()
+
+/** The official's own account, and all that have a role or a mandate. */
+export const accountsConcerned = (db: Reader, officialId: string) =>
+  db
+    .selectFrom('account')
+    .select(['id', 'name', 'officialId', 'accessVersion'])
+    .where('closedAt', 'is', null)
+    .where((where) =>
+      where.or([
+        where('officialId', '=', officialId),
+        where('id', 'in', db.selectFrom('roleGrant').select('accountId').where('revokedAt', 'is', null)),
+        where('id', 'in', db.selectFrom('mandate').select('accountId')),
+      ]),
+    )
+    .execute()
+
+/** The grants of the eve, also those that a job has ended since the day `began`. Never one that a person revoked. */
+export const grantsOnEve = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
+  db
+    .selectFrom('roleGrant')
+    .select(['id', 'role', 'scopeKind', 'scopeId', 'fromDay as from', 'toDay as to'])
+    .where('accountId', '=', accountId)
+    .where('fromDay', '<', day)
+    .where('revokedBy', 'is', null)
+    .where((where) => where.or([where('revokedAt', 'is', null), where('revokedAt', '>=', began)]))
+    .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', addDays(day, -1))]))
+    .where((where) => where.or([where('awaitsSecond', '=', 0), where('confirmedAt', 'is not', null)]))
+    .execute()
+
+export const allNotices = (db: Reader) => db.selectFrom('handoverNotice').selectAll().execute()
+
+export const noticeOf = (db: Reader, officialId: string) =>
+  db.selectFrom('handoverNotice').selectAll().where('officialId', '=', officialId).executeTakeFirst()
+
+export async function replaceNotice(db: Writer, officialId: string, notice: HandoverNotice | null): Promise<void> {
+  await db.deleteFrom('handoverNotice').where('officialId', '=', officialId).execute()
+  if (notice) await db.insertInto('handoverNotice').values(notice).execute()
+}
+
+export const openNotices = cachedQuery((db: Reader, {pattern}: {pattern: string}) =>
+  db
+    .selectFrom('handoverNotice')
+    .innerJoin('official', 'official.id', 'handoverNotice.officialId')
+    .select(['officialId', 'departsOn', 'steps', 'title', 'firstName', 'surname'])
+    .where('isOpen', '=', 1)
+    .where('steps', 'like', pattern),
+)
+
+/** Whether one of these orders was issued and may move somebody. */
+export const anyMovingOrder = (db: Reader, ids: string[]) =>
+  db
+    .selectFrom('personnelOrder')
+    .select('id')
+    .where('id', 'in', ids)
+    .where('issued', '=', 1)
+    .where('kind', 'not in', ['salary', 'special-pay'])
+    .executeTakeFirst()
+
+/** The order that moves an official on a day. */
+export const orderOn = (db: Reader, officialId: string, day: Day) =>
+  db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
+    .select(['head.number', 'head.numberYear'])
+    .where('line.officialId', '=', officialId)
+    .where(
+      'line.action',
+      'in',
+      orderActions.filter((action) => action === 'second' || emptiesPost({action})),
+    )
+    .where('head.effectiveOn', '=', day)
+    .where('head.state', 'in', ['in-force', 'applied'])
+    .where('head.secret', '=', 0)
+    .orderBy('head.id', 'desc')
+    .executeTakeFirst()

@@ -1,0 +1,186 @@
+import test from 'ava'
+import {translator} from '#core'
+import {endRoles} from '../../../support/people.ts'
+import {handoverOffice} from '../../../support/personnel/handover.ts'
+import {asShown, officialIn} from '../../../support/personnel/official-form.ts'
+
+const th = translator('th')
+const successor = 'มานะ ใจดี'
+const resigns = {kind: 'resign'}
+
+test('HR proposes, the chief confirms, and what has no days of its own passes in the night of the day', async (t) => {
+  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const {hr, chief, path} = o
+  const own = await o.as(null, o.desk.official.id)
+  const steps = () => Promise.all([hr, chief, own].map(o.step))
+  const paper = async (client = chief) => JSON.stringify((await client.getJson(`${path}/print`)).json().document)
+  t.deepEqual(await steps(), [undefined, undefined, undefined])
+  await o.order(resigns)
+  t.deepEqual(await steps(), ['arrange', 'arrange', 'arrange'])
+  t.regex(await paper(), /ยังไม่มีผู้รับมอบ.*thing-task/)
+  t.is((await o.send(hr, {successor})).status, 303)
+  t.deepEqual(o.calls, [])
+  t.deepEqual(await steps(), ['waiting', 'confirm', 'waiting'])
+  t.regex(await paper(hr), /เสนอไว้.*2 รายการ.*มานะ/)
+  t.is((await o.send(chief)).location, path)
+  t.deepEqual(await o.heldBy(o.heir.id), ['team'])
+  t.deepEqual(await steps(), [undefined, undefined, undefined])
+  t.notRegex(await paper(), /ส่งมอบแล้ว|เสนอไว้/)
+  await o.night('2027-02-28')
+  t.deepEqual(await o.heldBy(o.heir.id), ['team'])
+  await o.night('2027-03-01')
+  t.deepEqual(await o.heldBy(o.heir.id), ['task', 'team'])
+  t.regex(String(o.calls.at(-1)), /^task 2027-03-01 chief-auditor .*77\/2570/)
+  t.regex(await paper(), /ส่งมอบแล้ว.*thing-task.*thing-team/)
+  t.notRegex((await hr.get(path)).text + (await paper(hr)), /thing-/)
+  t.is((await chief.get(`${path}/print?as=word`)).status, 200)
+  t.regex((await hr.get((await o.page(hr)).history)).text, /เสนอการส่งมอบงาน/)
+  await endRoles(o.deps, chief.accountId)
+  t.is((await chief.get(path)).status, 404)
+})
+
+test('the file leads to the handover, which opens for a head and for no bystander', async (t) => {
+  const o = await handoverOffice(t, {task: {}, mandate: {pass: undefined}})
+  t.true((await o.hr.get(o.path.replace('/handover', ''))).text.includes(o.path))
+  t.is((await (await o.as('unit-head')).get(o.path)).status, 200)
+  for (const client of [await o.as('committee-secretary'), await o.as(null, o.heir.id)])
+    for (const answer of [client.get(o.path), client.get(`${o.path}/print`), client.post(o.path)])
+      t.is((await answer).status, 404)
+  t.like((await o.rows(o.chief))[1], {href: '/mandate', way: null, to: null})
+})
+
+test('all refusals stand at their rows and nothing is written, whether the day has come or not', async (t) => {
+  const o = await handoverOffice(t, {task: {}, team: {dated: true}, seat: {mayLapse: true}, role: {dated: true}})
+  const [, task, team, seat] = (await o.rows(o.chief)).map(({key}) => key)
+  o.barred.add('task').add('team')
+  for (const fromDay of ['15/1/2570', '1/3/2570']) {
+    const {status, text} = await o.send(o.chief, {fromDay, successor, [`to-${seat}`]: 'ไม่มี คนนี้'})
+    t.is(status, 422)
+    for (const key of [task, team, seat]) t.true(text.includes(`id="f-to-${key}-error"`))
+    t.deepEqual(await o.heldBy(o.heir.id), [])
+  }
+  o.barred.clear()
+  t.is((await o.send(o.chief, {successor, [`way-${task}`]: 'end'})).status, 422)
+  o.calls.length = 0
+  t.is(
+    (await o.send(o.chief, {successor, fromDay: '4/1/2570', [`way-${seat}`]: 'end', [`way-${team}`]: 'leave'})).status,
+    303,
+  )
+  t.regex(String(o.calls[0]), /^role 2027-01-15/)
+  t.deepEqual([await o.heldBy(o.heir.id), await o.heldBy(o.desk.official.id)], [['role', 'task'], ['team']])
+})
+
+test('a successor is one other official who serves on that day', async (t) => {
+  const o = await handoverOffice(t)
+  await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'มานะ'})
+  await officialIn(o.deps, 4, o.desk.treasury, {firstName: 'ปิติ', status: 'พ้นจากราชการ'})
+  for (const [name, problem] of Object.entries({
+    '': 'unnamed',
+    'สมชาย ใจดี': 'himself',
+    'ปิติ ใจดี': 'out',
+    [successor]: 'several',
+  }))
+    t.true(
+      (await o.send(o.hr, {successor: name})).text.includes(th(`succession.problem.${problem}`, {which: ''})),
+      problem,
+    )
+  await o.send(o.hr, {successor: `${successor} (1002)`})
+  await o.send(o.chief)
+  t.deepEqual(await o.heldBy(o.heir.id), ['task'])
+})
+
+test('the leaver hands over to somebody who arrives only on the day', async (t) => {
+  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const leaver = await o.as('chief-auditor', o.desk.official.id)
+  const {id} = await officialIn(o.deps, 3, o.elsewhere, {firstName: 'ปิติ'})
+  await o.order(resigns)
+  t.true((await o.send(leaver, {successor: 'ปิติ ใจดี'})).text.includes(th('succession.problem.unfit')))
+  await o.order({kind: 'relocate', number: '78'}, {officialId: id, toUnitId: o.desk.treasury})
+  t.is((await o.send(leaver, {successor: 'ปิติ ใจดี'})).status, 303)
+  t.is((await o.desk.file(id))?.unitId, o.elsewhere)
+  await o.night('2027-03-01')
+  t.deepEqual(await o.heldBy(id), ['task', 'team'])
+  t.is(await o.step(o.hr), undefined)
+})
+
+for (const problem of ['improvement.problem.over', 'succession.problem.powerless'])
+  test(`what fails on its day returns to Today: ${problem}`, async (t) => {
+    const o = await handoverOffice(t)
+    await o.send(o.chief, {successor, fromDay: '1/3/2570'})
+    if (problem.endsWith('over')) o.barred.add('task')
+    else await endRoles(o.deps, o.chief.accountId)
+    const next = await o.as('chief-auditor')
+    await o.night('2027-03-01')
+    t.deepEqual([await o.step(next), await o.step(o.hr), await o.heldBy(o.heir.id)], ['failed', 'failed', []])
+    t.true((await next.get(o.path)).text.includes(th(problem)))
+    t.false((await o.hr.get(o.path)).text.includes(th(problem)))
+    o.barred.clear()
+    await o.send(next)
+    t.deepEqual([await o.step(next), await o.heldBy(o.heir.id)], [undefined, ['task']])
+  })
+
+test('what was agreed is withdrawn only by somebody who could agree, and who has seen it', async (t) => {
+  const o = await handoverOffice(t)
+  const leave = {[`way-${(await o.rows(o.hr))[0]?.key}`]: 'leave'}
+  const stale = asShown((await o.page(o.chief)).form)
+  await o.send(o.chief, {successor, fromDay: '1/3/2570'})
+  await o.send(o.hr, leave)
+  t.is((await o.chief.post(o.path, {...stale, ...leave})).status, 409)
+  t.like(await o.rows(o.hr), [{section: 'agreed'}])
+  await o.send(o.chief, leave)
+  await o.night('2027-03-01')
+  t.deepEqual(await o.heldBy(o.heir.id), [])
+})
+
+test('a cancelled order stops what waits, and warns of what has passed', async (t) => {
+  const o = await handoverOffice(t, {task: {}, team: {dated: true}})
+  const at = await o.order(resigns)
+  await o.send(o.chief, {successor})
+  await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: at.slice(-26)}, null)
+  t.is(await o.step(o.chief), 'undone')
+  t.true((await o.chief.get(o.path)).text.includes(th('succession.undone')))
+  await o.night('2027-03-01')
+  t.deepEqual(await o.heldBy(o.heir.id), ['team'])
+})
+
+test('a secret changes nothing that others see', async (t) => {
+  const o = await handoverOffice(t, {secret: {}})
+  await o.order(resigns)
+  const seen = async () => {
+    const {form, ...page} = await o.page(o.hr)
+    const others = [`${o.path}/print`, '/trail'].map(async (path) => (await o.hr.getJson(path)).text)
+    return [page, asShown(form), await o.step(o.hr), ...(await Promise.all(others))]
+  }
+  const before = await seen()
+  t.deepEqual([await o.rows(o.hr), await o.step(o.hr), await o.step(o.chief)], [[], undefined, 'arrange'])
+  const own = await o.as('chief-auditor', o.desk.official.id)
+  t.regex((await own.get(o.path)).text, /thing-secret/)
+  t.regex((await own.get(`${o.path}/print`)).text, /ไม่มีรายการ/)
+  t.is((await o.send(o.chief, {successor, fromDay: '1/2/2570'})).status, 303)
+  t.deepEqual(await seen(), before)
+  t.is((await o.send(o.chief, {fromDay: '15/1/2570'})).location, '/')
+  t.deepEqual(await seen(), before)
+  t.deepEqual(await o.heldBy(o.heir.id), ['secret'])
+})
+
+test('a retirement is announced 60 days ahead, and for as long as something is left', async (t) => {
+  const o = await handoverOffice(t)
+  await o.give('task', (await officialIn(o.deps, 3, o.desk.treasury, {birthDate: '5/3/2510'})).id)
+  for (const [day, step] of [['2027-08-01'], ['2027-08-02', 'arrange'], ['2028-06-01', 'arrange']]) {
+    await o.night(String(day))
+    t.is(await o.step(o.hr), step)
+  }
+})
+
+test('somebody who moves within the province can keep a thing, and his new work is not asked for', async (t) => {
+  const o = await handoverOffice(t)
+  await o.order({kind: 'relocate'}, {toUnitId: o.elsewhere})
+  const [old] = await o.rows(o.chief)
+  await o.night('2027-03-01')
+  await o.give('task')
+  await o.night('2027-08-01')
+  t.is(await o.step(o.hr), 'arrange')
+  t.regex((await o.hr.getJson(`${o.path}/print`)).json().from, /คลัง/)
+  t.is((await o.send(o.chief, {[`way-${old?.key}`]: 'stay'})).status, 303)
+  t.is(await o.step(o.hr), undefined)
+})
