@@ -1,7 +1,7 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {certain, deadlines} from '#modules/compliance'
-import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay, monthOf} from '#thai'
+import {type Day, daysBetween, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, type PageReader, type Routes, readerOf, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
@@ -10,7 +10,7 @@ import {chartersOf} from './planning/charter/audit-charter.store.ts'
 import {charterPath, chartersPath} from './planning/charter/audit-charter.ts'
 import {longTermPlansFor} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {editionsOfPlans, planOfYear} from './planning/plan/annual-audit-plan.store.ts'
-import {planPath, plansPath} from './planning/plan/annual-audit-plan.ts'
+import {planPath, plansPath, yearPlanned} from './planning/plan/annual-audit-plan.ts'
 import {itemsOf} from './planning/plan/plan-item.store.ts'
 import {notWhole, riskPath} from './planning/risk/risk-assessment.ts'
 import {readUniverseFilter, universePath} from './planning/universe/auditable.ts'
@@ -126,10 +126,6 @@ function charterNote(charter: AuditCharterTable | undefined, t: Translate): stri
 export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(auditPath, (ctx) => showOverview(ctx, deps))
 }
-
-/** From July on, the unit plans the coming fiscal year. */
-const yearPlanned = (today: string): number =>
-  fiscalYearOf(today) + (monthOf(today) >= 7 && monthOf(today) <= 9 ? 1 : 0)
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps

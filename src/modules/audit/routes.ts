@@ -40,6 +40,7 @@ import {overviewRoutes} from './overview.routes.ts'
 import {auditorRoutes} from './planning/auditor/auditor.routes.ts'
 import {charterRoutes} from './planning/charter/audit-charter.routes.ts'
 import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/long-term-audit-plan.routes.ts'
+import {carryOverRoutes, planDraftRoutes} from './planning/new-year/new-year.routes.ts'
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
 import {riskRoutes} from './planning/risk/risk-assessment.routes.ts'
 import {riskCarryRoutes, riskGridRoutes} from './planning/risk/risk-grid.routes.ts'
@@ -53,6 +54,8 @@ export const routes: DefinePages = (router, deps) => {
   overviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)
   fromPaperRoutes(router, deps)
+  carryOverRoutes(router, deps)
+  planDraftRoutes(router, deps)
   planRoutes(router, deps)
   universeImportRoutes(router, deps)
   riskRoutes(router, deps)

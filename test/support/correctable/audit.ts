@@ -122,6 +122,7 @@ export const auditCorrections: Record<string, CorrectedBy> = {
     `${engagement}/matrix/rows/:row/removal`,
   ],
   matrix_template: ['/audit/matrix-library/:id', '/audit/matrix-library/:id/withdrawal'],
+  plan_drop: ['/audit/plans/carry-over'],
   plan_edition: [
     '/audit/plans/:id/foundation',
     '/audit/plans/:id/removal',

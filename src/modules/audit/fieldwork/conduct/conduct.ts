@@ -58,8 +58,8 @@ export function conductOn({engagements, findings, looks, ...rows}: ConductRows, 
     from,
     reported: alive.filter((row): row is EngagementDone => within(row.reportSubmittedOn) && row.report !== null),
     carriedOut: new Set(
-      alive.flatMap(({planItemId, reportSubmittedOn}) =>
-        planItemId !== null && reportSubmittedOn !== null && reportSubmittedOn <= day ? planItemId : [],
+      alive.flatMap(({id, planItemId, reportSubmittedOn}) =>
+        reportSubmittedOn !== null && reportSubmittedOn <= day ? (planItemId ?? id) : [],
       ),
     ),
     begun: alive.filter(({startedOn, destroyedOn}) => within(startedOn) && destroyedOn === null),

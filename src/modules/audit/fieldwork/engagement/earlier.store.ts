@@ -1,6 +1,6 @@
 // Finds the engagement that came before another, to copy from.
-import {sql} from 'kysely'
-import type {Reader} from '#core'
+import {type ExpressionBuilder, sql} from 'kysely'
+import {type Ability, type Database, type Reader, visible} from '#core'
 import type {EngagementTable} from './tables.ts'
 
 export type Earlier = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'number'>
@@ -8,11 +8,10 @@ export type Earlier = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'num
 /** What there has to be to copy. */
 type Having = 'auditProcedure' | 'matrixRow'
 
-/** The latest of the unit's earlier engagements that were not cancelled, as a query that can be narrowed. */
-export const earlierWith = (db: Reader, {unitId, fiscalYear, number}: EngagementTable, having: Having) =>
+/** The unit's earlier engagements that were not cancelled, the latest first. */
+const earlierThan = (db: Reader, {unitId, fiscalYear, number}: EngagementTable) =>
   db
     .selectFrom('engagement')
-    .select(['engagement.id', 'engagement.title', 'engagement.fiscalYear', 'engagement.number'])
     .where('engagement.unitId', '=', unitId)
     .where('engagement.state', '<>', 'cancelled')
     .where((where) =>
@@ -21,40 +20,46 @@ export const earlierWith = (db: Reader, {unitId, fiscalYear, number}: Engagement
         where.and([where('engagement.fiscalYear', '=', fiscalYear), where('engagement.number', '<', number)]),
       ]),
     )
-    .where(sql<boolean>`exists (select 1 from ${sql.table(having)} it where it.engagement_id = engagement.id)`)
     .orderBy('engagement.fiscalYear', 'desc')
     .orderBy('engagement.number', 'desc')
+
+/** The latest of them that has something to copy, as a query that can be narrowed. */
+export const earlierWith = (db: Reader, engagement: EngagementTable, having: Having) =>
+  earlierThan(db, engagement)
+    .select(['engagement.id', 'engagement.title', 'engagement.fiscalYear', 'engagement.number'])
+    .where(sql<boolean>`exists (select 1 from ${sql.table(having)} it where it.engagement_id = engagement.id)`)
     .limit(sql.lit(1))
 
-/** For the same item of the audit universe. That is copied from year to year, so it has the same name and agency. */
-export async function ofSameThing(db: Reader, engagement: EngagementTable, having: Having) {
-  const thing = await thingOf(db, engagement)
-  if (!thing) return undefined
-  return earlierWith(db, engagement, having)
-    .where((where) =>
-      where.exists(
-        where
-          .selectFrom('planItem')
-          .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
-          .select('planItem.id')
-          .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
-          .where('auditable.unitId', '=', engagement.unitId)
-          .where('auditable.sortKey', '=', thing.sortKey)
-          .where('auditable.agencyId', '=', thing.agencyId)
-          .where('auditable.name', '=', thing.name),
-      ),
-    )
-    .executeTakeFirst()
-}
-
-async function thingOf(db: Reader, {planItemId}: EngagementTable) {
-  if (planItemId === null) return undefined
-  return db
+/** Planned for or tied to the same item of the universe, copied or typed anew; or of the same title and agency. */
+export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
+  const things = db
     .selectFrom('planItem')
-    .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
-    .select(['auditable.sortKey', 'auditable.agencyId', 'auditable.name'])
-    .where('planItem.lineageId', '=', planItemId)
-    .orderBy('planItem.id', 'desc')
-    .limit(sql.lit(1))
-    .executeTakeFirst()
+    .innerJoin('auditable as own', 'own.id', 'planItem.auditableId')
+    .innerJoin('auditable as same', (join) => join.on('same.unitId', '=', unitId))
+    .select('same.id')
+    .where('planItem.lineageId', '=', planItemId ?? '')
+    .where(sql<boolean>`(coalesce(same.origin_id, same.id) = coalesce(own.origin_id, own.id)
+      or (same.agency_id = own.agency_id and same.name = own.name))`)
+  const planned = db.selectFrom('planItem').select('lineageId').where('auditableId', 'in', things)
+  const tied = db.selectFrom('auditTie').select('engagementId').where('auditableId', 'in', things)
+  return (where: ExpressionBuilder<Database, 'engagement'>) =>
+    where.or([
+      where('engagement.planItemId', 'in', planned),
+      where('engagement.id', 'in', tied),
+      where.and({'engagement.agencyId': agencyId, 'engagement.title': title}),
+    ])
 }
+
+export const ofSameThing = (db: Reader, engagement: EngagementTable, having: Having) =>
+  earlierWith(db, engagement, having).where(hasSameSubject(db, engagement)).executeTakeFirst()
+
+/** The reported audits of the same subject that the reader may read, the latest first. */
+export const auditsOfSameSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>
+  earlierThan(db, engagement)
+    .selectAll('engagement')
+    .where(hasSameSubject(db, engagement))
+    .where('engagement.kind', '<>', 'consulting')
+    .where('engagement.reportSubmittedOn', 'is not', null)
+    .where('engagement.destroyedOn', 'is', null)
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .execute()

@@ -76,12 +76,12 @@ const stood =
  * for.
  */
 async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
-  const planIds = [...new Set(rows.flatMap(({planId}) => planId ?? []))]
-  if (planIds.length === 0) return () => false
+  const unitIds = [...new Set(rows.flatMap(({planId, unitId}) => (planId ? unitId : [])))]
+  if (unitIds.length === 0) return () => false
   const editions = await db
     .selectFrom('planEdition')
     .select(['id', 'planId', 'approvedOn'])
-    .where('planId', 'in', planIds)
+    .where('unitId', 'in', unitIds)
     .where('state', 'in', ['approved', 'superseded'])
     .where('approvedOn', 'is not', null)
     .orderBy('number')
@@ -93,10 +93,11 @@ async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
     .where('lineageId', 'in', lineages)
     .execute()
   const itemKeys = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
-  return ({planId, planItemId, startedOn}: EngagementRow, today: Day): boolean => {
+  return ({planItemId, startedOn}: EngagementRow, today: Day): boolean => {
     const day = startedOn !== null && startedOn < today ? startedOn : today
-    const inForce = editions.findLast((each) => each.planId === planId && (each.approvedOn ?? '') <= day)
-    return planItemId !== null && inForce !== undefined && itemKeys.has(`${inForce.id} ${planItemId}`)
+    // an audit that was carried over is in the plans of two years
+    const inForce = new Map(editions.filter((each) => (each.approvedOn ?? '') <= day).map((it) => [it.planId, it.id]))
+    return [...inForce.values()].some((editionId) => itemKeys.has(`${editionId} ${planItemId}`))
   }
 }
 

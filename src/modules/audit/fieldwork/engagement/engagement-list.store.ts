@@ -107,8 +107,16 @@ function yearsOf(db: Reader, {condition: [where, ...values], index}: Reached): C
 const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_id = annual_audit_plan.id
   join plan_item on plan_item.edition_id = plan_edition.id
   left join engagement as opened on opened.plan_item_id = plan_item.lineage_id and opened.state <> 'cancelled'`
+/** Not carried work from outside the plan, which is open under its own id, nor what a later plan carries or drops. */
 const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
-  and plan_edition.state = 'approved' and opened.id is null`
+  and plan_edition.state = 'approved' and opened.id is null
+  and not exists (select 1 from engagement as special
+    where special.id = plan_item.lineage_id and special.state <> 'cancelled')
+  and not exists (select 1 from plan_item as later join plan_edition as its on its.id = later.edition_id
+    where later.lineage_id = plan_item.lineage_id and its.state = 'approved'
+    and later.carried_from_year > coalesce(plan_item.carried_from_year, 0))
+  and not exists (select 1 from plan_drop join plan_edition as its on its.id = plan_drop.edition_id
+    where plan_drop.lineage_id = plan_item.lineage_id and its.state = 'approved')`
 
 /**
  * What the page needs besides the rows is repeated in each of them, because a round trip to a server takes longer than

@@ -4,16 +4,10 @@ import {type Day, fiscalYearOf} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {auditUnits} from '../../planning/auditor/auditor.store.ts'
 import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
+import {engagementsOfLineages, isDropped} from '../../planning/plan/carry-over.store.ts'
 import {requireTeam} from '../team/team.ts'
 import type {Agreement, Planned, SpecialEngagement} from './engagement.fields.ts'
-import {
-  engagementSteps,
-  engagements,
-  engagementsOfItems,
-  nextNumber,
-  objectives,
-  objectivesOf,
-} from './engagement.store.ts'
+import {engagementSteps, engagements, nextNumber, objectives, objectivesOf} from './engagement.store.ts'
 import {isOver} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -53,6 +47,13 @@ async function open(tx: Tx, opened: Omit<NewRow<'engagement'>, 'number' | 'state
 export const recordStep = (tx: Tx, engagementId: string, state: EngagementState, onDay: Day, note: string | null) =>
   engagementSteps.insert(tx, {engagementId, state, onDay, note, accountId: tx.actor.accountId})
 
+/** @throws Refusal conflict: the audit has an engagement, of whichever year, or the governor has dropped it */
+export async function requireUnopened({db}: Tx, unitId: string, lineageId: string): Promise<void> {
+  if ((await engagementsOfLineages(db, unitId, [lineageId])).some(({state}) => state !== 'cancelled'))
+    throw conflict('engagement.problem.openedAlready')
+  if (await isDropped(db, lineageId)) throw conflict('carryOver.problem.dropped')
+}
+
 /**
  * Opens an engagement for an item of the approved plan.
  * @throws Refusal not-found, forbidden; conflict: it has one already
@@ -62,8 +63,7 @@ export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
   if (!found || !can(tx.ability, 'read', 'Engagement', found.plan)) throw notFound()
   const {plan, item} = found
   tx.require('lead', 'Engagement', plan)
-  const there = await engagementsOfItems(tx.db, plan.id)
-  if (there.some(({planItemId}) => planItemId === lineageId)) throw conflict('engagement.problem.openedAlready')
+  await requireUnopened(tx, plan.unitId, lineageId)
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}

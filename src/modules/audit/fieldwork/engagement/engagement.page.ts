@@ -64,9 +64,7 @@ const byTheTeam = new Set<EngagementState>(['programme-approved', 'final-report'
 const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(row.state) && !isReportedOnPaper(row)
 
 type EngagementPageData = {
-  engagement: EngagementRow
-  /** For an engagement from the plan: whether the plan in force still contains its item. */
-  inPlan: boolean | null
+  engagement: EngagementRow & {planYear: number | null}
   file: EngagementFile
   panels: Panel[]
   papers: ApprovalRef[]
@@ -133,13 +131,15 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
   }
 }
 
-function noticesOf({engagement, inPlan}: EngagementPageData, t: Translate) {
+function noticesOf({engagement}: EngagementPageData, t: Translate) {
   const notice = (tone: string, key: string, values: Record<string, string>, text: string | null) =>
     callout(tone, t(`engagement.notice.${key}`, values), text)
-  const {cancelReason, specialReason, specialLetter, agencyClosedOn, agencyName} = engagement
+  const {cancelReason, specialReason, specialLetter, agencyClosedOn, agencyName, planYear} = engagement
+  const isRemoved = engagement.planItemId !== null && planYear === null
   return [
     ...(cancelReason === null ? [] : [notice('neutral', 'cancelled', {}, cancelReason)]),
-    ...(inPlan === false ? [notice('attention', 'dropped', {}, t('engagement.notice.droppedText'))] : []),
+    ...((planYear ?? 0) > engagement.fiscalYear ? [notice('info', 'carried', {year: `${planYear}`}, null)] : []),
+    ...(isRemoved ? [notice('attention', 'dropped', {}, t('engagement.notice.droppedText'))] : []),
     ...(agencyClosedOn === null ? [] : [notice('attention', 'agencyClosed', {name: agencyName}, null)]),
     ...(specialReason === null ? [] : [notice('info', 'special', {letter: specialLetter ?? '–'}, specialReason)]),
   ]

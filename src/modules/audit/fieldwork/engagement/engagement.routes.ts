@@ -38,6 +38,7 @@ import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
 import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
+import {lastAuditPanels, lastScope} from './last-audit.panel.ts'
 import {isLetterDue, newDaysPath} from './new-days.paper.ts'
 import {approvalRequestsIn, readEngagementFile} from './read-engagement.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
@@ -122,6 +123,9 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     path: `${one}/plan`,
     ...ofEngagement,
     fields: planFields,
+    suggest: (row, {state}) => lastScope(deps.db, state.caller.ability, row),
+    widgets: async (row, _, {state}) =>
+      (await lastScope(deps.db, state.caller.ability, row)) ? {scope: {help: 'engagement.last.scope'}} : {},
     run: (tx, {id}, input, {version}) => planEngagement(tx, id, {...input, version}),
   })
   form('conclusion', {
@@ -224,8 +228,8 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     // a whole audit leaves a long history: the page shows its latest part and links to the rest
     timelineFor(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
-  const inPlan = engagement.planItemId === null ? null : engagement.inPlan !== null
-  const data = {engagement, inPlan, file, panels, papers: approvalRequestsIn(file), history}
+  const beside = [...(await lastAuditPanels(deps.db, file, reader)), ...panels]
+  const data = {engagement, file, panels: beside, papers: approvalRequestsIn(file), history}
   const page = engagementPage(data, reader)
   const items = [{text: reader.t('engagement.form.newDays.title'), href: newDaysPath(id)}]
   const isDue = can(caller.ability, 'lead', 'Engagement', engagement) && (await isLetterDue(deps.db, engagement))

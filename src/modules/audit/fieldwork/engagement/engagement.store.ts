@@ -55,7 +55,7 @@ const withAgencies = (db: Reader) =>
     .select(agencyColumns)
 
 /**
- * `inPlan`: its item in the plan in force. Null if that plan no longer has it, or the engagement is outside the plan.
+ * `planYear`: the latest year whose plan in force has it. Null if none has.
  */
 export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
   const row = await withAgencies(db)
@@ -63,10 +63,11 @@ export async function visibleOrDestroyed(db: Reader, ability: Ability, id: strin
       select
         .selectFrom('planItem')
         .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-        .select('planItem.id')
-        .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
+        .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+        .select(({fn}) => fn.max('annualAuditPlan.fiscalYear').as('year'))
+        .where('planItem.lineageId', '=', select.fn.coalesce('engagement.planItemId', 'engagement.id'))
         .where('planEdition.state', '=', 'approved')
-        .as('inPlan'),
+        .as('planYear'),
     )
     .where('engagement.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))

@@ -29,6 +29,9 @@ const consultingPath = [
 
 export const isConsulting = ({kind}: Pick<EngagementTable, 'kind'>): boolean => kind === 'consulting'
 
+/** What a plan knows it by. One from outside the plan is carried into the next under its own id. */
+export const planLineageOf = ({id, planItemId}: Pick<EngagementTable, 'id' | 'planItemId'>): string => planItemId ?? id
+
 export const pathOf = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
   isConsulting(engagement) ? consultingPath : assurancePath
 

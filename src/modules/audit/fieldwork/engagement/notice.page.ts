@@ -4,25 +4,37 @@ import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
 import {holderName, letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
-import {type Day, formatDay} from '#thai'
+import {bangkokDay, type Day, formatDay} from '#thai'
+import {slotsOf} from '../../planning/schedule/slot.store.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
+import type {EngagementTable} from './tables.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
 const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof officeNames>>
 
-/** The days of an audit as its letters name them. */
-export function periodOf(slots: readonly {fromDay: Day | null; toDay: Day | null}[]): string | null {
-  const days = slots.flatMap(({fromDay, toDay}) => [fromDay, toDay].filter((each) => each !== null)).sort()
+/** The days of an audit as its letters name them: not those that had passed unused when it was notified or rescheduled. */
+export async function periodOf(db: Reader, {id, notifiedOn, startedOn}: EngagementTable): Promise<string | null> {
+  const slots = (await slotsOf(db, id)).map((slot) => ({...slot, placedOn: bangkokDay(slot.recordedAt)}))
+  const plannedOn = slots.reduce((last, {placedOn}) => (placedOn > last ? placedOn : last), notifiedOn ?? '')
+  const since = startedOn !== null && startedOn < plannedOn ? startedOn : plannedOn
+  // days that were typed after they had passed are a record of what happened
+  const valid = slots.filter(({toDay, placedOn}) => toDay >= since || toDay < placedOn)
+  const days = (valid.length > 0 ? valid : slots).flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
 }
 
-function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: Names, to: string) {
+function noticeSheet(
+  engagement: EngagementRow,
+  {small}: EngagementFile,
+  names: Names,
+  to: string,
+  period: string | null,
+) {
   const day = engagement.notifiedOn ?? ''
-  const period = periodOf(small.slot)
   const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
   return {
     title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
@@ -45,8 +57,9 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
 }
 
 /** The letter stays as it went out, so one without audit days, or with days that have passed, is asked back. */
-export function noticeQuestions(slots: readonly {fromDay: Day | null}[], onDay: Day): Message[] {
-  const [day] = slots.flatMap(({fromDay}) => fromDay ?? []).sort()
+export function noticeQuestions(slots: readonly {fromDay: Day | null; toDay?: Day | null}[], onDay: Day): Message[] {
+  const ahead = slots.filter(({fromDay, toDay}) => fromDay && (toDay ?? onDay) >= onDay)
+  const [day] = (ahead.length > 0 ? ahead : slots).flatMap(({fromDay}) => fromDay ?? []).sort()
   if (!day) return [{key: 'stage.question.noDays'}]
   return day < onDay ? [{key: 'stage.question.pastDays', values: {day}}] : []
 }
@@ -61,7 +74,7 @@ export const noticeLetter: DocumentTemplate = {
     const names = await officeNames(deps, db, engagement.unitId)
     const to = await addresseeOf(deps, db, engagement)
     const signerName = await holderName(deps, db, 'governor', engagement.unitId, engagement.notifiedOn)
-    const model = {...noticeSheet(engagement, file, names, to), signerName}
+    const model = {...noticeSheet(engagement, file, names, to, await periodOf(db, engagement)), signerName}
     return {model, named: await partiesOf(deps, db, engagement)}
   },
   unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),

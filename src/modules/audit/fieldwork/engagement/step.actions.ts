@@ -9,12 +9,14 @@ import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {issueFindings, unissueFindings} from '../../follow-up/finding/draft/draft.actions.ts'
 import {dropEditionsIn} from '../../follow-up/finding/edition/edition.actions.ts'
+import {dropsOf, engagementsOfLineages} from '../../planning/plan/carry-over.store.ts'
+import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, distributionsOf} from '../report/report.store.ts'
 import {clearedFrom, stateByDays} from './correction.ts'
-import {engagementFor, recordStep} from './engagement.actions.ts'
-import {engagements, engagementsOfItems} from './engagement.store.ts'
-import {type Block, nextState, pathOf, stepDays} from './engagement.ts'
+import {engagementFor, recordStep, requireUnopened} from './engagement.actions.ts'
+import {engagements} from './engagement.store.ts'
+import {type Block, nextState, pathOf, planLineageOf, stepDays} from './engagement.ts'
 import {blocksBefore} from './gates.ts'
 import {newDaysLetter, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter} from './notice.page.ts'
@@ -98,6 +100,20 @@ export async function cancelEngagement(
   await engagements.change(tx, row, changes, 'cancelled', {after: {day: tx.today}, reason, alert})
 }
 
+/** Cancels what an edition drops, as it is approved. One whose fieldwork has ended meanwhile still owes its report. */
+export async function cancelDropped(tx: Tx, edition: PlanEditionTable): Promise<void> {
+  for (const {lineageId, reason} of await dropsOf(tx.db, edition.id)) {
+    const [found] = await engagementsOfLineages(tx.db, edition.unitId, [lineageId])
+    const row = found && (await engagements.locked(tx, found.id, null))
+    if (!row || row.cancelledOn || row.fieldworkEndedOn || row.reportSubmittedOn) continue
+    const days = [edition.approvedOn ?? tx.today, ...stepDays.flatMap((step) => row[step] ?? [])]
+    const day = days.reduce((a, b) => (a > b ? a : b))
+    await recordStep(tx, row.id, 'cancelled', day, reason)
+    const changes = {state: 'cancelled', cancelledOn: day, cancelReason: reason} as const
+    await engagements.change(tx, row, changes, 'cancelled', {after: {day}, reason})
+  }
+}
+
 /**
  * Withdraws the last step, which was taken by mistake. The work that was done stays.
  * @throws Refusal conflict: not such a step, work rests on it, or its item of the plan was opened again
@@ -110,9 +126,7 @@ export const lastStepWithdrawal = engagements.withdrawal({
   async apply(tx, row, {reason}: Reasoned) {
     const {id} = row
     const cleared = clearedFrom[row.state]!
-    const others = row.planId === null ? [] : await engagementsOfItems(tx.db, row.planId)
-    if (others.some((each) => each.id !== id && each.planItemId === row.planItemId))
-      throw conflict('engagement.problem.openedAlready')
+    if (row.state === 'cancelled') await requireUnopened(tx, row.unitId, planLineageOf(row))
     const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))

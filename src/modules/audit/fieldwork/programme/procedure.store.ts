@@ -3,7 +3,7 @@ import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import {monthsOfYear} from '../../planning/schedule/working-time.ts'
-import {type Earlier, earlierWith, ofSameThing} from '../engagement/earlier.store.ts'
+import {type Earlier, earlierWith, hasSameSubject} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {isOnFrom} from '../team/team.ts'
 import {type Period, periodOf} from './due-days.ts'
@@ -40,12 +40,17 @@ export async function papersOfProcedure(db: Reader, procedureId: string): Promis
  * The latest earlier engagement that has a programme: for the same item of the audit universe, or else for the same
  * agency and kind of audit.
  */
-export const earlierProgramme = async (db: Reader, engagement: EngagementTable): Promise<Earlier | undefined> =>
-  (await ofSameThing(db, engagement, 'auditProcedure')) ??
-  earlierWith(db, engagement, 'auditProcedure')
-    .where('engagement.agencyId', '=', engagement.agencyId)
-    .where('engagement.kind', '=', engagement.kind)
+export function earlierProgramme(db: Reader, engagement: EngagementTable): Promise<Earlier | undefined> {
+  const {agencyId, kind} = engagement
+  const isSame = hasSameSubject(db, engagement)
+  return earlierWith(db, engagement, 'auditProcedure')
+    .where((where) => where.or([isSame(where), where.and({agencyId, kind})]))
+    .clearOrderBy()
+    .orderBy((order) => order.case().when(isSame(order)).then(0).else(1).end())
+    .orderBy('engagement.fiscalYear', 'desc')
+    .orderBy('engagement.number', 'desc')
     .executeTakeFirst()
+}
 
 /** The working days that an engagement has left. Null once its fieldwork has ended. */
 export async function periodLeft(db: Reader, engagement: EngagementTable, today: Day): Promise<Period | null> {
@@ -57,9 +62,9 @@ export async function periodLeft(db: Reader, engagement: EngagementTable, today:
     .where('engagementId', '=', id)
     .execute()
   const members = await db.selectFrom('engagementMember').select('toDay').where('engagementId', '=', id).execute()
-  const planned = planItemId === null ? undefined : await approvedItem(db, planItemId)
+  const planned = await approvedItem(db, planItemId ?? id)
   const chosen = JSON.parse(planned?.item.months ?? '[]') as number[]
-  const months = monthsOfYear(fiscalYear).filter(({month}) => chosen.includes(month))
+  const months = monthsOfYear(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) => chosen.includes(month))
   const auditors = members.filter((each) => isOnFrom(each, today)).length
   return periodOf({slots, months, personDays, auditors}, today, await holidayCalendar(db))
 }

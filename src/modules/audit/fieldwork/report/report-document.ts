@@ -1,4 +1,5 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
+
 import {type Reader, translator} from '#core'
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
 import {type Day, formatBaht, formatNumber, typedBlocks} from '#thai'
@@ -12,7 +13,7 @@ import {amendedBlocks, withdrawnBlocks} from '../../follow-up/finding/edition/ed
 import {findingBlocks, longDay} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store.ts'
 import {moneyParts} from '../../follow-up/finding/finding.ts'
-import {plannedMonths} from '../../planning/schedule/slot.store.ts'
+import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -88,7 +89,7 @@ export async function originBlocks(db: Reader, engagement: EngagementTable): Pro
   const parts = planItemId
     ? [
         `แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${fiscalYear}`,
-        !(await plannedMonths(db, planItemId)) && '(ภายหลังปรับออกจากแผน)',
+        !(await approvedItem(db, planItemId)) && '(ภายหลังปรับออกจากแผน)',
       ]
     : [
         'งานนอกแผนการตรวจสอบ',

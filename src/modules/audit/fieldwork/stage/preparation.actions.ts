@@ -39,6 +39,10 @@ export type TeamWarning = Warning & {officialId: string; value: string}
 export const presentMembers = ({small}: EngagementFile, today: string) =>
   small.member.filter((member) => isOnFrom(member, today))
 
+/** Days that passed before the audit was even notified have to be scheduled again. */
+export const hasDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
+  slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
+
 /**
  * Sets the team, its days and the scope, and notifies the agency if that is ticked.
  * @throws Refusal as these actions do; invalid has the schedule's `warnings` in its detail
@@ -55,7 +59,9 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
       if (fromDay && toDay) {
         const working = workingDaysIn({fromDay, toDay}, await holidayCalendar(tx.db))
         const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
-        for (const officialId of team.filter((each) => !file.small.slot.some(({who}) => who === each)))
+        for (const officialId of team.filter(
+          (each) => !hasDaysFrom(file.small, each, fromDay < tx.today ? fromDay : tx.today),
+        ))
           await attempt(
             () => placeDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
             (name) => (name in preparationFields ? name : 'team'),

@@ -1,4 +1,5 @@
 // One page for the team, the audit days, the scope and the notice.
+
 import type {Deps, Translate} from '#core'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -7,11 +8,18 @@ import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import {scheduleOf, slotPath} from '../../planning/schedule/slot.ts'
 import {lengthOf} from '../../planning/schedule/working-time.ts'
 import {requireAuditors} from '../../set-up.ts'
-import {engagementPath} from '../engagement/engagement.ts'
+import {engagementPath, planLineageOf} from '../engagement/engagement.ts'
+import {lastScope} from '../engagement/last-audit.panel.ts'
 import {noticeQuestions} from '../engagement/notice.page.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
-import {preparationFields, prepareEngagement, presentMembers, type TeamWarning} from './preparation.actions.ts'
+import {
+  hasDaysFrom,
+  preparationFields,
+  prepareEngagement,
+  presentMembers,
+  type TeamWarning,
+} from './preparation.actions.ts'
 import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
 
 const longestSpan = 366
@@ -20,7 +28,7 @@ type Loaded = Awaited<ReturnType<typeof load>>
 
 async function load(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await loadStage(ctx, deps, 'lead')
-  const planned = engagement.planItemId === null ? undefined : await approvedItem(deps.db, engagement.planItemId)
+  const planned = await approvedItem(deps.db, planLineageOf(engagement))
   const members = presentMembers(file, deps.clock.today())
   const auditors = await auditorOptions(ctx, deps, engagement, translatorFor(ctx))
   return {
@@ -30,6 +38,8 @@ async function load(ctx: Ctx, deps: Deps) {
     auditors: auditors.map((each) => ({...each, fixed: members.some(({who}) => who === each.value)})),
     plannedAuditors: JSON.parse(planned?.item.auditors ?? '[]') as string[],
     plannedMonths: JSON.parse(planned?.item.months ?? '[]') as number[],
+    planYear: planned?.plan.fiscalYear ?? engagement.fiscalYear,
+    lastScope: await lastScope(deps.db, ctx.state.caller.ability, engagement),
     version: jointVersion(engagement.version, members, file.small.slot),
   }
 }
@@ -47,11 +57,12 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
     widgets: (read, t, _, state) => ({
       team: {options: read.auditors},
       leadId: {options: read.auditors.map(({value, label}) => ({value, label}))},
-      ...dayWidgets(read),
+      ...(read.lastScope && {scope: {help: 'engagement.last.scope'}}),
+      ...dayWidgets(read, deps.clock.today()),
       ...warningWidgets(read, state, t),
     }),
     values: ({engagement}) => engagement,
-    suggest: (read) => ({...firstTeam(read), notify: true, onDay: deps.clock.today()}),
+    suggest: (read) => ({...firstTeam(read), ...read.lastScope, notify: true, onDay: deps.clock.today()}),
     version: (read) => read.version,
     ...inSections(sectionsOf),
     check: (input, read) => [...problemsOf(input, read), ...futureDays({onDay: input.onDay}, deps.clock.today())],
@@ -74,9 +85,9 @@ function firstTeam({members, auditors, plannedAuditors}: Loaded) {
   return {team, leadId: team[0]}
 }
 
-function dayWidgets({file: {small}, auditors}: Loaded) {
+function dayWidgets({file: {small}, auditors}: Loaded, today: string) {
   if (small.slot.length === 0) return {}
-  const allHaveDays = auditors.every(({value}) => small.slot.some(({who}) => who === value))
+  const allHaveDays = auditors.every(({value}) => hasDaysFrom(small, value, today))
   const widget = allHaveDays ? null : {neededWhen: 'stage.needed.unscheduled'}
   return {fromDay: widget, toDay: widget}
 }
@@ -106,7 +117,7 @@ function problemsOf(input: Partial<Input<typeof preparationFields>>, {members}: 
   return [...problems, ...checkPeriod({fromDay, toDay})]
 }
 
-function sectionsOf({engagement, file: {small}, members, plannedMonths}: Loaded, t: Translate) {
+function sectionsOf({engagement, file: {small}, members, plannedMonths, planYear}: Loaded, t: Translate) {
   const months = plannedMonths.map((month) => t(`audit.month.${month}`)).join(' ')
   const slots = small.slot.map(({id, whoName, fromDay, toDay}) => ({
     label: t('stage.slot', {name: whoName ?? '', from: fromDay ?? '', to: toDay ?? ''}),
@@ -122,7 +133,7 @@ function sectionsOf({engagement, file: {small}, members, plannedMonths}: Loaded,
       title: t('stage.section.days'),
       fields: ['fromDay', 'toDay', 'accept', 'reason'],
       note: t(months ? 'stage.note.planned' : 'engagement.fact.days', {months, count: engagement.personDays}),
-      links: [...slots, {label: t('stage.link.schedule'), href: scheduleOf(engagement.fiscalYear)}],
+      links: [...slots, {label: t('stage.link.schedule'), href: scheduleOf(planYear)}],
     },
     {
       title: t('engagement.plan.title'),

@@ -5,9 +5,10 @@ import {postedOn} from '#modules/personnel'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
-import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
+import {isConsulting, planLineageOf} from '../../fieldwork/engagement/engagement.ts'
 import {recordsOf} from '../../planning/auditor/auditor.store.ts'
 import {editionsOfPlans, planOfYear} from '../../planning/plan/annual-audit-plan.store.ts'
+import {fatesIn} from '../../planning/plan/carry-over.store.ts'
 import {itemsOf} from '../../planning/plan/plan-item.store.ts'
 import {unreturnedOf} from '../finding/balance.ts'
 import {balanceColumns, returnedAtIssue} from '../finding/finding.store.ts'
@@ -19,19 +20,27 @@ import {type AuditOutcome, ageOf, ages, type Counted, type Figures, type Span} f
 /** What became of each audit that a year owed. Every count of audits in the annual report is taken from this list. */
 async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
   const {items, dropped} = await planned(db, span, year)
-  const all = await engagementsThen(deps, db, span, year)
-  const own = all.filter(({fiscalYear}) => fiscalYear === year)
   const listed = [...items, ...dropped]
+  const lineageIds = listed.map(({lineageId}) => lineageId)
+  const found = await engagementsThen(deps, db, span, year, lineageIds)
+  // an audit that was carried over and then finished in its own year after all is not counted again
+  const all = found.filter((row) => row.fiscalYear === year || (row.reportedOn ?? span.from) >= span.from)
+  const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(planLineageOf(row)))
+  const fates = await fatesIn(db, span.unitId, year + 1)
+  function outcomeOf(line: Omit<AuditOutcome, 'origin'>, origin: AuditOutcome['origin'], id: string): AuditOutcome {
+    const fate = line.outcome.startsWith('reported') ? undefined : fates.get(id)
+    return {...line, origin, ...(fate && {fate: fate.reason === line.reason ? {...fate, reason: ''} : fate})}
+  }
   const audits: AuditOutcome[] = [
-    ...listed.flatMap((item): AuditOutcome[] => {
-      const origin = items.includes(item) ? 'plan' : 'dropped'
-      const its = own.filter(({planItemId}) => planItemId === item.lineageId).map(({line}) => line)
+    ...listed.flatMap((item) => {
+      const origin = items.includes(item) ? (item.carriedFromYear ? 'carried' : 'plan') : 'dropped'
+      const its = found.filter((row) => planLineageOf(row) === item.lineageId).map(({line}) => line)
       const unbegun = {title: item.what, label: item.agencyName, outcome: 'notBegun', day: null} as const
-      return (its.length > 0 ? its : [unbegun]).map((line) => ({...line, origin}))
+      return (its.length > 0 ? its : [unbegun]).map((line) => outcomeOf(line, origin, item.lineageId))
     }),
     ...all
-      .filter(({planItemId}) => !listed.some(({lineageId}) => lineageId === planItemId))
-      .map(({line, fiscalYear}): AuditOutcome => ({...line, origin: fiscalYear === year ? 'special' : 'earlier'})),
+      .filter((row) => !lineageIds.includes(planLineageOf(row)))
+      .map((row) => outcomeOf(row.line, row.fiscalYear === year ? 'special' : 'earlier', planLineageOf(row))),
   ]
   const opened = own.filter(
     ({line}) => !['notBegun', 'overdueNotBegun', 'notified', 'cancelled'].includes(line.outcome),
@@ -46,7 +55,7 @@ async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
     plannedItems: items.length,
     plannedDays: items.reduce((sum, {personDays}) => sum + personDays, 0),
     opened: opened.length,
-    special: opened.filter(({planItemId}) => planItemId === null).length,
+    special: opened.filter(({planItemId, fiscalYear}) => planItemId === null && fiscalYear === year).length,
     reported: opened.filter(({reportedOn}) => reportedOn !== null).length,
     closed: opened.filter(({closedOn}) => closedOn !== null && closedOn <= span.asOf).length,
     submitted: submitted.length,
@@ -69,8 +78,8 @@ async function planned(db: Reader, {unitId, asOf}: Span, year: number) {
   return {items, dropped: [...dropped.values()]}
 }
 
-/** Those of the year, and earlier ones that still owed their report when it began. */
-async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number) {
+/** Those of the year, earlier ones that still owed their report when it began, and any that began an audit of its plan. */
+async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Span, year: number, lineageIds: string[]) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
@@ -78,9 +87,14 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
     .selectAll('engagement')
     .select(agencyColumns)
     .where('engagement.unitId', '=', unitId)
-    .where('fiscalYear', '<=', year)
     .where((eb) =>
-      eb('fiscalYear', '=', year).or(eb.fn.coalesce('reportSubmittedOn', 'cancelledOn', eb.val(from)), '>=', from),
+      eb.or([
+        eb('fiscalYear', '=', year),
+        eb('fiscalYear', '<', year).and(eb.fn.coalesce('reportSubmittedOn', 'cancelledOn', eb.val(from)), '>=', from),
+        eb(eb.fn.coalesce('planItemId', 'engagement.id'), 'in', ['', ...lineageIds])
+          .and('startedOn', '<=', asOf)
+          .and('cancelledOn', 'is', null),
+      ]),
     )
     .orderBy('fiscalYear', 'desc')
     .orderBy('engagement.number')

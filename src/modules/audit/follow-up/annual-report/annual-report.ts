@@ -1,6 +1,8 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
+
 import type {Translate} from '#core'
 import type {Day} from '#thai'
+import {type Fate, fateText} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {TortTotals, Unreturned} from '../finding/balance.ts'
 
@@ -45,20 +47,23 @@ export type Span = {unitId: string; from: Day; asOf: Day}
 export type AuditOutcome = {
   title: string
   label: string
-  origin: 'plan' | 'dropped' | 'special' | 'earlier'
+  origin: 'plan' | 'carried' | 'dropped' | 'special' | 'earlier'
   outcome: 'notBegun' | 'notified' | 'begun' | 'overdue' | 'overdueNotBegun' | 'reported' | 'reportedLate' | 'cancelled'
   day: Day | null
   reason?: string | null
   specialDueOn?: Day | null
+  fate?: Fate
 }
 
 export const auditLines = ({audits = []}: Figures, t: Translate) =>
-  audits.map(({title, label, origin, outcome, day, reason, specialDueOn}) => ({
+  audits.map(({title, label, origin, outcome, day, reason, specialDueOn, fate}) => ({
     title,
     agency: label,
     origin:
       t(`annualReport.origin.${origin}`) + (specialDueOn ? ` ${t('annualReport.orderedBy', {day: specialDueOn})}` : ''),
-    outcome: t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}),
+    outcome:
+      t(`annualReport.outcome.${outcome}`, {day: day ?? '', reason: reason ?? ''}) +
+      (fate ? ` (${fateText(fate, t)})` : ''),
   }))
 
 /** Under the law's limit. A report that is overdue counts against the unit like one that came late. */

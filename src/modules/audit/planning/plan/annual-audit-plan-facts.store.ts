@@ -24,8 +24,8 @@ export async function planFacts(db: Reader, which: Batch, day: Day): Promise<Pla
   const plans = await plansToJudge(db, which)
   if (plans.length === 0) return []
   const units = [...new Set(plans.map(({unitId}) => unitId))]
-  const allEditions = await editionsOf(db, idsOf(plans))
-  const editions = editionsToEvaluate(allEditions)
+  const allEditions = await editionsOf(db, units)
+  const editions = editionsToEvaluate(allEditions.filter(({planId}) => plans.some(({id}) => id === planId)))
   const notDone = await itemsNotDone(db, allEditions, day)
   const reports = await db
     .selectFrom('annualAuditReport')
@@ -76,8 +76,8 @@ async function plansToJudge(db: Reader, which: Batch): Promise<PlanRow[]> {
   return (which.after === null ? some : some.where('annualAuditPlan.id', '>', which.after)).execute()
 }
 
-const editionsOf = (db: Reader, planIds: string[]): Promise<PlanEditionTable[]> =>
-  db.selectFrom('planEdition').selectAll().where('planId', 'in', planIds).orderBy('number').execute()
+const editionsOf = (db: Reader, unitIds: string[]): Promise<PlanEditionTable[]> =>
+  db.selectFrom('planEdition').selectAll().where('unitId', 'in', unitIds).orderBy('number').execute()
 
 /** The edition in force or, if there is none, the draft. */
 function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditionTable> {
@@ -89,17 +89,23 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
   return toEvaluate
 }
 
-/** The items of the editions in force on a day whose fieldwork had not ended. Consulting ends with its report. */
+/**
+ * The items of the editions in force on a day whose fieldwork had not ended, and that no later plan had dropped.
+ * Consulting ends with its report.
+ */
 async function itemsNotDone(db: Reader, editions: PlanEditionTable[], day: Day): Promise<{planId: string}[]> {
   const approved = editions.filter(
     ({state, approvedOn}) => ['approved', 'superseded'].includes(state) && approvedOn !== null && approvedOn <= day,
   )
   const inForce = new Map(approved.map(({planId, id}) => [planId, id]))
   if (inForce.size === 0) return []
+  const dropped = db
+    .selectFrom('planDrop')
+    .select('lineageId')
+    .where('editionId', 'in', [...inForce.values()])
   const done = db
     .selectFrom('engagement')
-    .select('planItemId')
-    .where('planItemId', 'is not', null)
+    .select(({fn}) => fn.coalesce('planItemId', 'id').as('lineageId'))
     .where((where) => where('fieldworkEndedOn', '<=', day).or('reportSubmittedOn', '<=', day))
     .where((where) => where('cancelledOn', 'is', null).or('cancelledOn', '>', day))
   return db
@@ -108,6 +114,7 @@ async function itemsNotDone(db: Reader, editions: PlanEditionTable[], day: Day):
     .select('planEdition.planId')
     .where('planItem.editionId', 'in', [...inForce.values()])
     .where('planItem.lineageId', 'not in', done)
+    .where('planItem.lineageId', 'not in', dropped)
     .execute()
 }
 

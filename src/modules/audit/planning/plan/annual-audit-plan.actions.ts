@@ -12,8 +12,10 @@ import {visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems} from '../universe/subject-choice.ts'
 import type {PlanFoundation, PlanItemInput, PlanItemValues} from './annual-audit-plan.fields.ts'
 import {editions, editionsOfPlans, plans, supersedeEditions} from './annual-audit-plan.store.ts'
-import {planMatter, planPath} from './annual-audit-plan.ts'
+import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
+import {drops, dropsOf, unfinishedAudits} from './carry-over.store.ts'
 import {deleteOmission, insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
+import {isSameAudit} from './plan-matching.ts'
 
 /**
  * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
@@ -73,7 +75,7 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
 
 /**
  * Sends the draft to the governor and freezes the risks it is based on.
- * @throws Refusal conflict: the plan is empty, or has items of closed agencies
+ * @throws Refusal conflict: the plan is empty, has items of closed agencies, or calls a finished audit unfinished
  */
 export async function proposePlan(
   tx: Tx,
@@ -85,6 +87,10 @@ export async function proposePlan(
   const planned = await itemsOf(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
+  if ((await unfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, tx.today)).some(({isOutdated}) => isOutdated)) {
+    const remedy = {label: 'carryOver.title', href: `${carryOverPath}?year=${plan.fiscalYear}`}
+    throw conflict('carryOver.problem.outdated', {remedy})
+  }
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
@@ -135,6 +141,8 @@ export async function beginEdition(tx: Tx, planId: string, {reason}: {reason: st
     ({id: _id, agencyName: _a, agencyClosedOn: _c, risk: _r, ...item}) => ({...item, editionId}),
   )
   await items.insertAll(tx, copies)
+  for (const {agencyName: _a, agencyClosedOn: _c, ...drop} of await dropsOf(tx.db, from.id))
+    await drops.insert(tx, {...drop, editionId})
   await insertOmissions(
     tx.db,
     (await omissionsOf(tx.db, from.id)).map((each) => ({...each, editionId})),
@@ -161,7 +169,7 @@ export async function publishPlan(
 /** Checks what the form alone cannot tell. @throws Refusal invalid, with all fields at once */
 async function assertKnown(
   tx: Tx,
-  {plan}: DraftPlan,
+  {plan, edition}: DraftPlan,
   input: PlanItemValues,
   current: PlanItemTable | null,
 ): Promise<void> {
@@ -177,6 +185,12 @@ async function assertKnown(
     else if (thing.withinRemit === 0) wrong('auditableId', 'audit.problem.outsideRemit')
     else problems.push(...agencyProblems(thing, input.agencyId))
   }
+  const carried = (await itemsOf(tx.db, edition.id)).filter(({carriedFromYear}) => carriedFromYear !== null)
+  const isNewName = !current || !isSameAudit(current, input)
+  if (isNewName && carried.some((item) => isSameAudit(item, input))) wrong('what', 'carryOver.problem.twin')
+  // its engagement would pass for the audit of another agency; only a merger moves it
+  if (carried.some((item) => item.id === current?.id && item.agencyId !== input.agencyId && !item.agencyClosedOn))
+    wrong('agencyId', 'carryOver.problem.agency')
   const people = new Set((await visibleAuditors(tx.db, tx.ability)).map(({id}) => id))
   const before = current ? (JSON.parse(current.auditors) as string[]) : []
   if (input.auditors.some((id) => !people.has(id) && !before.includes(id))) wrong('auditors', 'form.choiceUnknown')

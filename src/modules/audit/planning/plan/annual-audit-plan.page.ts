@@ -3,7 +3,7 @@ import {idsOf} from '#lib'
 import {stateBadge} from '#services/approvals'
 import {type History, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
-import {formatBaht, formatDay} from '#thai'
+import {fiscalYearOf, formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {draftMenu, stateTones} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
@@ -13,7 +13,17 @@ import {notWhole, riskPath} from '../risk/risk-assessment.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
 import {editionsOfPlans, visiblePlans} from './annual-audit-plan.store.ts'
-import {capacityOf, fiscalMonths, planPath, plansPath} from './annual-audit-plan.ts'
+import {
+  capacityOf,
+  carryOverPath,
+  type Fate,
+  fateText,
+  fiscalMonths,
+  planDraftPath,
+  planPath,
+  plansPath,
+} from './annual-audit-plan.ts'
+import type {DropRow, UnfinishedAudit} from './carry-over.store.ts'
 import type {LeftOut, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 
@@ -21,16 +31,19 @@ import type {PlanningBasis} from './planning-basis.ts'
 function itemOf(
   item: PlanItemRow,
   at: number,
-  {names, basis, inner}: {names: ReadonlyMap<string, string>; basis: PlanningBasis; inner: object | null},
+  {names, basis, inner}: PlanRead,
   path: string,
   edits: boolean,
   t: Translate,
 ) {
   const months = JSON.parse(item.months) as number[]
+  const fate = inner?.fates.get(item.lineageId)
   return {
     number: at + 1,
     what: item.what,
     agency: item.agencyName,
+    carried: item.carriedFromYear ? t('carryOver.from', {year: item.carriedFromYear}) : null,
+    fate: fate ? fateText(fate, t) : null,
     closed: item.agencyClosedOn === null ? null : t('audit.agencyClosed'),
     kind: t(`audit.kind.${item.kind}`),
     objective: item.objective,
@@ -92,13 +105,17 @@ export type PlanRead = {
     longTerm: {href: string; name: string} | null
     longTermThere: boolean
     leftOut: LeftOut[]
+    drops: DropRow[]
+    /** What the next year's plan does with its items. */
+    fates: ReadonlyMap<string, Fate>
+    unfinished: UnfinishedAudit[]
     papers: ApprovalRef[]
     panels: Panel[]
   } | null
   history: History
 }
 
-export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
+export function planPage(read: PlanRead, {ability, lang, today, t}: PageReader) {
   const {plan, edition, editions, items, inner, history} = read
   const path = planPath(plan.id)
   const may = (action: Action<'AnnualAuditPlan'>) => can(ability, action, 'AnnualAuditPlan', plan)
@@ -106,6 +123,7 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
   const draft = latest && edition.state === 'draft'
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const edits = draft && may('draft')
+  const isCurrent = [0, 1].includes(plan.fiscalYear - fiscalYearOf(today))
   return {
     ...pageHead(nameOf(plan.fiscalYear, t), {label: t('audit.plan.many'), href: plansPath}),
     badge: inner ? editionBadge(edition, t) : null,
@@ -129,6 +147,8 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
     },
     leftOut: inner ? inner.leftOut.map((each) => leftOutOf(each, read.basis, path, edits, t)) : [],
     showsLeftOut: inner !== null,
+    unfinished: inner && unfinishedOf(read, inner, may('draft') && editions[0]?.state !== 'proposed', t),
+    suggestItems: edits && isCurrent ? `${planDraftPath}?year=${plan.fiscalYear}` : null,
     importItems: edits ? `${path}/import` : null,
     addItem: edits ? `${path}/items/new` : null,
     propose: draft && may('propose') ? `${path}/proposal` : null,
@@ -162,6 +182,20 @@ export function planPage(read: PlanRead, {ability, lang, t}: PageReader) {
 const latestFirst = (editions: PlanEditionTable[], each: PlanEditionTable) => editions[0]?.id === each.id
 
 type Inner = NonNullable<PlanRead['inner']>
+
+function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | null {
+  const number = unfinished.filter(({isDecided}) => !isDecided).length
+  return number > 0 ? t('carryOver.undecided', {number}) : null
+}
+
+function unfinishedOf({plan}: PlanRead, {unfinished, drops}: Inner, mayDecide: boolean, t: Translate) {
+  if (unfinished.length + drops.length === 0) return null
+  return {
+    undecided: undecidedText(unfinished, t),
+    drops: drops.map(({what, agencyName: agency, reason}) => ({what, agency, reason})),
+    decide: mayDecide && unfinished.length > 0 ? `${carryOverPath}?year=${plan.fiscalYear}` : null,
+  }
+}
 
 function foundationOf(
   {plan, edition}: PlanRead,
@@ -233,6 +267,13 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
   const capacity = capacityBars(read, t)
   const unexplained = inner?.leftOut.filter(({reason}) => reason === null).length ?? 0
   const elsewhere = items.filter(({id, agencyId}) => (things.get(id)?.agencyId ?? agencyId) !== agencyId)
+  const carryOver = `${carryOverPath}?year=${plan.fiscalYear}`
+  const unfinished = inner?.unfinished ?? []
+  const goingOn = unfinished.flatMap(({carried, isFieldworkOver}) => (carried && !isFieldworkOver ? carried : []))
+  const twins = items.filter(
+    ({carriedFromYear, auditableId, kind}) =>
+      !carriedFromYear && auditableId && goingOn.some((each) => each.auditableId === auditableId && each.kind === kind),
+  )
   const objections: [text: string | false | null | undefined, href: string][] = [
     [items.length === 0 && t('audit.problem.noItems'), `${path}#items`],
     [items.some(({agencyClosedOn}) => agencyClosedOn) && t('audit.problem.closedAgencies'), `${path}#items`],
@@ -241,6 +282,9 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
     [notWhole(inner?.assessment, t), risk],
     [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
+    [undecidedText(unfinished, t), carryOver],
+    [unfinished.some(({isOutdated}) => isOutdated) && t('carryOver.problem.outdated'), carryOver],
+    ...twins.map(({what}): [string, string] => [t('carryOver.likelyTwin', {what}), `${path}#items`]),
     ...elsewhere.map(({id, what}): [string, string] => [
       t('audit.against.otherAgency', {what}),
       `${path}/items/${id}/edit`,

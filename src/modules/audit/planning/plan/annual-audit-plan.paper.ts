@@ -17,6 +17,7 @@ import {
 import {holidayCalendar} from '#services/settings'
 import {formatBaht, formatDay} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
+import {cancelDropped} from '../../fieldwork/engagement/step.actions.ts'
 import {reopenPlan} from '../../from-paper/decision-withdrawal.actions.ts'
 import {memorandum} from '../../memorandum.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
@@ -26,6 +27,7 @@ import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
 import {planEnded, proposePlan} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
+import {type DropRow, dropsOf} from './carry-over.store.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import {workingDaysOf} from './working-days.ts'
@@ -48,6 +50,8 @@ export const planApproval: ApprovalKind = {
     const [latest, ...earlier] = await editionsOfPlans(typing.db, [id])
     // this signature also confirms an earlier approval, of which there is neither name nor scan
     if (latest?.earlierOn) return ownDuty(typing)
+    // dropping an audit amends the plan of its year
+    if (latest && (await dropsOf(typing.db, latest.id)).length > 0) return ownDuty(typing)
     return whenAmended(
       typing,
       {subject: 'AnnualAuditPlan', table: 'annualAuditPlan', id},
@@ -55,7 +59,11 @@ export const planApproval: ApprovalKind = {
     )
   },
   propose: proposePlan,
-  ended: planEnded,
+  async ended(tx, id, ended) {
+    await planEnded(tx, id, ended)
+    const [latest] = await editionsOfPlans(tx.db, [id])
+    if (latest?.state === 'approved') await cancelDropped(tx, latest)
+  },
   reopen: reopenPlan,
 }
 
@@ -120,6 +128,7 @@ async function blocksOf(
   const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
   const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
   const left = await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom})
+  const dropped = await dropsOf(db, edition.id)
   return [
     ...(edition.changeReason ? [heading('เหตุผลที่แก้ไขแผน'), text(edition.changeReason)] : []),
     ...(edition.foundation ? [heading('หลักการและเหตุผล'), text(edition.foundation)] : []),
@@ -144,6 +153,7 @@ async function blocksOf(
     heading('รายการตรวจสอบ'),
     itemTable(items),
     ...detailsOf(items, names),
+    ...dropBlocks(dropped.map((each) => ({...each, agencyName: say(each.agencyId, each.agencyName)}))),
     ...leftOutBlocks(left.map((each) => ({...each, agencyName: say(each.agencyId, each.agencyName)}))),
   ]
 }
@@ -173,7 +183,7 @@ const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
   rows: [
     ...items.map((item, at) => [
       figure(String(at + 1)),
-      cell(item.what),
+      cell(item.carriedFromYear ? `${item.what} (${t('carryOver.from', {year: item.carriedFromYear})})` : item.what),
       cell(item.agencyName),
       cell(t(`audit.kind.${item.kind}`)),
       cell((JSON.parse(item.months) as number[]).map(monthWord).join(' ')),
@@ -221,4 +231,12 @@ function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {
       ]),
     },
   ]
+}
+
+function dropBlocks(dropped: DropRow[]): DocumentBlock[] {
+  const head = ['เรื่อง', 'หน่วยรับตรวจ', 'ปีงบประมาณ', 'เหตุผล'].map(cell)
+  const rows = dropped.map(({what, agencyName, fromYear, reason}) =>
+    [what, agencyName, `${fromYear}`, reason].map(cell),
+  )
+  return rows.length === 0 ? [] : [heading('งานค้างจากปีก่อนที่ขออนุมัติยกเลิก'), {kind: 'table', head, rows}]
 }

@@ -46,6 +46,7 @@ export async function editionsOfPlans(db: Reader, planIds: string[]): Promise<Pl
 /** Deletes a draft edition with its items. */
 export async function deleteEdition(db: Writer, id: string): Promise<void> {
   await db.deleteFrom('planOmission').where('editionId', '=', id).execute()
+  await db.deleteFrom('planDrop').where('editionId', '=', id).execute()
   await db.deleteFrom('planItem').where('editionId', '=', id).execute()
   await db.deleteFrom('planEdition').where('id', '=', id).where('state', '=', 'draft').execute()
 }
@@ -60,7 +61,7 @@ export const supersedeEditions = (db: Writer, {id, planId}: PlanEditionTable) =>
     .where('id', '<>', id)
     .execute()
 
-/** An item of the edition in force, by its lineage, with its plan. */
+/** An item of the edition in force, by its lineage, with its plan: the latest, if it was carried over. */
 export async function approvedItem(
   db: Reader,
   lineageId: string,
@@ -72,6 +73,7 @@ export async function approvedItem(
     .select('planEdition.planId')
     .where('planItem.lineageId', '=', lineageId)
     .where('planEdition.state', '=', 'approved')
+    .orderBy('planItem.carriedFromYear', 'desc')
     .executeTakeFirst()
   const plan = item && (await planById(db, item.planId))
   return plan && item && {plan, item}

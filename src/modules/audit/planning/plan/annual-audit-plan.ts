@@ -1,10 +1,24 @@
 // The annual audit plan of a fiscal year: its items, its capacity, and the high risks it leaves out. The governor
 // decides on each edition.
+import type {Translate} from '#core'
+import {type Day, fiscalYearOf, monthOf} from '#thai'
 
 export const planMatter = 'annual-audit-plan'
 
 export const plansPath = '/audit/plans'
 export const planPath = (id: string): string => `${plansPath}/${id}`
+export const carryOverPath = `${plansPath}/carry-over`
+export const planDraftPath = `${plansPath}/draft`
+
+/** From July on, the unit plans the coming fiscal year. */
+export const yearPlanned = (today: Day): number =>
+  fiscalYearOf(today) + (monthOf(today) >= 7 && monthOf(today) <= 9 ? 1 : 0)
+
+/** What the plan of `year`, approved on `day`, does with an audit that was left unfinished. */
+export type Fate = {outcome: 'carried' | 'dropped'; reason: string; year: number; day: Day}
+
+export const fateText = ({outcome, reason, ...values}: Fate, t: Translate): string =>
+  [t(`carryOver.fate.${outcome}`, values), reason].filter(Boolean).join(': ')
 
 /** The months in the order of a fiscal year. */
 export const fiscalMonths = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const

@@ -117,3 +117,15 @@ export const plansWith = (db: Reader, ability: Ability, thing: AuditableTable) =
     .where(visible(ability, 'read', 'AnnualAuditPlan', 'annualAuditPlan'))
     .orderBy('annualAuditPlan.fiscalYear', 'desc')
     .execute()
+
+export async function itemsInForce(db: Reader, unitId: string, year: number) {
+  const edition = await db
+    .selectFrom('planEdition')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select('planEdition.id')
+    .where('annualAuditPlan.unitId', '=', unitId)
+    .where('annualAuditPlan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .executeTakeFirst()
+  return edition ? itemsOf(db, edition.id) : []
+}

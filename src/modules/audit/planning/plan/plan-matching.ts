@@ -15,17 +15,20 @@ type Same = (now: Matched, before: Matched) => boolean
 const copied: Same = ({thing: now}, {thing: before}) => now !== null && now.copiedFrom === before?.id
 const typedAnew: Same = ({thing: now}, {thing: before}) =>
   now !== null && before !== null && sameness(now) === sameness(before)
-const sameText: Same = (now, before) => textOf(now) === textOf(before)
 
-const textOf = ({agencyId, what}: Matched): string => `${agencyId} ${what.replace(/\s/g, '')}`
+type Named = Pick<Matched, 'what' | 'agencyId'>
+
+export const isSameAudit = (now: Named, before: Named): boolean => textOf(now) === textOf(before)
+
+const textOf = ({agencyId, what}: Named): string => `${agencyId} ${what.replace(/\s/g, '')}`
 
 /** The criteria, the most reliable first. If an item has several audits, the one with the same text matches. */
 const signs: readonly Same[] = [
-  (now, before) => copied(now, before) && sameText(now, before),
+  (now, before) => copied(now, before) && isSameAudit(now, before),
   copied,
-  (now, before) => typedAnew(now, before) && sameText(now, before),
+  (now, before) => typedAnew(now, before) && isSameAudit(now, before),
   typedAnew,
-  sameText,
+  isSameAudit,
 ]
 
 /** The matching audit of last year for each of this year's. None is used twice. */

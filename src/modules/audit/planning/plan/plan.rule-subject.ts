@@ -99,7 +99,15 @@ export const planRuleSubject: RuleSubject = {
   },
   mend: (id, fact) => (fact === 'yearReportedOn' ? annualReportsPath : `${planPath(id)}${places[fact] ?? ''}`),
   touchedBy: {
-    hears: ['RiskAssessment', 'Auditable', 'AuditUnit', 'LongTermAuditPlan', 'Engagement', 'AnnualAuditReport'],
+    hears: [
+      'RiskAssessment',
+      'Auditable',
+      'AuditUnit',
+      'LongTermAuditPlan',
+      'Engagement',
+      'AnnualAuditReport',
+      'AnnualAuditPlan',
+    ],
     ids: allPlanIds,
   },
 }

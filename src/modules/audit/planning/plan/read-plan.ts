@@ -1,9 +1,10 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
+
 import {type Caller, can, type Deps, translator} from '#core'
-import {notFound, orNotFound} from '#lib'
+import {idsOf, notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
-import type {Lang} from '#thai'
+import {fiscalYearOf, type Lang} from '#thai'
 import {type Ctx, idParam, panelsOf} from '#web'
 import {approvalRefs} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
@@ -13,6 +14,7 @@ import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import type {PlanRead} from './annual-audit-plan.page.ts'
 import {editionsOfPlans, planOfYear, plans} from './annual-audit-plan.store.ts'
+import {dropsOf, engagementsOfLineages, fatesIn, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, leftOutOf, type PlanItemRow, thingsOfItems} from './plan-item.store.ts'
 import type {Matched} from './plan-matching.ts'
 import {basisOfYear} from './planning-basis.store.ts'
@@ -36,7 +38,8 @@ export async function readPlan(
   const editions = inspects ? all : all.filter(({state}) => state === 'approved')
   const edition = editions.find((each) => each.number === number) ?? editions[0]
   if (!edition) throw notFound()
-  const items = await itemsOf(db, edition.id)
+  const planned = await itemsOf(db, edition.id)
+  const items = inspects ? planned : await withoutSpecial(deps, plan, planned)
   const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
   const basis = await basisOfYear(db, plan.unitId, plan.fiscalYear)
   return {
@@ -52,6 +55,13 @@ export async function readPlan(
   }
 }
 
+/** Work that was ordered outside the plan is not made known to the agencies by being carried over. */
+async function withoutSpecial({db}: Deps, {unitId}: AnnualAuditPlanTable, items: PlanItemRow[]) {
+  const lineageIds = items.map(({lineageId}) => lineageId)
+  const engagementIds = idsOf(await engagementsOfLineages(db, unitId, lineageIds))
+  return items.filter(({lineageId}) => !engagementIds.includes(lineageId))
+}
+
 async function innerOf(
   deps: Deps,
   caller: Caller,
@@ -61,6 +71,7 @@ async function innerOf(
 ): Promise<PlanRead['inner']> {
   const {db} = deps
   const {unitId, fiscalYear: year} = plan
+  const today = deps.clock.today()
   const longTerm = await longTermPlansFor(db, unitId, year)
   const cited = edition.longTermPlanId ? await longTermPlanById(db, edition.longTermPlanId) : undefined
   return {
@@ -73,6 +84,9 @@ async function innerOf(
       : null,
     longTermThere: longTerm.length > 0,
     leftOut: await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom}),
+    drops: await dropsOf(db, edition.id),
+    fates: await fatesIn(db, unitId, year + 1),
+    unfinished: year < fiscalYearOf(today) ? [] : await unfinishedAudits(db, unitId, year, today),
     papers: await approvalRefs(db, 'AnnualAuditPlan', plan.id),
     panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
   }

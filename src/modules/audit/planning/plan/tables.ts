@@ -9,6 +9,7 @@ declare module '#core' {
     annualAuditPlan: AnnualAuditPlanTable
     planEdition: PlanEditionTable
     planItem: PlanItemTable
+    planDrop: PlanDropTable
     planOmission: {editionId: string; auditableId: string; reason: string}
   }
 }
@@ -78,7 +79,7 @@ export type PlanEditionTable = Approved &
 
 /**
  * `lineageId` is the same in all editions. `months` (1 to 12) and `auditors` (ids of officials) are JSON; the budget is
- * in satang.
+ * in satang. An item with `carriedFromYear` goes on with an unfinished audit, has its lineage, and says in `why` why.
  */
 export type PlanItemTable = {
   id: string
@@ -99,5 +100,17 @@ export type PlanItemTable = {
   orderedBy: string | null
   orderLetter: string | null
   orderedOn: string | null
+  carriedFromYear: number | null
   version: number
+}
+
+/** An unfinished audit of an earlier year that an edition gives up. */
+type PlanDropTable = {
+  id: string
+  editionId: string
+  lineageId: string
+  fromYear: number
+  what: string
+  agencyId: string
+  reason: string
 }

@@ -24,9 +24,9 @@ export const placeablesOf = (
 ): Placeable[] => [
   ...engagements.map((row) => ({
     value: `engagement.${row.id}`,
-    year: row.fiscalYear,
+    year: row.planYear,
     label: `${nameOf(row, t)} · ${row.title}`,
-    ...firstMonths(row.fiscalYear, row.months),
+    ...firstMonths(row.planYear, row.months),
     personDays: Math.max(1, row.personDays - row.placed),
   })),
   ...items.map((item) => ({

@@ -33,7 +33,7 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead &
     auditors,
     slots: await slotsOfYear(db, ability, unit.id, span),
     leaves: await leavesOf(db, idsOf(auditors), span),
-    toPlace: await engagementsToPlace(db, ability, unit.id, year),
+    toPlace: await engagementsToPlace(db, ability, unit.id, year, deps.clock.today()),
     unopened: await unopenedItems(db, unit.id, year),
     calendar: await holidayCalendar(db),
   }

@@ -1,8 +1,11 @@
 // What the schedule of a year needs besides its slots: the work still to be placed, planned and finished work by
 // quarter, and leave.
+
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {idsOf} from '#lib'
 import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/personnel'
-import type {Day} from '#thai'
+import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
 import type {Absence} from './leave.ts'
 import type {Span} from './working-time.ts'
@@ -12,38 +15,72 @@ const working = ['planned', 'notified', 'programme-approved', 'fieldwork'] as co
 
 /**
  * Engagements with work still to be done, in one year or in all. Each with the person-days placed so far and its months
- * in the plan in force.
+ * in the plan in force. One that was carried over has the days and months of its new plan, whose year is `planYear`.
  */
-export async function engagementsToPlace(db: Reader, ability: Ability, unitId: string, fiscalYear: number | null) {
+export async function engagementsToPlace(
+  db: Reader,
+  ability: Ability,
+  unitId: string,
+  year: number | null,
+  today: Day,
+) {
   const rows = await db
     .selectFrom('engagement')
-    .leftJoin('engagementSlot', 'engagementSlot.engagementId', 'engagement.id')
-    .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
-    .select(['engagement.personDays', 'engagement.planItemId'])
-    .select(({fn}) => fn.sum<number | string | null>('engagementSlot.personDays').as('placed'))
-    .select((select) =>
-      select
-        .selectFrom('planItem')
-        .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-        .select('planItem.months')
-        .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
-        .where('planEdition.state', '=', 'approved')
-        .as('months'),
-    )
-    .where('engagement.unitId', '=', unitId)
-    .where('engagement.state', 'in', working)
+    .select(['id', 'title', 'number', 'fiscalYear', 'personDays', 'planItemId', 'startedOn', 'state'])
+    .where('unitId', '=', unitId)
+    .where('state', 'in', [...working, 'draft-report', 'response'])
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
-    .$if(fiscalYear !== null, (query) => query.where('engagement.fiscalYear', '=', fiscalYear ?? 0))
-    .groupBy(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
-    .groupBy(['engagement.personDays', 'engagement.planItemId'])
-    .orderBy('engagement.fiscalYear', 'desc')
-    .orderBy('engagement.number')
+    .orderBy('fiscalYear', 'desc')
+    .orderBy('number')
     .execute()
-  return rows.map(({months, placed, ...row}) => ({
-    ...row,
-    placed: Number(placed ?? 0),
-    months: months ? (JSON.parse(months) as number[]) : [],
-  }))
+  const items = await plannedTimes(db, rows.map(planLineageOf))
+  const slots = await slotsWithUse(db, idsOf(rows))
+  return rows.flatMap(({startedOn, state, ...row}) => {
+    const item = items.find(({lineageId}) => lineageId === planLineageOf(row))
+    const carried = item && item.fiscalYear > row.fiscalYear ? item : null
+    const planYear = carried?.fiscalYear ?? row.fiscalYear
+    // what last year left open is the running year's work, carried over or not
+    const isOfYear = year === null || planYear === year || (planYear === year - 1 && year === fiscalYearOf(today))
+    if (!isOfYear || !(carried || working.some((each) => each === state))) return []
+    const placed = slots
+      .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
+      // a slot that ended before fieldwork began, without an hour recorded in it, passed unused
+      .filter(({toDay, isWorked}) => toDay >= (startedOn ?? today) || Number(isWorked))
+      .reduce((sum, {personDays}) => sum + personDays, 0)
+    const months = item && planYear === (year ?? planYear) ? item.months : []
+    return [{...row, planYear, placed, personDays: (carried ?? row).personDays, months}]
+  })
+}
+
+const slotsWithUse = (db: Reader, engagementIds: string[]) =>
+  db
+    .selectFrom('engagementSlot as slot')
+    .select(['slot.engagementId', 'slot.toDay', 'slot.personDays'])
+    .select(({exists, selectFrom}) =>
+      exists(
+        selectFrom('workHours')
+          .select('workHours.id')
+          .whereRef('workHours.engagementId', '=', 'slot.engagementId')
+          .whereRef('workHours.officialId', '=', 'slot.officialId')
+          .whereRef('workHours.workedOn', '>=', 'slot.fromDay')
+          .whereRef('workHours.workedOn', '<=', 'slot.toDay'),
+      ).as('isWorked'),
+    )
+    .where('slot.engagementId', 'in', ['', ...engagementIds])
+    .execute()
+
+/** The months (1 to 12) and days that the plans in force give these audits, the latest year first. */
+export async function plannedTimes(db: Reader, lineageIds: string[]) {
+  const rows = await db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select(['planItem.lineageId', 'planItem.months', 'planItem.personDays', 'annualAuditPlan.fiscalYear'])
+    .where('planItem.lineageId', 'in', ['', ...lineageIds])
+    .where('planEdition.state', '=', 'approved')
+    .orderBy('annualAuditPlan.fiscalYear', 'desc')
+    .execute()
+  return rows.map((row) => ({...row, months: JSON.parse(row.months) as number[]}))
 }
 
 export type ToPlace = Awaited<ReturnType<typeof engagementsToPlace>>[number]

@@ -8,8 +8,8 @@ import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagem
 import {impairmentsOf} from '../../fieldwork/team/impairment.store.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
-import {leavesOf} from './schedule.store.ts'
-import {lockAuditor, lookBackEnds, plannedMonths, slots, slotsAround, slotsOf, teamFrom} from './slot.store.ts'
+import {leavesOf, plannedTimes} from './schedule.store.ts'
+import {lockAuditor, lookBackEnds, slots, slotsAround, slotsOf, teamFrom} from './slot.store.ts'
 import {
   type Accepted,
   type Around,
@@ -84,11 +84,15 @@ async function aroundOf(
   movedIds: readonly string[],
 ): Promise<Around> {
   const months = {fromDay: monthAround(slot.fromDay).fromDay, toDay: monthAround(slot.toDay).toDay}
+  const times = await plannedTimes(tx.db, [planItemId ?? id])
+  const planned =
+    times.find((each) => each.fiscalYear <= fiscalYearOf(slot.fromDay)) ??
+    times.find((each) => each.fiscalYear === fiscalYear)
   return {
     name: (await nameOf(tx, slot)).auditor ?? '',
     engagementId: id,
-    fiscalYear,
-    plannedMonths: await plannedMonths(tx.db, planItemId),
+    fiscalYear: Math.max(fiscalYear, planned?.fiscalYear ?? 0),
+    plannedMonths: planned?.months ?? null,
     specialDueOn,
     slots: (await slotsAround(tx.db, slot.officialId, months)).filter((row) => !movedIds.includes(row.id)),
     leaves: await leavesOf(tx.db, [slot.officialId], months),

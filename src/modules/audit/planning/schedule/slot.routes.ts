@@ -203,7 +203,8 @@ async function readChoices(ctx: Ctx, deps: Deps) {
   const unopened = []
   for (const year of new Set([first, now, now + 1]))
     unopened.push(...(await unopenedItems(db, unit.id, year)).map((row) => ({...row, year})))
-  const placeables = placeablesOf(await engagementsToPlace(db, ability, unit.id, null), unopened, translatorFor(ctx))
+  const toPlace = await engagementsToPlace(db, ability, unit.id, null, clock.today())
+  const placeables = placeablesOf(toPlace, unopened, translatorFor(ctx))
   const offer = {unitId: unit.id, year: first, placeables, auditors: await auditorsOf(ctx, deps, unit.id)}
   return {...offer, ...(await teamValues(ctx, deps, offer))}
 }

@@ -106,19 +106,6 @@ export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Sp
     .orderBy('engagementSlot.fromDay')
     .execute()
 
-/** The months (1 to 12) of an item in the plan in force. Null if that plan does not contain it. */
-export async function plannedMonths(db: Reader, lineageId: string | null): Promise<number[] | null> {
-  if (lineageId === null) return null
-  const row = await db
-    .selectFrom('planItem')
-    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-    .select('planItem.months')
-    .where('planItem.lineageId', '=', lineageId)
-    .where('planEdition.state', '=', 'approved')
-    .executeTakeFirst()
-  return row ? (JSON.parse(row.months) as number[]) : null
-}
-
 /** The members of an engagement's team on a day or later. */
 export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
   db

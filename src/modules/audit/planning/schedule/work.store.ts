@@ -4,27 +4,15 @@ import {type Ability, type Reader, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
-import {itemsOf, type PlanItemRow} from '../plan/plan-item.store.ts'
+import {itemsInForce, type PlanItemRow} from '../plan/plan-item.store.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 
-async function itemsInForce(db: Reader, unitId: string, year: number) {
-  const edition = await db
-    .selectFrom('planEdition')
-    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
-    .select('planEdition.id')
-    .where('annualAuditPlan.unitId', '=', unitId)
-    .where('annualAuditPlan.fiscalYear', '=', year)
-    .where('planEdition.state', '=', 'approved')
-    .executeTakeFirst()
-  return edition ? itemsOf(db, edition.id) : []
-}
-
-/** Those of the year before can have slots in this one. */
+/** Those of earlier years can have slots in this one. */
 const openEngagements = (db: Reader, ability: Ability, unitId: string, year: number) =>
   db
     .selectFrom('engagement')
     .where('engagement.unitId', '=', unitId)
-    .where('engagement.fiscalYear', 'in', [year - 1, year])
+    .where('engagement.fiscalYear', '<=', year)
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
 
@@ -42,7 +30,7 @@ export type WorkRow = Awaited<ReturnType<typeof worksOfYear>>[number]
 export async function worksOfYear(db: Reader, ability: Ability, unitId: string, year: number, today: Day) {
   const items = await itemsInForce(db, unitId, year)
   const unopened = new Set((await unopenedItems(db, unitId, year)).map(({lineageId}) => lineageId))
-  const toPlace = await engagementsToPlace(db, ability, unitId, year)
+  const toPlace = await engagementsToPlace(db, ability, unitId, year, today)
   const open = openEngagements(db, ability, unitId, year)
   const members = await open
     .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
@@ -57,7 +45,7 @@ export async function worksOfYear(db: Reader, ability: Ability, unitId: string, 
     .execute()
   return [
     ...engagements.map(withAgency).map(({planItemId, ...row}) => {
-      const planned = plannedOf(items.find(({lineageId}) => lineageId === planItemId))
+      const planned = plannedOf(items.find(({lineageId}) => lineageId === (planItemId ?? row.id)))
       const own = members.filter(({engagementId}) => engagementId === row.id)
       const days = toPlace.find(({id}) => id === row.id)
       return {

@@ -1,0 +1,47 @@
+import {type Ability, can, type Reader} from '#core'
+import type {PageReader, Panel} from '#web'
+import {inspectedFindingsOf} from '../../follow-up/finding/finding.store.ts'
+import {findingPath} from '../../follow-up/finding/finding.ts'
+import {isFollowedUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {programmePath} from '../programme/procedure.ts'
+import {reportPath} from '../report/report.ts'
+import {isReportedOnPaper} from './at-report.ts'
+import {auditsOfSameSubject} from './earlier.store.ts'
+import {engagementPath, isOver} from './engagement.ts'
+import type {EngagementFile} from './read-engagement.ts'
+import type {EngagementTable} from './tables.ts'
+
+/** Until a repeat audit is reported: the last report on its subject, and what is open from any audit of it. */
+export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability, t}: PageReader): Promise<Panel[]> {
+  const {engagement, procedures} = file
+  if (engagement.reportSubmittedOn !== null || isOver(engagement)) return []
+  const earlier = await auditsOfSameSubject(db, ability, engagement)
+  const [last] = earlier
+  if (!last) return []
+  const findings = await Promise.all(earlier.map(({id}) => inspectedFindingsOf(db, ability, id)))
+  const isOnPaper = isReportedOnPaper(last)
+  const copies = procedures.length === 0 && can(ability, 'work', 'Engagement', engagement)
+  const model = {
+    report: t('engagement.last.report', {
+      number: last.number,
+      year: last.fiscalYear,
+      day: last.reportSubmittedOn ?? '',
+    }),
+    href: isOnPaper ? engagementPath(last.id) : reportPath(last.id),
+    conclusion: last.conclusion,
+    findings: findings
+      .flat()
+      .filter(isFollowedUp)
+      .map(({id, title}) => ({title, href: findingPath(id)})),
+    none: t(isOnPaper ? 'engagement.last.onPaper' : 'engagement.last.none'),
+    programme: copies ? programmePath(engagement.id) : null,
+  }
+  return [{view: 'audit/engagement/_last', model}]
+}
+
+/** The last audit's scope, criteria and risks, for a form of an engagement that has none of them yet. */
+export async function lastScope(db: Reader, ability: Ability, engagement: EngagementTable) {
+  if (engagement.scope ?? engagement.criteria ?? engagement.risks) return null
+  const [last] = await auditsOfSameSubject(db, ability, engagement)
+  return last ? {scope: last.scope, criteria: last.criteria, risks: last.risks} : null
+}

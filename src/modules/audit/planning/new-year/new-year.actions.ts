@@ -1,0 +1,172 @@
+import {differs, type Tx, translator} from '#core'
+import {conflict, idsOf, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {field, type Input, rowField} from '#web'
+import {problemAt} from '#web/fields'
+import type {AuditKind} from '../../audit-kind.ts'
+import {addItem, beginEdition, draftOf, leaveOut, makePlan, removeItem} from '../plan/annual-audit-plan.actions.ts'
+import {editions, editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
+import {fiscalMonths} from '../plan/annual-audit-plan.ts'
+import {drops, engagementsOfLineages, type UnfinishedAudit} from '../plan/carry-over.store.ts'
+import {deleteOmission, items, itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
+import {isSameAudit} from '../plan/plan-matching.ts'
+import {carryScores} from '../risk/risk-assessment.actions.ts'
+import {copyFromLastYear} from '../universe/auditable.actions.ts'
+import {auditorsOf, type NewYear, type NewYearRead, readNewYear} from './new-year.store.ts'
+import {presentAuditors, suggestedItems} from './suggestions.ts'
+
+const thai = translator('th')
+
+/** A new plan, whose capacity is worked out as last year's was. */
+async function planAsLastYear(tx: Tx, {unitId, year}: NewYear): Promise<string> {
+  const id = await makePlan(tx, unitId, year)
+  const lastPlan = await planOfYear(tx.db, unitId, year - 1)
+  const last = (await editionsOfPlans(tx.db, lastPlan ? [lastPlan.id] : [])).find(({state}) => state === 'approved')
+  if (!last) return id
+  const {leaveDays, trainingDays, otherDays, reserveDays, reserveBudget} = last
+  const {edition} = await draftOf(tx, id)
+  const days = {leaveDays, trainingDays, otherDays, reserveDays, reserveBudget}
+  if (differs(edition, days)) await editions.change(tx, edition, days, 'foundation-settled')
+  return id
+}
+
+/** Locks the year's draft, after making the plan and its universe if there are none. @throws Refusal conflict */
+async function openDraft(tx: Tx, before: NewYearRead) {
+  const {edition} = await draftOf(tx, before.edition?.planId ?? (await planAsLastYear(tx, before)))
+  if (before.copiesUniverse) await copyFromLastYear(tx, before.unitId, before.year)
+  return {...(await readNewYear(tx.db, tx.ability, before, tx.today)), edition}
+}
+type Draft = Awaited<ReturnType<typeof openDraft>>
+
+const ifCarried = {optional: true, neededWhen: 'carryOver.ifCarried'} as const
+
+export const decisionFields = {
+  outcome: field.radios(['carried', 'dropped', 'open'], 'carryOver.outcome', {label: 'carryOver.field.outcome'}),
+  personDays: field.integer(1, 2000, {label: 'carryOver.field.personDays', ...ifCarried}),
+  months: field.checkboxes(fiscalMonths.map(String), 'audit.month', {
+    label: 'audit.planForm.item.months',
+    width: 'short',
+    ...ifCarried,
+  }),
+  reason: field.textarea(4000, {label: 'trail.reason', optional: true, neededWhen: 'carryOver.ifOwn', rows: 2}),
+}
+type Decision = Input<typeof decisionFields> & {key: string}
+
+/** The item that somebody has typed or imported for the same audit. It becomes the carried one. */
+export const twinOf = ({planned}: NewYearRead, audit: UnfinishedAudit) =>
+  audit.carried || audit.isFieldworkOver
+    ? undefined
+    : planned.find((item) => item.carriedFromYear === null && isSameAudit(item, audit))
+
+export function checkDecision({key, outcome, ...input}: Decision, audit: UnfinishedAudit): Problem[] {
+  const faults: [isWrong: boolean, field: string, key: string][] = [
+    [(outcome === 'carried' || outcome === 'dropped') && input.reason === null, 'reason', 'carryOver.problem.reason'],
+    [outcome === 'carried' && input.personDays === null, 'personDays', 'form.required'],
+    [outcome === 'carried' && input.months?.length === 0, 'months', 'audit.problem.month'],
+    [outcome === 'dropped' && audit.isFieldworkOver, 'outcome', 'carryOver.problem.reportOwed'],
+  ]
+  return faults.flatMap(([isWrong, name, message]) => (isWrong ? problemAt(rowField(name, key), message) : []))
+}
+
+const columnsOf = ({personDays, months, reason}: Decision) => ({
+  personDays: personDays ?? 1,
+  months: JSON.stringify(fiscalMonths.filter((month) => months.includes(String(month)))),
+  why: reason,
+})
+
+function isChange(decision: Decision, {carried, drop, isDecided}: UnfinishedAudit): boolean {
+  if (decision.outcome === 'carried') return !carried || differs(carried, columnsOf(decision))
+  return decision.outcome === 'dropped' ? drop?.reason !== decision.reason : isDecided
+}
+
+const auditOf = ({unfinished}: NewYearRead, {key}: Decision) => orNotFound(unfinished.find(({id}) => id === key))
+
+/**
+ * Writes into the draft of the year's plan what becomes of unfinished audits. An approved plan gets a new edition.
+ * @returns the plan's id; null if nothing changes
+ * @throws Refusal invalid; conflict: the plan awaits a decision, or somebody else has decided meanwhile
+ */
+export async function decideUnfinished(tx: Tx, before: NewYearRead, decisions: Decision[]): Promise<string | null> {
+  const changes = decisions.filter((each) => isChange(each, auditOf(before, each)))
+  if (changes.length === 0) return null
+  if (before.edition?.state === 'approved' || before.edition?.state === 'rejected')
+    await beginEdition(tx, before.edition.planId, {reason: thai('carryOver.changeReason')})
+  const draft = await openDraft(tx, before)
+  const {planId, unitId, id: editionId} = draft.edition
+  const event = {subjectId: planId, unitId}
+  const problems: Problem[] = []
+  for (const decision of changes) {
+    const audit = auditOf(draft, decision)
+    if (audit.isDecided !== auditOf(before, decision).isDecided) throw conflict('refusal.changed')
+    const {outcome} = decision
+    const drop = audit.drop && (await drops.locked(tx, audit.drop.id, null))
+    if (drop && outcome !== 'dropped') await drops.remove(tx, drop, 'drop-withdrawn', event)
+    if (audit.carried && outcome !== 'carried') await removeItem(tx, planId, audit.carried.id)
+    if (outcome === 'carried') problems.push(...(await carry(tx, draft, audit, decision)))
+    if (outcome !== 'dropped') continue
+    const reason = decision.reason ?? ''
+    const {id: lineageId, fromYear, agencyId} = audit
+    const row = {editionId, lineageId, fromYear, what: nameInPlan(audit), agencyId, reason}
+    await drops.put(tx, drop, row, 'audit-dropped', {...event, reason})
+  }
+  if (problems.length > 0) throw invalid(problems)
+  return planId
+}
+
+/** The title of work outside the plan may name a suspect, and a plan outlasts the audit's file. */
+const nameInPlan = ({what, engagement}: UnfinishedAudit): string =>
+  engagement?.planItemId === null
+    ? thai('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})
+    : what
+
+async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Decision): Promise<Problem[]> {
+  const {planId, unitId, id: editionId} = draft.edition
+  const event = {subjectId: planId, unitId}
+  const planned = await itemsOf(tx.db, editionId)
+  const twin = twinOf({...draft, planned}, audit)
+  if (twin && (await engagementsOfLineages(tx.db, unitId, [twin.lineageId])).some((each) => !each.cancelledOn))
+    return [problemAt(rowField('outcome', audit.id), 'carryOver.problem.twinOpened')]
+  const columns = {...columnsOf(decision), lineageId: audit.id, carriedFromYear: audit.fromYear}
+  const there = audit.carried ?? twin
+  if (there) {
+    await items.change(tx, await items.locked(tx, there.id, null), columns, 'audit-carried', event)
+    return []
+  }
+  const {item, engagement, agencyId} = audit
+  const thing = item && draft.thingOf(item)
+  if (thing) await deleteOmission(tx.db, editionId, thing.id)
+  const row = {
+    ...{editionId, agencyId, ...columns},
+    position: (planned.at(-1)?.position ?? 0) + 1,
+    what: nameInPlan(audit),
+    auditableId: thing?.id ?? null,
+    kind: item?.kind ?? engagement?.kind ?? 'compliance',
+    objective: item?.objective ?? thai('carryOver.objective'),
+    times: 1,
+    auditors: JSON.stringify(presentAuditors(draft, await auditorsOf(tx.db, audit, tx.today))),
+    budget: engagement?.startedOn ? 0 : (item?.budget ?? 0),
+    orderedBy: item?.orderedBy ?? null,
+    orderLetter: item?.orderLetter ?? null,
+    orderedOn: item?.orderedOn ?? null,
+  }
+  await items.add(tx, row, 'audit-carried', event)
+  return []
+}
+
+type Drafting = {items: string[]; scoresReason: string | null; omissionReason: string | null}
+
+/** Adds the ticked suggestions to the year's draft. @returns the plan's id @throws Refusal invalid, conflict */
+export async function draftPlan(tx: Tx, before: NewYearRead, input: Drafting): Promise<string> {
+  const draft = await openDraft(tx, before)
+  const {unitId, year, edition, basis} = draft
+  const ticked = suggestedItems(draft).filter(({id}) => input.items.includes(id))
+  if (ticked.length < input.items.length) throw invalidField('items', 'planDraft.problem.gone')
+  if (input.scoresReason)
+    await carryScores(tx, unitId, {year, things: idsOf(draft.scoresToCarry), reason: input.scoresReason})
+  const unordered = {orderedBy: null, orderLetter: null, orderedOn: null, version: 0}
+  for (const {values} of ticked)
+    await addItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, ...unordered})
+  if (input.omissionReason)
+    for (const {id, reason} of await leftOutOf(tx.db, edition.id, {unitId, year, highFrom: basis.highFrom}))
+      if (reason === null) await leaveOut(tx, edition.planId, id, {reason: input.omissionReason})
+  return edition.planId
+}

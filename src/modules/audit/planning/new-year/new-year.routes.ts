@@ -1,0 +1,164 @@
+// The two forms that begin a year's plan, in either order: unfinished audits, and the draft.
+import {can, type Deps, type Translate} from '#core'
+import {conflict, notFound} from '#lib'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, field, formGroup, type Routes} from '#web'
+import {anyTicked, optionalText} from '#web/fields'
+import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
+import {byRow, inSections, jointVersion, numberedRows, recordOf, requireSeen} from '../../fieldwork/stage/stage-form.ts'
+import {loadOwnUnit} from '../../load-own-unit.ts'
+import {requireAuditors, toItems, toUniverse} from '../../set-up.ts'
+import {carryOverPath, planDraftPath, planPath, plansPath, yearPlanned} from '../plan/annual-audit-plan.ts'
+import {checkDecision, decideUnfinished, decisionFields, draftPlan, twinOf} from './new-year.actions.ts'
+import {daysLeftOf, type NewYearRead, readNewYear} from './new-year.store.ts'
+import {monthsLeft, sourceOf, suggestedItems} from './suggestions.ts'
+
+/** Only this fiscal year and the next are planned so. */
+async function loadYear(ctx: Ctx, deps: Deps): Promise<NewYearRead> {
+  const unitId = await loadOwnUnit(deps, 'draft', 'AnnualAuditPlan')(ctx)
+  const today = deps.clock.today()
+  const year = Number(ctx.state.body.year || ctx.query.year || yearPlanned(today))
+  if (year !== fiscalYearOf(today) && year !== fiscalYearOf(today) + 1) throw notFound()
+  return readNewYear(deps.db, ctx.state.caller.ability, {unitId, year}, today)
+}
+
+const yearField = field.hidden(optionalText(4))
+
+const formsOf = (router: Routes, deps: Deps, messages: string) =>
+  formGroup<NewYearRead>(router, deps, {
+    messages,
+    keyOf: () => messages,
+    above: ({edition, year}, t) => [
+      {label: t('audit.plan.many'), href: plansPath},
+      ...(edition ? [{label: t('audit.plan.ofYear', {year}), href: planPath(edition.planId)}] : []),
+    ],
+  })
+
+async function loadUnfinished(ctx: Ctx, deps: Deps) {
+  const read = await loadYear(ctx, deps)
+  const audits = await Promise.all(
+    read.unfinished.map(async (audit, at) => ({
+      ...audit,
+      number: at + 1,
+      twin: twinOf(read, audit),
+      daysLeft: await daysLeftOf(deps.db, audit, read.year),
+    })),
+  )
+  return {...read, audits, version: jointVersion(audits.map(({id, carried, drop}) => [id, carried, drop]))}
+}
+type Unfinished = Awaited<ReturnType<typeof loadUnfinished>>
+
+function sectionsOf({audits}: Unfinished, t: Translate) {
+  if (audits.length === 0) return [{title: t('carryOver.all'), fields: [], note: t('carryOver.none')}]
+  return [
+    {title: t('carryOver.all'), fields: ['reason']},
+    ...audits.map(({id, number, what, agencyName, fromYear, engagement, twin, isOutdated}) => ({
+      title: `${number}. ${what}`,
+      fields: [id],
+      note: [
+        agencyName,
+        t('audit.year', {year: fromYear}),
+        t(engagement ? `engagement.state.${engagement.state}` : 'annualReport.outcome.notBegun'),
+        ...(twin ? [t('carryOver.twin')] : []),
+        ...(isOutdated ? [t('carryOver.outdated')] : []),
+      ].join(' · '),
+      links: engagement ? [{label: t('engagement.one'), href: engagementPath(engagement.id)}] : [],
+    })),
+  ]
+}
+
+const withReason = <Row extends {reason: string | null}>(rows: Row[], reason: string | null = null): Row[] =>
+  rows.map((row) => ({...row, reason: row.reason ?? reason}))
+
+export function carryOverRoutes(router: Routes, deps: Deps): void {
+  const form = formsOf(router, deps, 'carryOver')
+  form('carryOver', {
+    path: carryOverPath,
+    load: (ctx: Ctx) => loadUnfinished(ctx, deps),
+    requireOpen({edition}) {
+      if (edition?.state === 'proposed') throw conflict('carryOver.problem.proposed', toItems(planPath(edition.planId)))
+    },
+    fields: {
+      year: yearField,
+      reason: field.textarea(4000, {optional: true, help: true, rows: 2}),
+      decisions: numberedRows(decisionFields),
+    },
+    adapt: ({audits}) => ({decisions: numberedRows(decisionFields, audits)}),
+    values: (read) => ({
+      year: read.year,
+      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft}) => {
+        const item = carried ?? twin
+        // what was left open at an earlier saving stays so
+        const isOpen = !carried && read.audits.some(({isDecided}) => isDecided)
+        return {
+          outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
+          personDays: item?.personDays ?? daysLeft,
+          months: item ? JSON.parse(item.months) : monthsLeft(read).slice(0, 3),
+          reason: carried?.why ?? drop?.reason,
+        }
+      }),
+    }),
+    version: (read) => read.version,
+    lead: ({year}) => ({year}),
+    ...inSections(sectionsOf),
+    check: ({decisions = [], reason}, {audits}) =>
+      withReason(decisions, reason).flatMap((each) => checkDecision(each, recordOf(audits, each.key))),
+    run(tx, read, {decisions, reason}, {version}) {
+      requireSeen(read, version)
+      return decideUnfinished(tx, read, withReason(decisions, reason))
+    },
+    redirect: (id) => (id ? planPath(id) : plansPath),
+    flash: (id) => (id ? 'carryOver.said' : 'carryOver.unchanged'),
+  })
+}
+
+const optionsOf = (read: NewYearRead, t: Translate) =>
+  suggestedItems(read).map(({id, source, values, isUnfinished}) => ({
+    value: id,
+    label: values.what,
+    help: [
+      read.agencies.get(values.agencyId)?.name,
+      sourceOf(source, t),
+      t(`audit.kind.${values.kind}`),
+      values.months.map((month) => t(`audit.month.${month}`)).join(' '),
+      t('audit.plan.days', {count: values.personDays}),
+      ...(isUnfinished ? [t('planDraft.unfinished')] : []),
+    ].join(' · '),
+  }))
+
+export function planDraftRoutes(router: Routes, deps: Deps): void {
+  const form = formsOf(router, deps, 'planDraft')
+  const reason = field.textarea(2000, {optional: true, help: true, rows: 2})
+  form('planDraft', {
+    path: planDraftPath,
+    load: (ctx: Ctx) => loadYear(ctx, deps),
+    requireOpen(read, ctx) {
+      const {edition, things, year} = read
+      if (edition && edition.state !== 'draft')
+        throw conflict('audit.problem.notADraft', toItems(planPath(edition.planId)))
+      if (things.length + suggestedItems(read).length === 0)
+        throw conflict('planDraft.problem.nothing', toUniverse(year))
+      return requireAuditors(deps)(read, ctx)
+    },
+    fields: {
+      year: yearField,
+      scoresReason: reason,
+      items: field.custom({kind: 'checkboxes', help: true, optional: true}, anyTicked()),
+      omissionReason: reason,
+    },
+    widgets(read, t, {state}) {
+      const {unitId, scoresToCarry} = read
+      const carries = scoresToCarry.length > 0 && can(state.caller.ability, 'conclude', 'RiskAssessment', {unitId})
+      const options = optionsOf(read, t)
+      return {
+        items: options.length > 0 ? {options} : null,
+        scoresReason: carries ? {values: {number: scoresToCarry.length}} : null,
+      }
+    },
+    values: ({year}) => ({year}),
+    suggest: (read) => ({items: suggestedItems(read).flatMap(({id, isTicked}) => (isTicked ? id : []))}),
+    lead: ({year}) => ({year}),
+    run: (tx, read, input) => draftPlan(tx, read, input),
+    redirect: planPath,
+  })
+}

@@ -1,0 +1,104 @@
+// The items that a new plan is offered, from the long-term plan, the high risks and last year's plan.
+import {type Translate, translator} from '#core'
+import {fiscalYearOf, monthOf} from '#thai'
+import type {AuditableTable} from '../../tables.ts'
+import {fiscalMonths} from '../plan/annual-audit-plan.ts'
+import {isSameAudit} from '../plan/plan-matching.ts'
+import {lineageOf} from '../universe/auditable.ts'
+import type {NewYearRead} from './new-year.store.ts'
+
+/** For an audit that last year's plan did not have, in a unit without such a plan. */
+const usualPersonDays = 20
+
+/** What goes into the plan is Thai, whatever the reader's language. */
+const thai = translator('th')
+
+export const monthsLeft = ({year, today}: NewYearRead): number[] =>
+  fiscalMonths.slice(fiscalYearOf(today) < year ? 0 : (monthOf(today) + 2) % 12)
+
+/** Those of them who are still in the unit, or else all who are. */
+export function presentAuditors({auditorIds}: NewYearRead, ids: string[]): string[] {
+  const present = auditorIds.filter((id) => ids.includes(id))
+  return present.length > 0 ? present : auditorIds
+}
+
+type Source = 'longTerm' | 'risk' | 'lastYear'
+type Subject = {what: string; agencyId: string; auditableId: string | null; kind: string | null}
+type Candidate = Subject & {id: string; source: Source; thing: AuditableTable | undefined; why?: string | null}
+
+export const sourceOf = (source: Source, t: Translate): string => t(`planDraft.source.${source}`)
+
+/** A high risk has no kind of audit, so any audit of its subject covers it. */
+const covers = ({thingOf}: NewYearRead, item: Subject, candidate: Candidate): boolean =>
+  isSameAudit(item, candidate) ||
+  (candidate.thing !== undefined && thingOf(item) === candidate.thing && (candidate.kind ?? item.kind) === item.kind)
+
+function candidatesOf(read: NewYearRead): Candidate[] {
+  const {year, things, thingOf, lastScoreOf, basis, agencies} = read
+  const riskOf = (thing: AuditableTable) => thing.risk ?? lastScoreOf(thing)?.risk ?? 0
+  const longTerm = read.longTermItems
+    .filter(({years}) => JSON.parse(years).includes(year))
+    .map((item): Candidate => ({...item, source: 'longTerm', thing: thingOf(item)}))
+  const isNew = (candidate: Candidate) => !longTerm.some((item) => covers(read, item, candidate))
+  const high = things.filter((thing) => riskOf(thing) >= basis.highFrom).sort((a, b) => riskOf(b) - riskOf(a))
+  // an order was for its own year, and what was carried into that year belongs to the one before
+  const repeated = read.lastItems
+    .filter(({orderedBy, carriedFromYear}) => orderedBy === null && carriedFromYear === null)
+    .map((item): Candidate => {
+      const thing = thingOf(item)
+      return {...item, why: null, thing, source: thing && high.includes(thing) ? 'risk' : 'lastYear'}
+    })
+  const risky = high
+    .filter((thing) => !repeated.some((each) => each.thing === thing))
+    .map((thing): Candidate => {
+      const subject = {what: thing.name.slice(0, 240), agencyId: thing.agencyId, auditableId: null, kind: null}
+      return {...subject, id: lineageOf(thing), source: 'risk', thing}
+    })
+  return [...longTerm, ...[...risky, ...repeated].filter(isNew)].filter(
+    ({agencyId, thing}) => agencies.get(agencyId)?.closedOn === null && thing?.withinRemit !== 0,
+  )
+}
+
+/** Without what the plan has already. An audit keeps last year's values; a new one goes into the emptiest month. */
+export function suggestedItems(read: NewYearRead) {
+  const {year, planned, lastItems, unfinished, omissions} = read
+  const open = monthsLeft(read)
+  const load = new Map<number, number>()
+  function book(months: number[], personDays: number) {
+    for (const month of months) load.set(month, (load.get(month) ?? 0) + personDays / months.length)
+  }
+  for (const {months, personDays} of planned) book(JSON.parse(months), personDays)
+  const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
+  // an audit that only owes its report does not stand for the new year's
+  const toCome = planned.filter(({lineageId}) => !unfinished.some((it) => it.id === lineageId && it.isFieldworkOver))
+  return candidatesOf(read).flatMap((candidate) => {
+    const {id, source, thing, agencyId} = candidate
+    const isIt = (item: Subject | undefined) => item !== undefined && covers(read, item, candidate)
+    const leftover = unfinished.find(({item}) => isIt(item))
+    const what = leftover?.isFieldworkOver
+      ? thai('planDraft.ofYear', {what: candidate.what.slice(0, 210), year})
+      : candidate.what
+    if (toCome.some((item) => isIt(item) || isSameAudit(item, {what, agencyId}))) return []
+    const last = lastItems.find((item) => item.id === id) ?? lastItems.find(isIt)
+    const asLast = open.filter((month) => JSON.parse(last?.months ?? '[]').includes(month))
+    const months =
+      asLast.length > 0 ? asLast : open.toSorted((a, b) => (load.get(a) ?? 0) - (load.get(b) ?? 0)).slice(0, 1)
+    const personDays = last?.personDays ?? days[Math.floor(days.length / 2)] ?? usualPersonDays
+    book(months, personDays)
+    const kind = candidate.kind ?? 'compliance'
+    const isUnfinished = leftover !== undefined && !leftover.isFieldworkOver
+    const isLeftOut = omissions.some(({auditableId}) => auditableId === thing?.id)
+    const values = {
+      ...{what, agencyId, kind, months, personDays},
+      auditableId: thing?.id ?? null,
+      objective: last?.objective ?? thai('planDraft.objective', {what, kind: thai(`audit.kind.${kind}`)}),
+      why: candidate.why ?? sourceOf(source, thai),
+      times: last?.times ?? 1,
+      auditors: presentAuditors(read, JSON.parse(last?.auditors ?? '[]')),
+      budget: last?.budget ?? 0,
+    }
+    // a long-term plan says itself which audits come again
+    const isWanted = source !== 'lastYear' || read.longTermItems.length === 0
+    return [{id, source, values, isUnfinished, isTicked: isWanted && !isUnfinished && !isLeftOut}]
+  })
+}
