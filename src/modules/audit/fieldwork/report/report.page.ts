@@ -3,7 +3,7 @@ import {stateBadge as decisionBadge, decisionPath, isIssuedState} from '#service
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
-import {findingsOfPath, findingsPath, longParts} from '../../follow-up/finding/finding.ts'
+import {findingsOfPath, findingsPath, shownParts} from '../../follow-up/finding/finding.ts'
 import {findingsOfEngagement} from '../../follow-up/finding/finding-list.page.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {EngagementReportTable} from '../../tables.ts'
@@ -73,7 +73,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
       .filter(({state}) => state !== 'withdrawn')
       .map((row) => ({
         name: t('finding.numbered', {number: row.number, title: row.title}),
-        parts: longParts
+        parts: shownParts
           .filter((part) => row[part])
           .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
       })),

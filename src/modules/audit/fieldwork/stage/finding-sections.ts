@@ -3,13 +3,13 @@ import type {Deps, Translate} from '#core'
 import {filesForMany} from '#services/files'
 import {shownAnswer} from '../../follow-up/finding/answer/answer.page.ts'
 import {answerFiles} from '../../follow-up/finding/answer/answer.ts'
-import type {longParts} from '../../follow-up/finding/finding.ts'
+import type {shownParts} from '../../follow-up/finding/finding.ts'
 import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
 import type {Section} from './stage-form.ts'
 
 export type Answered = FindingTable & {response: FindingResponseTable | null; note?: string}
 
-type Shown = {parts: readonly (typeof longParts)[number][]; pathOf(id: string): string}
+type Shown = {parts: readonly (typeof shownParts)[number][]; pathOf(id: string): string}
 
 export async function findingSections(deps: Deps, findings: readonly Answered[], {parts, pathOf}: Shown, t: Translate) {
   const responseIds = findings.flatMap(({response}) => response?.id ?? [])

@@ -11,7 +11,7 @@ import {checkResponse, responseFields} from '../../follow-up/auditee/response.fi
 import {currentOf, suggestedRemedy, withoutSuggestion} from '../../follow-up/auditee/response.ts'
 import {editionOf} from '../../follow-up/finding/answer/answer.ts'
 import {findingsOf} from '../../follow-up/finding/finding.store.ts'
-import {findingPath, longParts} from '../../follow-up/finding/finding.ts'
+import {findingPath, shownParts} from '../../follow-up/finding/finding.ts'
 import {responsesOf} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {recordAnswer} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
@@ -82,7 +82,7 @@ function agencyRoutes(router: Routes, deps: Deps): void {
     lead: ({title, findings}) => ({title, count: findings.length}),
     ...inSections(async ({findings, confirms, hasHead}: Awaited<ReturnType<typeof loadForAgency>>, t) => [
       {title: t('stage.section.noHead'), fields: [], note: hasHead ? null : t('stage.note.noHead')},
-      ...(await findingSections(deps, findings, {parts: longParts, pathOf: agencyFindingPath}, t)),
+      ...(await findingSections(deps, findings, {parts: shownParts, pathOf: agencyFindingPath}, t)),
       {title: t('auditee.response.confirm'), fields: ['confirm'], note: confirms ? null : t('stage.note.headConfirms')},
     ]),
     check: ({rows = []}, {findings}) => [

@@ -6,7 +6,7 @@ import {confirmButton, fact, type PageReader} from '#web'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
 import {amountsOf} from '../finding/balance.ts'
 import {shownEdition} from '../finding/edition/edition.page.ts'
-import {longParts} from '../finding/finding.ts'
+import {shownParts} from '../finding/finding.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp, isOrderStep, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
@@ -127,7 +127,7 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
     facts: factsOf(finding, reader),
     changed: changedText(read, t),
     editions: read.editions.toReversed().map((row) => shownEdition(row, reader)),
-    parts: longParts.flatMap((part) => {
+    parts: shownParts.flatMap((part) => {
       const text = finding[part]
       return text === null ? [] : [{label: t(`finding.field.${part}`), words: text}]
     }),

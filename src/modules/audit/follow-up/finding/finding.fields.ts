@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type Versioned} from '#web'
-import {anyTicked, problemAt, requiredText} from '#web/fields'
+import {anyTicked, optionalText, problemAt, requiredText} from '#web/fields'
 import {each, longParts, moneyParts} from './finding.ts'
 
 export const titleField = field.text(240, {label: 'finding.field.title'})
@@ -18,6 +18,11 @@ export const wordOptions = (values: readonly string[], current?: string | null):
 
 export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
 
+export const repeatField = field.custom(
+  {kind: 'select', label: 'finding.field.repeatOf', optional: true},
+  optionalText(500),
+)
+
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
 
 /** Only title, severity and agency are required. The page shows what is still missing. */
@@ -26,6 +31,7 @@ export const findingFields = {
   severity: severityField,
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
+  repeatOf: repeatField,
   ...each(longParts, (part) =>
     field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
@@ -35,7 +41,7 @@ export const findingFields = {
   papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, anyTicked()),
 }
 
-type Part = (typeof longParts)[number] | (typeof moneyParts)[number]
+type Part = 'repeatOf' | (typeof longParts)[number] | (typeof moneyParts)[number]
 type FindingValues = Versioned<typeof findingFields>
 
 /** A part without a value can be left out. */

@@ -110,6 +110,7 @@ function factsOf({row}: FindingRead, day: (of: string | null) => string | null, 
   return [
     fact(t('finding.field.severity'), row.severity),
     fact(t('audit.agency'), row.agencyName, {note: row.agencyClosedOn ? t('audit.problem.agencyClosed') : null}),
+    ...(row.repeatOf ? [fact(t('finding.field.repeatOf'), row.repeatOf)] : []),
     fact(t('finding.field.owner'), row.owner),
     fact(t('finding.field.dueOn'), day(row.dueOn)),
     fact(t('finding.field.issuedOn'), day(row.issuedOn)),

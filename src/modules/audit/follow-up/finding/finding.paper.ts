@@ -3,7 +3,7 @@ import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} 
 import {formatBaht, formatDay, typedBlocks} from '#thai'
 import {amountsOf, type TortTotals, tortLines, type Unreturned, unreturnedTotal, whyUnreturned} from './balance.ts'
 import type {FindingRow} from './finding.store.ts'
-import {longParts} from './finding.ts'
+import {longParts, shownParts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
 
 const t = translator('th')
@@ -39,7 +39,7 @@ export const tortBlocks = (totals: TortTotals | undefined): DocumentBlock[] =>
 
 /** The five parts of a finding, without those that are still empty. */
 export const partBlocks = (row: FindingRow): DocumentBlock[] =>
-  longParts.flatMap((part) => labelled(named(part), row[part]))
+  shownParts.flatMap((part) => labelled(named(part), row[part]))
 
 /** One finding within a report. */
 export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): DocumentBlock[] => [
@@ -63,6 +63,7 @@ export const findingSheet = (
       rows: [
         {label: 'หน่วยรับตรวจ', value: row.agencyName},
         {label: 'ระดับความสำคัญ', value: row.severity},
+        ...(row.repeatOf ? [{label: named('repeatOf'), value: row.repeatOf}] : []),
         {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
         {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
         {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},

@@ -21,6 +21,9 @@ const findingParts = [
 /** Texts that the form, both pages, the paper and the report show in this order. Words `finding.field.<part>`. */
 export const longParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
 
+/** Where empty parts are left out, a finding also says which one it repeats. */
+export const shownParts = ['repeatOf', ...longParts] as const
+
 export type FindingPart = (typeof findingParts)[number]
 
 /** The parts that are still missing, in order. */

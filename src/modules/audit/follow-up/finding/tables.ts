@@ -45,6 +45,8 @@ export type FindingTable = Recorded & {
   cause: string | null
   effect: string | null
   recommendation: string | null
+  /** The citation of the earlier finding that it repeats. */
+  repeatOf: string | null
   severity: string
   owner: string | null
   dueOn: string | null

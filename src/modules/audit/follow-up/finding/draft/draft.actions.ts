@@ -15,6 +15,7 @@ import {findings, findingsOf, inspectedFinding, lockedFindingsOf, nextFindingNum
 import {missingParts, takesDrafts} from '../finding.ts'
 import {citedBy, citePapers, papersToCite} from '../finding-reference.store.ts'
 import {followUpsOf, responsesOf} from '../follow-up/follow-up.store.ts'
+import {repeatProblems} from '../repeat.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 
 /** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
@@ -135,6 +136,9 @@ async function assertKnown(
   const severities = await severitiesOn(tx.db, tx.today)
   if (!severities.includes(input.severity) && input.severity !== current?.severity)
     wrong('severity', 'form.choiceUnknown')
+  const {agencyId} = input
+  const repeatOf = current?.agencyId === agencyId ? current.repeatOf : null
+  problems.push(...(await repeatProblems(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)))
   const noted = input.seriousNotedOn
   if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')
   if (noted !== null && current?.seriousNotedOn && noted > current.seriousNotedOn)

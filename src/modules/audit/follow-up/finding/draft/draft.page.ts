@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
-import {longParts, moneyParts} from '../finding.ts'
+import {moneyParts, shownParts} from '../finding.ts'
 
 /** What another person saved meanwhile, to be shown beside what was typed. */
 function theirsOf({detail}: FormState, lang: Lang, t: Translate) {
@@ -12,7 +12,7 @@ function theirsOf({detail}: FormState, lang: Lang, t: Translate) {
   const rows = [
     {label: t('finding.field.title'), text: theirs.title},
     {label: t('finding.field.severity'), text: theirs.severity},
-    ...longParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
+    ...shownParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
     {label: t('finding.field.owner'), text: theirs.owner},
     {label: t('finding.field.dueOn'), text: day(theirs.dueOn)},
     ...moneyParts.map((part) => ({

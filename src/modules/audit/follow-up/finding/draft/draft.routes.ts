@@ -33,6 +33,7 @@ import {findingPath, findingsOfPath, takesDrafts} from '../finding.ts'
 import {aboutFinding, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {citedBy, papersToCite} from '../finding-reference.store.ts'
+import {repeatWidget} from '../repeat.store.ts'
 import {severitiesOn} from '../severity.ts'
 import {addFinding, attachToFinding, changeFinding, draftWithdrawal, removeFromFinding} from './draft.actions.ts'
 import {withTheirs} from './draft.page.ts'
@@ -217,14 +218,15 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
   return engagementFindingsPage({engagement, rows, severities}, readerOf(ctx, deps))
 }
 
-type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string}
+type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string; repeatOf?: string | null}
 
-async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity}: Current) {
+async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
   const papers = await papersToCite(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
   return {
     severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
     agencyId: {options: agencyOptions(await agencies(db, ctx.state.caller.ability), agencyId)},
+    repeatOf: await repeatWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
     papers: options.length > 0 ? {options} : null,
   }
 }

@@ -14,6 +14,7 @@ import {editionOf, isConfirmed} from '../answer/answer.ts'
 import {findingById, findings, findingsOf} from '../finding.store.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
 import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
+import {repeatProblems} from '../repeat.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import type {Amendment} from './edition.fields.ts'
@@ -74,6 +75,7 @@ export async function proposeAmendment(tx: Tx, id: string, input: Amendment): Pr
   const problems = [
     ...(Object.keys(changes).length === 0 ? [problemAt('reason', 'edition.problem.unchanged')] : []),
     ...(known.includes(wording.severity) ? [] : [problemAt('severity', 'form.choiceUnknown')]),
+    ...(await repeatProblems(tx, finding, wording.repeatOf)),
     ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
       ? [problemAt('toReturn', 'finding.problem.returnedMore')]
       : []),

@@ -1,6 +1,6 @@
 // The fields that propose an edition of a finding.
 import {field, type Versioned} from '#web'
-import {amountField, severityField, titleField} from '../finding.fields.ts'
+import {amountField, repeatField, severityField, titleField} from '../finding.fields.ts'
 import {each, longParts} from '../finding.ts'
 import {amounts} from './edition.ts'
 
@@ -11,6 +11,7 @@ export const amendmentFields = {
   reason: reasonField,
   title: titleField,
   severity: severityField,
+  repeatOf: repeatField,
   ...each(longParts, () => field.prose(8000)),
   owner: field.text(240),
   dueOn: field.plannedDay(),

@@ -10,6 +10,7 @@ import {crumbsToFinding} from '../finding.page.ts'
 import {inspectedFinding} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {findingForms, loadFinding, reasonIfNumbered} from '../finding-forms.ts'
+import {repeatWidget} from '../repeat.store.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import * as act from './edition.actions.ts'
@@ -133,7 +134,8 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
   form('amendment', {
     ...newEdition('amendment'),
     fields: amendmentFields,
-    widgets: async ({severity}) => ({
+    widgets: async ({severity, ...finding}, _, {state}) => ({
+      repeatOf: await repeatWidget(deps.db, state.caller.ability, finding),
       severity: {options: wordOptions(await severitiesOn(deps.db, deps.clock.today()), severity)},
     }),
     values: (finding) => finding,

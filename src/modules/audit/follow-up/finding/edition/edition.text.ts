@@ -9,7 +9,8 @@ import type {IssuedEdition} from './edition.store.ts'
 import {type Amendable, amendable, contentOf, editionPath, type Wording} from './edition.ts'
 
 export function describePart(wording: Wording, part: Amendable, lang: Lang): string | null {
-  const value = wording[part]
+  // an edition that was stored before a part existed lacks it
+  const value = wording[part] ?? null
   if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
   return part === 'dueOn' && value !== null ? formatDay(value, lang, 'long') : value
 }

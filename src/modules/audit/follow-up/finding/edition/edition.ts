@@ -1,7 +1,7 @@
 // A further edition of an issued finding: an amendment or its withdrawal, with the reason.
 import type {Message} from '#lib'
 import type {EngagementTable} from '../../../tables.ts'
-import {findingsPath, longParts} from '../finding.ts'
+import {findingsPath, shownParts} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 
@@ -13,7 +13,7 @@ export const editionPath = (id: string): string => `${findingsPath}/editions/${i
 export const amounts = ['damage', 'wronglyPaid', 'toReturn'] as const
 
 /** What an amendment can change, in the order shown. Words `finding.field.<part>`. */
-export const amendable = ['title', 'severity', ...longParts, 'owner', 'dueOn', ...amounts] as const
+export const amendable = ['title', 'severity', ...shownParts, 'owner', 'dueOn', ...amounts] as const
 
 export type Amendable = (typeof amendable)[number]
 export type Wording = Pick<FindingTable, Amendable>

@@ -1,0 +1,46 @@
+// A repeated finding cites the earlier one in words, which stay true when that audit's file is destroyed.
+import {type Ability, type Reader, visible} from '#core'
+import type {Problem} from '#lib'
+import {problemAt} from '#web/fields'
+
+type Repeating = {engagementId: string | null; agencyId: string; repeatOf?: string | null | undefined}
+
+/** The findings that the same agency was issued outside this engagement, the latest first, and the one cited now. */
+async function repeatOptions(db: Reader, ability: Ability, {engagementId, agencyId, repeatOf}: Repeating) {
+  const rows = await db
+    .selectFrom('finding')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select(['finding.engagementId', 'finding.number', 'finding.title', 'finding.sourceLetter'])
+    .select(['engagement.number as audit', 'engagement.fiscalYear'])
+    .where('finding.agencyId', '=', agencyId)
+    .where('finding.state', 'not in', ['draft', 'withdrawn'])
+    .where(visible(ability, 'inspect', 'Finding', 'finding'))
+    .orderBy('finding.issuedOn', 'desc')
+    .orderBy('finding.number')
+    .execute()
+  const options = rows
+    .filter((row) => row.engagementId !== engagementId)
+    .map(({number, title, sourceLetter, audit, fiscalYear}) => {
+      const byLetter = sourceLetter ? `${title} (หนังสือที่ ${sourceLetter})` : title
+      const byNumber = `ข้อตรวจพบที่ ${number} ของงานที่ ${audit}/${fiscalYear}`
+      return audit === null ? {value: byLetter, label: byLetter} : {value: byNumber, label: `${title} (${byNumber})`}
+    })
+  return repeatOf && !options.some(({value}) => value === repeatOf)
+    ? [...options, {value: repeatOf, label: repeatOf}]
+    : options
+}
+
+export async function repeatWidget(db: Reader, ability: Ability, finding: Repeating) {
+  const options = await repeatOptions(db, ability, finding)
+  return options.length > 0 ? {options} : null
+}
+
+/** `finding` has the citation that is stored, which may stay. */
+export async function repeatProblems(
+  {db, ability}: {db: Reader; ability: Ability},
+  finding: Repeating,
+  chosen: Repeating['repeatOf'],
+): Promise<Problem[]> {
+  if (!chosen || (await repeatOptions(db, ability, finding)).some(({value}) => value === chosen)) return []
+  return [problemAt('repeatOf', 'finding.problem.repeatOf')]
+}
