@@ -1,0 +1,245 @@
+import test, {type ExecutionContext} from 'ava'
+import {newYearProgress} from '#modules/audit/planning/new-year/new-year.store.ts'
+import {planFacts} from '#modules/audit/planning/plan/annual-audit-plan-facts.store.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {audited, finding, past} from '../../support/audit/findings.ts'
+import {procedure} from '../../support/audit/programmes.ts'
+import {accepting, placing, scheduleYear, toPlace} from '../../support/audit/schedule.ts'
+import {compared} from '../../support/personnel/comparison.ts'
+import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {planItem, plannedAudit, record} from '../../support/services/paper-acts.ts'
+
+const carryOver = '/audit/plans/carry-over'
+const draft = '/audit/plans/draft'
+const reason = 'ผู้ตรวจสอบไม่พอ'
+const proposal = {route: 'governor', note: ''}
+
+type Who = Pick<Staff, 'client'>
+type Typed = Record<string, string | string[]>
+type Shown = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
+
+const textOf = async ({client}: Who, path: string) => (await client.get(path)).text
+
+/** Sends a form as it is shown, with these values typed over it. */
+async function submit(t: ExecutionContext, who: Who, path: string, typed: Typed = {}, status = 303) {
+  t.is((await who.client.get(path)).status, 200, path)
+  const {action, form, hidden} = await read(who, path)
+  const shown = [...hidden, ...form.list].map(({name, kind, value, options}: Shown) => [
+    name,
+    kind === 'checkboxes' ? options.filter((each) => each.selected).map((each) => each.value) : value,
+  ])
+  const sent = await who.client.post(action, {...Object.fromEntries(shown), version: `${form.version ?? 0}`, ...typed})
+  t.is(sent.status, status, `${path}: ${problemsOf(sent.text)}`)
+  return sent.location ?? problemsOf(sent.text)
+}
+
+/** August 2571, with three planned audits: the first two are opened. */
+async function yearEnding(t: ExecutionContext) {
+  const office = await planned(t)
+  const {deps, chief, governor, plan, road} = office
+  for (const what of ['ตรวจถนน', 'ตรวจพัสดุ', 'ตรวจเงินยืม'])
+    await send(t, chief, `${plan}/items`, item(office, {what, auditableId: what === 'ตรวจถนน' ? idIn(road) : ''}))
+  const approve = async (path: string) =>
+    send(t, governor, `${await send(t, chief, `${path}/proposal`, proposal)}/signature`, approval)
+  await approve(plan)
+  const unopened = async (year: number): Promise<string[]> =>
+    (await read(chief, `/audit/engagements?year=${year}`)).unopened.map(
+      (it: {open: {action: string}}) => it.open.action,
+    )
+  const [first = '', second = '', third = ''] = await unopened(2571)
+  const roads = await send(t, chief, first)
+  const stores = await send(t, chief, second)
+  deps.clock.today = () => '2028-08-15'
+  const reportRoads = () =>
+    past(deps, (db) =>
+      db
+        .updateTable('engagement')
+        .set({state: 'follow-up', scope: 'สัญญาทุกฉบับ', startedOn: '2028-07-03', fieldworkEndedOn: '2028-08-01'})
+        .set({reportSubmittedOn: deps.clock.today()})
+        .where('id', '=', idIn(roads))
+        .execute(),
+    )
+  const progress = () => newYearProgress(deps.db, {unitId: office.unit, year: 2572}, deps.clock.today())
+  return {...office, approve, unopened, first, second, third, roads, stores, reportRoads, progress}
+}
+
+const as = (outcome: string, ...audits: string[]) =>
+  Object.fromEntries(audits.map((audit) => [`outcome-${idIn(audit)}`, outcome]))
+
+test('unfinished audits are carried over or dropped with the new plan, and both years tell it', async (t) => {
+  const office = await yearEnding(t)
+  const {deps, chief, plan, first, second, third, roads, stores, unopened} = office
+  const order = {title: 'เรื่องลับ', agencyId: office.agency, kind: 'special', specialReason: 'สั่ง', personDays: '10'}
+  await send(t, chief, '/audit/engagements', order)
+  t.like(await office.progress(), {undecided: 4})
+  const typed = {...as('dropped', second), [`personDays-${idIn(first)}`]: '12'}
+  t.regex(await submit(t, chief, carryOver, typed, 422), /ระบุเหตุผล/)
+  const next = await submit(t, chief, carryOver, {...typed, reason})
+  t.like(await office.progress(), {undecided: 0, isDrafted: false})
+  t.is((await read(chief, next)).capacity.value, 12 + 30 + 10)
+  t.is((await chief.client.post(`${next}/items`, item(office, {what: 'ตรวจ ถนน'}))).status, 422)
+  const notDone = async () => (await planFacts(deps.db, {ids: [idIn(plan)]}, deps.clock.today()))[0]?.itemsNotDone
+  t.notRegex((await textOf(chief, stores)) + (await textOf(chief, plan)), /ผู้ตรวจสอบไม่พอ/)
+  t.is(await notDone(), 3)
+
+  await office.approve(next)
+  t.is(await notDone(), 2)
+  t.regex(await textOf(chief, stores), /งานนี้ถูกยกเลิก/)
+  t.regex(await textOf(chief, roads), /ยกไปอยู่ในแผนปีงบประมาณ 2572/)
+  t.regex(await textOf(chief, plan), /ยกไปแผนปีงบประมาณ 2572.*ให้ยกเลิกตามแผน/)
+  t.regex((await textOf(chief, `${next}/print`)).replace(/<[^>]+>|\p{Cf}/gu, ''), /ยกมาจาก.*ขออนุมัติยกเลิก.*ตรวจพัสดุ/s)
+  await send(t, chief, `${next}/publication`, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
+  t.is((await read(await office.staff('unit-head', 'คลัง', {unitId: office.agency}), next)).items.length, 2)
+
+  deps.clock.today = () => '2028-10-05'
+  t.deepEqual([await unopened(2571), await unopened(2572)], [[], [third]])
+  for (const open of [first, second]) t.is((await chief.client.post(open, {})).status, 409)
+  const left = async () =>
+    (await read(chief, '/audit/schedule?year=2572')).unplaced.map((it: {left: number}) => it.left)
+  t.deepEqual(await left(), [12, 10, 30])
+  const proposed = await read(chief, '/audit/schedule/proposal?year=2572')
+  await send(t, chief, '/audit/schedule/proposal?year=2572', accepting(proposed))
+  t.deepEqual(await left(), [])
+  const figures = async (year: string) =>
+    (await read(chief, await send(t, chief, '/audit/annual-reports', {year}))).figures
+  const carried = {outcome: 'notBegun', fate: {outcome: 'carried', reason, day: '2028-08-15'}}
+  const dropped = {outcome: 'cancelled', fate: {outcome: 'dropped'}}
+  t.like(await figures('2571'), {plannedItems: 3, audits: [carried, dropped, carried, carried, undefined]})
+  await office.reportRoads()
+  const origin = 'carried'
+  t.like(await figures('2572'), {plannedDays: 52, reported: 1, audits: [{origin}, {origin}, {origin}, undefined]})
+
+  deps.clock.today = () => '2029-08-15'
+  await office.approve(await submit(t, chief, carryOver, {reason}))
+  t.deepEqual(await unopened(2573), [], 'carried a second time')
+})
+
+test('in October the decisions amend the approved plan, take over a typed twin, and can be changed', async (t) => {
+  const office = await yearEnding(t)
+  const {deps, chief, first, second, third, approve, unopened} = office
+  const next = await send(t, chief, '/audit/plans', {year: '2572'})
+  await send(t, chief, `${next}/items`, item(office, {what: 'ตรวจถนน', personDays: '7'}))
+  t.regex(await textOf(chief, `${next}/proposal`), /3 เรื่องยังไม่ได้ยกมาหรือยกเลิก/)
+  await approve(next)
+  deps.clock.today = () => '2028-10-05'
+  await submit(t, chief, carryOver, as('open', first, second, third))
+  t.is((await read(chief, next)).editions.length, 1)
+  await submit(t, chief, carryOver, {reason, version: '1'}, 409)
+  await submit(t, chief, carryOver, {...as('dropped', second, third), reason})
+  t.like((await read(chief, next)).items, [{personDays: 7, carried: 'ยกมาจากปีงบประมาณ 2571'}, undefined])
+  await approve(next)
+  t.deepEqual(await unopened(2572), [])
+  await submit(t, chief, carryOver, as('carried', third))
+  await submit(t, chief, `${next}/removal`, {reason})
+  await submit(t, chief, carryOver, as('carried', third))
+  t.is((await chief.client.post(third, {})).status, 409)
+  await approve(next)
+  await send(t, chief, third)
+  t.is((await chief.client.post(second, {})).status, 409)
+})
+
+test('a plan neither carries nor drops an audit that was finished meanwhile', async (t) => {
+  const {chief, first, reportRoads, approve} = await yearEnding(t)
+  const next = await submit(t, chief, carryOver, {reason})
+  await reportRoads()
+  t.is((await chief.client.post(`${next}/proposal`, proposal)).status, 409)
+  t.regex(await submit(t, chief, carryOver, as('dropped', first), 422), /ต้องรายงานผล/)
+  await submit(t, chief, carryOver, as('open', first))
+  await approve(next)
+})
+
+test('a plan from paper that drops an audit waits for a second person', async (t) => {
+  const office = await fourAccounts(t)
+  const {deps, auditor, governor, hr} = office
+  const engagement = await plannedAudit(t, office)
+  deps.clock.today = () => '2027-09-20'
+  const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
+  const next = await submit(t, auditor, carryOver, {...as('dropped', lineageId), reason})
+  await send(t, auditor, `${next}/items`, {...planItem(office), what: 'ตรวจพัสดุ'})
+  const sent = await record(t, auditor, `${next}/from-paper`, {doneOn: '17/9/2570', signer: governor.name})
+  t.notRegex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
+  await compared(hr.client, sent)
+  t.regex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
+})
+
+test('three forms make a whole draft from the long-term plan, the risks and last year', async (t) => {
+  const office = await yearEnding(t)
+  const {chief, auditor, agency} = office
+  await office.reportRoads()
+  const longTerm = await send(t, chief, '/audit/long-term-plans', {fromYear: '2572', toYear: '2574', strategy: 'เสี่ยง'})
+  for (const [what, years] of Object.entries({ตรวจรถ: '2572', ตรวจพัสดุ: '2572', ตรวจที่ดิน: '2573'}))
+    await send(t, chief, `${longTerm}/items`, {what, agencyId: agency, kind: 'financial', years, version: '0'})
+  await office.approve(longTerm)
+  await submit(t, auditor, draft, {scoresReason: 'ไม่เปลี่ยน'}, 403)
+  await submit(t, chief, draft, {items: agency}, 422)
+  const next = await submit(t, chief, draft, {scoresReason: 'ไม่เปลี่ยน'})
+  await submit(t, chief, carryOver, {reason})
+  await send(t, chief, '/audit/risk/conclusion', {year: '2572', summary: 'ตามเดิม'})
+  t.like(await office.progress(), {undecided: 0, isDrafted: true, isRiskConcluded: true})
+  t.is((await read(chief, `${next}/proposal`)).against, null)
+  await submit(t, auditor, draft)
+  t.like((await read(chief, next)).items, [
+    {what: 'ตรวจรถ'},
+    {what: 'โครงการขุดบ่อบาดาล'},
+    {what: 'ตรวจถนน', budget: '20,000', monthWords: 'พ.ย. ธ.ค.'},
+    {what: 'ตรวจพัสดุ'},
+    {what: 'ตรวจเงินยืม'},
+    undefined,
+  ])
+})
+
+test('days that passed unused are unscheduled again, and the notice names only the new ones', async (t) => {
+  const {deps, chief, engagement, what, head} = await toPlace(t)
+  await send(t, chief, '/audit/schedule/slots', placing(what, head))
+  // the recording bears the machine's time
+  await past(deps, (db) => db.updateTable('engagementSlot').set({recordedAt: '2026-01-15T03:00:00.000Z'}).execute())
+  const left = async () => (await read(chief, scheduleYear)).unplaced[0].left
+  t.is(await left(), 15)
+  deps.clock.today = () => '2027-12-01'
+  t.is(await left(), 30)
+  const notice = {fromDay: '13/12/2570', toDay: '17/12/2570', scope: 'สัญญา', letter: 'มห 1/2', notify: 'yes'}
+  await submit(t, chief, `${engagement}/preparation`, notice)
+  t.is(await left(), 25)
+  t.regex((await read(chief, `${engagement}/notice/print`)).opening, /ระหว่างวันที่ 13/)
+})
+
+test('a repeat audit under another name takes over the scope and the programme', async (t) => {
+  const office = await yearEnding(t)
+  const {deps, chief, roads} = office
+  await submit(t, chief, `${roads}/programme/procedures/new`, procedure())
+  await office.reportRoads()
+  const next = await submit(t, chief, draft)
+  await past(deps, (db) => db.updateTable('auditable').set({name: 'ชื่อเดิม'}).where('fiscalYear', '=', 2571).execute())
+  await submit(t, chief, (await read(chief, next)).items[1].edit, {what: 'ตรวจทางหลวง', kind: 'financial'})
+  await office.approve(next)
+  const [other = '', same = ''] = await office.unopened(2572)
+  t.notRegex(await textOf(chief, await send(t, chief, other)), /last-audit/)
+  const again = await send(t, chief, same)
+  t.true((await textOf(chief, again)).includes(roads))
+  for (const form of ['preparation', 'plan']) t.regex(await textOf(chief, `${again}/${form}`), /สัญญาทุกฉบับ/)
+  await send(t, chief, `${again}/programme/copy`)
+})
+
+test('a repeat audit shows the open findings, and marks one of the same agency as repeated', async (t) => {
+  const {deps, chief, id, agency, add, bring} = await audited(t)
+  const earlier = await add()
+  await past(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).execute())
+  await bring({state: 'follow-up', reportSubmittedOn: '2026-12-20'})
+  const order = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, kind: 'special', specialReason: 'สั่ง', personDays: '5'}
+  const again = await send(t, chief, '/audit/engagements', order)
+  t.true((await textOf(chief, again)).includes(earlier))
+  const bringAgain = (state: 'fieldwork' | 'response') =>
+    past(deps, (db) => db.updateTable('engagement').set({state}).where('id', '=', idIn(again)).execute())
+  await bringAgain('fieldwork')
+  const repeatOf = 'ข้อตรวจพบที่ 1 ของงานที่ 1/2570'
+  await submit(t, chief, `${again}/findings/new`, finding(id('สำนักงานจังหวัดมุกดาหาร'), {repeatOf}), 422)
+  const repeated = await submit(t, chief, `${again}/findings/new`, finding(agency, {repeatOf}))
+  await submit(t, chief, `${repeated}/edit`)
+  for (const path of [repeated, `${repeated}/print`]) t.true(JSON.stringify(await read(chief, path)).includes(repeatOf))
+  await past(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2027-01-10'}).execute())
+  await bringAgain('response')
+  const amendment = /href="([^"]*amendment[^"]*)"/.exec(await textOf(chief, repeated))?.[1] ?? ''
+  await submit(t, chief, amendment, {reason, repeatOf: 'อื่น'}, 422)
+  t.regex(await textOf(chief, await submit(t, chief, amendment, {reason, repeatOf: ''})), /เป็นข้อตรวจพบซ้ำกับ/)
+})
