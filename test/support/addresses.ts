@@ -960,6 +960,8 @@ export const addresses: Record<string, May> = {
   'POST /personnel/officials/:id/voiding': ['hr-head'],
   'POST /personnel/officials/:id/revelation': 'everybody',
   'POST /personnel/officials/:id/forthcoming/:row/withdrawal': registers,
+  'GET /personnel/officials/:id/changes/:row/reclassification': registers,
+  'POST /personnel/officials/:id/changes/:row/reclassification': registers,
   'GET /personnel/officials/:id/changes/:row/withdrawal': registers,
   'POST /personnel/officials/:id/changes/:row/withdrawal': registers,
   'GET /personnel/officials/:id/documents': 'everybody',

@@ -48,7 +48,7 @@ export {levelName, officialPath, personnelTypes, postName} from './official/offi
 export {officialOf} from './official/official-batch.store.ts'
 export {type Relative, relativesOf} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
-export {atWork, leftService, suspended} from './official/official-status.ts'
+export {atWork, isGone, leftService, servesElsewhere, statusOf, suspended} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {isFoundNow} from './official/search/index.ts'
 export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'

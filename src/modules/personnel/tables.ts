@@ -8,7 +8,7 @@ declare module '#core' {
     official: OfficialTable
     officialPosting: Dated & PostingColumns
     officialSalary: Dated & {salary: number | null}
-    officialStatus: Dated & {status: string}
+    officialStatus: Dated & {status: string; isElsewhere?: number | null}
     officialEntry: EntryTable
     officialCircumstancePast: CircumstancePastTable
     officialTrigram: TrigramTable
@@ -83,6 +83,8 @@ export type OfficialTable = {
   phone: string | null
   email: string | null
   status: string
+  /** See `servesElsewhere`. */
+  isElsewhere?: number | null
   retiresOn: string | null
   onProbationSince: string | null
   probationEvaluations: number

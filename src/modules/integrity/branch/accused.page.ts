@@ -34,10 +34,18 @@ async function limitsOf({deps, opened, t}: Reading, who: AccusedTable, left: Day
 async function leavingNotice(reading: Reading, who: AccusedTable, {on, how}: Leaving) {
   const {opened, deps, t} = reading
   const isAhead = on !== null && on > deps.clock.today()
-  const kinds = isAhead ? [] : how ? ['accused-left'] : ['accused-left', 'accused-moved', 'accused-died']
+  const step = how === 'moved' ? 'accused-moved' : 'accused-left'
+  const kinds = isAhead ? [] : how ? [step] : ['accused-left', 'accused-moved', 'accused-died']
   const links = kinds.map((kind) =>
     item(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
   )
+  // he stays in service, so no time limit begins
+  if (how === 'moved')
+    return {
+      title: t('branch.news.movesOut', {name: who.name}),
+      text: on && t('branch.news.since', {day: on}),
+      items: links,
+    }
   const name = on === null ? 'leftUndated' : isAhead ? (how ?? 'other') : 'left'
   return {
     title: t(`branch.news.${name}`, {name: who.name, day: on ?? ''}),

@@ -72,7 +72,9 @@ export const accusedLeft = stepKind({
   kind: 'accused-left',
   when: (now) => possible(isPending(now) && leftOn(now) === null),
   async asks(at) {
-    const [known] = (await leavingOf(at.db, idsOf(at), at.today)).filter(({on}) => on !== null && on <= at.today)
+    const [known] = (await leavingOf(at.db, idsOf(at), at.today)).filter(
+      ({on, how}) => how !== 'moved' && on !== null && on <= at.today,
+    )
     return {
       onDay: ask.day({first: known?.on ? formatDay(known.on, 'th', 'numeric') : ''}),
       how: ask.one(ask.worded('branch.how', ['resigned', 'retired', 'other']), {first: known?.how ?? ''}),

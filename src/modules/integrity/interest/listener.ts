@@ -1,7 +1,7 @@
 // Notes who takes or leaves a listed post as soon as the order is issued: มาตรา 107 counts from the order's day.
 
 import {differs, inBatches, type Recorded, type Tx} from '#core'
-import {emptiesPost, explicitValues, leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {emptiesPost, explicitValues, isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
 import {linesOfOrder, ordersIssued, postChanges, postChangesOfOrder} from './interest.store.ts'
@@ -41,10 +41,12 @@ async function changesBy({db, today}: Tx, {id, state, effectiveOn}: Order): Prom
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
   const postOf = (posting?: PostHeld) =>
-    posting && posting.status !== leftService && isListed(posting, listed)
+    posting && !isGone(posting.status) && isListed(posting, listed)
       ? [posting.post, posting.agency].join(' ').trim()
       : null
-  const newcomers = new Set(rows.filter(({action}) => action === 'instate').map(({officialId}) => officialId))
+  const newcomers = new Set(
+    rows.filter(({action}) => action === 'instate' || action === 'move-in').map(({officialId}) => officialId),
+  )
   const pending = new Map(
     state === 'applied' ? [] : rows.map((line) => [line.officialId, explicitValues(line, effectiveOn)]),
   )

@@ -113,7 +113,9 @@ async function followRegister(
       add(parts)
       continue
     }
-    const made = isElsewhere(person.id) ? null : newForm(making, person, wanted)
+    // whoever moved out before the last month is on the payroll of his new office, which appraises him
+    const wasGone = (legs.get(person.id)?.at(-1)?.to ?? round.endsOn) < `${round.endsOn.slice(0, 8)}01`
+    const made = wasGone || isElsewhere(person.id) ? null : newForm(making, person, wanted)
     if (!made) continue
     fresh.forms.push(made.form)
     add(made.parts)

@@ -7,7 +7,8 @@ import {field, type Input, type Versioned} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {datedRowsOf, lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {breaksInFile} from '../official/tenure/index.ts'
+import {servesElsewhere} from '../official/official-status.ts'
+import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
 import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
@@ -76,8 +77,10 @@ export async function certificateSigners(deps: CertificateDeps, db: Reader, {uni
 /** What a certificate would say if it were issued now. */
 export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
   const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
-  const breaks = breaksInFile(row.enteredOn, (await datedRowsOf(db, row.id)).status)
-  return certifiedText({row, unit, breaks}, {purpose: request.purpose, withSalary: request.withSalary === 1})
+  const {status} = await datedRowsOf(db, row.id)
+  const breaks = breaksInFile(row.enteredOn, status)
+  const movedOn = lastingBreak(breaksInFile(row.enteredOn, status, servesElsewhere))?.from ?? null
+  return certifiedText({row, unit, breaks, movedOn}, {purpose: request.purpose, withSalary: request.withSalary === 1})
 }
 
 /**

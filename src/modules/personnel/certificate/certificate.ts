@@ -20,7 +20,7 @@ const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> =
   ลูกจ้างประจำ: {is: 'ลูกจ้างประจำ', serves: 'ปฏิบัติงาน', pay: 'ค่าจ้าง'},
 }
 
-type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]}
+type Certified = {row: OfficialRow; unit: string; breaks: readonly Break[]; movedOn?: Day | null}
 
 const day = (of: Day) => formatDay(of, 'th', 'long')
 
@@ -35,20 +35,23 @@ function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
 
 /** The sentences of a certificate, for the official as he is today. */
 export function certifiedText(
-  {row, unit, breaks}: Certified,
+  {row, unit, breaks, movedOn}: Certified,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
 ): string[] {
   const {is, serves, pay} = labels[row.personnelType as PersonnelType]
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
   const post = postName(row)
+  const left = leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`
+  const moved = `และได้ย้ายหรือโอนไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${day(movedOn)}` : 'แล้ว'}`
+  const [was, end] = row.isElsewhere ? ['ขณะอยู่ในจังหวัดนี้เป็น', moved] : ['เคยเป็น', left]
   const phrases = [
-    `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? 'เคยเป็น' : 'เป็น'}${is}`,
+    `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? was : 'เป็น'}${is}`,
     post === '' ? null : `ตำแหน่ง${post}`,
     row.positionNumber === null ? null : `ตำแหน่งเลขที่ ${row.positionNumber}`,
     `สังกัด${unit}`,
     serves + periodsText(row.enteredOn, breaks),
-    gone ? (leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`) : 'จนถึงปัจจุบัน',
+    gone ? end : 'จนถึงปัจจุบัน',
     withSalary && !gone && row.salary !== null
       ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtText(row.salary)})`
       : null,

@@ -1,4 +1,5 @@
 // The pages on which two files are merged, or one is voided.
+
 import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {timelineOfRemoved} from '#services/history'
@@ -12,6 +13,7 @@ import {officialPath, officialsPath, postName} from '../official/official.ts'
 import {datedKinds} from '../official/official-correction.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
+import {statusOf} from '../official/official-status.ts'
 import {type Directory, directoryFor} from '../unit/unit-directory.ts'
 import {mergeFiles, planMerger, planVoiding, requireClosable, versionOfBoth, voidFile} from './duplicate.actions.ts'
 import {accountIdOf, allNamesakes, documentIdsOf, filesLike, type Obstacles} from './duplicate.store.ts'
@@ -43,7 +45,7 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
   const groups = of ? [[of, ...(await filesLike(db, ability, of))]] : await allNamesakes(db, ability)
   const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
-    about: [formatDay(row.birthDate, lang, 'short'), postName(row), directory.get(row.unitId)?.label, row.status]
+    about: [formatDay(row.birthDate, lang, 'short'), postName(row), directory.get(row.unitId)?.label, statusOf(row)]
       .filter(Boolean)
       .join(' · '),
   })

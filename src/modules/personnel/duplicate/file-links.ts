@@ -30,7 +30,15 @@ export function closingMenu(ability: Ability, {row, former}: File, today: Day, t
     {label: t('duplicate.menu.voiding'), href: voidingPath(row.id), icon: 'trash'},
   ]
   return [
-    ...(back ? [{label: t('duplicate.menu.reinstate'), href: back, icon: 'briefcase'}] : []),
+    ...(back
+      ? [
+          {
+            label: t(row.isElsewhere ? 'duplicate.menu.moveIn' : 'duplicate.menu.reinstate'),
+            href: back,
+            icon: 'briefcase',
+          },
+        ]
+      : []),
     ...former.map(({id, name}) => ({
       label: t('duplicate.menu.former', {name}),
       href: formerFilePath(id),

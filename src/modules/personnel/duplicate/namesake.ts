@@ -7,7 +7,7 @@ import {holdingOn} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftService, statusOf} from '../official/official-status.ts'
 import {askBack, isByPerson, isConfirmed, unusualValues} from '../official/unusual.ts'
 import {startPath} from '../order/order.ts'
 import {namesakesOf, type Person} from './duplicate.store.ts'
@@ -55,13 +55,15 @@ async function withSalaryOfEve(db: Reader, row: OfficialRow, body: Body): Promis
   return typeof eve?.salary === 'number' ? {...row, salary: eve.salary} : row
 }
 
-/** The link to an order บรรจุกลับ, for somebody who has left before his retirement. */
+/** The link to an order บรรจุกลับ or of a move in, for somebody who has left before his retirement. */
 export const returnPath = (ability: Ability, row: OfficialRow, today: Day): string | null =>
   row.status === leftService &&
   (row.retiresOn === null || row.retiresOn > today) &&
   canSome(ability, 'draft', 'Order') &&
   can(ability, 'correct', 'Official', row)
-    ? startPath('instate', row.id)
+    ? row.isElsewhere
+      ? startPath('move-in', row.id, 'recorded')
+      : startPath('instate', row.id)
     : null
 
 /** The notice over a form for a new official that came back: the files that may be his already. */
@@ -74,8 +76,10 @@ export async function knownFilesNotice({db, keys, clock}: Deps, ability: Ability
     const name = fullName(row)
     const back = returnPath(ability, row, clock.today())
     return [
-      {text: t('duplicate.known.open', {name, status: row.status}), href: officialPath(row.id)},
-      ...(back ? [{text: t('duplicate.known.reinstate', {name}), href: back}] : []),
+      {text: t('duplicate.known.open', {name, status: statusOf(row)}), href: officialPath(row.id)},
+      ...(back
+        ? [{text: t(row.isElsewhere ? 'duplicate.known.moveIn' : 'duplicate.known.reinstate', {name}), href: back}]
+        : []),
     ]
   })
   const text = t(rows.some(({status}) => status === leftService) ? 'duplicate.known.left' : 'duplicate.known.serving')

@@ -74,7 +74,10 @@ async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
       .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
       .where('pending', '<>', 1)
       .execute(),
-    holding('officialStatus').select(['officialId', 'validFrom', 'status']).where('pending', '<>', 1).execute(),
+    holding('officialStatus')
+      .select(['officialId', 'validFrom', 'status', 'isElsewhere'])
+      .where('pending', '<>', 1)
+      .execute(),
     holding('officialEntry')
       .select(['officialId', 'validFrom', 'kind', 'details'])
       .where('kind', 'in', ['decoration', 'penalty', 'contract'])

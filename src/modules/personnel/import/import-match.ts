@@ -9,7 +9,7 @@ import {namesakeMessage} from '../duplicate/namesake.ts'
 import {degreesOf, educationToStore} from '../entry/education.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone, leftService} from '../official/official-status.ts'
 import {overseersIn} from '../official/overseer.store.ts'
 import {unusualValues} from '../official/unusual.ts'
 import {type AppliedLine, appliedLinesOf} from '../order/list/list.store.ts'
@@ -179,7 +179,7 @@ function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[
       planned.flatMap((row) => (row.outcome === 'created' ? row.official : [])),
     )
     for (const row of planned) {
-      if (row.outcome === 'changed' && row.stored.status === leftService && row.values.status !== leftService)
+      if (row.outcome === 'changed' && row.stored.status === leftService && !isGone(row.values.status))
         warn(row, 'status', {key: 'duplicate.namesake.returns'})
       if (row.outcome !== 'created') continue
       const key = personKey(row.official)

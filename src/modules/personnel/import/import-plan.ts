@@ -33,7 +33,7 @@ export function planRow<S extends Stored>(
   officeOf: (unitId: string) => string | undefined,
 ): PlannedRow<S> {
   const {row, official} = read
-  const wanted = stored ? overStored(read, stored, officeOf) : official
+  const wanted = stored ? overStored(read, valuesOf(stored), officeOf) : official
   const planned = {
     row,
     nationalId: official.nationalId,
@@ -42,7 +42,7 @@ export function planRow<S extends Stored>(
   const problems = [...unfilledCells(read, stored, wanted), ...mismatchedLevel(read, wanted)]
   if (problems.length > 0) return {...planned, outcome: 'refused', name: nameOf(official), problems}
   if (!stored) return {...planned, outcome: 'created', official}
-  const changes = changesTo(stored, wanted)
+  const changes = changesTo(valuesOf(stored), wanted)
   return changes.length === 0
     ? {...planned, outcome: 'unchanged', stored}
     : {...planned, outcome: 'changed', stored, values: wanted, changes}

@@ -4,7 +4,7 @@ import {type Ability, can, type Reader} from '#core'
 import {type Message, once} from '#lib'
 import {rowsNamed} from '#lib/tables'
 import type {OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone} from '../official/official-status.ts'
 import {departmentsOf} from '../position/department.ts'
 import {type Candidates, candidatesFor, postMeant} from '../position/position-link.store.ts'
 import {type Named, namesPostAnew, titlesFit} from '../position/position-link.ts'
@@ -30,7 +30,7 @@ export async function postWarnings(db: Reader, ability: Ability, file: InFile) {
   return async (planned: readonly Row[]): Promise<void> => {
     const postings = planned
       .flatMap(postingOf)
-      .filter(({named}) => named.positionNumber !== null && named.status !== leftService)
+      .filter(({named}) => named.positionNumber !== null && !isGone(named.status))
     const candidatesOf = await candidatesFor(
       db,
       postings.map(({named}) => named),

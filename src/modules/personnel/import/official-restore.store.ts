@@ -4,7 +4,7 @@ import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {postingsInForce} from '../official/official-batch.store.ts'
-import {derivedAnew, type OfficialRow, type OfficialValues, valuesOf} from '../official/official-row.ts'
+import {columnsOf, derivedAnew, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
 import {overwriteRows} from '../official/official-write.store.ts'
 
 const datedTables = ['officialPosting', 'officialSalary', 'officialStatus'] as const
@@ -37,7 +37,7 @@ export async function restoreOfficials(
       const next = {
         ...row,
         positionId: postings.get(row.id)?.[0]?.positionId ?? null,
-        ...valuesOf(values),
+        ...columnsOf(values),
         ...derived,
         retiresOn: retiresOn === undefined ? row.retiresOn : retiresOn,
         changedAt: now,

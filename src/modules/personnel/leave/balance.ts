@@ -15,6 +15,7 @@ import {
   type Person,
   totalIn,
   vacationWithoutForms,
+  wasElsewhere,
   withLeaves,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
@@ -80,7 +81,10 @@ export function vacationLeft(person: Person, year: number, law: LeaveLaw): Bound
   const sent = daysOf(totalIn(person, halfYearOf(fiscalPeriod(year).to))?.vacationLeftHalves)
   const used = daysUsed(person, 'vacation', year, law)
   if (sent !== null && used === 0) return {sent, min: sent, max: sent}
-  if (sent === null && !isRecorded(person, 'vacation', year, law)) return {sent, min: 0, max: Infinity}
+  const isKnown = wasElsewhere(person, fiscalPeriod(year))
+    ? isVacationComplete(person, year)
+    : isRecorded(person, 'vacation', year, law)
+  if (sent === null && !isKnown) return {sent, min: 0, max: Infinity}
   const before = vacationOf(person, year, law)
   const left = (carried: number) => Math.max(0, before.fresh + carried - used)
   const max = Math.min(sent ?? Infinity, left(before.max))

@@ -5,6 +5,8 @@ import {idsOf, sum} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Calendar, type Day} from '#thai'
+import {servesElsewhere} from '../official/official-status.ts'
+import {breaksOf, overlaps} from '../official/tenure/index.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {daysCounted, isCountable, type Period, runsOf, sumOfDays} from './days.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
@@ -108,7 +110,20 @@ export function halfYearLeave({leaves, total, isComplete}: Sources, calendar: Ca
 export const statementsOf = (db: Reader, halfYearFrom: Day) =>
   db.selectFrom('leaveStatement').selectAll().where('halfYearFrom', '=', halfYearFrom).orderBy('id').execute()
 
-/** Two queries for 2,000 officials, and three more. Every id asked for is in the map. It checks no permission. */
+/** No agency here can state that the record of these officials is complete. */
+async function elsewhereDuring(db: Reader, period: Period): Promise<Set<string>> {
+  const valid = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
+  const rows = await valid
+    .selectAll()
+    .where('officialId', 'in', valid.select('officialId').where('isElsewhere', '=', 1))
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+  const byOfficial = [...Map.groupBy(rows, ({officialId}) => officialId)]
+  return new Set(byOfficial.flatMap(([id, own]) => (overlaps(breaksOf('', own, servesElsewhere), period) ? id : [])))
+}
+
+/** Two queries for 2,000 officials, and four more. Every id asked for is in the map. It checks no permission. */
 export async function leaveInHalfYear(
   db: Reader,
   officials: readonly {id: string; unitId: string}[],
@@ -130,8 +145,11 @@ export async function leaveInHalfYear(
   const ids = idsOf(officials)
   await inBatches(ids, read, 2000)
 
+  const elsewhere = await elsewhereDuring(db, halfYear)
+
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {
-    const isComplete = makers.get(directory.get(unitId)?.officeId ?? unitId)?.includes(id) === false
+    const isComplete =
+      !elsewhere.has(id) && makers.get(directory.get(unitId)?.officeId ?? unitId)?.includes(id) === false
     return halfYearLeave({leaves: leaves.get(id) ?? [], total: totals.get(id), isComplete}, calendar, halfYear)
   }
   return new Map(officials.map((official) => [official.id, halfYearOf(official)]))

@@ -95,7 +95,7 @@ export function peopleTable(
 
 export const yearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
 
-function yearFigures(all: Person, year: number, law: LeaveLaw) {
+export function yearFigures(all: Person, year: number, law: LeaveLaw) {
   const person = withLeaves(all, ({state}) => state === 'approved')
   const leaves = leavesInYear(person, year)
   const sum = (kind: LimitedKind | undefined) => {

@@ -1,7 +1,7 @@
 // The people whose leave is kept, with all that their balances follow from.
 import {type Ability, inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {type Day, endOfTime, fullName, searchText} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftService, servesElsewhere} from '../official/official-status.ts'
 import {isFoundNow} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
@@ -57,10 +57,11 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
   const statuses = await db
     .selectFrom('officialStatus')
-    .select(['officialId', 'validFrom', 'status', 'pending'])
+    .select(['officialId', 'validFrom', 'status', 'isElsewhere', 'pending'])
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null)
     .orderBy('validFrom')
+    .orderBy('id')
     .execute()
   const postings = await db
     .selectFrom('officialPosting')
@@ -86,6 +87,7 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id
       ...breaksOf(row.enteredOn, of(statuses, row.id)),
       ...(row.retiresOn ? [{from: row.retiresOn, backOn: null}] : []),
     ],
+    elsewhere: breaksOf(row.enteredOn, of(statuses, row.id), servesElsewhere),
     postings: of(postings, row.id).map((posting) => ({...posting, complete: completeIn(posting.unitId, row.id)})),
     leaves: of(leaves, row.id).map((leave, _, all) => withGaps(leave, all)),
     totals: of(totals, row.id),

@@ -1,8 +1,10 @@
 // All that is recorded about somebody's leave, and how much of a year that covers.
+
 import type {Database} from '#core'
 import type {Problem} from '#lib'
 import {addMonths, type Calendar, type Day, fiscalYearOf} from '#thai'
 import {problemAt} from '#web/fields'
+import {type Break, overlaps} from '../official/tenure/index.ts'
 import {type Leave, type Period, type Span, sumOfDays, withGaps} from './days.ts'
 import {fromRecords, halfYearLeave} from './half-year.store.ts'
 import {halfYearsOf} from './leave.ts'
@@ -19,6 +21,8 @@ export type Person = {
   hasLeft: boolean
   /** His times out of service, also those to come. */
   breaks: readonly {from: Day | null; backOn: Day | null}[]
+  /** His times at other offices. They are service, but only totals tell of their leave. */
+  elsewhere?: readonly Break[]
   /** By day, each with the first days of the half-years that its agency has stated to be complete. */
   postings: readonly (Database['officialPosting'] & {complete: readonly Day[]})[]
   /** Of all years, by first day: what is approved or waits. */
@@ -50,8 +54,11 @@ export const postingOn = ({postings}: Person, day: Day) =>
 export const unitAtDecision = (person: Person, decidedOn: Day | null): string =>
   (decidedOn && postingOn(person, decidedOn)?.unitId) || person.unitId
 
-export function serviceProblems({breaks}: Person, {fromDay, toDay}: Span, field: string): Problem[] {
-  const out = breaks.find(({from, backOn}) =>
+export const wasElsewhere = ({elsewhere = []}: Person, period: Period) => overlaps(elsewhere, period)
+
+export function serviceProblems(person: Person, {fromDay, toDay}: Span, field: string): Problem[] {
+  if (wasElsewhere(person, {from: fromDay, to: toDay})) return [problemAt(field, 'leave.problem.elsewhere')]
+  const out = person.breaks.find(({from, backOn}) =>
     from === null ? !backOn : from <= toDay && (!backOn || fromDay < backOn),
   )
   if (!out) return []
@@ -65,7 +72,8 @@ export function serviceProblems({breaks}: Person, {fromDay, toDay}: Span, field:
 /** The agency that counts is his at the start of the last month, when the salary round freezes its payroll. */
 export const postingIn = (person: Person, {from}: Period) => postingOn(person, addMonths(from, 5))
 
-const isComplete = (person: Person, half: Period) => postingIn(person, half)?.complete.includes(half.from) ?? false
+const isComplete = (person: Person, half: Period) =>
+  !wasElsewhere(person, half) && (postingIn(person, half)?.complete.includes(half.from) ?? false)
 
 export const isYearComplete = (person: Person, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&

@@ -5,7 +5,7 @@ import {type About, dropTable, type Intake, type Taken} from '#services/imports'
 import {fullName} from '#thai'
 import {withEducation} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone, leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
 import {officeOfSender} from '../workbook/office.ts'
@@ -59,7 +59,7 @@ async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken,
     const found = messages.length > 0 ? [{...unread, theirs: JSON.stringify(messages)}] : []
     if (!theirs.sound) return found
     if (ours) return [...found, ...differencesOf(ours, values, directory).map((each) => ({...who, ...each}))]
-    if (values.status === leftService) return found
+    if (isGone(values.status)) return found
     const personSealed = seal(keys, sealedPerson, JSON.stringify({...values, nationalId}))
     const there = {theirs: values.positionTitle ?? null, unitId: values.unitId ?? head.unitId}
     return [...found, {...who, ...there, about: 'onlyThere', personSealed}]

@@ -3,7 +3,7 @@
 import {textOf} from '#lib/sheets'
 import {type CellProblem, isNothing, type TableForm, type TableRow} from '#lib/tables'
 import {type Day, plainNumber, readNationalId, sameText} from '#thai'
-import type {OfficialRow} from '../official/official-row.ts'
+import {fieldOf, type OfficialRow} from '../official/official-row.ts'
 import {typeOfLevel} from '../position/position-level.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import {type ColumnField, headingOf} from '../workbook/columns.ts'
@@ -105,7 +105,7 @@ export const oursOf = (row: OfficialRow, field: Compared): string =>
     ? row.positionLevel
       ? `${row.positionType} ${row.positionLevel}`
       : ''
-    : String(row[field] ?? '')
+    : String(fieldOf(row, field) ?? '')
 
 /** A file that names an office says nothing against a group within it, and a bare ต้น nothing against a type. */
 export function agrees(field: Compared, ours: string, theirs: string, directory: Directory): boolean {

@@ -126,6 +126,7 @@ const lineText = (line: OrderLineTable, row: OfficialRow | undefined, seesPay: b
     line.toPositionNumber && t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
     line.toDepartment,
+    line.otherOffice,
     renewalText(line, t),
     line.toSalary !== null && (seesPay ? t('order.changeOf.salary', {salary: line.toSalary}) : t('order.hiddenSalary')),
     line.untilOn && t('order.changeOf.until', {day: line.untilOn}),

@@ -107,6 +107,8 @@ const reported: OrderAction[] = [
   'probation-passed',
   'relocate',
   'transfer',
+  'move-in',
+  'move-out',
   'promote',
   'salary',
   'second',

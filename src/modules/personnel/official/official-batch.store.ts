@@ -6,16 +6,18 @@ import {type Day, fullName} from '#thai'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {namesPostAnew} from '../position/position-link.ts'
 import type {Dated, PostingColumns} from '../tables.ts'
+import {holdingOn} from './moment/moment.store.ts'
 import {supersedeDated} from './official-file.store.ts'
 import {
+  columnsOf,
   derivedAnew,
   nationalIdIndex,
   type OfficialRow,
   type OfficialValues,
   postingFields,
   postingOf,
-  valuesOf,
 } from './official-row.ts'
+import {leftService, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
 import {insertRows, overwriteRows} from './official-write.store.ts'
 
 /** The officials with these national ids, given by their index values. `lock` locks them for the transaction. */
@@ -63,7 +65,7 @@ const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<voi
     insertMany(
       db,
       'officialStatus',
-      rows.map((row) => ({...dated(row.id, null, times), status: row.status})),
+      rows.map((row) => ({...dated(row.id, null, times), ...storedStatus(statusOf(row))})),
     ),
   ])
 
@@ -98,7 +100,7 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
   }
   const changed = changes.map((change) => {
     const derived = derivedAnew(change.row, change.values)
-    const values = {...change.row, ...valuesOf(change.values), ...derived, positionId: postOf(change)}
+    const values = {...change.row, ...columnsOf(change.values), ...derived, positionId: postOf(change)}
     return {row: change.row, next: {...values, changedAt: times.now, version: change.row.version + 1}}
   })
   await overwriteRows(db, changed)
@@ -110,14 +112,33 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
     'officialSalary',
     paid.map(({row, values}) => ({...dated(row.id, times.today, times), salary: values.salary})),
   )
-  const stated = changes.filter(({row, values}) => row.status !== values.status)
+  await changeStatuses(db, changes, times)
+  return changed.map(({next}) => next)
+}
+
+/** That somebody who had left serves elsewhere says why he left, so it holds from that day. */
+async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
+  const stated = changes.filter(({row, values}) => statusOf(row) !== statusOf(values))
+  const movers = stated.filter(({row, values}) => row.status === leftService && statusOf(values) === servesElsewhere)
+  const exits = await holdingOn(
+    db,
+    'officialStatus',
+    movers.map(({row}) => row.id),
+    times.today,
+  )
+  await supersedeDated(
+    db,
+    'status',
+    [...exits.values()].map(({id}) => String(id)),
+    times.now,
+  )
   await supersedeFrom(db, 'officialStatus', stated, times)
+  const since = (id: string) => (exits.has(id) ? (exits.get(id)?.validFrom as Day | null) : times.today)
   await insertMany(
     db,
     'officialStatus',
-    stated.map(({row, values}) => ({...dated(row.id, times.today, times), status: values.status})),
+    stated.map(({row, values}) => ({...dated(row.id, since(row.id), times), ...storedStatus(statusOf(values))})),
   )
-  return changed.map(({next}) => next)
 }
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'

@@ -1,6 +1,7 @@
 import type {Dated} from '../tables.ts'
-import type {DatedKind} from './official-file.store.ts'
-import {type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
+import type {DatedKind, StatusRow} from './official-file.store.ts'
+import {fieldOf, type OfficialRow, type OfficialValues, postingFields} from './official-row.ts'
+import {leftService} from './official-status.ts'
 
 /** The fields that each kind of dated row holds. */
 export const fieldsOfKind = {
@@ -45,17 +46,19 @@ const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceEx
 
 /** A value as events store it: flags as true and false. */
 export function loggedValue(field: (typeof loggedFields)[number], row: OfficialRow): string | number | boolean | null {
-  const value = row[field]
+  const value = fieldOf(row, field)
   return flags.has(field) && value !== null ? value === 1 : value
 }
 
 /** What an event says of a change to an official: the fields that are others now. */
 export function fieldsChanged(row: OfficialRow, next: OfficialRow) {
-  const changed = loggedFields.filter((field) => row[field] !== next[field])
+  const changed = loggedFields.filter((field) => fieldOf(row, field) !== fieldOf(next, field))
   const of = (one: OfficialRow): Record<string, unknown> =>
     Object.fromEntries(changed.map((field) => [field, loggedValue(field, one)]))
   return {before: of(row), after: of(next)}
 }
+
+export const isExit = ({status, supersededAt}: StatusRow): boolean => status === leftService && supersededAt === null
 
 /** The valid rows that have begun, without the earliest: a file is never without one. `rows` are the latest first. */
 export const pastChanges = (rows: readonly Dated[]): Dated[] =>

@@ -1,8 +1,11 @@
 // One official with all his dated rows.
+
 import {type Ability, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
+import {newId} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
+import type {StoredStatus} from './official-status.ts'
 import {noteBucketed} from './search/index.ts'
 
 const oneOfficial = (db: Reader, id: string) => db.selectFrom('official').selectAll().where('id', '=', id)
@@ -23,7 +26,7 @@ export type DatedKind = keyof typeof datedTables
 
 export type PostingRow = Dated & PostingColumns
 type SalaryRow = Dated & {salary: number | null}
-export type StatusRow = Dated & {status: string}
+export type StatusRow = Dated & StoredStatus
 export type DatedRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
 
 const dated = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
@@ -33,13 +36,13 @@ const nulls = (count: number) => Array(count).fill('null').join(', ')
 const begun = `official_id = ? and coalesce(valid_from, '') <= ?`
 
 /** One statement for all of it, because asking a server takes longer than finding a few rows. */
-const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status, line_id as lineId
-    from official_posting where ${begun}
-  union all select 'salary', ${dated}, ${nulls(7)}, salary, null, line_id from official_salary where ${begun}
-  union all select 'status', ${dated}, ${nulls(7)}, null, status, null from official_status where ${begun}
-  union all select 'order', ${nulls(15)} from (select id from personnel_order_line where official_id = ? limit 1) as one
-  union all select 'certificate', ${nulls(15)} from (select id from certificate where official_id = ? limit 1) as one
-  union all select 'former', ${nulls(15)} from (select id from former_file where official_id = ? limit 1) as one
+const fileRows = `select 'posting' as kind, ${dated}, ${post}, null as salary, null as status, line_id as lineId,
+    null as isElsewhere from official_posting where ${begun}
+  union all select 'salary', ${dated}, ${nulls(7)}, salary, null, line_id, null from official_salary where ${begun}
+  union all select 'status', ${dated}, ${nulls(7)}, null, status, null, is_elsewhere from official_status where ${begun}
+  union all select 'order', ${nulls(16)} from (select id from personnel_order_line where official_id = ? limit 1) as one
+  union all select 'certificate', ${nulls(16)} from (select id from certificate where official_id = ? limit 1) as one
+  union all select 'former', ${nulls(16)} from (select id from former_file where official_id = ? limit 1) as one
   order by validFrom desc, id desc`
 
 type FileRow =
@@ -66,7 +69,8 @@ export async function fileRowsOf(db: Reader, officialId: string, until: Day = en
     const {id, validFrom, pending, recordedAt, supersededAt, lineId} = row
     const common = {id, officialId, validFrom, pending, recordedAt, supersededAt, ...(lineId && {lineId})}
     if (row.kind === 'salary') rows.salary.push({...common, salary: row.salary})
-    else if (row.kind === 'status') rows.status.push({...common, status: row.status})
+    else if (row.kind === 'status')
+      rows.status.push({...common, status: row.status, isElsewhere: row.isElsewhere ?? null})
     else {
       const {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} = row
       const posted = {positionId, positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId}
@@ -128,6 +132,16 @@ export const supersedeDated = (db: Writer, kind: DatedKind, ids: string[], now: 
   inBatches(ids, (batch) =>
     db.updateTable(datedTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
+
+/** The valid row keeps its id, which may be that of an order's line. A copy tells what was known until now. */
+export async function restateStatus(db: Writer, row: StatusRow, values: {isElsewhere: number | null}, now: string) {
+  await insertDated(db, 'status', {...row, id: newId(), supersededAt: now}, [])
+  await db
+    .updateTable('officialStatus')
+    .set({...values, recordedAt: now})
+    .where('id', '=', row.id)
+    .execute()
+}
 
 /** Marks rows whose day has come as valid. */
 export async function beginDated(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {

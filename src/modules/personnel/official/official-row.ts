@@ -5,6 +5,7 @@ import {nationalIdPurpose as purpose, searchText, sortKey, ungrouped} from '#tha
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
+import {statusOf, storedStatus} from './official-status.ts'
 import {bucketOf} from './search/index.ts'
 
 /** What the register holds of an official besides the national id. Salary in satang a month. */
@@ -78,7 +79,7 @@ export function newRow(
     id,
     nationalIdSealed: sealNationalId(keys, official.nationalId),
     nationalIdIndex: index,
-    ...valuesOf(official),
+    ...columnsOf(official),
     ...derivedOf(official),
     sex: null,
     formerNames: null,
@@ -114,8 +115,15 @@ export const valuesOf = (row: OfficialValues): OfficialValues => ({
   education: row.education,
   phone: row.phone,
   email: row.email,
-  status: row.status,
+  status: statusOf(row),
 })
+
+/** The values as a row stores them. */
+export const columnsOf = (values: OfficialValues) => ({...valuesOf(values), ...storedStatus(statusOf(values))})
+
+/** One field of a row, as forms, workbooks and events name it. */
+export const fieldOf = <Row extends OfficialValues, Field extends keyof Row>(row: Row, field: Field) =>
+  (field === 'status' ? statusOf(row) : row[field]) as Row[Field]
 
 export const postingFields = [
   'positionNumber',

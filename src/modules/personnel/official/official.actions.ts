@@ -31,7 +31,7 @@ import {
   readableNationalId,
   sealNationalId,
 } from './official-row.ts'
-import {leftService} from './official-status.ts'
+import {leftService, servesElsewhere, storedStatus} from './official-status.ts'
 import {overseersIn} from './overseer.store.ts'
 import {archiveCircumstances} from './rule-subject/rule-subject.past.store.ts'
 import {pickCircumstances} from './rule-subject/rule-subject.ts'
@@ -60,7 +60,8 @@ export async function createOfficial(tx: Tx, keys: Keys, body: Body): Promise<st
   if (!canSome(tx.ability, 'create', 'Official')) throw forbidden()
   const {values, problems} = readOfficialForm(body, tx.today, true)
   problems.push(...(await unitProblems(tx, values.unitId, null)), ...(await idProblems(tx, keys, values, null)))
-  if (problems.length === 0)
+  // the file of somebody who is to move in may name a post that his predecessor still holds
+  if (problems.length === 0 && values.status !== servesElsewhere)
     problems.push(
       ...(await postProblems(tx, {named: values as OfficialRead, officialId: null, since: values.positionSince})),
     )
@@ -150,7 +151,7 @@ async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: st
     const payload = {
       posting: postingOf(values, positionId),
       salary: {salary: values.salary},
-      status: {status: values.status},
+      status: storedStatus(values.status),
     }[kind]
     await insertDated(tx.db, kind, {...dated, ...payload} as never, step.supersedes)
   }

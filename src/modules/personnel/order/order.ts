@@ -4,7 +4,14 @@ import type {Message} from '#lib'
 import {writtenNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {DatedKind} from '../official/official-file.store.ts'
-import {atWork, leftService, type OfficialStatus, suspended} from '../official/official-status.ts'
+import {
+  atWork,
+  isGone,
+  leftService,
+  type OfficialStatus,
+  servesElsewhere,
+  suspended,
+} from '../official/official-status.ts'
 
 export const orderMatter = 'personnel-order'
 
@@ -16,8 +23,8 @@ export const orderPath = (id: string): string => `${ordersPath}/${id}`
 /** The address of a line, which leads to its order. `/facts` is the form for what the law needs to know. */
 export const linePath = (id: string): string => `${ordersPath}/lines/${id}`
 /** Begins an order from another list, such as that of contracts: its kind is chosen, and its first official is named. */
-export const startPath = (kind: OrderKind, officialId: string): string =>
-  `${ordersPath}/new?${new URLSearchParams({kind, official: officialId})}`
+export const startPath = (kind: OrderKind, officialId: string, origin: OrderOrigin = 'own'): string =>
+  `${ordersPath}${origin === 'own' ? '' : '/recorded'}/new?${new URLSearchParams({kind, official: officialId})}`
 
 /** So many lines the page of an order shows at once. */
 export const linesShown = 50
@@ -27,6 +34,8 @@ export const orderActions = [
   'instate',
   'relocate',
   'transfer',
+  'move-out',
+  'move-in',
   'promote',
   'probation-passed',
   'probation-failed',
@@ -62,7 +71,7 @@ export const undoes = (kind: OrderKind): kind is 'correct' | 'cancel' => kind ==
 export const givesPower = (kind: OrderKind): boolean => kind === 'act-in' || kind === 'act-for' || kind === 'delegate'
 
 /** What the rules of law judge: appointments and resignations. */
-export const appoints: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'promote']
+export const appoints: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
 export const resigns: readonly OrderAction[] = ['resign']
 
 /** The kinds of dated rows that each action writes. */
@@ -70,6 +79,8 @@ export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> 
   instate: ['posting', 'status', 'salary'],
   relocate: ['posting', 'salary'],
   transfer: ['posting', 'salary'],
+  'move-out': ['status'],
+  'move-in': ['posting', 'status', 'salary'],
   promote: ['posting', 'salary'],
   'probation-passed': [],
   'probation-failed': ['status'],
@@ -95,6 +106,8 @@ export const kindsOfAction: Readonly<Record<OrderAction, readonly DatedKind[]>> 
 /** The status that an action gives. */
 export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
   instate: atWork,
+  'move-out': servesElsewhere,
+  'move-in': atWork,
   second: 'ช่วยราชการ',
   'probation-failed': leftService,
   resign: leftService,
@@ -111,8 +124,11 @@ export const statusAfter: Partial<Record<OrderAction, OfficialStatus>> = {
 export const kindsWritten = ({action, toSalary}: {action: OrderAction; toSalary: number | null}): DatedKind[] =>
   kindsOfAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
 
-/** Whether this action ends an official's service. */
-export const leaves = (action: OrderAction): boolean => statusAfter[action] === leftService
+/** Whether this action ends an official's service here. */
+export const leaves = (action: OrderAction): boolean => isGone(statusAfter[action])
+
+/** Whether it leads to or from an office outside the register. */
+export const crossesProvince = (action: string | null): boolean => action === 'move-out' || action === 'move-in'
 
 /** Whether the official gives up his present post. Somebody who is seconded keeps it. */
 export const emptiesPost = ({action}: {action: OrderAction}): boolean =>

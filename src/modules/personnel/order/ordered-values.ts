@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import type {Correction} from '../official/change/index.ts'
 import {fieldsOfKind} from '../official/official-correction.ts'
 import type {DatedRows} from '../official/official-file.store.ts'
-import type {OfficialRow, OfficialValues} from '../official/official-row.ts'
+import {fieldOf, type OfficialRow, type OfficialValues} from '../official/official-row.ts'
 import {explicitValues} from './line-values.ts'
 import {type AppliedLine, appliedLinesOf} from './list/list.store.ts'
 import {writtenOrder} from './order.ts'
@@ -35,9 +35,9 @@ export async function orderedProblems(db: Reader, row: OfficialRow, rows: DatedR
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
       return fieldsOfKind[kind].flatMap((field): Problem[] => {
         const writer = kind === 'salary' ? lines.find(({id}) => id === (replaced?.lineId ?? replaced?.id)) : undefined
-        const order = writer ?? orderBehind({field, before: row[field], after: values[field]}, lines)
+        const order = writer ?? orderBehind({field, before: fieldOf(row, field), after: values[field]}, lines)
         if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
-        const isChanged = values[field] !== row[field] || step.isOvertaken
+        const isChanged = values[field] !== fieldOf(row, field) || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []
         // whoever keeps the file may not be allowed to know of a secret order
         const number = order.secret === 1 ? null : writtenOrder(order)

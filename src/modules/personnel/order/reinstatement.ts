@@ -13,7 +13,9 @@ export async function reinstatementsIn(db: Reader, orders: readonly OrderTable[]
     const lines = await linesOf(db, order.id)
     const ids = lines.map(({officialId}) => officialId)
     const before = await holdingOn(db, 'officialStatus', ids, addDays(order.effectiveOn, -1))
-    const returning = lines.filter(({officialId}) => before.get(officialId)?.status === leftService)
+    const returning = lines.filter(
+      ({officialId, action}) => action === 'instate' && before.get(officialId)?.status === leftService,
+    )
     for (const {id} of returning) found.add(id)
     if (lines.length > 0 && returning.length === lines.length) found.add(order.id)
   }

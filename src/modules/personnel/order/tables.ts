@@ -53,7 +53,7 @@ export type OrderTable = {
 
 /**
  * One official in an order. The dated rows that it writes have the line's own id, and the row that ends them has
- * `backId`.
+ * `backId`, as has the row for a newcomer's time before his move in.
  */
 export type OrderLineTable = {
   id: string
@@ -72,6 +72,8 @@ export type OrderLineTable = {
   toDepartment: string | null
   toRegisterKeeper: string | null
   toPayer: string | null
+  /** Where he goes by a move out, or comes from by a move in. */
+  otherOffice?: string | null
   /** In satang a month. */
   toSalary: number | null
   untilOn: Day | null

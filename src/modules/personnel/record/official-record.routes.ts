@@ -13,11 +13,13 @@ import {datedThen, officialThen} from '../official/moment/moment.file.ts'
 import {readMoment} from '../official/moment/moment.page.ts'
 import {officialPath, postName} from '../official/official.ts'
 import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
+import {statusOf} from '../official/official-status.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
+import {moveSection} from './move.paper.ts'
 import {keeperOfPost} from './official-record.store.ts'
-import {mayPrintRecord} from './official-record.ts'
+import {mayPrintMove, mayPrintRecord} from './official-record.ts'
 
 // A print of what this database holds about an official, under the headings of the ก.พ.7 register. It is not that
 // register, and says so.
@@ -63,7 +65,7 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
       {label: t('official.field.personnelType'), value: row.personnelType},
       {label: t('official.field.unitId'), value: file.directory.get(row.unitId)?.label ?? ''},
-      {label: t('official.field.status'), value: row.status},
+      {label: t('official.field.status'), value: statusOf(row)},
       {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
@@ -105,8 +107,10 @@ function serviceRows({file, at, orders}: Serving) {
   const of = (rows: readonly {id: string; validFrom: Day | null}[]) => rows.map(({id, validFrom}) => ({id, validFrom}))
   const all = [...of(posting), ...of(salary), ...of(status)]
   const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
-  return days.map((on) => {
-    const post = posting.find(({validFrom}) => validFrom === on)
+  const rows = days.map((on) => {
+    // a newcomer's file names a post here also for the time before he came
+    const wasElsewhere = status.find(({validFrom}) => (validFrom ?? '') <= (on ?? ''))?.isElsewhere
+    const post = wasElsewhere ? undefined : posting.find(({validFrom}) => validFrom === on)
     const pay = salary.find(({validFrom}) => validFrom === on)
     const state = status.find(({validFrom}) => validFrom === on)
     const rests = [post, pay, state].flatMap((row) => (row && orders.get(row.id)) ?? [])
@@ -116,7 +120,7 @@ function serviceRows({file, at, orders}: Serving) {
         post && postName(post),
         post?.positionNumber && t('official.dated.number', {number: post.positionNumber}),
         post && file.directory.get(post.unitId)?.label,
-        state?.status,
+        state && statusOf(state),
       ]
         .filter(Boolean)
         .join(' '),
@@ -124,6 +128,7 @@ function serviceRows({file, at, orders}: Serving) {
       orders: [...new Set(rests)].join(', '),
     }
   })
+  return rows.filter(({what, pay}) => what || pay)
 }
 
 /** The print of what the database holds about an official, as of a day. */
@@ -137,11 +142,14 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const id = idParam(ctx)
   const row = await visibleOfficial(db, ability, id)
   if (!row || !mayPrintRecord(canOn(ability, 'read', 'Official', row))) throw notFound()
+  const isForNewOffice = queryOf(ctx).for === 'new-office'
+  if (isForNewOffice && !mayPrintMove(ctx.state.caller, row)) throw notFound()
   await noteFileViewed(deps, ctx.state.caller, row)
   const today = deps.clock.today()
-  const {moment} = readMoment(queryOf(ctx), today)
+  const {moment} = readMoment(isForNewOffice ? {} : queryOf(ctx), today)
   const kinds = entryKinds.filter((kind) => !kind.narrow && mayRead(ability, kind, row)).map(({name}) => name)
   const entries = await entriesOf(db, id, kinds)
+  const orders = await ordersKnown(db, ability, row)
   const read: RecordRead = {
     file: {
       row,
@@ -152,10 +160,11 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
     },
     moment,
     today,
-    orders: numbersByRow(await ordersKnown(db, ability, row)),
+    orders: numbersByRow(orders),
     keeper: keeperOf(entries, moment ?? {asOf: today, knownOn: null}) ?? (await keeperOfPost(db, row.positionId)),
   }
-  await showDocument(ctx, deps, 'personnel/official/record', recordDocument(read))
+  const move = isForNewOffice ? await moveSection(deps, row.id, orders) : null
+  await showDocument(ctx, deps, 'personnel/official/record', {...recordDocument(read), move})
 }
 
 /** Who keeps his register: what his own file says, or else what his post says. */

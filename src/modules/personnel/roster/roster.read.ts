@@ -7,7 +7,7 @@ import {questionOn, readStrategy} from '../official/list/list.read.ts'
 import {narrow, readFilter, scopeOf} from '../official/list/list.ts'
 import {holdingOn} from '../official/moment/moment.store.ts'
 import {readableNationalId} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone} from '../official/official-status.ts'
 import type {Place} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
@@ -46,7 +46,7 @@ export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 
 
   /** On a day to come, whoever retires until then is gone, although no order says so yet. */
   const isInService = ({status, retiresOn}: RosterRow) =>
-    status !== leftService && !(day > today && retiresOn !== null && retiresOn <= day)
+    !isGone(status) && !(day > today && retiresOn !== null && retiresOn <= day)
 
   /** Loads what these columns need for these rows. */
   async function factsOf(rows: readonly RosterRow[], names: readonly ColumnName[]): Promise<Facts> {

@@ -55,9 +55,9 @@ export async function degreesOn(db: Reader, ids: string[], day: Day) {
 
 /** The statuses up to a day, earliest first, of those among these officials who have ever left the service. */
 export async function statusesOfLeavers(db: Reader, ids: string[], day: Day) {
-  const text = `select official_id as officialId, valid_from as validFrom, status from official_status
-    where official_id in (select official_id from official_status where official_id in (${marks}) and status = ?)
+  const text = `select official_id as officialId, valid_from as validFrom, status, is_elsewhere as isElsewhere
+    from official_status where official_id in (select official_id from official_status where official_id in (${marks}) and status = ?)
     and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from, id`
-  type Row = {officialId: string; validFrom: Day | null; status: string}
+  type Row = {officialId: string; validFrom: Day | null; status: string; isElsewhere: number | null}
   return Map.groupBy(await rawQuery<Row>(db, text, [...padded(ids), leftService, day]), ({officialId}) => officialId)
 }

@@ -6,7 +6,7 @@ import {type Ctx, field, formGroup, pageHead, pagerOf, queryOf, type Routes, sho
 import {cursorOf, narrow, pageSize, type Query, readFilter, readPlace, scopeOf} from '../official/list/list.ts'
 import {postName} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone} from '../official/official-status.ts'
 import {countsOf} from '../official/search/index.ts'
 import {headRank} from '../position/head-title.ts'
 import {unitRows, visibleUnit} from '../unit/unit.store.ts'
@@ -108,7 +108,7 @@ async function chartPage(db: Reader, caller: Caller, t: Translate) {
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
   function boxOf(unit: DirectoryUnit): Box {
     const below = (reporting.get(unit.id) ?? []).map(boxOf)
-    const own = (byUnit.get(unit.id) ?? []).filter(({status}) => status !== leftService)
+    const own = (byUnit.get(unit.id) ?? []).filter(({status}) => !isGone(status))
     return {
       name: unit.name,
       href: withQuery(staffDirectoryPath, {unit: unit.id}),

@@ -5,7 +5,7 @@ import {listRoutes} from '#services/lists'
 import {type Day, readThaiDate, searchText} from '#thai'
 import {type Ctx, idParam, pageHead, panelsOf, type Routes, show, translatorFor, withQuery} from '#web'
 import {scopeOf} from '../official/list/list.ts'
-import {leftService} from '../official/official-status.ts'
+import {isGone} from '../official/official-status.ts'
 import {countsOf} from '../official/search/index.ts'
 import {actingPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
@@ -190,7 +190,7 @@ async function peopleSeen({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map
   const seen = units ?? (await allUnits(db)).map(({id}) => id)
   return new Map(
     seen.map((id) => {
-      const inService = (byUnit.get(id) ?? []).filter(({status}) => status !== leftService)
+      const inService = (byUnit.get(id) ?? []).filter(({status}) => !isGone(status))
       return [id, sum(inService.map(({officials}) => officials))]
     }),
   )

@@ -2,7 +2,7 @@
 
 import {type Deps, readAreas, recordKinds, translator} from '#core'
 import {once} from '#lib'
-import {describeDifference, describeEntryPayload, readableNationalId} from '#modules/personnel'
+import {describeDifference, describeEntryPayload, readableNationalId, servesElsewhere} from '#modules/personnel'
 import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
@@ -20,7 +20,7 @@ const named: Record<string, string> = {
 }
 
 const ofProgram =
-  /^(id|version|shelf|pending|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|asSigned|formsIncluded|makerIds|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
+  /^(id|version|shelf|pending|isElsewhere|removed|supersededAt|said|asked|details|heldBefore|eve|toAmend|asSigned|formsIncluded|makerIds|agencies|framework|certifiedAt|awaitsSecond|scopeKind|assigned|place|scale|deed|reference|namesakes|recorded|answers|reasons|edition|payroll|ownPercent)$/
 const keysAndOthers =
   /(Id|Hash|Index|Key|Version|Sealed|searchText|By|ByName|Office|Witness)$|^(receiver|maker|giver|party|superiorName)/
 /** The day of a case would tell of a docket, and so might HR's reasons about a decoration. */
@@ -28,7 +28,7 @@ const ofDockets = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
 
 const isDisclosed = (column: string): boolean =>
   column in named ||
-  column === 'nationalIdSealed' ||
+  ['nationalIdSealed', 'otherOffice'].includes(column) ||
   !(ofProgram.test(column) || keysAndOthers.test(column) || ofDockets.includes(column))
 
 const areas = once(() => readAreas('th'))
@@ -108,6 +108,7 @@ function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
   const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return readableNationalId(deps.keys, {nationalIdSealed: String(value)})
+  if (column === 'status' && row.isElsewhere) return servesElsewhere
   if (column in named) return names(subjectOfField(column) ?? '', String(value))
   if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
   if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')

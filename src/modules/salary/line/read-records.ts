@@ -9,6 +9,7 @@ import {
   isGroup,
   leaveInHalfYear,
   leftService,
+  servesElsewhere,
   suspended,
 } from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
@@ -83,7 +84,9 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
   const people = register.people.flatMap((person) => {
     const {posting, department} = belongingOf(person, register, days.frozenOn)
     const isIn = posting && departments.has(posting.unitId) && isInService(person, register, days.frozenOn)
-    return isIn ? {...person, unitId: posting.unitId, department} : []
+    // the payroll of that day decides whose money raises him, wherever he serves by the day of the increase
+    const isElsewhere = on(register.statuses.get(person.id), days.frozenOn)?.status === servesElsewhere
+    return isIn && !isElsewhere ? {...person, unitId: posting.unitId, department} : []
   })
   const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
   const scores = await toldScores(db, appraisals.ids)
@@ -160,7 +163,7 @@ function service(person: Person, register: Register, round: Round, leave: HalfYe
   // one day is 0.03 of a month, so two decimals never move a case over a limit
   const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
   return {
-    monthsServed: isUndated ? null : rounded(sum(atWork, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
+    monthsServed: isUndated ? null : rounded(sum(atWork, servesElsewhere, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
     monthsSuspended: isUndated ? null : rounded(sum(suspended, leftService)),
     leaveDays: leave?.leaveDays ?? null,
     leaveTimes: leave?.leaveTimes ?? null,

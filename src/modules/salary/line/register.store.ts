@@ -1,5 +1,7 @@
 // Reads the files of one kind of staff in a province, in the same few queries however many there are.
+
 import type {Reader} from '#core'
+import {statusOf} from '#modules/personnel'
 import type {Day} from '#thai'
 
 /** `officialIds`: these people, whatever kind of staff they have become since. */
@@ -31,6 +33,7 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
     .select(['officialId', 'validFrom', 'unitId', 'positionId', 'positionNumber'])
     .select(['positionTitle', 'positionType', 'positionLevel'])
     .execute()
+  const statuses = await dated('officialStatus').select(['officialId', 'validFrom', 'status', 'isElsewhere']).execute()
   const entries = await dated('officialEntry')
     .select(['officialId', 'validFrom', 'kind', 'details'])
     .where('kind', 'in', ['belonging', 'penalty', 'contract'])
@@ -45,7 +48,7 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
     people: await people.select(['id', 'enteredOn', 'retiresOn', 'absentSince', 'absenceExcused']).execute(),
     postings: byOfficial(postings),
     salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
-    statuses: byOfficial(await dated('officialStatus').select(['officialId', 'validFrom', 'status']).execute()),
+    statuses: byOfficial(statuses.map((row) => ({...row, status: statusOf(row)}))),
     entries: byOfficial(entries.map((row) => ({...row, details: JSON.parse(row.details) as Record<string, string>}))),
     posts: new Map(posts.map((post) => [post.id, post])),
   }

@@ -59,7 +59,7 @@ function lastDayOwed(order: OrderTable): Day {
  * `isAmendment` is false for the round's own orders, which also come after their first day.
  */
 export async function owedByOrders(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
-  const {isPaid, leftOn} = await paidDays(db, officialIds)
+  const {isPaid, exitOf} = await paidDays(db, officialIds)
   const {to, paidUntil} = daysOf(round)
   const rows = await payRowsOf(db, officialIds, to)
   const sent = sentPapers(round)
@@ -104,7 +104,7 @@ export async function owedByOrders(db: Reader, round: SalaryRoundTable, official
     }))
     return {amounts: [...refunds, ...fresh], cancellations: refunds.map(({note}) => note)}
   }
-  return {owed, unsent, leftOn, rows}
+  return {owed, unsent, exitOf, rows}
 }
 
 type Owed = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}

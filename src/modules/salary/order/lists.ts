@@ -41,7 +41,7 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
   const shown = all.filter((line) =>
     isOut ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0) : isOrderedHere(line),
   )
-  const {unsent, leftOn, rows} = await owedByOrders(
+  const {unsent, exitOf, rows} = await owedByOrders(
     deps.db,
     round,
     shown.map(({officialId}) => officialId),
@@ -55,7 +55,7 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
     const increase = isCancelled ? increaseAt(line, 0, law) : increaseOfLine(line, pool?.rates ?? {}, law)
     const order = isCancelled ? amounts[0]?.order : orders.get(line.orderId ?? '')
     const specialPay = isOut ? (issued.special?.specialPay ?? 0) : increase.specialPay
-    const day = leftOn(line.officialId)
+    const exit = exitOf(line.officialId)
     const signed = issued.increase?.remark ?? remarkOf(line)
     const salary = (line.salary ?? 0) + increase.raised
     const next = forPayer ? nextPay(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
@@ -68,7 +68,7 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
         (next.salary ?? 0) < salary &&
         t('salaryLine.later.lower', {day: next.validFrom ?? '', due: next.salary ?? 0}),
       line.toAmend && t('salaryLine.toAmend.one'),
-      day && !line.retires && t('salaryLine.leftOn', {day}),
+      exit && !line.retires && t(exit.key, exit.values),
     ]
     const remark = [...warnings, signed].filter(Boolean).join(' ')
     return {

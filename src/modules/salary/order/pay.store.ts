@@ -1,5 +1,6 @@
 // What files and orders say about the pay of a round's people.
 import {type Reader, readInBatches} from '#core'
+import type {Message} from '#lib'
 import {figuresOf, type IncreaseFigures, leftService, salariesWithSource, suspended} from '#modules/personnel'
 import type {Day} from '#thai'
 import {holdingOn} from './pay-plan.ts'
@@ -19,13 +20,13 @@ export async function payRowsOf(db: Reader, ids: string[], from: Day) {
   return byOfficial(await readInBatches(people, (batch) => salariesWithSource(db).where('pay.officialId', 'in', batch)))
 }
 
-/** Whether somebody draws a salary on a day, and since when he is out of service. */
+/** Whether somebody draws a salary here on a day, and since when he is gone. */
 export async function paidDays(db: Reader, ids: string[]) {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialStatus as dated')
       .innerJoin('official', 'official.id', 'dated.officialId')
-      .select(['dated.officialId', 'dated.validFrom', 'dated.status', 'official.retiresOn'])
+      .select(['dated.officialId', 'dated.validFrom', 'dated.status', 'dated.isElsewhere', 'official.retiresOn'])
       .where('dated.officialId', 'in', batch)
       .where('dated.supersededAt', 'is', null)
       .orderBy('dated.validFrom')
@@ -36,11 +37,12 @@ export async function paidDays(db: Reader, ids: string[]) {
     const {status, retiresOn = null} = holdingOn(statuses.get(officialId), day) ?? {}
     return status !== leftService && status !== suspended && (retiresOn === null || day < retiresOn)
   }
-  function leftOn(officialId: string): Day | null {
+  function exitOf(officialId: string): Message | null {
     const last = statuses.get(officialId)?.at(-1)
-    return last?.status === leftService ? last.validFrom : null
+    if (last?.status !== leftService || last.validFrom === null) return null
+    return {key: last.isElsewhere ? 'salaryLine.movedOn' : 'salaryLine.leftOn', values: {day: last.validFrom}}
   }
-  return {isPaid, leftOn}
+  return {isPaid, exitOf}
 }
 
 /** The lines of these orders, the earliest first. `officialId`: only his. */

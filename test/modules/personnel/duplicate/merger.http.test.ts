@@ -111,7 +111,7 @@ test('a merger is refused, with what to do, where the files cannot be one', asyn
   for (const [{id}, why] of [
     [withAccount, /บัญชีผู้ใช้: มีทั้งสองแฟ้ม/],
     [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ต่างกันทั้งชื่อและวันเกิด/],
-    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งพ้นจากราชการแล้ว/],
+    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งย้ายออกหรือพ้นจากราชการแล้ว/],
     [await officialIn(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
     [auditor, /โปรดสลับให้เป็นแฟ้มที่คงไว้/],
   ] as const) {

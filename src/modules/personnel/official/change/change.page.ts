@@ -8,7 +8,7 @@ import {type Asks, answering} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
-import type {OfficialRow} from '../official-row.ts'
+import {fieldOf, type OfficialRow} from '../official-row.ts'
 import {confirmingIfAsked} from '../unusual.ts'
 import {readOfficialForm} from './form.ts'
 import {correctionSections, newSections, type Section} from './official.fields.ts'
@@ -106,7 +106,7 @@ export function storedValues(row: OfficialRow, lang: Lang): FormValues {
 }
 
 function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lang): string {
-  const value = row[field]
+  const value = fieldOf(row, field)
   if (value === null) return ''
   if (field === 'salary') return formatBaht(Number(value))
   if (field.startsWith('probationExtended')) return value === 1 ? 'yes' : ''
@@ -126,7 +126,7 @@ function differenceOf(
   const {values} = readOfficialForm(body, context.today, false)
   const rows = loggedFields
     .filter((field) => field !== 'retiresOn' || body.retiresOn)
-    .filter((field) => values[field] !== row[field])
+    .filter((field) => values[field] !== fieldOf(row, field))
     .map((field) => ({
       label: t(`official.field.${field}`),
       href: `#f-${field}`,

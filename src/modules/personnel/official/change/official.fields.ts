@@ -56,7 +56,7 @@ const post = {
 }
 
 const salary = cell('money', {optional: true})
-const status = cell('radios', {options: plainOptions(officialStatuses)})
+const status = cell('radios', {options: plainOptions(officialStatuses), help: true})
 
 const probation = {
   onProbationSince: cell('date', {optional: true, help: true}),

@@ -1,9 +1,11 @@
 // Works out what a form changes in an official's file: the dated rows, today's row, and what the trail records.
+
 import type {Problem} from '#lib'
 import {type Day, plainNumber, sameText} from '#thai'
 import {datedKinds, fieldsChanged, fieldsOfKind} from '../official-correction.ts'
 import type {DatedKind, DatedRows} from '../official-file.store.ts'
-import {derivedAnew, derivedOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
+import {derivedAnew, derivedOf, fieldOf, type OfficialRow, type OfficialValues, postingFields} from '../official-row.ts'
+import {statusOf, storedStatus} from '../official-status.ts'
 import type {FormRead} from './form.ts'
 import {type ChangeStepQuery, type changeSchema, planStep, type Step} from './step.ts'
 
@@ -46,7 +48,7 @@ export function planCorrection(
   const {row, rows, today, asked: params, values: wanted} = linked
   for (const kind of datedKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
-    const isChanged = fieldsOfKind[kind].some((field) => wanted[field] !== row[field])
+    const isChanged = fieldsOfKind[kind].some((field) => wanted[field] !== fieldOf(row, field))
     const enteredOn = unread.has('enteredOn') ? row.enteredOn : wanted.enteredOn
     if (fieldsOfKind[kind].some((field) => unread.has(field))) continue
     const plan = planStep({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
@@ -82,7 +84,8 @@ function linkDays(sent: Sent): Sent {
 function rowOfToday(row: OfficialRow, wanted: FormRead, later: DatedKind[]): OfficialRow {
   const unchanged = later.flatMap((kind) => fieldsOfKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = wanted
-  const next: OfficialRow = {...row, ...values, ...Object.fromEntries(unchanged)}
+  const status = storedStatus(later.includes('status') ? statusOf(row) : values.status)
+  const next: OfficialRow = {...row, ...values, ...Object.fromEntries(unchanged), ...status}
   return {...next, ...derivedAnew(row, next), retiresOn: retirementOf(row, wanted, next)}
 }
 

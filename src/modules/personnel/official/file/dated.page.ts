@@ -1,13 +1,15 @@
 // The days of an official's file: tables of postings, pay and status, with corrected rows marked, and important days.
+
 import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton, type Fact, fact} from '#web'
 import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, postName} from '../official.ts'
-import {pastChanges} from '../official-correction.ts'
+import {isExit, pastChanges} from '../official-correction.ts'
 import type {DatedKind, DatedRows, StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
+import {statusOf} from '../official-status.ts'
 import {type Break, breaksInFile, breaksSince, countedFrom, lastingBreak, monthsBetween} from '../tenure/index.ts'
 import type {OfficialSummary} from './read-file.ts'
 
@@ -47,6 +49,10 @@ function tableRows(officialId: string, kind: DatedKind, all: DatedRows, director
       locale.keeps && pastChanges(all[kind]).includes(each)
         ? `${officialPath(officialId)}/changes/${each.id}/withdrawal`
         : null,
+    reclassification:
+      locale.keeps && 'status' in each && isExit(each)
+        ? `${officialPath(officialId)}/changes/${each.id}/reclassification`
+        : null,
     withdrawal: locale.keeps && isForthcoming(each) ? withdrawalOf(officialId, each, locale) : null,
   }))
 }
@@ -64,7 +70,7 @@ export function describeRow(
       what: row.salary === null ? t('layout.none') : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`,
       where: null,
     }
-  if ('status' in row) return {what: row.status, where: null}
+  if ('status' in row) return {what: statusOf(row), where: null}
   if (kind !== 'posting' || !('unitId' in row)) return {what: '', where: null}
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const post = postName(row) || t('official.dated.noPost')
@@ -119,7 +125,9 @@ export function daysOf(
   if (may('enteredOn')) facts.push(dayFact('enteredOn', row.enteredOn, since(row.enteredOn), locale))
   const {positionSince} = row
   if (may('positionSince'))
-    facts.push(dayFact('positionSince', positionSince, positionSince && since(positionSince), locale))
+    facts.push(
+      dayFact('positionSince', positionSince, positionSince && !row.isElsewhere ? since(positionSince) : null, locale),
+    )
   if (may('retiresOn') && row.retiresOn !== null) {
     const gone = lastingBreak(breaks)
     const note = gone ? null : leftOf(row.retiresOn, today, t)

@@ -7,14 +7,15 @@ import {entryCards, entryMenu} from '../../entry/entry.page.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
-import {mayPrintRecord} from '../../record/official-record.ts'
+import {mayPrintMove, mayPrintRecord, movesOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
 import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialPath, officialsPath, postName} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
-import {atWork, leftService} from '../official-status.ts'
+import {fieldOf} from '../official-row.ts'
+import {atWork, isGone, statusOf} from '../official-status.ts'
 import {sexOf} from '../sex.ts'
 import {datedTablesOf, daysOf, followedUp} from './dated.page.ts'
 import {documentsOf, photoOf} from './documents.page.ts'
@@ -60,7 +61,17 @@ export function officialPage(file: OfficialFile, reader: FileReader, params: Mom
   const page = {...sharedOf(file, file, null, reader, params), ...presentOf(file, reader, shown)}
   const t = translator(reader.lang)
   const frame = frameOf(page, t)
-  return {...page, ...frame, menu: [...frame.menu, ...closingMenu(reader.caller.ability, file, reader.today, t)]}
+  const isMoving =
+    file.row.isElsewhere === 1 || file.orders.some(({order}) => movesOut(order) && order.state === 'in-force')
+  const forNewOffice =
+    isMoving && page.print && mayPrintMove(reader.caller, file.row)
+      ? [{label: t('official.move.link'), href: `${page.print}?for=new-office`, icon: 'printer'}]
+      : []
+  return {
+    ...page,
+    ...frame,
+    menu: [...forNewOffice, ...frame.menu, ...closingMenu(reader.caller.ability, file, reader.today, t)],
+  }
 }
 
 /** The same page as of a past day, with only what is known of that day and no actions. */
@@ -99,7 +110,7 @@ function sharedOf(
     id: row.id,
     href: path,
     moment: momentPage(params, {action: path, back: path}, t),
-    state: row.status ? stateOf(row.status) : null,
+    state: row.status ? stateOf(statusOf(row)) : null,
     lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, may, locale.t),
@@ -167,13 +178,13 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
 
 /** The fields that the reader may see, by name, for programs: days in ISO format, pay in satang. */
 function valuesOfToday({row, maskedId}: OfficialFile, may: May): Record<string, unknown> {
-  const readable = loggedFields.filter(may).map((field) => [field, row[field]])
+  const readable = loggedFields.filter(may).map((field) => [field, fieldOf(row, field)])
   return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
 }
 
 function valuesThen(then: OfficialThen, may: May): Record<string, unknown> {
   const values: Record<string, unknown> = {}
-  for (const field of loggedThen) if (may(field)) values[field] = then[field] === '' ? null : then[field]
+  for (const field of loggedThen) if (may(field)) values[field] = then[field] === '' ? null : fieldOf(then, field)
   return values
 }
 
@@ -181,7 +192,7 @@ const loggedThen = loggedFields.filter((field) => fieldsThen.has(field))
 
 function stateOf(status: string) {
   if (status === atWork) return {label: status, tone: 'good'}
-  return {label: status, tone: status === leftService ? 'neutral' : 'attention'}
+  return {label: status, tone: isGone(status) ? 'neutral' : 'attention'}
 }
 
 function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): Fact[] {

@@ -3,7 +3,19 @@ import {forbidden, notFound, orNotFound} from '#lib'
 import {attachedFlash, fileName, filesOfRecord, wholeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, idParam, queryOf, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  field,
+  formGroup,
+  idParam,
+  plainOptions,
+  queryOf,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
+import {choice} from '#web/fields'
 import {pathOfFormer} from '../../duplicate/file-links.ts'
 import {knownFilesNotice} from '../../duplicate/namesake.ts'
 import {withEducation} from '../../entry/education.ts'
@@ -29,8 +41,9 @@ import {civilServant, officialPath, officialsPath} from '../official.ts'
 import {datedKinds, pastChanges} from '../official-correction.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {atWork} from '../official-status.ts'
+import {atWork, exits} from '../official-status.ts'
 import {overseersIn} from '../overseer.store.ts'
+import {reclassifyExit} from '../reclassification.actions.ts'
 import {
   attachDocuments,
   changeDocumentKind,
@@ -150,6 +163,17 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     },
     run: (tx, {id}, {reason}, {param}) => withdrawDated(tx, id, param('row'), reason),
     flash: 'official.form.mistake.said',
+  })
+  form('reclassification', {
+    path: `${one}/changes/:row/reclassification`,
+    load: (ctx: Ctx) => officialToCorrect(ctx, deps),
+    fields: {
+      status: field.custom({kind: 'radios', options: plainOptions(exits)}, choice(exits)),
+      reason: correctionReason,
+    },
+    page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}]}),
+    run: (tx, {id}, input, {param}) => reclassifyExit(tx, id, param('row'), input),
+    flash: 'official.form.reclassification.said',
   })
   form('attached', {
     path: `${one}/documents`,

@@ -12,6 +12,7 @@ import type {Dated} from '../../tables.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {postName} from '../official.ts'
 import type {DatedRows, PostingRow} from '../official-file.store.ts'
+import {statusOf} from '../official-status.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 /** One event. `on` is null if the day is not known. `quiet`: the event was corrected later, and is struck through. */
@@ -67,7 +68,7 @@ function ofService({enteredOn, rows, may, moment, directory, restsOn}: Story, {t
   for (const row of rows.status)
     events.push({
       on: row.validFrom,
-      what: t('entry.timeline.status', {status: row.status}),
+      what: t('entry.timeline.status', {status: statusOf(row)}),
       note: noted(restsOn.get(row.id), row, t),
       quiet: quietOf(row, t),
     })

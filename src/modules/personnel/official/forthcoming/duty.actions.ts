@@ -29,8 +29,9 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
       gone.map(({officialId}) => officialId),
       tx.today,
     )
-  for (const {accountId, officialId, status} of gone) {
-    await endWithDuty(tx, accountId, {before: null, reason: status, ...causeIn(tx.db, officialId)})
+  for (const {accountId, officialId, status, isElsewhere} of gone) {
+    const reason = isElsewhere ? movedAway : status
+    await endWithDuty(tx, accountId, {before: null, reason, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
@@ -68,7 +69,7 @@ export async function officialsWithRole(db: Reader): Promise<string[]> {
   return rows.flatMap(({officialId}) => officialId ?? [])
 }
 
-type Holder = {accountId: string; officialId: string; status: string}
+type Holder = {accountId: string; officialId: string; status: string; isElsewhere?: number | null | undefined}
 
 /** The officials with an open account. */
 function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
@@ -76,7 +77,7 @@ function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holde
     db
       .selectFrom('account')
       .innerJoin('official', 'official.id', 'account.officialId')
-      .select(['account.id as accountId', 'official.id as officialId', 'official.status'])
+      .select(['account.id as accountId', 'official.id as officialId', 'official.status', 'official.isElsewhere'])
       .where('account.closedAt', 'is', null)
       .where('official.id', 'in', batch),
   )

@@ -17,7 +17,7 @@ import {
   supersedeDated,
   updateOfficial,
 } from '../official-file.store.ts'
-import {derivedAnew, type OfficialRow} from '../official-row.ts'
+import {derivedAnew, fieldOf, type OfficialRow} from '../official-row.ts'
 import {endDuties, officialsWithRole} from './duty.actions.ts'
 
 /** Applies all changes of an official whose day has come. */
@@ -47,9 +47,9 @@ export function rowOn(row: OfficialRow, rows: DatedRows, {today, now}: Pick<Tx, 
   return {...next, ...derivedAnew(row, next), changedAt: now}
 }
 
-/** The fields of a kind of dated row. A posting also has the id of the numbered post. */
-const columnsOfKind = (kind: DatedKind): string[] =>
-  kind === 'posting' ? [...fieldsOfKind.posting, 'positionId'] : [...fieldsOfKind[kind]]
+/** What a dated row holds besides the fields of the form. */
+const moreColumns = {posting: ['positionId'], salary: [], status: ['isElsewhere']}
+const columnsOfKind = (kind: DatedKind): string[] => [...fieldsOfKind[kind], ...moreColumns[kind]]
 
 /**
  * Withdraws a change recorded for a future day.
@@ -65,7 +65,7 @@ export async function withdraw(tx: Tx, officialId: string, rowId: string): Promi
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
     await supersedeDated(tx.db, kind, [rowId], tx.now)
     if (!(await updateOfficial(tx.db, row, {...row, changedAt: tx.now}))) throw conflict('refusal.changed')
-    const before = fieldsOfKind[kind].map((field) => [field, (found as Record<string, unknown>)[field]])
+    const before = fieldsOfKind[kind].map((field) => [field, fieldOf({...row, ...found} as OfficialRow, field)])
     tx.record({
       ...happened('withdrawn', row),
       before: {...Object.fromEntries(before), [`${kind}Since`]: found.validFrom},

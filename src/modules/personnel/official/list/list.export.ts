@@ -1,4 +1,5 @@
 // Exports the register as a personnel workbook. Importing it again without changes changes nothing.
+
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
@@ -11,6 +12,7 @@ import {type Directory, directoryFor, exportEvent} from '../../unit/unit-directo
 import {type ColumnField, columns, headingOf} from '../../workbook/columns.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
+import {statusOf} from '../official-status.ts'
 import {officialByIndex, type Place} from '../search/index.ts'
 import {type Chosen, exportedOfficials, exportedOn, valuesOn} from './export.store.ts'
 import {countToExport, questionOn, readStrategy} from './list.read.ts'
@@ -146,7 +148,7 @@ function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames)
     education: official.education,
     phone: official.phone,
     email: official.email,
-    status: official.status,
+    status: statusOf(official),
   }
   return columns.map(({field}) => cells[field])
 }

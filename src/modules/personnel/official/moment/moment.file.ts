@@ -72,6 +72,7 @@ export function officialThen(
     surname,
     salary: isKnown ? (then.salary[0]?.salary ?? null) : null,
     status: (isKnown ? (then.status[0]?.status ?? '') : '') as OfficialRow['status'],
+    isElsewhere: then.status[0]?.isElsewhere ?? null,
     known,
     asOf: moment.asOf,
   }

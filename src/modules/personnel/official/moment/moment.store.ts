@@ -12,7 +12,7 @@ import {leftService} from '../official-status.ts'
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
-type Standing = {id: string; enteredOn: Day; status: string} & Partial<PostingColumns>
+type Standing = {id: string; enteredOn: Day; status: string; isElsewhere?: unknown} & Partial<PostingColumns>
 
 const postingColumns = [
   'positionId',
@@ -37,8 +37,8 @@ export async function standingOn<Row extends Standing>(db: Reader, rows: readonl
     const postingValues = postingColumns
       .filter((name) => name in row && name in posting)
       .map((name) => [name, posting[name]])
-    const {status} = {...row, ...statuses.get(row.id)}
-    return {...row, ...Object.fromEntries(postingValues), status}
+    const {status, isElsewhere} = {...row, ...statuses.get(row.id)}
+    return {...row, ...Object.fromEntries(postingValues), status, ...('isElsewhere' in row && {isElsewhere})}
   })
 }
 

@@ -1,7 +1,9 @@
 // Counts officials by unit and kind. All counts are read from an index at once, kept for a moment, and added up in
 // memory.
+
 import type {Reader} from '#core'
 import {cachedCounts} from '#lib'
+import {servesElsewhere, statusOf} from '../official-status.ts'
 import type {Kind} from './list.store.ts'
 
 export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
@@ -22,12 +24,24 @@ export const forgetCounts = forget
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
 export const countsOf = cached(async (db: Reader): Promise<Counts> => {
-  const cells: Cell[] = await db
+  const grouped = db
     .selectFrom('official')
     .select(columns)
     .select(({fn}) => fn.countAll<number>().as('officials'))
     .groupBy(columns)
+  const part = (isElsewhere: number) => grouped.select((select) => select.lit(isElsewhere).as('movers'))
+  const rows = await part(0)
+    .unionAll(part(1).where('isElsewhere', '=', 1))
     .execute()
+  // the index counts those who serve elsewhere among those who left, so they are taken off there
+  const cells = rows.flatMap(({movers, ...cell}): Cell[] =>
+    Number(movers) === 1
+      ? [
+          {...cell, officials: -cell.officials},
+          {...cell, status: servesElsewhere},
+        ]
+      : [cell],
+  )
   const byUnit = new Map<string, Cell[]>()
   let total = 0
   for (const cell of cells) {
@@ -43,8 +57,12 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
 export function cellOf(db: Reader, counts: Counts, id: string): Promise<Cell | null> {
   const known = counts.single.get(id)
   if (known) return known
-  const found = db.selectFrom('official').select(columns).where('id', '=', id).executeTakeFirst()
-  const cell = found.then((row) => (row ? {...row, officials: 1} : null))
+  const found = db
+    .selectFrom('official')
+    .select([...columns, 'isElsewhere'])
+    .where('id', '=', id)
+    .executeTakeFirst()
+  const cell = found.then((row) => (row ? {...row, status: statusOf(row), officials: 1} : null))
   counts.single.set(id, cell)
   return cell
 }

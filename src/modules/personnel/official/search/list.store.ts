@@ -1,8 +1,10 @@
 // The list of officials is the most visited page. Its statements are written by hand, one for each form of the
 // question, so that every page costs one walk along an index in name order, however far down the list it is.
+
 import {type SqlBool, sql} from 'kysely'
 import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
+import {leftService, servesElsewhere} from '../official-status.ts'
 import {lotsOf} from './bucket.ts'
 
 export type Place = {sortKey: string; id: string}
@@ -70,6 +72,10 @@ type Conditions = Pick<View<Place>, 'kinds' | 'where'>
 
 const nothing = {text: '', values: []}
 
+/** `statusOf` in SQL. */
+const statusSql = (table: string, isElsewhere: string) =>
+  `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servesElsewhere}' else ${table}.status end)`
+
 /** The columns of today's row. */
 export const columns = {
   id: 'official.id',
@@ -79,7 +85,8 @@ export const columns = {
   positionTitle: 'official.position_title',
   positionType: 'official.position_type',
   positionLevel: 'official.position_level',
-  status: 'official.status',
+  // asked apart, and only about those who are gone, because the indexes of lists do not hold it
+  status: statusSql('official', '(select whole.is_elsewhere from official whole where whole.id = official.id)'),
   unitId: 'official.unit_id',
   sortKey: 'official.sort_key',
 } as const satisfies Record<keyof OfficialListRow, string>
@@ -218,7 +225,7 @@ const columnsThen = {
   positionTitle: 'posting.position_title',
   positionType: 'posting.position_type',
   positionLevel: 'posting.position_level',
-  status: 'status.status',
+  status: statusSql('status', 'status.is_elsewhere'),
   unitId: 'posting.unit_id',
 }
 

@@ -1,19 +1,24 @@
 // Service is the sum of its periods: the time between leaving and coming back does not count.
 import {addDays, addMonths, type Day, dayOf, daysBetween, monthOf, yearOf} from '#thai'
-import {leftService} from '../official-status.ts'
+import {leftService, type StoredStatus, statusOf} from '../official-status.ts'
 
 /** A time out of service. `from` is null if the file does not say when it began, `backOn` while it lasts. */
 export type Break = {from: Day | null; backOn: Day | null}
 
-type Status = {validFrom: Day | null; status: string}
+type Status = StoredStatus & {validFrom: Day | null}
 
-/** The breaks after the entry into service, earliest first. `statuses` must be valid rows, also earliest first. */
-export function breaksOf(enteredOn: Day, statuses: readonly Status[]): Break[] {
+/**
+ * The breaks after the entry into service, earliest first. `statuses` must be valid rows, also earliest first.
+ * With `servesElsewhere` as `away`, the times at other offices, which are no breaks.
+ */
+export function breaksOf(enteredOn: Day, statuses: readonly Status[], away = leftService): Break[] {
   const breaks: Break[] = []
-  for (const {validFrom, status} of statuses) {
+  for (const row of statuses) {
+    const {validFrom} = row
+    const status = statusOf(row)
     const open = breaks.find(({backOn}) => backOn === null)
-    if (status === leftService && !open) breaks.push({from: validFrom, backOn: null})
-    else if (status !== leftService && open) open.backOn = validFrom ?? enteredOn
+    if (status === away && !open) breaks.push({from: validFrom, backOn: null})
+    else if (status !== away && open) open.backOn = validFrom ?? enteredOn
   }
   return breaks.filter(({from, backOn}) => backOn === null || (backOn > enteredOn && backOn !== from))
 }
@@ -22,10 +27,15 @@ export function breaksOf(enteredOn: Day, statuses: readonly Status[]): Break[] {
 export const breaksInFile = (
   enteredOn: Day,
   rows: readonly (Status & {supersededAt: string | null; pending: number})[],
-) => breaksOf(enteredOn, rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse())
+  away = leftService,
+) =>
+  breaksOf(enteredOn, rows.filter(({supersededAt, pending}) => supersededAt === null && pending === 0).reverse(), away)
 
 /** The break of somebody who has left and not come back. */
 export const lastingBreak = (breaks: readonly Break[]): Break | undefined => breaks.find(({backOn}) => backOn === null)
+
+export const overlaps = (breaks: readonly Break[], period: {from: Day; to: Day}): boolean =>
+  breaks.some(({from, backOn}) => (from ?? '') <= period.to && (backOn === null || period.from < backOn))
 
 export const breaksSince = (since: Day, breaks: readonly Break[]): Break[] =>
   breaks.filter(({backOn}) => backOn === null || backOn > since)

@@ -20,9 +20,9 @@ const directingTypes = ['บริหาร', 'อำนวยการ']
 const working = [atWork, 'ช่วยราชการ']
 
 /**
- * The periods of everybody of a kind of staff who works in these units today. With `directing`, those of everybody
- * who ever held a directing post there. Takes two queries, however many officials there are. Days out of service are
- * left out.
+ * The periods of everybody of a kind of staff who works in these units today or has moved out from them. With
+ * `directing`, those of everybody who ever held a directing post there. Takes two queries, however many officials there
+ * are. Days out of service or elsewhere are left out.
  */
 export async function legsBetween(db: Reader, which: Which, from: Day, to: Day): Promise<Map<string, Leg[]>> {
   if (which.unitIds.length === 0) return new Map()
@@ -82,7 +82,11 @@ const postingsOf = (db: Reader, {personnelType, unitIds, directing}: Which, to: 
     .$if(personnelType !== null, (query) => query.where('official.personnelType', '=', personnelType ?? ''))
     .$if(directing, (query) => query.where('officialPosting.officialId', 'in', directors(db, unitIds)))
     .$if(!directing, (query) =>
-      query.where('official.unitId', 'in', unitIds).where('official.status', '<>', leftService),
+      query
+        .where('official.unitId', 'in', unitIds)
+        .where((where) =>
+          where.or([where('official.status', '<>', leftService), where('official.isElsewhere', '=', 1)]),
+        ),
     )
     .orderBy('officialPosting.validFrom')
     .orderBy('officialPosting.id')

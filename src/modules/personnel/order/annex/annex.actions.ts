@@ -90,6 +90,7 @@ export function annexForm({headings, required}: Columns<AnnexField>, units: read
   const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: everyday.nationalId},
     name: {kind: 'text', key: true, also: [...everyday.wholeName, 'ชื่อ', ...everyday.firstName], split: nameAndId},
+    otherOffice: {kind: 'term', ...('toUnitId' in headings ? {also: ['ย้ายมาจาก', 'สังกัดเดิม']} : ofNew(office, 'ย้ายไป'))},
     toUnitId: {kind: unit, ...ofNew(office, 'ย้ายไป', 'ไปช่วยราชการที่')},
     toPositionTitle: {kind: 'term', ...ofNew(post), ...('toPositionLevel' in headings && {split: splitTitle})},
     toPositionNumber: {kind: 'code', ...ofNew('เลข(?:ที่)?ตำแหน่ง|(?:ตำแหน่ง)?เลขที่')},

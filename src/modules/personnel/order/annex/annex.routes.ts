@@ -148,6 +148,7 @@ const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): str
     }),
     line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
     directory.get(line.toUnitId ?? '')?.label,
+    line.otherOffice,
     renewalText(line, t),
     line.toSalary === null ? null : t('order.changeOf.salary', {salary: line.toSalary}),
     line.untilOn === null ? null : t('order.changeOf.until', {day: line.untilOn}),
@@ -159,6 +160,7 @@ const describeLine = ({line}: TakenRow, directory: Directory, t: Translate): str
 
 /** The ids have a valid check digit, but begin with 9, which is never issued. */
 const first: Record<AnnexField, WrittenCell> = {
+  otherOffice: 'สำนักงานจังหวัดนครพนม',
   nationalId: '9-0000-00000-01-2',
   name: 'นางสาวตัวอย่าง หนึ่งเดียว',
   toUnitId: 'ชื่อหน่วยงานใหม่',

@@ -16,6 +16,7 @@ export const annexesPath = (orderId: string): string => `${orderPath(orderId)}/a
 export const annexHeadings = {
   nationalId: 'เลขประจำตัวประชาชน',
   name: 'ชื่อและนามสกุล',
+  otherOffice: 'หน่วยงานนอกจังหวัด',
   toUnitId: 'หน่วยงานใหม่',
   toPositionTitle: 'ตำแหน่งใหม่',
   toPositionNumber: 'เลขที่ตำแหน่งใหม่',
@@ -49,6 +50,8 @@ const fieldsOf: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexFie
   instate: {says: posted, needs: []},
   relocate: {says: posted, needs: []},
   transfer: {says: [...posted, 'toDepartment', 'toRegisterKeeper', 'toPayer'], needs: []},
+  'move-out': {says: ['otherOffice'], needs: ['otherOffice']},
+  'move-in': {says: ['otherOffice', ...posted], needs: []},
   promote: {says: posted, needs: ['toPositionLevel']},
   'probation-passed': {says: [], needs: []},
   'probation-failed': {says: [], needs: []},
@@ -109,6 +112,7 @@ export const atCell = ({field, message}: Problem): RowProblem => ({
 const cellOf: readonly [RegExp, AnnexField][] = [
   [/salary/i, 'toSalary'],
   [/until|endsBefore|contractRuns|farAhead/, 'untilOn'],
+  [/officeMissing/, 'otherOffice'],
   [/placeMissing/, 'toUnitId'],
   [/problem\.level/, 'toPositionLevel'],
   [/problem\.post/, 'toPositionNumber'],

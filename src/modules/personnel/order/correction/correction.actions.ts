@@ -82,7 +82,10 @@ async function problemsThen({db}: Tx, order: OrderTable, lines: Lines): Promise<
   const on = order.effectiveOn
   const served = await holdingOn(db, datedTables.status, peopleOf(lines), addDays(on, -1))
   const asThen = (id: string, problem: Message): Message[] =>
-    problem.key === 'order.problem.leftService' && served.get(id)?.status !== leftService ? [] : [problem]
+    ['order.problem.leftService', 'order.problem.movedOut'].includes(problem.key) &&
+    served.get(id)?.status !== leftService
+      ? []
+      : [problem]
   return (await problemsOfLines(db, order, lines)).map((line) => ({
     ...line,
     problems: line.problems.flatMap((problem) => asThen(line.officialId, problem)),
@@ -228,13 +231,14 @@ async function rowOf(
   if (row) await assertPlausible(tx.db, order, row, input)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
   // the last two are answered on the form for what the law needs to know
-  const {id, backId, place, heldBefore, appliedAt, administration, lowerLevel} = line
-  return {...row, id, backId, place, heldBefore, appliedAt, administration, lowerLevel}
+  const {id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel} = line
+  return {...row, id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel}
 }
 
 const fields: readonly [RegExp, string][] = [
   [/salary/, 'toSalary'],
   [/until|endsBefore|farAhead/, 'untilOn'],
+  [/officeMissing/, 'otherOffice'],
   [/placeMissing/, 'toUnitId'],
   [/problem\.level/, 'toPositionLevel'],
   [/problem\.post/, 'toPositionNumber'],

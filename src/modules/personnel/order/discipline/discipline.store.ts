@@ -5,7 +5,7 @@ import {numberKey} from '#thai'
 import {entriesOfKind} from '../../entry/entry.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService, suspended} from '../../official/official-status.ts'
+import {leftService, statusOf, suspended} from '../../official/official-status.ts'
 import {filledFromPosts, postProblems, withPosts} from '../line/line.posts.store.ts'
 import {openLine, storedLine} from '../line/line.ts'
 import {latestDays, lineById, officialsByIds} from '../order.store.ts'
@@ -81,7 +81,7 @@ async function problemsOf(db: Reader, row: OfficialRow, line: OrderLineTable, pl
   const add = (about: 'day' | 'file', key: string, values = {}) =>
     problems.push({about, message: {key: `order.problem.${key}`, values}})
   if ((action === 'suspend' || action === 'remove-pending') && (now.isAway || now.hasLeft))
-    add('file', 'notAtWork', {status: now.hasLeft ? leftService : row.status})
+    add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : statusOf(row)})
   const kinds = kindsWritten(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
   // a change of pay alone may come late: the rounds after it are amended

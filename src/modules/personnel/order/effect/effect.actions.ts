@@ -9,7 +9,8 @@ import {happened} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {fieldsChanged} from '../../official/official-correction.ts'
 import {type DatedKind, datedTables} from '../../official/official-file.store.ts'
-import {derivedAnew, type OfficialRow, postingOf, valuesOf} from '../../official/official-row.ts'
+import {columnsOf, derivedAnew, type OfficialRow, postingOf} from '../../official/official-row.ts'
+import {servesElsewhere, statusOf, storedStatus} from '../../official/official-status.ts'
 import {overwriteRows} from '../../official/official-write.store.ts'
 import {archiveCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {Dated} from '../../tables.ts'
@@ -130,6 +131,16 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
       })),
     )
   }
+  // a new file says that he has always been here, which would put him into the rounds and counts of earlier days
+  const newcomers = onItsDay.filter(({line, row}) => line.action === 'move-in' && !row.isElsewhere)
+  await insertMany(
+    tx.db,
+    'officialStatus',
+    newcomers.map(({line}) => ({
+      ...datedRow(tx, line.backId, line.officialId, null, 0),
+      ...storedStatus(servesElsewhere),
+    })),
+  )
   const changes = await writeLaterRows(tx, onItsDay, promotions, order.effectiveOn)
   await overwriteRows(tx.db, changes)
   for (const {line, row, next} of changes)
@@ -144,10 +155,10 @@ async function write(tx: Tx, order: OrderTable, lines: OrderLineTable[], locked:
 /** The values that a dated row of this kind holds. */
 const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
   if (kind === 'posting') return postingOf(row, row.positionId)
-  return kind === 'salary' ? {salary: row.salary} : {status: row.status}
+  return kind === 'salary' ? {salary: row.salary} : storedStatus(statusOf(row))
 }
 
-const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string, pending: number): Dated => ({
+const datedRow = (tx: Tx, id: string, officialId: string, validFrom: string | null, pending: number): Dated => ({
   id,
   officialId,
   validFrom,
@@ -170,7 +181,7 @@ function rowAfter(
   )
   return {
     ...row,
-    ...valuesOf(values),
+    ...columnsOf(values),
     positionId: values.positionId,
     ...derivedAnew(row, values),
     onProbationSince: line.action === 'probation-passed' ? null : row.onProbationSince,

@@ -6,7 +6,7 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
-import {leftService} from '../../official/official-status.ts'
+import {leftService, storedStatus} from '../../official/official-status.ts'
 import {levelBelongsTo} from '../../position/position-level.ts'
 import {actingProblems} from '../acting/acting.actions.ts'
 import {amends} from '../increase/increase.ts'
@@ -29,7 +29,7 @@ export function valuesAfter(line: OrderLineTable, row: OfficialRow, on: Day): Va
   const isNamed = input.positionNumber !== undefined
   const fillsPost = input.positionSince !== undefined
   const positionId = fillsPost ? (line.toPositionId ?? (isNamed ? null : row.positionId)) : row.positionId
-  return {...row, ...input, positionId}
+  return {...row, ...input, ...(input.status && storedStatus(input.status)), positionId}
 }
 
 /**
@@ -141,7 +141,15 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   if (on < row.enteredOn) add('beforeEntry', {day: row.enteredOn})
   // pay is ordered weeks after its day, and is owed also to whoever has left since
   const leftLater = isPay(line) && (latest.status ?? '') > on
-  if (row.status === leftService && line.action !== 'instate' && !leftLater) add('leftService')
+  const movesIn = line.action === 'move-in'
+  // an increase for his time here may take effect after his move
+  const mayBeGone = line.action === 'instate' || leftLater || (row.isElsewhere && (movesIn || line.action === 'salary'))
+  if (row.status === leftService && !mayBeGone)
+    add(row.isElsewhere ? 'movedOut' : movesIn ? 'notMovedOut' : 'leftService')
+  if (movesIn && row.status !== leftService && latest.status) add('hereAlready')
+  if (line.action === 'move-out' && !line.otherOffice) add('officeMissing')
+  // without it he would be back in his old post, which somebody else may hold by now
+  if (movesIn && row.positionNumber !== null && line.toPositionNumber === null) add('postMissing')
   // officials who retire get their last increase on the day they leave
   const isLastPay = line.action === 'salary' && row.retiresOn === on
   if (row.retiresOn !== null && row.retiresOn <= on && line.action !== 'retire' && !isLastPay)
@@ -154,6 +162,8 @@ function problemsOf(line: OrderLineTable, {row, latest, on}: Standing): Message[
   problems.push(...levelProblems(line, row))
   for (const kind of kindsWritten(line)) {
     const last = latest[kind] ?? null
+    // a newcomer's file may have been made with the post and the day of this very order
+    if (movesIn && !latest.status && last === on) continue
     if (last !== null && last >= on) add(`later.${kind}`, {day: last})
   }
   return problems
@@ -171,4 +181,4 @@ export function levelProblems(line: OrderLineTable, row: OfficialRow): Message[]
   return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
 }
 
-const movesSomebody = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'second'])
+const movesSomebody = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'move-in', 'second'])

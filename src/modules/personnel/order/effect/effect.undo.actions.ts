@@ -14,7 +14,7 @@ import {overwriteRows} from '../../official/official-write.store.ts'
 import {supersedeCircumstances} from '../../official/rule-subject/rule-subject.past.store.ts'
 import {figuresOf} from '../increase/increase.ts'
 import {linesOf, orders} from '../order.store.ts'
-import {backOn, kindsWritten, type LineProblem, orderActions, writtenOrder} from '../order.ts'
+import {kindsWritten, type LineProblem, orderActions, writtenOrder} from '../order.ts'
 import {restingOnRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoTransfers} from '../transfer/transfer.actions.ts'
@@ -48,7 +48,7 @@ export async function takeBack(tx: Tx, lines: readonly OrderLineTable[], reason:
   await supersedeCircumstances(tx.db, passed, tx.now)
   for (const kind of kinds) {
     const own = lines.filter((line) => kindsWritten(line).includes(kind))
-    const rows = own.flatMap((line) => (backOn(line) === null ? [line.id] : [line.id, line.backId]))
+    const rows = own.flatMap((line) => [line.id, line.backId])
     await supersedeDated(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
   const holding = new Map<DatedKind, Awaited<ReturnType<typeof holdingOn>>>()
@@ -72,7 +72,7 @@ const restored = {
     'unitId',
   ],
   salary: ['salary'],
-  status: ['status'],
+  status: ['status', 'isElsewhere'],
 } as const satisfies Record<DatedKind, readonly (keyof OfficialRow)[]>
 
 function rowBefore(

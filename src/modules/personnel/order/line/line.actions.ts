@@ -9,7 +9,7 @@ import {type ActingLine, lineOfActing} from '../acting/acting.ts'
 import {assertTyped} from '../increase/increase.ts'
 import {draftOf} from '../order.actions.ts'
 import {actionOf, linesOf, officialsByIds, orderLines} from '../order.store.ts'
-import {type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
+import {crossesProvince, type OrderAction, type OrderKind, orderPath, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {filledFromPosts, withPosts} from './line.posts.store.ts'
 import {type LineInput, openLine, storedLine} from './line.ts'
@@ -152,6 +152,7 @@ const newRow = (order: OrderTable, action: OrderAction, place: number, input: Li
   action,
   toPositionId: null,
   ...storedLine(input),
+  ...(!crossesProvince(action) && {otherOffice: null}),
   details: input.details ? JSON.stringify(input.details) : null,
   heldBefore: null,
   appliedAt: null,

@@ -5,7 +5,7 @@ import {field, type Input, type Option, plainOptions} from '#web'
 import {anyTicked, choices, optionalChoice, optionalNumberText, problemAt} from '#web/fields'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFacts, resignationFacts} from '../facts/facts.fields.ts'
-import {kindsOfAction, type OrderAction} from '../order.ts'
+import {crossesProvince, kindsOfAction, type OrderAction} from '../order.ts'
 
 const officialId = field.reference({label: 'order.line.official'})
 
@@ -16,6 +16,7 @@ const oneOf = <V extends string>(name: string, values: readonly V[]) =>
 
 export const lineFields = {
   officialId,
+  otherOffice: field.text(200, {...optional('otherOffice'), help: 'order.line.otherOfficeHelp'}),
   toUnitId: field.reference(optional('toUnitId')),
   toPositionTitle: field.text(200, optional('toPositionTitle')),
   toPositionNumber: field.parsedBy(field.text(60, optional('toPositionNumber')), optionalNumberText(60)),
@@ -43,6 +44,7 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
   return {
     toUnitId: {options: units},
     toSalary: {optional: does !== 'salary'},
+    otherOffice: crossesProvince(does) ? {optional: does === 'move-in'} : null,
     administration: null,
     lowerLevel: null,
     ...only(
@@ -54,7 +56,7 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
       'toPositionLevel',
       'consent',
     ),
-    ...only(does === 'transfer', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
+    ...only(does === 'transfer' || does === 'move-in', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
     ...only(kinds.includes('salary'), 'toSalary'),
     ...only(does === 'second', 'untilOn'),
     ...only(does === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),

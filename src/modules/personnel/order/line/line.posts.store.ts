@@ -45,7 +45,7 @@ export async function withPosts(
     const isOpen =
       isNew &&
       own.length === 0 &&
-      ['relocate', 'transfer'].includes(line.action) &&
+      ['relocate', 'transfer', 'move-in'].includes(line.action) &&
       !line.toUnitId &&
       !line.toPositionTitle
     const post = postMeant({own: isOpen ? others : own, others}, one.positionTitle)

@@ -144,6 +144,8 @@ async function textsOf(deps: Deps, {line, does, q}: Loaded, t: Translate) {
   return {
     hidden: [{name: 'q', value: q}],
     ...(does === 'renew' && {title: t('order.renewal.title'), lead: t('order.renewal.lead')}),
+    ...(does === 'move-out' && {lead: t('order.line.leadMoveOut')}),
+    ...(does === 'move-in' && {lead: t('order.line.leadMoveIn')}),
     ...(does === 'resign' && {lead: t('order.line.leadResign')}),
   }
 }

@@ -79,10 +79,16 @@ export async function salariesFrom(db: Reader, lines: readonly OrderLineTable[],
   return Map.groupBy(described, ({officialId}) => officialId)
 }
 
-/** `on`: the first day out of service. Null where the register does not say when, or why. */
-export type Leaving = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'other' | null}
+/** `on`: the first day on which he is gone. Null where the register does not say when, or why. */
+export type Leaving = {officialId: string; on: Day | null; how: 'resigned' | 'retired' | 'moved' | 'other' | null}
 
-const reasons = {resign: 'resigned', retire: 'retired', 'probation-failed': 'other', 'end-contract': 'other'} as const
+const reasons = {
+  resign: 'resigned',
+  retire: 'retired',
+  'probation-failed': 'other',
+  'end-contract': 'other',
+  'move-out': 'moved',
+} as const
 
 /** When each of these officials left service or is to leave it: by an order, even a draft, else by his age. */
 export async function leavingOf(db: Reader, ids: readonly string[], today: Day): Promise<Leaving[]> {
@@ -91,7 +97,7 @@ export async function leavingOf(db: Reader, ids: readonly string[], today: Day):
     db.selectFrom('official').select(['id', 'status', 'retiresOn']).where('id', 'in', ids).execute(),
     db
       .selectFrom('officialStatus')
-      .select(['officialId', 'status', 'validFrom'])
+      .select(['officialId', 'status', 'isElsewhere', 'validFrom'])
       .where('officialId', 'in', ids)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
@@ -115,7 +121,7 @@ export async function leavingOf(db: Reader, ids: readonly string[], today: Day):
       isOut ? effectiveOn === latest?.validFrom : state !== 'applied' || effectiveOn > today,
     )
     if (line) return {officialId, on: line.effectiveOn, how: reasons[line.action as keyof typeof reasons]}
-    if (isOut) return {officialId, on: latest?.validFrom ?? null, how: null}
+    if (isOut) return {officialId, on: latest?.validFrom ?? null, how: latest?.isElsewhere ? 'moved' : null}
     return retiresOn === null ? [] : {officialId, on: retiresOn, how: 'retired'}
   })
 }

@@ -11,6 +11,7 @@ type Rare =
   | 'toDepartment'
   | 'toRegisterKeeper'
   | 'toPayer'
+  | 'otherOffice'
   | 'lowerLevel'
   | 'administration'
   | keyof typeof resignationFacts
@@ -51,6 +52,7 @@ export const storedLine = (line: NewLine): LinePayload => ({
   toDepartment: line.toDepartment ?? null,
   toRegisterKeeper: line.toRegisterKeeper ?? null,
   toPayer: line.toPayer ?? null,
+  otherOffice: line.otherOffice ?? null,
   toSalary: line.toSalary,
   untilOn: line.untilOn,
   consent: storedAnswer(line.consent),

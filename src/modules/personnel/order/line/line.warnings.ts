@@ -3,6 +3,7 @@
 import type {Reader, Translate} from '#core'
 import {invalid, type Message} from '#lib'
 import type {OfficialRow} from '../../official/official-row.ts'
+import {leftService} from '../../official/official-status.ts'
 import {overseersIn} from '../../official/overseer.store.ts'
 import {askBack, unusualValues} from '../../official/unusual.ts'
 import {departmentsOf} from '../../position/department.ts'
@@ -74,6 +75,8 @@ export async function lineWarnings(db: Reader, order: OrderTable, lines: readonl
     const next = later.get(line.officialId)?.find(({validFrom}) => validFrom !== order.effectiveOn)
     const key = next?.isOfRound ? 'order.beforeRound' : 'order.beforeLater'
     if (next) messages.push({key, values: {day: next.validFrom ?? '', salary: next.salary ?? 0}})
+    if (line.action === 'move-in' && order.appliedAt === null && !undoes(order.kind) && before.status !== leftService)
+      messages.push({key: 'order.wasElsewhere'})
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
     if (sharing.has(line))

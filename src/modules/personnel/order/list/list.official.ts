@@ -3,7 +3,7 @@ import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {orderPath, stateBadge, writtenOrder} from '../order.ts'
+import {crossesProvince, orderPath, stateBadge, writtenOrder} from '../order.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {type IssuedOrder, issuedOrdersOf} from './list.store.ts'
 
@@ -24,7 +24,13 @@ export async function ordersKnown(db: Reader, ability: Ability, row: OfficialRow
 }
 
 const nameOf = (order: OwnOrder, t: Translate): string =>
-  [kindText(order.kind, order.isReinstatement, t), writtenOrder(order)].filter(Boolean).join(' ')
+  [
+    kindText(crossesProvince(order.action) ? order.action : order.kind, order.isReinstatement, t),
+    writtenOrder(order),
+    order.otherOffice && `(${order.otherOffice})`,
+  ]
+    .filter(Boolean)
+    .join(' ')
 
 export function ordersPanel(orders: readonly OrderKnown[], t: Translate): Panel[] {
   const items = orders.map(({order, readable}) => ({

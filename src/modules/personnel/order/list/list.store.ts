@@ -147,6 +147,7 @@ export const issuedOrdersOf = (db: Reader, officialId: string) =>
     .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
     .selectAll('personnelOrder')
     .select(['personnelOrderLine.id as lineId', 'personnelOrderLine.backId'])
+    .select(['personnelOrderLine.action', 'personnelOrderLine.otherOffice'])
     .where('personnelOrderLine.officialId', '=', officialId)
     .where('personnelOrder.issued', '=', 1)
     .orderBy('personnelOrder.effectiveOn', 'desc')

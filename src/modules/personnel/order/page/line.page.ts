@@ -50,9 +50,14 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
         ? t('order.changeOf.salary', {salary: line.toSalary})
         : t('order.hiddenSalary')
   const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-  const before = undoes(order.kind) ? [] : [postName(posting), unit(posting.unitId ?? null)]
+  const movesIn = line.action === 'move-in'
+  const before = undoes(order.kind)
+    ? []
+    : movesIn
+      ? [line.otherOffice]
+      : [postName(posting), unit(posting.unitId ?? null)]
   const salary = eve.salaries.get(line.officialId)?.salary ?? null
-  const payBefore = before.length > 0 && line.toSalary !== null && seesPay ? salary : null
+  const payBefore = before.length > 0 && !movesIn && line.toSalary !== null && seesPay ? salary : null
   const specialPay = figuresOf(line)?.specialPay
   const warning = seesPay ? warnings.find(({id}) => id === line.id) : undefined
   return {
@@ -74,6 +79,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       newPost(line, row ?? {}),
       line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
       powerText(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
+      line.action === 'move-out' && line.otherOffice,
       ...describeBelonging(read.belongings.get(line.id), t),
       renewalText(line, t),
       pay,

@@ -76,14 +76,18 @@ function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
 
 function newPlace(line: OrderLineTable, posting: Partial<PostingColumns>, unitOf: UnitOf) {
   const {toUnitId, untilOn, details} = line
-  const unit = unitOf(toUnitId)
+  const unit = line.action === 'move-out' ? (line.otherOffice ?? '') : unitOf(toUnitId)
   const power = details === null ? null : powerText(line, unit, t)
   const contract = details === null ? null : renewalText(line, t)
   return {
     post: joined(newPost(line, posting), power),
     number: line.toPositionNumber ?? '',
     unit: power === null ? unit : '',
-    more: joined(contract, untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
+    more: joined(
+      contract,
+      line.action === 'move-in' && line.otherOffice ? `(เดิมสังกัด${line.otherOffice})` : null,
+      untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
+    ),
   }
 }
 
@@ -140,11 +144,13 @@ async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn
   const items = lines.map((line) => {
     const {officialId} = line
     const posting = (postings.get(officialId) ?? {}) as Partial<PostingColumns>
+    // the file does not know his post and pay at the office that he comes from
+    const movesIn = line.action === 'move-in'
     return {
       place: String(line.place),
       name: people.get(officialId) ?? '',
-      old: oldPlace(posting, unitOf),
-      oldPay: baht(salaries.get(officialId)?.salary, officialId),
+      old: oldPlace(movesIn ? {} : posting, unitOf),
+      oldPay: movesIn ? '' : baht(salaries.get(officialId)?.salary, officialId),
       next: newPlace(line, posting, unitOf),
       nextPay: baht(line.toSalary, officialId),
     }

@@ -108,8 +108,18 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     rows: lines.map((line) => [
       figure(String(line.place)),
       cell(nameOf(line.officialId)),
-      cell(joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))),
-      cell(joined(actionOf(line), changeText(line, oldOf(line), unitOf(line.toUnitId)))),
+      cell(
+        line.action === 'move-in'
+          ? (line.otherOffice ?? '')
+          : joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line)),
+      ),
+      cell(
+        joined(
+          actionOf(line),
+          changeText(line, oldOf(line), unitOf(line.toUnitId)),
+          line.action === 'move-out' ? line.otherOffice : null,
+        ),
+      ),
     ]),
   }
   const warned = warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]

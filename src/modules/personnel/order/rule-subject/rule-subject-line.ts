@@ -40,7 +40,7 @@ export function appointmentFactsOf(line: RuleSubjectLine): Facts {
     ...known({
       personnelType,
       orderedBy,
-      action: action === 'instate' && before.hadLeft ? 'reinstate' : action,
+      action: action === 'instate' && before.hadLeft ? 'reinstate' : action === 'move-in' ? 'transfer' : action,
       delegationCited: answered(delegationCited),
       positionType,
       positionLevel,

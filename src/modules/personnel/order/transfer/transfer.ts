@@ -26,7 +26,7 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
   const to = belongingAfter(line, move)
   if (was.department !== null && sameText(to.department, was.department)) {
     const within = {...was, registerKeeper: to.registerKeeper ?? was.registerKeeper, payer: to.payer ?? was.payer}
-    return line.action === 'transfer' && transferFields.some((name) => within[name] !== was[name])
+    return ['transfer', 'move-in'].includes(line.action) && transferFields.some((name) => within[name] !== was[name])
       ? {to: within, leavesPost: false, open: []}
       : null
   }
@@ -39,8 +39,10 @@ export function transferOf(line: OrderLineTable, move: Move): Transfer | null {
 }
 
 /** An order of another kind shows it only by its post, or by a unit of another ministry. */
-const mayLeave = ({action, toPositionId}: OrderLineTable, {was, ministries: {from, to}}: Move): boolean =>
-  action === 'transfer' || (was.department !== null && (toPositionId !== null || (to !== from && to !== was.ministry)))
+const mayLeave = ({action, toPositionId, toDepartment}: OrderLineTable, {was, ministries: {from, to}}: Move): boolean =>
+  action === 'transfer' ||
+  (action === 'move-in' && toDepartment !== null) ||
+  (was.department !== null && (toPositionId !== null || (to !== from && to !== was.ministry)))
 
 function belongingAfter(line: OrderLineTable, {was, posts, ministries}: Move): Belonging {
   const isMeant = ({department}: Belonging) =>

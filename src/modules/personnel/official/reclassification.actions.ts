@@ -1,0 +1,60 @@
+// Says that an exit was a move to another office, or that it was none. Its day stays, and so does all that came after it.
+import {can, type Tx} from '#core'
+import {conflict, orNotFound} from '#lib'
+import {isWrittenByOrder} from '../order/line/line.store.ts'
+import {lineById, linesOf, orderLines, orders} from '../order/order.store.ts'
+import type {OrderAction} from '../order/order.ts'
+import {rowOn} from './forthcoming/index.ts'
+import {happened, requireCorrect} from './official.actions.ts'
+import {isExit} from './official-correction.ts'
+import {datedRowsOf, lockVisibleOfficial, restateStatus, updateOfficial} from './official-file.store.ts'
+import {type OfficialStatus, servesElsewhere, statusOf, storedStatus} from './official-status.ts'
+
+/** @throws Refusal not-found, forbidden; conflict: nothing changes, or the order behind it says otherwise */
+export async function reclassifyExit(
+  tx: Tx,
+  officialId: string,
+  rowId: string,
+  {status, reason}: {status: OfficialStatus; reason: string},
+) {
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
+  requireCorrect(tx, row)
+  const statuses = (await datedRowsOf(tx.db, officialId)).status.filter(({supersededAt}) => supersededAt === null)
+  const exit = orNotFound(statuses.find((each) => each.id === rowId && isExit(each)))
+  if (statusOf(exit) === status) throw conflict('official.form.nothingChanged')
+  const actions = status === servesElsewhere ? asMove : asBreak
+  if ((await isWrittenByOrder(tx.db, exit)) && !(await reclassifyLine(tx, exit.id, actions, reason)))
+    throw conflict('official.form.reclassification.byOrder')
+  const back = statuses[statuses.indexOf(exit) - 1]
+  if (back && !isExit(back)) await reclassifyLine(tx, back.id, actions, reason)
+  await restateStatus(tx.db, exit, storedStatus(status), tx.now)
+  const next = rowOn(row, await datedRowsOf(tx.db, officialId), tx)
+  if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
+  const after = {status, statusSince: exit.validFrom}
+  tx.record({...happened('corrected', next), before: {status: statusOf(exit)}, after, reason})
+}
+
+type Actions = Partial<Record<OrderAction, OrderAction>>
+
+/** Before there were orders for moves, their papers could only be recorded as these kinds. */
+const asMove: Actions = {resign: 'move-out', instate: 'move-in'}
+const asBreak: Actions = {'move-out': 'resign', 'move-in': 'instate'}
+
+/** What was signed in this program, or names the other office, was no mistake in copying. @returns whether it changed */
+async function reclassifyLine(tx: Tx, lineId: string, actions: Actions, reason: string): Promise<boolean> {
+  const line = await lineById(tx.db, lineId)
+  const action = line && actions[line.action]
+  if (!line || !action || line.otherOffice) return false
+  const order = await orders.locked(tx, line.orderId, null)
+  if (order.origin !== 'recorded' || !can(tx.ability, 'draft', 'Order', order)) return false
+  const more = {
+    unitId: order.unitId,
+    reason,
+    before: {kind: line.action},
+    after: {officialId: line.officialId, kind: action},
+  }
+  await orderLines.change(tx, line, {action}, 'line-changed', more)
+  if (order.kind === line.action && (await linesOf(tx.db, order.id)).every((each) => each.action === action))
+    await orders.change(tx, order, {kind: action}, 'heading-changed', {reason})
+  return true
+}

@@ -1,0 +1,66 @@
+// What the print of a file adds for the office that somebody moves to: the order, his service and his leave.
+import {type Deps, translator} from '#core'
+import {orNotFound} from '#lib'
+import {addDays, type Day, fiscalYearOf, formatDay} from '#thai'
+import {vacationLeft} from '../leave/balance.ts'
+import {type LeaveLaw, leaveLaw} from '../leave/law.ts'
+import {halfYearsOf} from '../leave/leave.ts'
+import {figureText, halfYearColumns, yearColumns, yearFigures} from '../leave/people.page.ts'
+import {peopleOf} from '../leave/person.store.ts'
+import {halfYearOfPerson, type Person} from '../leave/person.ts'
+import {lastingBreak} from '../official/tenure/index.ts'
+import type {OrderKnown} from '../order/list/list.official.ts'
+import {writtenOrder} from '../order/order.ts'
+import {movesOut} from './official-record.ts'
+
+const t = translator('th')
+
+const fact = (label: string, value: string | null | undefined) => ({
+  label: t(label),
+  value: value || t('official.move.notRecorded'),
+})
+
+/** Of the move that is ordered, or else the one from which he has not come back. @throws Refusal not-found without one */
+export async function moveSection(deps: Deps, id: string, orders: readonly OrderKnown[]) {
+  const person = orNotFound((await peopleOf(deps.db, [id])).get(id))
+  const away = lastingBreak(person.elsewhere ?? [])
+  const order = orders
+    .map(({order}) => order)
+    .find((each) => movesOut(each) && (each.state === 'in-force' || each.effectiveOn === away?.from))
+  const on = order?.effectiveOn ?? orNotFound(away).from
+  const here = {...person, elsewhere: person.elsewhere?.filter((each) => each !== away) ?? []}
+  return {
+    facts: [
+      fact('official.move.to', order?.otherOffice),
+      fact('official.move.on', on && formatDay(on, 'th', 'long')),
+      fact('official.move.order', order && `${order.issuer} ที่ ${writtenOrder(order)}`),
+      fact('official.move.servingSince', formatDay(person.servingSince, 'th', 'long')),
+    ],
+    leave: on === null ? [] : leaveUntil(here, addDays(on, -1), await leaveLaw(deps, deps.db)),
+  }
+}
+
+/** Leave that was booked for days after the move is not taken here. */
+function leaveUntil(all: Person, lastDay: Day, law: LeaveLaw) {
+  const leaves = all.leaves
+    .filter(({state, fromDay}) => state === 'approved' && fromDay <= lastDay)
+    .map((leave) => (leave.toDay > lastDay ? {...leave, toDay: lastDay, endsAtNoon: 0} : leave))
+  const person = {...all, leaves}
+  const year = fiscalYearOf(lastDay)
+  const {min, max} = vacationLeft(person, year, law)
+  const ofYear = {...yearFigures(person, year, law), left: min === max ? min : null}
+  const halves = halfYearsOf(year).filter(({from}) => from <= lastDay)
+  return [
+    {
+      heading: t('official.move.year', {year}),
+      facts: yearColumns.map((name) => fact(`leave.year.${name}`, figureText(ofYear, name, t))),
+    },
+    ...halves.map((half) => {
+      const figures = halfYearOfPerson(person, half, law.calendar)
+      return {
+        heading: t('official.move.half', {from: half.from, to: half.to < lastDay ? half.to : lastDay}),
+        facts: halfYearColumns.map((name) => fact(`leaveTotal.column.${name}`, figureText(figures, name, t))),
+      }
+    }),
+  ]
+}
