@@ -1,6 +1,6 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
 import type {Deps, Reader} from '#core'
-import {actorOfAccount, holdersOf} from '#services/accounts'
+import {grantsHeldOn} from '#services/accounts'
 import {
   type ApprovalRequest,
   contentOf,
@@ -47,8 +47,9 @@ export const memorandum = ({matter, subject, namesProposer, back, draw}: Memoran
 
 /** The name to print above the post of the unit's head. Among several nobody is guessed. */
 export async function chiefAuditorName(db: Reader, day: Day): Promise<string | null> {
-  const [id, other] = await holdersOf(db, 'chief-auditor', day)
-  return id && !other ? ((await actorOfAccount(db, id, day))?.name ?? null) : null
+  const [chief, ...others] = await grantsHeldOn(db, 'chief-auditor', day)
+  if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
+  return chief.name
 }
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}

@@ -1,8 +1,10 @@
 // An account as an actor, also outside a browser's request: a job that runs later acts with the grants of that later day.
+
 import type {Actor, Caller, Deps, Reader, Tx} from '#core'
-import {accountIdOf} from './account.store.ts'
+import {accountById, accountIdOf} from './account.store.ts'
 import {mandatesInForce} from './mandate.store.ts'
-import {grantsInForce} from './role-grant.store.ts'
+import {grantsInForce, grantsOfAccount} from './role-grant.store.ts'
+import {isHeldOn, wasOpenOn} from './role-grant.ts'
 
 /** The account with its grants in force on the day; null when it is closed or unknown. */
 export async function actorOfAccount(db: Reader, accountId: string, day: string): Promise<Actor | null> {
@@ -15,7 +17,18 @@ export async function actorOfAccount(db: Reader, accountId: string, day: string)
   return actorOn(db, account, day)
 }
 
-/** The same account with its grants and mandates in force on the day. */
+/** Who he was on any day, to tell whether he could sign then. Nobody may act as this actor. */
+export async function actorAsOf(db: Reader, accountId: string, day: string): Promise<Actor | null> {
+  const account = await accountById(db, accountId)
+  if (!account || !wasOpenOn(account, day)) return null
+  const {name, officialId, closedAt} = account
+  const grants = (await grantsOfAccount(db, {accountId}))
+    .filter((grant) => isHeldOn({...grant, closedAt}, day))
+    .map(({id, role, scopeKind, scopeId, fromDay, toDay}) => ({id, role, scopeKind, scopeId, from: fromDay, to: toDay}))
+  return {kind: 'account', accountId, name, officialId, grants, mandates: await mandatesInForce(db, accountId, day)}
+}
+
+/** An account with its grants and mandates in force on the day. */
 export async function actorOn(
   db: Reader,
   {id, name, officialId}: {id: string; name: string; officialId: string | null},

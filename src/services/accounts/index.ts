@@ -14,6 +14,7 @@ import {grantsToConfirm} from './role-grant.store.ts'
 import {confirmingRoles} from './role-grant.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
+import {twoHoldersTasks} from './two-holders.ts'
 import {undonePanels, undoneTasks} from './undone.ts'
 
 export {makeAccount, tieAlert} from './account.actions.ts'
@@ -27,7 +28,15 @@ export {
   officialsWithAccount,
   otherHolder,
 } from './account.store.ts'
-export {actorNamed, actorOfAccount, actorOn, cachedCaller, mostCachedCallers, renewAbilities} from './account-actor.ts'
+export {
+  actorAsOf,
+  actorNamed,
+  actorOfAccount,
+  actorOn,
+  cachedCaller,
+  mostCachedCallers,
+  renewAbilities,
+} from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
 export {forgetOld} from './forget.ts'
@@ -46,12 +55,14 @@ export {
   endWithDuty,
   grantOverRecord,
   grantRole,
+  redateWithDuty,
   restoreWithDuty,
 } from './role-grant.actions.ts'
 export {grantRows} from './role-grant.page.ts'
 export {
   allGrantsInForce,
   grantsByOrder,
+  grantsHeldOn,
   grantsToConfirm,
   holders,
   holdersOf,
@@ -59,13 +70,22 @@ export {
   rolesOfAccounts,
   visibleGrant,
 } from './role-grant.store.ts'
-export {confirmingRoles, isOfOneRecord, protectedRoles, roleNames, scopeKindOf, signersOffice} from './role-grant.ts'
+export {
+  confirmingRoles,
+  isOfOneRecord,
+  protectedRoles,
+  roleNames,
+  scopeKindOf,
+  signersOffice,
+  wasOpenOn,
+} from './role-grant.ts'
 export {overseerAccounts, standingMandates} from './second-person.store.ts'
 export {accountAlert} from './second-person.ts'
 export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} from './session.store.ts'
 export {confirmSetupCode, firstRunCode} from './setup.actions.ts'
 export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
+export {twoHoldersWarnings} from './two-holders.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 
 const confirmationTasks: ReadTasks = async (deps, {ability}) => {
@@ -117,11 +137,13 @@ export const accounts: Module = {
   tasks: [
     {concerns: whoCan('confirm', 'RoleGrant'), read: confirmationTasks},
     {concerns: whoCan('replace', 'RoleGrant'), read: undoneTasks},
+    {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: twoHoldersTasks},
     tasksFor(
       ({actor}) => hasRole(actor, 'administrator', 'chief-auditor'),
       async () => (await import('./untied.tasks.ts')).untiedTasks,
     ),
   ],
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   panels: undonePanels,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,

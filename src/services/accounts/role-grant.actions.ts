@@ -1,11 +1,23 @@
 import type {Alert, NewEvent, Tx} from '#core'
-import {conflict, forbidden, invalidField, newId, orNotFound} from '#lib'
-import type {Day} from '#thai'
+import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
+import type {Passing} from '#services/handover'
+import {addDays, type Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks, openLinksOf} from './account-link.store.ts'
 import {unitNames} from './person.store.ts'
 import {type Confirming, changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
-import {grantState, isOfOneRecord, isPowerful, keyRoles, type NewGrant, overlaps, protectedRoles} from './role-grant.ts'
+import {
+  gapsIn,
+  grantState,
+  isOfOneRecord,
+  isPowerful,
+  keyRoles,
+  lastDayOf,
+  lastDayProblems,
+  type NewGrant,
+  overlaps,
+  protectedRoles,
+} from './role-grant.ts'
 import {usedLinkAfter} from './second-person.store.ts'
 import {
   accountAlert,
@@ -73,6 +85,7 @@ export async function writeGrant(tx: Tx, accountId: string, grant: NewGrant, sec
     confirmedAt: null,
     revokedBy: null,
     revokedAt: null,
+    endedOn: null,
     version: 1,
   }
   await insertGrant(tx.db, row)
@@ -139,7 +152,7 @@ async function happened(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId
 }
 
 type Seen = {version: number}
-type Revocation = Seen & {reason: string; orderNumber?: string | null}
+type Revocation = Seen & {reason: string; orderNumber?: string | null; lastDay?: Day | null; isMistake?: boolean}
 
 const load = async (tx: Tx, id: string) => {
   return orNotFound(await visibleGrant(tx.db, tx.ability, id))
@@ -167,23 +180,60 @@ export async function refuseGrant(tx: Tx, id: string, {version, reason}: Seen & 
   const alert = grant.waived
     ? await accountAlert(tx, grant.accountId, 'identity.alert.refused', roleOf(grant))
     : undefined
-  await change(tx, {...grant, version}, revokedNow(tx), 'refused', {reason, alert})
+  await change(tx, {...grant, version}, revokedNow(tx, grant.fromDay), 'refused', {reason, alert})
 }
 
-/** Revokes a role from today on. @throws Refusal conflict when nobody else could administer */
-export async function revokeGrant(tx: Tx, id: string, {version, reason, orderNumber}: Revocation): Promise<void> {
-  const grant = await load(tx, id)
+/**
+ * Ends a role at once or with its `lastDay`, past or coming. One that was a mistake counts for no day. Of a role that
+ * is over, this corrects the last day. @throws Refusal invalid; conflict when nobody else could administer
+ */
+export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promise<void> {
+  const {version, reason, orderNumber, lastDay = null, isMistake = false} = input
+  const grant = {...(await load(tx, id)), version}
   tx.require('revoke', 'RoleGrant', grant)
   const state = grantState(grant, tx.today)
-  if (state === 'revoked' || state === 'refused' || state === 'ended') throw conflict('identity.grant.overAlready')
-  if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [grant.accountId], tx.today)))
-    throw conflict('identity.grant.lastAdministrator')
-  const alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
-  await change(tx, {...grant, version}, revokedNow(tx), 'revoked', {reason, alert})
+  const hasEnded = state === 'revoked' || state === 'ended'
+  if (state === 'refused' || (hasEnded && !lastDay && !isMistake)) throw conflict('identity.grant.overAlready')
+  const problems = lastDayProblems(grant, input)
+  if (problems.length > 0) throw invalid(problems)
+  const isAhead = lastDay !== null && lastDay >= tx.today
+  if (grant.role === 'administrator' && !hasEnded)
+    for (const day of isAhead ? [addDays(lastDay, 1), grant.toDay ?? '9999-12-31'] : [tx.today])
+      if (!(await otherHolder(tx.db, ['administrator'], [grant.accountId], day)))
+        throw conflict('identity.grant.lastAdministrator')
+  let alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
+  if (alert && isMistake) alert = {...alert, key: 'identity.alert.mistake'}
+  if (alert && lastDay) alert = {key: 'identity.alert.lastDay', values: {...alert.values, day: lastDay}}
+  if (isAhead) return change(tx, grant, {toDay: lastDay}, 'end-set', {reason, alert})
+  const endedOn = isMistake ? grant.fromDay : lastDay ? addDays(lastDay, 1) : tx.today
+  if (state === 'revoked') return change(tx, grant, {endedOn}, 'end-set', {reason, alert})
+  await change(tx, grant, revokedNow(tx, endedOn), 'revoked', {reason, alert})
+}
+
+/**
+ * Gives the successor the days of a role from `day` on that he does not have yet, and ends it the day before. For an
+ * overseer, `reason` must cite the order.
+ */
+export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
+  const grant = await load(tx, id)
+  tx.require('revoke', 'RoleGrant', grant)
+  if (to) {
+    if (!to.accountId) throw new Refusal('conflict', {key: 'identity.grant.noAccount', values: {name: to.name}})
+    const {role, scopeKind, scopeId, toDay} = grant
+    const own = (await standingGrants(tx.db, to.accountId)).filter((other) => isOver(other, grant))
+    for (const gap of gapsIn({fromDay: day, toDay}, own))
+      await grantRole(tx, to.accountId, {role, scopeKind, scopeId, ...gap, reason})
+  }
+  const lastDay = addDays(day, -1)
+  if (grant.revokedAt === null || (lastDayOf(grant) ?? day) >= day)
+    await revokeGrant(tx, id, {version: grant.version, reason, orderNumber: reason, lastDay})
+  // so a revoked role is neither offered again nor restored beside its successor
+  const ended = await load(tx, id)
+  if ((ended.toDay ?? day) >= day) await change(tx, ended, {toDay: lastDay}, 'end-set', {reason})
 }
 
 /** `enteredBy`: the account that entered the cause, which a job may apply later. It cannot acknowledge the alert. */
-type LostDuty = {before: Day | null; reason: string; officialId: string; enteredBy(): Promise<string | null>}
+type LostDuty = {on: Day; before: Day | null; reason: string; officialId: string; enteredBy(): Promise<string | null>}
 
 /**
  * Ends the roles that somebody was given for a duty he no longer has: those from before a day, or all. This is
@@ -193,7 +243,7 @@ type LostDuty = {before: Day | null; reason: string; officialId: string; entered
 export async function endWithDuty(
   tx: Tx,
   accountId: string,
-  {before, reason, officialId, enteredBy}: LostDuty,
+  {on, before, reason, officialId, enteredBy}: LostDuty,
 ): Promise<void> {
   const standing = (await standingGrants(tx.db, accountId)).filter(
     (grant) =>
@@ -208,7 +258,7 @@ export async function endWithDuty(
     const alert = isProtected
       ? {...(await accountAlert(tx, accountId, 'identity.alert.ended', roleOf(grant))), concerns: await enteredBy()}
       : undefined
-    await change(tx, grant, revokedNow(tx), 'revoked', {reason, alert, after: {officialId}})
+    await change(tx, grant, revokedNow(tx, on), 'revoked', {reason, alert, after: {officialId}})
   }
 }
 
@@ -217,10 +267,19 @@ export async function restoreWithDuty(tx: Tx, grant: RoleGrantTable, revocationI
   if (await usedLinkAfter(tx.db, grant.accountId, revocationId)) return
   await endLinks(tx.db, grant.accountId, tx.now)
   const alert = await accountAlert(tx, grant.accountId, 'identity.alert.restored', roleOf(grant))
-  await change(tx, grant, {revokedBy: null, revokedAt: null}, 'restored', {alert})
+  await change(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
 }
 
-const revokedNow = (tx: Tx) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now})
+/** Follows a corrected day of the move or leaving with which a role ended. */
+export async function redateWithDuty(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
+  if (endedOn === grant.endedOn) return
+  const alert = protectedRoles.includes(grant.role)
+    ? await accountAlert(tx, grant.accountId, 'identity.alert.redated', {...roleOf(grant), day: addDays(endedOn, -1)})
+    : undefined
+  await change(tx, grant, {endedOn}, 'end-set', {alert})
+}
+
+const revokedNow = (tx: Tx, endedOn = tx.today) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now, endedOn})
 
 async function change(
   tx: Tx,
@@ -232,5 +291,8 @@ async function change(
   if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
   await invalidateAbility(tx.db, grant.accountId)
   const event = await happened(tx, verb, grant)
-  tx.record({...event, ...more, after: {...event.after, ...more.after}})
+  const names = (['toDay', 'endedOn'] as const).filter((name) => name in changes)
+  const days = (row: typeof changes) => Object.fromEntries(names.map((name) => [name, row[name]]))
+  const before = names.length > 0 && {before: days(grant)}
+  tx.record({...event, ...more, ...before, after: {...event.after, ...days(changes), ...more.after}})
 }

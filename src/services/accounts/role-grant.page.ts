@@ -1,14 +1,15 @@
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
-import {type Ctx, fact, formModel, panelsOf, translatorFor} from '#web'
+import {type Ctx, callout, fact, formModel, panelsOf, translatorFor} from '#web'
 import {accountById, accountNames} from './account.store.ts'
 import {recordHistory} from './history.ts'
 import {personById, unitNames} from './person.store.ts'
 import {rolesOf} from './role-grant.store.ts'
-import {type GrantState, grantState} from './role-grant.ts'
+import {type GrantState, grantState, lastDayOf} from './role-grant.ts'
 import {mayRefuse} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
+import {twoHoldersWarnings} from './two-holders.ts'
 
 const tones: Record<GrantState, string> = {
   'in-force': 'good',
@@ -30,6 +31,8 @@ export async function grantRows(
   const t = translator(lang)
   return grants.map((grant) => {
     const state = grantState(grant, deps.clock.today())
+    const lastDay = lastDayOf(grant)
+    const wasNeverHeld = state === 'refused' || (lastDay !== null && lastDay < grant.fromDay)
     const by = grant.waived === 'first-run' ? t('identity.grant.byNobody') : nameOf(names.accounts, grant.grantedBy, t)
     return {
       id: grant.id,
@@ -41,6 +44,8 @@ export async function grantRows(
       account: names.accounts.get(grant.accountId) ?? null,
       fromDay: grant.fromDay,
       toDay: grant.toDay,
+      lastDay: wasNeverHeld ? null : lastDay,
+      wasNeverHeld,
       state: {label: t(`identity.grant.state.${state}`), tone: tones[state]},
       over: state === 'ended' || state === 'revoked' || state === 'refused',
       grantedBy: by,
@@ -86,11 +91,17 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   if (!row || !account) throw notFound()
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
   const others = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
+  const warnings = row.over ? [] : await twoHoldersWarnings(deps.db, grant)
+  const twoHolders = warnings.map(({key, values}) => t(key, values)).join(' ')
   const mayOpen = can(ability, 'create', 'Account', {})
   return {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
     crumbs: [crumbOf(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
     ...row,
+    twoHolders: twoHolders ? callout('attention', t('identity.twoHolders.title'), twoHolders) : null,
+    isCorrectable:
+      ['ended', 'revoked'].includes(grantState(grant, deps.clock.today())) &&
+      can(ability, 'revoke', 'RoleGrant', grant),
     isRefusable: grant.waived !== null && (await mayRefuse(deps.db, ability, grant)),
     facts: [
       fact(t('identity.account.name'), account.name, {
@@ -140,7 +151,8 @@ function crumbOf(ctx: Ctx, {id, name}: {id: string; name: string}, mayOpen: bool
 function wordOf(row: GrantRow, lang: Lang) {
   const t = translator(lang)
   const at = (instant: string | null) => (instant === null ? null : formatInstant(instant, lang))
-  const until = row.toDay === null ? t('identity.grant.noEnd') : formatDay(row.toDay, lang, 'short')
+  const noDay = t(row.wasNeverHeld ? 'identity.grant.neverHeld' : 'identity.grant.noEnd')
+  const until = row.lastDay === null ? noDay : formatDay(row.lastDay, lang, 'short')
   return [
     fact(t('identity.grant.fromDay'), formatDay(row.fromDay, lang, 'short')),
     fact(t('identity.grant.toDay'), until),

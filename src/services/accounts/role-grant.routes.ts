@@ -11,9 +11,10 @@ import {openUnits, personById} from './person.store.ts'
 import {confirmGrant, grantRole, refuseGrant, revokeGrant} from './role-grant.actions.ts'
 import {grantPage, grantRows} from './role-grant.page.ts'
 import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
-import {grantedRoles, grantProblems, grantState, isPowerful, scopeKindOf} from './role-grant.ts'
+import {grantedRoles, grantProblems, grantState, isPowerful, lastDayProblems, scopeKindOf} from './role-grant.ts'
 import {mayRefuse} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
+import {twoHoldersWarnings} from './two-holders.ts'
 
 const roleOptions = (t: Translate) =>
   grantedRoles.map((role) => ({
@@ -45,6 +46,7 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
       return {unitId: {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'}}
     },
     values: () => ({fromDay: deps.clock.today()}),
+    questions: ({id}, input) => twoHoldersWarnings(deps.db, {...input, accountId: id, scopeId: input.unitId}),
     view: 'accounts/role-grant/form',
     model: (account, shown, ctx) => newGrantPage(ctx, deps, account, shown),
     async run(tx, {id}, input) {
@@ -97,7 +99,12 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
   })
   form('revoked', {
     ...withReason('revocation'),
-    fields: removalFields,
+    fields: {
+      lastDay: field.plannedDay({label: 'identity.grant.lastDay', help: 'identity.grant.lastDayHelp', optional: true}),
+      isMistake: field.checkbox({label: 'identity.grant.isMistake'}),
+      ...removalFields,
+    },
+    check: (input, grant) => lastDayProblems(grant, input),
     widgets: (grant, _t, _ctx, state) =>
       removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),

@@ -1,4 +1,5 @@
 // All queries on `role_grant`.
+
 import type {Expression, ExpressionBuilder, SqlBool} from 'kysely'
 import {
   type Ability,
@@ -12,9 +13,10 @@ import {
   visible,
   type Writer,
 } from '#core'
+import {isHeldOn} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
 
-/** In force on a day: confirmed if it has to be, not revoked, begun and not ended. */
+/** Gives access today: confirmed if it has to be, not revoked, begun and not ended. For the past, see `grantsHeldOn`. */
 const inForce =
   (day: string) =>
   (where: ExpressionBuilder<Database, 'roleGrant'>): Expression<SqlBool> =>
@@ -51,6 +53,27 @@ export async function holdersOf(db: Reader, role: Role, day: string): Promise<st
   const rows = await holders(db, [role], day).distinct().execute()
   return rows.map(({accountId}) => accountId)
 }
+
+/** All that were ever given, the one that began last first. */
+export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly Role[]}) =>
+  db
+    .selectFrom('roleGrant')
+    .innerJoin('account', 'account.id', 'roleGrant.accountId')
+    .leftJoin('unit', 'unit.id', 'roleGrant.scopeId')
+    .selectAll('roleGrant')
+    .select(['account.name', 'account.officialId', 'account.closedAt', 'unit.provinceId'])
+    .where('roleGrant.role', 'in', roles)
+    .orderBy('roleGrant.fromDay', 'desc')
+    .orderBy('roleGrant.id'),
+)
+
+/** Who held a role on any day, also if he has lost it or his account since. */
+export const grantsHeldOn = async (db: Reader, role: Role, day: string) =>
+  (await grantsOfRoles(db, {roles: [role]})).filter((grant) => isHeldOn(grant, day))
+
+export const grantsOfAccount = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
+  db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('id'),
+)
 
 /** The days after `from`, up to `to`, on which somebody began to hold a role. */
 export async function roleStartDays(db: Reader, role: Role, from: string, to: string): Promise<string[]> {
@@ -141,7 +164,7 @@ const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: str
     .selectFrom('roleGrant')
     .selectAll()
     .where('scopeKind', '=', 'unit')
-    .where('revokedAt', '>=', since)
+    .where((where) => where('revokedAt', '>=', since).or(where('toDay', '>=', since).and('toDay', '<', day)))
     .where(({not, exists, selectFrom}) =>
       not(
         exists(
@@ -156,7 +179,7 @@ const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: str
         ),
       ),
     )
-    .orderBy('revokedAt', 'desc'),
+    .orderBy(({fn}) => fn.coalesce('revokedAt', 'toDay'), 'desc'),
 )
 
 /**
@@ -174,7 +197,9 @@ export const insertGrant = (db: Writer, grant: RoleGrantTable) => db.insertInto(
 export async function changeGrant(
   db: Writer,
   {id, version}: {id: string; version: number},
-  changes: Partial<Pick<RoleGrantTable, 'confirmedBy' | 'confirmedAt' | 'revokedBy' | 'revokedAt'>>,
+  changes: Partial<
+    Pick<RoleGrantTable, 'confirmedBy' | 'confirmedAt' | 'revokedBy' | 'revokedAt' | 'endedOn' | 'toDay'>
+  >,
 ): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('roleGrant')

@@ -1,7 +1,9 @@
 // A role given to an account over a scope for a time. The powerful ones take effect when a second person confirms.
+
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
 import {overseers} from '#services/alerts'
+import {addDays, bangkokDay, type Day} from '#thai'
 import type {RoleGrantTable} from './tables.ts'
 
 /** No single person can give these roles: each opens records that the administrator must not see. */
@@ -96,3 +98,45 @@ export function grantState(grant: Dated, day: string): GrantState {
 /** Whether two grants of the same role over the same scope have a day in common. */
 export const overlaps = (a: Pick<Dated, 'fromDay' | 'toDay'>, b: Pick<Dated, 'fromDay' | 'toDay'>): boolean =>
   (a.toDay === null || b.fromDay <= a.toDay) && (b.toDay === null || a.fromDay <= b.toDay)
+
+type Period = Dated & Pick<RoleGrantTable, 'endedOn'>
+
+/** Null without an end. It lies before the first day if the role was never held. */
+export function lastDayOf({fromDay, toDay, revokedAt, endedOn}: Period): Day | null {
+  if (revokedAt === null) return toDay
+  const last = addDays(endedOn ?? fromDay, -1)
+  return toDay !== null && toDay < last ? toDay : last
+}
+
+export const wasOpenOn = ({closedAt}: {closedAt: string | null}, day: Day): boolean =>
+  closedAt === null || bangkokDay(closedAt) > day
+
+/**
+ * Whether a role was held on a day, whatever has become of it or its account since. This names people in records.
+ * Access never asks it, so that a clock that is set back revives no role.
+ */
+export const isHeldOn = (grant: Period & {closedAt: string | null}, day: Day): boolean =>
+  wasOpenOn(grant, day) && grantState({...grant, revokedAt: null, toDay: lastDayOf(grant)}, day) === 'in-force'
+
+type End = {lastDay?: Day | null | undefined; isMistake?: boolean | undefined}
+
+/** A last day never gives more access than there was: that takes a new grant, with its second person. */
+export function lastDayProblems(grant: Period, {lastDay, isMistake}: End): Problem[] {
+  if (!lastDay) return []
+  const wrong = (key: string, day = lastDay) => [{field: 'lastDay', message: {key, values: {day}}}]
+  if (isMistake) return wrong('identity.grant.mistakeHasNoDay')
+  if (lastDay < grant.fromDay) return wrong('identity.grant.lastDayTooEarly', grant.fromDay)
+  const max = lastDayOf({...grant, endedOn: grant.revokedAt && bangkokDay(grant.revokedAt)})
+  return max !== null && lastDay > max ? wrong('identity.grant.lastDayTooLate', max) : []
+}
+
+type Span = Pick<Dated, 'fromDay' | 'toDay'>
+
+/** The parts of a span that none of the others covers. */
+export function gapsIn(span: Span, others: readonly Span[]): Span[] {
+  if (span.toDay !== null && span.toDay < span.fromDay) return []
+  const other = others.find((each) => overlaps(each, span))
+  if (!other) return [span]
+  const after = other.toDay === null ? [] : gapsIn({...span, fromDay: addDays(other.toDay, 1)}, others)
+  return [...gapsIn({...span, toDay: addDays(other.fromDay, -1)}, others), ...after]
+}

@@ -60,6 +60,8 @@ export type RoleGrantTable = {
   confirmedAt: string | null
   revokedBy: string | null
   revokedAt: string | null
+  /** Of a revoked role: the first day on which it was no longer held. Its `fromDay` if it was given by mistake. */
+  endedOn: string | null
   reason: string | null
   version: number
 }

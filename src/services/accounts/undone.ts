@@ -1,5 +1,5 @@
 // Duties that nobody does any more, because whoever did them left, moved or lost the role.
-import {type Ability, can, canSome, type Deps, translator} from '#core'
+import {type Ability, can, canSome, type Deps, type Reader, translator} from '#core'
 import {addMs, dayMs} from '#lib'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
@@ -9,10 +9,12 @@ import {rolesOfNobody} from './role-grant.store.ts'
 
 const shownDays = 90
 
+export const vacantRoles = (db: Reader, clock: Deps['clock']) =>
+  rolesOfNobody(db, addMs(clock.now(), -shownDays * dayMs), clock.today())
+
 /** The unfilled roles that the reader must see to: all for the administrator, his own office's for a head. */
 export async function rolesUndone({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
-  const since = addMs(clock.now(), -shownDays * dayMs)
-  const lost = await rolesOfNobody(db, since, clock.today())
+  const lost = await vacantRoles(db, clock)
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
 }
 
@@ -30,12 +32,12 @@ export async function undoneCallout(
     tone: 'attention',
     title: t('identity.undone.title'),
     text: t(opens ? 'identity.undone.text' : 'identity.undone.textForHead'),
-    items: rows.map(({role, where, account, accountId, revokedAt}) => ({
+    items: rows.map(({role, where, account, accountId, lastDay, revokedAt}) => ({
       text: t('identity.undone.line', {
         role,
         where: where ?? '',
         name: account ?? '',
-        day: bangkokDay(revokedAt ?? ''),
+        day: lastDay ?? bangkokDay(revokedAt ?? ''),
       }),
       href: opens ? `/accounts/${accountId}` : null,
     })),

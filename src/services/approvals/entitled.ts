@@ -1,7 +1,7 @@
 // Who may sign at a step, and in what capacity: the holder, a delegate within his limits, or somebody acting for the
 // office.
 import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
-import {actorOfAccount, holdersOf, mandatesBegun, roleStartDays, standIns} from '#services/accounts'
+import {actorAsOf, grantsHeldOn, mandatesBegun, roleStartDays, standIns} from '#services/accounts'
 import type {Capacity, DecisionStepTable} from './tables.ts'
 
 export type Entitled = {
@@ -35,10 +35,11 @@ export async function entitlement(
 
 /** Everybody who may sign this step on a day. */
 export async function entitled(params: EntitledDeps, db: Reader, step: Signed, day: string): Promise<Entitled[]> {
-  const accounts = [...(await holdersOf(db, step.office, day)), ...(await standIns(db, step.office, day))]
+  const grants = await grantsHeldOn(db, step.office, day)
+  const accounts = [...grants.map(({accountId}) => accountId), ...(await standIns(db, step.office, day))]
   const found: Entitled[] = []
   for (const id of new Set(accounts)) {
-    const actor = await actorOfAccount(db, id, day)
+    const actor = await actorAsOf(db, id, day)
     const as = actor && (await entitlement(params, db, actor, step))
     if (as) found.push(as)
   }

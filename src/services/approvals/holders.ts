@@ -48,8 +48,9 @@ async function withRegister(
     for (const holder of (await module.officeHolders?.(db, {office, unitId, ...days})) ?? []) {
       const accountId = await accountOfOfficial(db, holder.officialId)
       const id = accountId ?? holder.officialId
+      if (found.some(({officialId}) => officialId === holder.officialId)) continue
       // an account that is not tied to its file is the same person under the same name
-      if (found.some((each) => each.id === id || (each.onScreen && isSameName(each.name, holder.name)))) continue
+      if (found.some((each) => each.onScreen && isSameName(each.name, holder.name))) continue
       const as = await entitlement(deps, db, actorOf(holder, id, office, days.from), step)
       if (as) found.push({...as, id, accountId, onScreen: false})
     }

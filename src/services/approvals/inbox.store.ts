@@ -127,6 +127,8 @@ const unsettled = (db: Reader, author: string | undefined) =>
     .where(sql<SqlBool>`(decision.state = 'open' or not exists (select 1 from decision as later
       where later.subject = decision.subject and later.subject_id = decision.subject_id and later.id > decision.id))`)
 
+export const unsettledOf = (db: Reader, author: string) => unsettled(db, author).selectAll().orderBy('id').execute()
+
 const unsettledSubjects = cachedQuery((db: Reader, {author}: {author: string | undefined}) =>
   unsettled(db, author).select(sql<string>`coalesce(decision.subject, '')`.as('subject')).distinct(),
 )

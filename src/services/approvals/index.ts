@@ -95,6 +95,7 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records,
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
   tasks: [
     {concerns: everybody, read: inboxTasks},

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
 import {offices, type Reader} from '#core'
-import {type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
+import {addDays, type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
 
 /** The officials and the owners of accounts whose name stands in a text. `unitIds`: his unit and the one above it. */
 export async function peopleNamedIn(db: Reader, text: string, day: Day) {
@@ -12,12 +12,13 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
       sql<SqlBool>`(former_names is not null or instr(${nameLetters(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
     )
     .execute()
-  // a role that was revoked since no longer shows that its holder had the power on that day
+  // a role that was revoked at once was still held for a part of that day
   const formerHolders = db
     .selectFrom('roleGrant')
     .select('accountId')
     .where('role', 'in', offices)
-    .where('revokedAt', '>=', day)
+    .where('endedOn', '=', day)
+    .where('revokedAt', '<', addDays(day, 1))
   const accounts = await db
     .selectFrom('account')
     .select(['id as accountId', 'name'])

@@ -34,6 +34,7 @@ export const mandates: Module = {
     },
   },
   abilities,
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   tasks: [
     {concerns: whoCan('confirm', 'Mandate'), read: mandateTasks},
     tasksFor(

@@ -1,7 +1,8 @@
 import {type Action, can, type Deps, type Tx} from '#core'
-import {conflict, invalid, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {invalidateAbility, type MandateTable, openUnits} from '#services/accounts'
 import {orderRegister, typedNumberProblem} from '#services/registers'
+import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
 import {mandates, openAccounts} from './mandate.store.ts'
 import {endAlert} from './mandate-by-order.ts'
@@ -69,17 +70,21 @@ export async function confirmMandate(tx: Tx, id: string, {version}: {version: nu
   await invalidateAbility(tx.db, row.accountId)
 }
 
-/** Revokes the order. What was signed under it remains valid. */
+/** Revokes the order, at once or with a last day. What was signed under it remains valid. */
 export async function endMandate(
   tx: Tx,
   id: string,
-  {version, reason}: {version: number; reason: string | null},
+  {version, reason, lastDay}: {version: number; reason: string | null; lastDay?: Day | null},
 ): Promise<void> {
   const row = await mandateFor(tx, id, version, 'end')
   if (row.orderId !== null) throw conflict('mandate.problem.endedByOrder')
+  if (lastDay && (lastDay < row.fromDay || lastDay > (row.toDay ?? lastDay)))
+    throw invalidField('lastDay', 'mandate.problem.lastDay')
+  // until a coming last day it can still be ended at once
+  const end = lastDay && lastDay >= tx.today ? {toDay: lastDay} : {endedOn: lastDay ? addDays(lastDay, 1) : tx.today}
   // the holder of an office takes back his own power as he likes
   const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await endAlert(tx, row)
-  await mandates.change(tx, row, {endedOn: tx.today}, 'ended', {alert, ...(reason !== null && {reason})})
+  await mandates.change(tx, row, end, 'ended', {alert, ...(reason !== null && {reason})})
   await invalidateAbility(tx.db, row.accountId)
 }
 

@@ -1,5 +1,5 @@
-import {canSome, type Deps} from '#core'
-import {forbidden, notFound, orNotFound} from '#lib'
+import {can, canSome, type Deps} from '#core'
+import {forbidden, forbidden, notFound, orNotFound} from '#lib'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -67,9 +67,13 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {version}) => confirmMandate(tx, id, {version}),
   })
   form('ended', {
-    postTo: `${mandatePath(':id')}/end`,
-    fields: {reason: field.textarea(2000, {optional: true})},
-    run: (tx, {id}, {reason}, {version}) => endMandate(tx, id, {reason, version}),
+    path: `${mandatePath(':id')}/end`,
+    requireOpen(row, ctx) {
+      if (!can(ctx.state.caller.ability, 'end', 'Mandate', row)) throw forbidden()
+    },
+    fields: {lastDay: field.plannedDay({optional: true}), reason: field.textarea(2000, {optional: true})},
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => endMandate(tx, id, {...input, version}),
   })
 }
 

@@ -1,7 +1,7 @@
 // Roles that are confirmed from the order by which they were given, because its signer does not sign in.
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField} from '#lib'
-import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm} from '#services/accounts'
+import {confirmGrant, grantRows, grantsByOrder, grantsToConfirm, twoHoldersWarnings} from '#services/accounts'
 import {markFromPaper, offerSigners, paperFields, requiredScans} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
@@ -24,7 +24,9 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
     path: `${orderedPath}/new`,
     async load({state: {caller, lang}}) {
       if (!canSome(caller.ability, 'record', 'RoleGrant')) throw forbidden()
-      return grantRows(deps, caller.ability, await grantsToConfirm(db, caller.ability, clock.today(), 'record'), lang)
+      const grants = await grantsToConfirm(db, caller.ability, clock.today(), 'record')
+      const rows = await grantRows(deps, caller.ability, grants, lang)
+      return Array.fromAsync(rows, async (row, at) => ({...row, warnings: await twoHoldersWarnings(db, grants[at]!)}))
     },
     elsewhere: (waiting) =>
       waiting.length > 0 ? null : {location: orderedPath, flash: {key: 'identity.order.noneWaits'}},
@@ -32,10 +34,10 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
     widgets: async (waiting, t, ctx) => ({
       ...(await offerSigners(deps, orderedAct)({unitId: null}, t, ctx)),
       grants: {
-        options: waiting.map(({id, role, account, where}) => ({
+        options: waiting.map(({id, role, account, where, warnings}) => ({
           value: id,
           label: t('identity.grant.sentence', {role, name: account ?? ''}),
-          help: where ?? '',
+          help: [where, ...warnings.map(({key, values}) => t(key, values))].filter(Boolean).join(' · '),
         })),
       },
     }),

@@ -2,7 +2,7 @@
 
 import {cachedQuery, inBatches, type Reader} from '#core'
 import {officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
-import {holders} from '#services/accounts'
+import {grantsHeldOn, wasOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
@@ -78,6 +78,7 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
       ...[...posts.values()].flatMap((post) => post.officialId ?? []),
     ],
     [...governors.values(), ...acting.values()],
+    day,
   )
   const counted = new Set<string>()
   return seats.map((seat) => {
@@ -147,18 +148,11 @@ async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promi
   return found
 }
 
-const governorGrants = cachedQuery((db: Reader, {provinceIds, day}: {provinceIds: readonly string[]; day: Day}) =>
-  holders(db, ['governor'], day)
-    .select('roleGrant.scopeId')
-    .where('roleGrant.scopeId', 'in', provinceIds)
-    .orderBy('roleGrant.id'),
-)
-
-/** The governor's account, by province. */
+/** The governor's account, by province. Of two, it is the one who came later. */
 async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
-  const rows = await governorGrants(db, {provinceIds, day})
-  return new Map(rows.map(({scopeId, accountId}) => [scopeId ?? '', accountId]))
+  const rows = (await grantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
+  return new Map(rows.flatMap(({scopeId, accountId}) => (scopeId ? [[scopeId, accountId] as const] : [])))
 }
 
 /** The account of whoever acts for the head of a unit, by unit. */
@@ -171,12 +165,11 @@ async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promi
   return new Map(rows.map(({unitId, accountId}) => [unitId, accountId]))
 }
 
-const openAccounts = cachedQuery(
+const accountsOf = cachedQuery(
   (db: Reader, {accountIds, officialIds}: {accountIds: readonly string[]; officialIds: readonly string[]}) =>
     db
       .selectFrom('account')
-      .select(['id', 'name', 'officialId'])
-      .where('closedAt', 'is', null)
+      .select(['id', 'name', 'officialId', 'closedAt'])
       .where((where) =>
         where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
       ),
@@ -186,15 +179,15 @@ const officialNames = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) 
   db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'positionTitle']).where('id', 'in', ids),
 )
 
-async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[]) {
+async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[], day: Day) {
   const accounts = new Map<string, Person>()
   const byOfficial = new Map<string, string>()
   const officials = new Map<string, Person & {post: string | null}>()
   if (officialIds.length + accountIds.length === 0) return {accounts, officials}
-  const accountRows = await openAccounts(db, {accountIds, officialIds})
-  for (const {id, name, officialId} of accountRows) {
-    accounts.set(id, {name, officialId, accountId: id})
-    if (officialId !== null) byOfficial.set(officialId, id)
+  const accountRows = await accountsOf(db, {accountIds, officialIds})
+  for (const {id, name, officialId, closedAt} of accountRows.filter((row) => wasOpenOn(row, day))) {
+    accounts.set(id, {name, officialId, accountId: closedAt === null ? id : null})
+    if (officialId !== null && closedAt === null) byOfficial.set(officialId, id)
   }
   await inBatches([...new Set(officialIds)], async (batch) => {
     const rows = await officialNames(db, {ids: batch})

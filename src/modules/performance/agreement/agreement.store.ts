@@ -12,6 +12,7 @@ import {
   type Writer,
 } from '#core'
 import {conflict} from '#lib'
+import {leftService} from '#modules/personnel'
 import {isAuthor} from '#services/approvals'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
@@ -141,12 +142,13 @@ export const officialParty = (db: Reader, id: string) =>
     .where('official.id', '=', id)
     .executeTakeFirst()
 
-/** What an official sent up about his own agreement stays his. */
+/** What an official sent up about his own agreement stays his, until he leaves. */
 export const ownAgreementRequests = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
-    and (${isAuthor(ability)} or not exists (select 1 from account
-      where account.id = decision.proposed_by and account.official_id = agreement.official_id)))`
+    and (${isAuthor(ability)} or not exists (select 1 from account join official on official.id = account.official_id
+      where account.id = decision.proposed_by and official.id = agreement.official_id
+      and account.closed_at is null and official.status <> ${leftService})))`
 
 /**
  * The agreements that a check goes through. Left out are cancelled ones, drafts before their fiscal year begins and,

@@ -23,21 +23,17 @@ export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[])
 export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
   const holders = await holdersAmong(tx.db, officialIds)
   const gone = holders.filter(({status}) => withoutDuty.includes(status))
-  if (gone.length > 0)
-    await endOfOfficials(
-      tx,
-      gone.map(({officialId}) => officialId),
-      tx.today,
-    )
   for (const {accountId, officialId, status} of gone) {
-    await endWithDuty(tx, accountId, {before: null, reason: status, ...causeIn(tx.db, officialId)})
+    const on = (await leftOn(tx.db, officialId)) ?? tx.today
+    await endOfOfficials(tx, [officialId], on)
+    await endWithDuty(tx, accountId, {on, before: null, reason: status, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
     const before = await movedOn(tx.db, officialId)
     if (before === null) continue
-    await endOfOfficials(tx, [officialId], tx.today, before)
-    await endWithDuty(tx, accountId, {before, reason: movedAway, ...causeIn(tx.db, officialId)})
+    await endOfOfficials(tx, [officialId], before, before)
+    await endWithDuty(tx, accountId, {on: before, before, reason: movedAway, ...causeIn(tx.db, officialId)})
   }
   await tx.flush()
 }
@@ -80,6 +76,14 @@ function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holde
       .where('account.closedAt', 'is', null)
       .where('official.id', 'in', batch),
   )
+}
+
+/** Since when an official is without duty; null if he is at work, or his file does not tell. */
+export async function leftOn(db: Reader, officialId: string): Promise<Day | null> {
+  const begun = (await datedRowsOf(db, officialId)).status
+    .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
+    .sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
+  return begun[begun.findLastIndex(({status}) => !withoutDuty.includes(status)) + 1]?.validFrom ?? null
 }
 
 /** The day on which an official last came from another office; null if he never did, as far as his file tells. */

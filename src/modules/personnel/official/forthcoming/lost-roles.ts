@@ -13,14 +13,14 @@ import {
   translator,
 } from '#core'
 import {addMs, dayMs} from '#lib'
-import {restoreWithDuty} from '#services/accounts'
+import {redateWithDuty, restoreWithDuty} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {officialPath} from '../official.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import {withoutDuty} from '../official-status.ts'
-import {movedAway, movedOn, moving} from './duty.actions.ts'
+import {leftOn, movedAway, movedOn, moving} from './duty.actions.ts'
 import {revokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
@@ -48,8 +48,14 @@ export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise
   for (const grant of await revokedBeforeCorrection(tx.db, {since: '', day: tx.today})) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // never a role that the administrator revoked, or that another file ended
-    if (revocation?.payload?.after?.officialId === grant.officialId && (await hasLostItsCause(tx.db, grant)))
-      await restoreWithDuty(tx, grant, revocation.id)
+    if (revocation?.payload?.after?.officialId !== grant.officialId) continue
+    if (await hasLostItsCause(tx.db, grant)) await restoreWithDuty(tx, grant, revocation.id)
+    else {
+      const on = await (revocation.payload?.reason === movedAway ? movedOn : leftOn)(tx.db, grant.officialId)
+      const wasMistake = grant.endedOn === grant.fromDay
+      // a day after the revocation is that of a later move
+      if (on && !wasMistake && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
+    }
   }
   await tx.flush()
 }

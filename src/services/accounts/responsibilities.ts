@@ -1,0 +1,40 @@
+import {can} from '#core'
+import {idsOf} from '#lib'
+import type {ResponsibilityKind} from '#services/handover'
+import {unitNames} from './person.store.ts'
+import {passGrant} from './role-grant.actions.ts'
+import {grantsOfAccount} from './role-grant.store.ts'
+import {grantState, isOfOneRecord, lastDayOf} from './role-grant.ts'
+import {vacantRoles} from './undone.ts'
+
+const role: ResponsibilityKind = {
+  label: 'identity.grant.many',
+  columns: ['role_grant.account_id'],
+  dated: true,
+  mayLapse: true,
+  async of(db, {accountId}, day, t, {clock}) {
+    if (accountId === null) return []
+    // a role that begins on that day or later was given for his next post
+    const all = (await grantsOfAccount(db, {accountId})).filter(
+      ({role, fromDay, toDay}) => !isOfOneRecord(role) && fromDay < day && (toDay ?? day) >= day,
+    )
+    // roles end by themselves when he leaves, and still need a successor
+    const lost = all.filter((each) => grantState(each, day) === 'revoked' && lastDayOf(each)! >= each.fromDay)
+    const vacant = lost.length > 0 ? idsOf(await vacantRoles(db, clock)) : []
+    const grants = all.filter((each) => each.revokedAt === null || (lost.includes(each) && vacant.includes(each.id)))
+    const units = await unitNames(
+      db,
+      grants.map(({scopeId}) => scopeId),
+    )
+    return grants.map((grant) => ({
+      id: grant.id,
+      label: [t(`role.${grant.role}`), units.get(grant.scopeId ?? '')].filter(Boolean).join(' · '),
+      href: `/accounts/grants/${grant.id}`,
+      mayRead: (ability) => can(ability, 'read', 'RoleGrant', grant),
+      mayPass: (ability) => can(ability, 'revoke', 'RoleGrant', grant),
+    }))
+  },
+  pass: passGrant,
+}
+
+export const responsibilities = {role}

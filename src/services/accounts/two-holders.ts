@@ -1,0 +1,47 @@
+// An office has one head. While two accounts hold it, both can sign, and papers name neither or the wrong one.
+import {type Reader, type Role, rowById} from '#core'
+import type {Message} from '#lib'
+import type {ReadTasks} from '#services/tasks'
+import {grantsOfRoles} from './role-grant.store.ts'
+import {grantState, lastDayOf, overlaps} from './role-grant.ts'
+
+const headRoles: readonly Role[] = ['governor', 'head-of-office', 'chief-auditor', 'unit-head']
+
+type Grant = Awaited<ReturnType<typeof grantsOfRoles>>[number]
+type Term = Pick<Grant, 'accountId' | 'role' | 'scopeId' | 'fromDay' | 'toDay'>
+type PlacedTerm = Term & Pick<Grant, 'provinceId'>
+
+const officeOf = ({role, scopeId, provinceId}: PlacedTerm) => `${role} ${role === 'unit-head' ? scopeId : provinceId}`
+
+const collide = (one: PlacedTerm, other: PlacedTerm): boolean =>
+  one.accountId !== other.accountId && officeOf(one) === officeOf(other) && overlaps(one, other)
+
+/** One warning for everybody else who has the office on one of these days, or waits for it. */
+export async function twoHoldersWarnings(db: Reader, term: Term): Promise<Message[]> {
+  if (!headRoles.includes(term.role)) return []
+  const provinceId = (await rowById(db, 'unit', term.scopeId ?? ''))?.provinceId ?? null
+  return (await grantsOfRoles(db, {roles: [term.role]}))
+    .map((other) => ({...other, toDay: lastDayOf(other)}))
+    .filter((other) => other.closedAt === null && grantState(other, other.fromDay) !== 'refused')
+    .filter((other) => (other.toDay ?? other.fromDay) >= other.fromDay && collide({...term, provinceId}, other))
+    .map(({name, fromDay}) => ({
+      key: 'identity.twoHolders.warning',
+      values: {name, day: fromDay > term.fromDay ? fromDay : term.fromDay},
+    }))
+}
+
+/** Leads to the earlier holder's role, which usually lacks its last day. */
+export const twoHoldersTasks: ReadTasks = async ({db, clock}) => {
+  const grants = (await grantsOfRoles(db, {roles: headRoles})).filter(
+    (grant) => grant.closedAt === null && ['in-force', 'coming'].includes(grantState(grant, clock.today())),
+  )
+  return grants.flatMap((grant, at) => {
+    const later = grants.slice(0, at).find((other) => collide(grant, other))
+    if (!later) return []
+    return {
+      label: {key: 'identity.twoHolders.task'},
+      about: {key: 'identity.twoHolders.about', values: {role: grant.role, name: grant.name, other: later.name}},
+      href: `/accounts/grants/${grant.id}`,
+    }
+  })
+}

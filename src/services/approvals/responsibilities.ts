@@ -1,0 +1,32 @@
+import {can} from '#core'
+import type {Responsibility, ResponsibilityKind} from '#services/handover'
+import {decisionPath} from './decision.ts'
+import {unsettledOf} from './inbox.store.ts'
+import {isSecretRequest} from './secret-paper.ts'
+
+/**
+ * A request belongs to its office and so passes with the role; a secret one passes with its case, unlisted. Its proposer
+ * stays on record, since he must never sign it.
+ */
+const request: ResponsibilityKind = {
+  label: 'decision.handover',
+  columns: ['decision.proposed_by', 'decision_step.proposed_by'],
+  mayLapse: true,
+  async of(db, {accountId}, _day, t, {modules}) {
+    const found: Responsibility[] = []
+    for (const row of accountId ? await unsettledOf(db, accountId) : []) {
+      const isDiscreet = modules.some(({discreet, approvalKinds = {}}) => discreet && row.matter in approvalKinds)
+      if (isDiscreet || (await isSecretRequest({db, modules}, row))) continue
+      found.push({
+        id: row.id,
+        label: `${row.title} · ${t(`decision.state.${row.state}`)}`,
+        href: decisionPath(row.id),
+        mayRead: (ability) => can(ability, 'read', 'Decision', row),
+        mayPass: (ability) => can(ability, 'recall', 'Decision', row),
+      })
+    }
+    return found
+  },
+}
+
+export const responsibilities = {'approval-request': request}

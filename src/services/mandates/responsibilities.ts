@@ -1,0 +1,24 @@
+import {can} from '#core'
+import type {ResponsibilityKind} from '#services/handover'
+import {mandatesOf} from './mandate.store.ts'
+import {mandatePath, mandateState} from './mandate.ts'
+
+/** Only a new order gives the power to a successor. */
+const mandate: ResponsibilityKind = {
+  label: 'mandate.nav',
+  columns: ['mandate.account_id'],
+  dated: true,
+  mayLapse: true,
+  of: async (db, {officialId}, day, t) =>
+    (await mandatesOf(db, {officialId}))
+      .filter((row) => row.fromDay < day && ['in-force', 'waiting'].includes(mandateState(row, day)))
+      .map((row) => ({
+        id: row.id,
+        label: `${t(`role.${row.office}`)} · ${row.orderNumber}`,
+        href: mandatePath(row.id),
+        mayRead: (ability) => can(ability, 'read', 'Mandate', row),
+        mayPass: (ability) => can(ability, 'end', 'Mandate', row),
+      })),
+}
+
+export const responsibilities = {mandate}
