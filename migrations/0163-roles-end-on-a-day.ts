@@ -8,8 +8,16 @@ const bangkokDay = (instant: string) => new Date(Date.parse(instant) + 7 * 3_600
  */
 export async function up(db: AnyDatabase) {
   await addColumn(db, 'role_grant', 'ended_on', day({nullable: true}))
+  await addColumn(db, 'account', 'closed_on', day({nullable: true}))
   await createIndex(db, 'role_grant', 'role_grant_by_last_day', ['to_day'])
   await createIndex(db, 'role_grant', 'role_grant_by_role', ['role'])
+  const closed = db.selectFrom('account').select(['id', 'closed_at as at']).where('closed_at', 'is not', null)
+  for (const {id, at} of await closed.execute())
+    await db
+      .updateTable('account')
+      .set({closed_on: bangkokDay(at)})
+      .where('id', '=', id)
+      .execute()
   const revoked = await db
     .selectFrom('role_grant')
     .innerJoin('account', 'account.id', 'role_grant.account_id')

@@ -345,6 +345,7 @@ export const addresses: Record<string, May> = {
   'GET /mandates/new': recordsMandates,
   'GET /mandates/:id': 'everybody',
   'POST /mandates/:id/confirmation': 'everybody',
+  'GET /mandates/:id/end': 'everybody',
   'POST /mandates/:id/end': 'everybody',
   'GET /audit': readsAudit,
   'GET /audit/plans': readsAudit,

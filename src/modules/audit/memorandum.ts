@@ -1,5 +1,7 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
+
 import type {Deps, Reader} from '#core'
+import {formerOfficialNames} from '#modules/personnel'
 import {grantsHeldOn} from '#services/accounts'
 import {
   type ApprovalRequest,
@@ -49,7 +51,8 @@ export const memorandum = ({matter, subject, namesProposer, back, draw}: Memoran
 export async function chiefAuditorName(db: Reader, day: Day): Promise<string | null> {
   const [chief, ...others] = await grantsHeldOn(db, 'chief-auditor', day)
   if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
-  return chief.name
+  const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []
+  return former ?? chief.name
 }
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
@@ -61,8 +64,8 @@ export async function memoToGovernor(
   {unitId, title, document}: Content,
   {day, back, letter = null, signerName = null}: MemoDetails,
 ): Promise<Drawn> {
-  const names = await officeNames(deps, db, unitId)
-  const from = await letterheadOf(deps, db, unitId)
+  const names = await officeNames(deps, db, unitId, day)
+  const from = await letterheadOf(deps, db, unitId, day)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
   signerName ??= await chiefAuditorName(db, day)
   const model = {...sheet, signer: postOf('unit-head', names), signerName, back}

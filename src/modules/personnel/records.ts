@@ -1,14 +1,16 @@
 // The records of the register in the trail.
 // Whoever may read an official may read his events, but only the fields that he may see on the official's page.
+
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
-import {officialsNamedSince} from './official/moment/moment.names.ts'
+import {formerOfficialNames, officialsNamedSince} from './official/moment/moment.names.ts'
 import {fileSubject, officialPath} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
 import {headTitleOf} from './position/position.store.ts'
 import {unitIds, unitNames, unitsNamedSince} from './unit/unit.store.ts'
 import {unitsPath} from './unit/unit.ts'
 import {unitLetterheads} from './unit/unit-directory.ts'
+import {formerUnitNames} from './unit/unit-name.store.ts'
 
 /** Whoever may read a unit may read its events. */
 export const unitRecord: RecordKind = {
@@ -19,6 +21,7 @@ export const unitRecord: RecordKind = {
   names: unitNames,
   letterheads: unitLetterheads,
   headTitle: headTitleOf,
+  formerNames: formerUnitNames,
   namedSince: unitsNamedSince,
 }
 
@@ -39,6 +42,7 @@ const official: RecordKind = {
     (field) =>
       can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
   names: officialNames,
+  formerNames: formerOfficialNames,
   namedSince: officialsNamedSince,
 }
 

@@ -21,9 +21,9 @@ export async function actorOfAccount(db: Reader, accountId: string, day: string)
 export async function actorAsOf(db: Reader, accountId: string, day: string): Promise<Actor | null> {
   const account = await accountById(db, accountId)
   if (!account || !wasOpenOn(account, day)) return null
-  const {name, officialId, closedAt} = account
+  const {name, officialId} = account
   const grants = (await grantsOfAccount(db, {accountId}))
-    .filter((grant) => isHeldOn({...grant, closedAt}, day))
+    .filter((grant) => isHeldOn({...account, ...grant}, day))
     .map(({id, role, scopeKind, scopeId, fromDay, toDay}) => ({id, role, scopeKind, scopeId, from: fromDay, to: toDay}))
   return {kind: 'account', accountId, name, officialId, grants, mandates: await mandatesInForce(db, accountId, day)}
 }

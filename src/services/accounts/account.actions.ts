@@ -100,10 +100,17 @@ export async function closeAccount(tx: Tx, id: string, {reason, orderNumber}: Cl
   tx.require('close', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   const alert = await removalAlert(tx, id, await standingRoles(tx.db, id, tx.today), orderNumber)
-  if (!(await changeAccount(tx.db, account, {closedAt: tx.now}))) throw conflict('refusal.changed')
+  if (!(await changeAccount(tx.db, account, {closedAt: tx.now, closedOn: tx.today}))) throw conflict('refusal.changed')
   await endSessions(tx.db, id)
   await endLinks(tx.db, id, tx.now)
-  tx.record({type: 'identity.account.closed', subject: 'Account', subjectId: id, reason, alert})
+  tx.record({
+    type: 'identity.account.closed',
+    subject: 'Account',
+    subjectId: id,
+    after: {closedOn: tx.today},
+    reason,
+    alert,
+  })
 }
 
 /** Reopens an account, with the roles it still has and its old password. */
@@ -111,9 +118,9 @@ export async function reopenAccount(tx: Tx, id: string): Promise<void> {
   const account = await load(tx, id)
   tx.require('reopen', 'Account', account)
   if (account.closedAt === null) throw conflict('identity.account.openAlready')
-  if (!(await changeAccount(tx.db, account, {closedAt: null}))) throw conflict('refusal.changed')
+  if (!(await changeAccount(tx.db, account, {closedAt: null, closedOn: null}))) throw conflict('refusal.changed')
   const alert = await alertIfRoles(tx, id, 'identity.alert.reopened')
-  tx.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id, alert})
+  tx.record({type: 'identity.account.reopened', subject: 'Account', subjectId: id, after: {closedOn: null}, alert})
 }
 
 /** Sets the language the owner has chosen. */

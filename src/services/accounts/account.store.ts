@@ -123,7 +123,7 @@ export const insertAccount = (db: Writer, account: AccountTable) => db.insertInt
 export async function changeAccount(
   db: Writer,
   {id, version}: {id: string; version: number},
-  changes: Partial<Pick<AccountTable, 'name' | 'officialId' | 'closedAt'>>,
+  changes: Partial<Pick<AccountTable, 'name' | 'officialId' | 'closedAt' | 'closedOn'>>,
 ): Promise<boolean> {
   const {numUpdatedRows} = await db
     .updateTable('account')

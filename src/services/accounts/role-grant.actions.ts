@@ -194,7 +194,7 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
   const state = grantState(grant, tx.today)
   const hasEnded = state === 'revoked' || state === 'ended'
   if (state === 'refused' || (hasEnded && !lastDay && !isMistake)) throw conflict('identity.grant.overAlready')
-  const problems = lastDayProblems(grant, input)
+  const problems = lastDayProblems(grant, input, tx.today)
   if (problems.length > 0) throw invalid(problems)
   const isAhead = lastDay !== null && lastDay >= tx.today
   if (grant.role === 'administrator' && !hasEnded)
@@ -204,6 +204,9 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
   let alert = await removalAlert(tx, grant.accountId, state === 'waiting' ? [] : [grant.role], orderNumber)
   if (alert && isMistake) alert = {...alert, key: 'identity.alert.mistake'}
   if (alert && lastDay) alert = {key: 'identity.alert.lastDay', values: {...alert.values, day: lastDay}}
+  // more days in the past make him a possible signer of more papers
+  if (lastDay && lastDay > (lastDayOf(grant) ?? lastDay))
+    alert ??= await gainAlert(tx, grant.accountId, 'identity.alert.redated', {...roleOf(grant), day: lastDay})
   if (isAhead) return change(tx, grant, {toDay: lastDay}, 'end-set', {reason, alert})
   const endedOn = isMistake ? grant.fromDay : lastDay ? addDays(lastDay, 1) : tx.today
   if (state === 'revoked') return change(tx, grant, {endedOn}, 'end-set', {reason, alert})

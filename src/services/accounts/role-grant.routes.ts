@@ -104,7 +104,7 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
       isMistake: field.checkbox({label: 'identity.grant.isMistake'}),
       ...removalFields,
     },
-    check: (input, grant) => lastDayProblems(grant, input),
+    check: (input, grant) => lastDayProblems(grant, input, deps.clock.today()),
     widgets: (grant, _t, _ctx, state) =>
       removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),

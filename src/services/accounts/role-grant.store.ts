@@ -61,7 +61,7 @@ export const grantsOfRoles = cachedQuery((db: Reader, {roles}: {roles: readonly 
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .leftJoin('unit', 'unit.id', 'roleGrant.scopeId')
     .selectAll('roleGrant')
-    .select(['account.name', 'account.officialId', 'account.closedAt', 'unit.provinceId'])
+    .select(['account.name', 'account.officialId', 'account.closedAt', 'account.closedOn', 'unit.provinceId'])
     .where('roleGrant.role', 'in', roles)
     .orderBy('roleGrant.fromDay', 'desc')
     .orderBy('roleGrant.id'),

@@ -3,7 +3,7 @@
 import {type Role, roles} from '#core'
 import type {Problem} from '#lib'
 import {overseers} from '#services/alerts'
-import {addDays, bangkokDay, type Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import type {RoleGrantTable} from './tables.ts'
 
 /** No single person can give these roles: each opens records that the administrator must not see. */
@@ -99,7 +99,7 @@ export function grantState(grant: Dated, day: string): GrantState {
 export const overlaps = (a: Pick<Dated, 'fromDay' | 'toDay'>, b: Pick<Dated, 'fromDay' | 'toDay'>): boolean =>
   (a.toDay === null || b.fromDay <= a.toDay) && (b.toDay === null || a.fromDay <= b.toDay)
 
-type Period = Dated & Pick<RoleGrantTable, 'endedOn'>
+type Period = Dated & {endedOn?: Day | null | undefined}
 
 /** Null without an end. It lies before the first day if the role was never held. */
 export function lastDayOf({fromDay, toDay, revokedAt, endedOn}: Period): Day | null {
@@ -108,25 +108,27 @@ export function lastDayOf({fromDay, toDay, revokedAt, endedOn}: Period): Day | n
   return toDay !== null && toDay < last ? toDay : last
 }
 
-export const wasOpenOn = ({closedAt}: {closedAt: string | null}, day: Day): boolean =>
-  closedAt === null || bangkokDay(closedAt) > day
+type Closure = {closedAt: string | null; closedOn?: Day | null | undefined}
+
+export const wasOpenOn = ({closedAt, closedOn}: Closure, day: Day): boolean =>
+  closedAt === null || (closedOn ?? '') > day
 
 /**
  * Whether a role was held on a day, whatever has become of it or its account since. This names people in records.
  * Access never asks it, so that a clock that is set back revives no role.
  */
-export const isHeldOn = (grant: Period & {closedAt: string | null}, day: Day): boolean =>
+export const isHeldOn = (grant: Period & Closure, day: Day): boolean =>
   wasOpenOn(grant, day) && grantState({...grant, revokedAt: null, toDay: lastDayOf(grant)}, day) === 'in-force'
 
 type End = {lastDay?: Day | null | undefined; isMistake?: boolean | undefined}
 
 /** A last day never gives more access than there was: that takes a new grant, with its second person. */
-export function lastDayProblems(grant: Period, {lastDay, isMistake}: End): Problem[] {
+export function lastDayProblems(grant: Period, {lastDay, isMistake}: End, today: Day): Problem[] {
   if (!lastDay) return []
   const wrong = (key: string, day = lastDay) => [{field: 'lastDay', message: {key, values: {day}}}]
   if (isMistake) return wrong('identity.grant.mistakeHasNoDay')
   if (lastDay < grant.fromDay) return wrong('identity.grant.lastDayTooEarly', grant.fromDay)
-  const max = lastDayOf({...grant, endedOn: grant.revokedAt && bangkokDay(grant.revokedAt)})
+  const max = lastDayOf({...grant, endedOn: today})
   return max !== null && lastDay > max ? wrong('identity.grant.lastDayTooLate', max) : []
 }
 

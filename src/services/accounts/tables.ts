@@ -22,6 +22,7 @@ export type AccountTable = {
   createdAt: string
   lastSignInAt: string | null
   closedAt: string | null
+  closedOn?: string | null
   version: number
 }
 
@@ -61,7 +62,7 @@ export type RoleGrantTable = {
   revokedBy: string | null
   revokedAt: string | null
   /** Of a revoked role: the first day on which it was no longer held. Its `fromDay` if it was given by mistake. */
-  endedOn: string | null
+  endedOn?: string | null
   reason: string | null
   version: number
 }

@@ -17,7 +17,7 @@ import {approvalKind, currentRound, currentStep, decisionPath, hashOf} from './d
 import {assertNoDifferences, differencesOf} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
-import {headNames, officeNames} from './office-names.ts'
+import {headNames, namesOn, officeNames} from './office-names.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
 import {eventOf, moveOn, newStep} from './steps.ts'
@@ -41,7 +41,10 @@ type Proposal = {
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
-  const drawn = orNotFound(await kind.draw(tx.db, subjectId))
+  const asToday = orNotFound(await kind.draw(tx.db, subjectId))
+  const names = earlier && asToday.names && (await namesOn(deps, tx.db, asToday.names, earlier.doneOn))
+  const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
+  const drawn = isRenamed ? orNotFound(await kind.draw(tx.db, subjectId, names)) : asToday
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
   const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))
@@ -57,7 +60,7 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     amount: drawn.amount,
     content: JSON.stringify(drawn.document),
     contentHash: hashOf(drawn),
-    names: JSON.stringify({...drawn.names, ...(await headNames(deps, tx.db, drawn.unitId))}),
+    names: JSON.stringify({...drawn.names, ...(await headNames(deps, tx.db, drawn.unitId, earlier?.doneOn))}),
     note,
     proposedBy: tx.actor.accountId,
     proposedByName: tx.actor.name,

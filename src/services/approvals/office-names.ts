@@ -1,5 +1,5 @@
 // The names of the office and of units on documents.
-import type {Deps, Reader} from '#core'
+import {type Deps, type Reader, recordKinds} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {Names} from './signature.ts'
@@ -8,8 +8,10 @@ export async function officeNames(
   {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
   db: Reader,
   unitId: string,
+  on?: Day | null,
 ): Promise<Names> {
-  const unit = (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
+  const former = on ? await unitRecord(modules)?.formerNames?.(db, [unitId], on) : undefined
+  const unit = former?.get(unitId) ?? (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
   const unitHead = await unitRecord(modules)?.headTitle?.(db, unitId, unit)
   return {office: await readSetting(db, 'office.name', clock.today()), unit, ...(unitHead && {unitHead})}
 }
@@ -21,14 +23,42 @@ export async function letterheadOf(
   unitId: string,
   on?: Day,
 ): Promise<string> {
-  return (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId) ?? ''
+  const head = (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
+  // the register may begin after that day
+  return head || (on ? letterheadOf({modules}, db, unitId) : '')
 }
 
 /** The office and unit names in a document's head. They are frozen together with the names in its text. */
-export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string) => ({
-  ...(await officeNames(deps, db, unitId)),
-  letterhead: await letterheadOf(deps, db, unitId),
+export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reader, unitId: string, on?: Day) => ({
+  ...(await officeNames(deps, db, unitId, on)),
+  letterhead: await letterheadOf(deps, db, unitId, on),
 })
+
+/** The names of people and units, by id, as they were on a day. */
+export async function namesOn({modules}: Pick<Deps, 'modules'>, db: Reader, names: Record<string, string>, day: Day) {
+  const then = {...names}
+  for (const kind of recordKinds({modules}).values())
+    for (const [id, former] of (await kind.formerNames?.(db, Object.keys(names), day)) ?? []) {
+      const name = names[id] ?? ''
+      const now = (await kind.names?.(db, [id], 'th'))?.get(id)
+      // the name of a group may go on with that of its office
+      then[id] = now && name.startsWith(now) ? former + name.slice(now.length) : former
+    }
+  return then
+}
+
+/** Somebody under the name that he bore on a day. */
+export async function asNamedOn<Person extends {name: string; officialId?: string | null}>(
+  deps: Pick<Deps, 'modules'>,
+  db: Reader,
+  person: Person,
+  day: Day,
+): Promise<Person> {
+  const {officialId, name} = person
+  if (!officialId) return person
+  const former = await recordKinds(deps).get('Official')?.formerNames?.(db, [officialId], day)
+  return {...person, name: former?.get(officialId) ?? name}
+}
 
 const unitRecord = (modules: Deps['modules']) =>
   modules.map((module) => module.records?.Unit).find((record) => record?.names)

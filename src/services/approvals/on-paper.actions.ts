@@ -21,6 +21,7 @@ import {type Signature, signatureProblems} from './decision.fields.ts'
 import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
 import {currentRound, currentStep} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
+import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {type Signing, settle} from './settle.ts'
@@ -102,7 +103,7 @@ async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: 
     else day = pen.signedOn
     const able = await penHolders(deps, tx.db, step, day)
     const listed = able.find(({id}) => id === pen.signer)
-    const signer = pen.signer === typedSigner ? typed(pen) : listed
+    const signer = pen.signer === typedSigner ? typed(pen) : listed && (await asNamedOn(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
     const power = stepPower(typingIn(tx, deps), step, stake)

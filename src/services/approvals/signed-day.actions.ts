@@ -6,6 +6,7 @@ import {withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import {knownDecision, lockedDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {penHolders} from './holders.ts'
+import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn} from './pen-signature.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {eventOf} from './steps.ts'
@@ -29,8 +30,12 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
   if (signedOn < decision.proposedOn)
     throw invalidField('signedOn', 'decision.problem.beforeProposal', {day: decision.proposedOn})
   if (signedOn > tx.today) throw invalidField('signedOn', 'decision.problem.notYet')
-  const wasEntitled = async (day: Day) =>
-    (await penHolders(deps, tx.db, step, day)).some(({name}) => name === step.signedByName)
+  const recordedDay = step.signedOn
+  const wasEntitled = async (day: Day) => {
+    const able = await penHolders(deps, tx.db, step, day)
+    const asThen = await Array.fromAsync(able, (each) => asNamedOn(deps, tx.db, each, recordedDay))
+    return [...able, ...asThen].some(({name}) => name === step.signedByName)
+  }
   // a signer whose name was typed is not known on any day
   if ((await wasEntitled(step.signedOn)) && !(await wasEntitled(signedOn)))
     throw invalidField('signedOn', 'decision.problem.notEntitledThen')

@@ -2,7 +2,7 @@
 import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
 import {type PenHolder, penHolders} from './holders.ts'
-import {officeNames} from './office-names.ts'
+import {asNamedOn, officeNames} from './office-names.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
 
 /**
@@ -45,7 +45,7 @@ export async function holderName(deps: Deps, db: Reader, office: Office, unitId:
   const signer = likelySigner(
     await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
   )
-  return signer?.capacity === 'holder' ? signer.name : null
+  return signer?.capacity === 'holder' ? (await asNamedOn(deps, db, signer, day)).name : null
 }
 
 /** Who holds an office himself, even while another acts for him. */
@@ -57,5 +57,6 @@ export async function holderOn(
   day: Day,
 ) {
   const holders = await penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
-  return holders.find(({mandate}) => !mandate)
+  const holder = holders.find(({mandate}) => !mandate)
+  return holder && asNamedOn(deps, db, holder, day)
 }

@@ -1,6 +1,6 @@
 import {type SqlBool, sql} from 'kysely'
 import {offices, type Reader} from '#core'
-import {addDays, type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
+import {type Day, fullName, mentionsName, nameLetters, namesBorne} from '#thai'
 
 /** The officials and the owners of accounts whose name stands in a text. `unitIds`: his unit and the one above it. */
 export async function peopleNamedIn(db: Reader, text: string, day: Day) {
@@ -18,7 +18,6 @@ export async function peopleNamedIn(db: Reader, text: string, day: Day) {
     .select('accountId')
     .where('role', 'in', offices)
     .where('endedOn', '=', day)
-    .where('revokedAt', '<', addDays(day, 1))
   const accounts = await db
     .selectFrom('account')
     .select(['id as accountId', 'name'])

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, forbidden, notFound, orNotFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'

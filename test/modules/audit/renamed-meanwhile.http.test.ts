@@ -1,5 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
+import {approvedOnPaper, unitWithPast} from '../../support/audit/audit-paper.ts'
 import {approval, item, planned, read, send} from '../../support/audit/audit-plans.ts'
 
 type Office = Awaited<ReturnType<typeof planned>>
@@ -62,4 +63,21 @@ test('another agency or another auditor in the place of one holds the paper up, 
   await refused()
   await planItem.set({agencyId: office.agency}).execute()
   await send(t, governor, `${paper}/signature`, approval)
+})
+
+test('a plan that was approved before a renaming bears the names of its day, even if it is recorded later', async (t) => {
+  const {chief, staff, agency, auditors, plan, record} = await unitWithPast(t)
+  const hr = await staff('hr-head', 'ฝ่ายบุคคล')
+  const naming = {manner: 'change', since: '15/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}
+  await send(t, hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
+  await send(t, hr, `/personnel/officials/${auditors[0]}/entries/name`, {
+    ...{formerTitle: 'นาย', formerFirstName: 'สอง', formerSurname: 'ใจดี', nameCause: 'choice'},
+    ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '10/1/2570'},
+  })
+  t.regex((await chief.client.get(`${plan}/print`)).text, /สำนักงานชื่อใหม่[\s\S]*สกุลใหม่/, 'a draft follows')
+  await record(`${plan}/from-paper`, approvedOnPaper)
+  for (const shown of [(await read(chief, plan)).items, await read(chief, `${plan}/print`)]) {
+    t.regex(JSON.stringify(shown), /สำนักงานคลังจังหวัดมุกดาหาร/)
+    t.notRegex(JSON.stringify(shown), /ชื่อใหม่|สกุลใหม่/)
+  }
 })

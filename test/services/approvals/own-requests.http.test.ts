@@ -4,6 +4,7 @@ import {changeOfficial} from '../../modules/compliance/support.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
 import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {correct} from '../../support/personnel/official-form.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {read} from '../../support/services/paper-office.ts'
 
@@ -42,4 +43,18 @@ test('the request for an exception passes to the next keeper of its records', as
   const result = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
   const grounds = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
   await passesToSuccessor(t, office, await sent(t, hr.client, `/compliance/results/${result.id}/exception`, grounds))
+})
+
+test('what an official sent up about his own agreement passes to HR only when he has left', async (t) => {
+  const {deps, hr, head, drafted} = await agreementOffice(t)
+  const path = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${path}/indicators`, each)
+  const {version} = (await read(head, `${path}/proposal`)).form
+  const paper = await sent(t, head.client, `${path}/proposal`, {version: String(version)})
+  const officialId = head.caller.actor.officialId ?? ''
+  await deps.db.updateTable('agreement').set({officialId}).execute()
+  const isListed = async () => (await hr.client.get('/decisions/proposed')).text.includes(paper)
+  t.false(await isListed())
+  await correct(hr.client, officialId, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})
+  t.true(await isListed())
 })

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Role, recordKinds} from '#core'
+import {type Role, recordKinds, translator} from '#core'
+import {responsibilities} from '#services/approvals/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
@@ -128,4 +129,17 @@ test('the scan of a folder is for those who read all its requests', async (t) =>
   const [shared, own] = (await read(clerk, purchase)).files
   t.is(shared.href, '')
   t.is((await clerk.client.get(own.href)).status, 200)
+})
+
+test('a handover lists a returned request, which the successor finds on Today', async (t) => {
+  const {deps, as, hr, chief, paper, record, governorId} = await proposedOrder(t)
+  const returned = {signer: governorId, outcome: 'return', returnTo: '0', words: 'แก้ไข', signedOn: '15/1/2570'}
+  t.is((await record(paper, returned, hr)).status, 303)
+  await endRoles(deps, hr.accountId)
+  const successor = await as('hr-head')
+  const holder = {officialId: '', accountId: hr.accountId, name: ''}
+  const [item] = await responsibilities['approval-request'].of(deps.db, holder, '2027-01-15', translator('th'), deps)
+  t.is(item?.href, paper)
+  t.deepEqual([item?.mayRead(successor.caller.ability), item?.mayRead(chief.caller.ability)], [true, false])
+  t.true(await isOnToday(successor))
 })

@@ -1,6 +1,10 @@
 import test from 'ava'
+import {translator} from '#core'
+import {responsibilities} from '#services/mandates/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {retype} from '../../support/retype.ts'
 import {samples} from '../../support/services/files.ts'
 import {type PaperOffice, paperOffice, read, sign} from '../../support/services/paper-office.ts'
 
@@ -190,4 +194,25 @@ test('the same order sent twice is one order', async (t) => {
   const two = await office.governor.client.post('/mandates', sent)
   t.is(one.location, two.location)
   t.is((await read(office.governor, '/mandates')).total, 1)
+})
+
+test('an order ends with a coming or a past last day, and is to be handed over until then', async (t) => {
+  const office = await paperOffice(t)
+  const {deps, governor} = office
+  const officialId = await officialIn(deps, office.home)
+  const delegate = await office.staff(null, 'ปลัดจังหวัด', {officialId})
+  const path = (await governor.client.post('/mandates', order(office, delegate))).location ?? ''
+  const end = async (lastDay: string) => retype(governor.client, `${path}/end`, {lastDay})
+  const holder = {officialId, accountId: delegate.accountId, name: ''}
+  const toHandOver = () => responsibilities.mandate.of(deps.db, holder, '2027-02-01', translator('th'), deps)
+  t.like(await toHandOver(), [{href: path}])
+  t.true((await governor.client.get(path)).text.includes(`href="${path}/end"`))
+  t.is((await delegate.client.get(`${path}/end`)).status, 403)
+  t.is(await end('4/1/2570'), 422)
+  t.is(await end('31/1/2570'), 303)
+  t.is((await read(delegate, path)).badge.label, 'มีผล')
+  t.deepEqual(await toHandOver(), [])
+  t.is(await end('1/2/2570'), 422)
+  t.is(await end('10/1/2570'), 303)
+  t.like(await deps.db.selectFrom('mandate').selectAll().execute(), [{endedOn: '2027-01-11'}])
 })

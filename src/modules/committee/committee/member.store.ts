@@ -1,5 +1,6 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
+import {sql} from 'kysely'
 import {cachedQuery, inBatches, type Reader} from '#core'
 import {officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
 import {grantsHeldOn, wasOpenOn} from '#services/accounts'
@@ -169,14 +170,22 @@ const accountsOf = cachedQuery(
   (db: Reader, {accountIds, officialIds}: {accountIds: readonly string[]; officialIds: readonly string[]}) =>
     db
       .selectFrom('account')
-      .select(['id', 'name', 'officialId', 'closedAt'])
+      .select(['id', 'name', 'officialId', 'closedAt', 'closedOn'])
       .where((where) =>
         where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
       ),
 )
 
-const officialNames = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
-  db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'positionTitle']).where('id', 'in', ids),
+const officialNames = cachedQuery((db: Reader, {ids, day}: {ids: readonly string[]; day: Day}) =>
+  db
+    .selectFrom('official')
+    .select(['id', 'title', 'firstName', 'surname'])
+    .select(
+      sql<string | null>`coalesce((select past.position_title from official_posting as past
+        where past.official_id = official.id and past.superseded_at is null and coalesce(past.valid_from, '') <= ${day}
+        order by past.valid_from desc limit 1), official.position_title)`.as('positionTitle'),
+    )
+    .where('id', 'in', ids),
 )
 
 async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[], day: Day) {
@@ -190,7 +199,7 @@ async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: 
     if (officialId !== null && closedAt === null) byOfficial.set(officialId, id)
   }
   await inBatches([...new Set(officialIds)], async (batch) => {
-    const rows = await officialNames(db, {ids: batch})
+    const rows = await officialNames(db, {ids: batch, day})
     for (const row of rows)
       officials.set(row.id, {
         name: fullName(row),

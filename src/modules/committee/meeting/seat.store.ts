@@ -1,6 +1,8 @@
 // Who has a seat on the committee on the day of a meeting, and who was mailed about it.
+
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
-import type {Day} from '#thai'
+import {formerOfficialNames} from '#modules/personnel'
+import {addDays, type Day} from '#thai'
 import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
 import {sitsOn} from '../committee/member.ts'
 import {meetingSubject} from './meeting.ts'
@@ -27,7 +29,13 @@ export async function seatsOn(
     all.filter((seat) => sitsOn(seat, day) || there.includes(seat.id)),
     day,
   )
-  return seats.flatMap(({id, capacity, officialId, accountId, name, post, acting, counted}) =>
+  // somebody came, so the seat was lost only later on that day
+  const vacated = all.filter(({id}) => there.includes(id) && seats.some((seat) => seat.id === id && seat.name === null))
+  const earlier = vacated.length > 0 ? await seatedOn(db, vacated, addDays(day, -1)) : []
+  const then = seats.map((seat) => earlier.find(({id}) => id === seat.id) ?? seat)
+  const officialIds = there.length > 0 ? then.flatMap(({officialId}) => officialId ?? []) : []
+  const former = await formerOfficialNames(db, officialIds, day)
+  return then.flatMap(({id, capacity, officialId, accountId, name, post, acting, counted}) =>
     name === null
       ? []
       : [
@@ -37,7 +45,7 @@ export async function seatsOn(
             capacity,
             officialId,
             accountId,
-            name,
+            name: former.get(officialId ?? '') ?? name,
             post: acting ? `รักษาราชการแทน${post}` : post,
             counts: counted,
           },

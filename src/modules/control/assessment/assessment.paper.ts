@@ -12,7 +12,7 @@ export const assessmentSheet: DocumentTemplate = {
     const it = await assessmentById(db, id)
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
-    const post = postOf('unit-head', await officeNames(deps, db, it.unitId))
+    const post = postOf('unit-head', await officeNames(deps, db, it.unitId, on))
     const leaves = [formFour(agency, it), formFive(agency, fiscalYear, await rowsOf(db, id))]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
     const sheet = sheetOf(title, assessmentPath(id), leaves, {signature, on, post})

@@ -9,6 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
+import {unitNameOn, yearEndOf} from '#modules/personnel'
 import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
@@ -20,7 +21,7 @@ const named = (db: Reader) =>
     .selectFrom('controlAssessment')
     .innerJoin('unit', 'unit.id', 'controlAssessment.unitId')
     .selectAll('controlAssessment')
-    .select('unit.name as agency')
+    .select(unitNameOn('unit', yearEndOf('controlAssessment.fiscalYear')).as('agency'))
 
 export const assessments = entity('controlAssessment', {
   subject: assessmentSubject,

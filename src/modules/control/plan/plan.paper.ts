@@ -97,7 +97,7 @@ const sheet = (which: Which): DocumentTemplate => ({
       signature: plan.signature,
       on,
       post: `ผู้ว่าราชการ${plan.province}`,
-      name: await holderName(deps, db, 'governor', plan.unitId),
+      name: await holderName(deps, db, 'governor', plan.unitId, on ?? undefined),
       isUp: plan.state === forms[which].up,
     }
     return sheetOf(title, planPath(id), [leaf], signing)

@@ -103,7 +103,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
       signature: report.signature,
       on: report.signedOn,
       post: governorOf(merged),
-      name: await holderName(deps, db, 'governor', report.unitId),
+      name: await holderName(deps, db, 'governor', report.unitId, report.signedOn ?? undefined),
       isUp: report.state === 'proposed',
     }
     const leaf = merged.onPaper

@@ -1,7 +1,7 @@
 // A plan as its page and its paper show it.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
-import {postsHeldOn} from '#modules/personnel'
+import {formerOfficialNames, postsHeldOn} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader} from '#web'
@@ -39,7 +39,8 @@ async function whole(db: Reader, plan: Plan, today: Day) {
     activitiesOf(db, plan.id),
     postsHeldOn(db, [plan.officialId], plan.officialAgreedOn ?? today),
   ])
-  return {all, name: official?.name ?? '', post: official?.post ?? null, agency: official?.agency ?? null}
+  const [former] = (await formerOfficialNames(db, [plan.officialId], plan.officialAgreedOn ?? today)).values()
+  return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency: official?.agency ?? null}
 }
 
 function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageReader) {
@@ -134,7 +135,9 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
 
 export async function planDocument(deps: Deps, plan: Plan, today: Day) {
   const {db} = deps
-  const governor = plan.superiorId ? null : await holderOn(deps, db, 'governor', plan.unitId, today)
+  const governor = plan.superiorId
+    ? null
+    : await holderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? today)
   const t = translator('th')
   const {all, ...official} = await whole(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`

@@ -289,7 +289,7 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeleted(ctx, deps, giftSubject, topCrumb(reader.t))
-  const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId)).unit
+  const agency = gift.agencyId && (await officeNames(deps, deps.db, gift.agencyId, gift.receivedOn)).unit
   const note = (await signerNotes(deps.db, [gift.id], reader.t))(gift.decidedByName, gift.decidedOn)
   const page = giftPage({...gift, ...(note && {decidedByName: `${gift.decidedByName} · ${note}`})}, agency, reader)
   if ((await act.withdrawableSteps(deps.db, caller.ability, gift)).length > 0)

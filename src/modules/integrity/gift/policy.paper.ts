@@ -29,7 +29,10 @@ export const policySheet: DocumentTemplate = {
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
       signature: signature
         ? JSON.parse(signature)
-        : [nameLine(await holderName(deps, db, 'governor', unitId)), postOf('governor', names)],
+        : [
+            nameLine(await holderName(deps, db, 'governor', unitId, declaredOn ?? undefined)),
+            postOf('governor', names),
+          ],
     }
     return {model, named: []}
   },

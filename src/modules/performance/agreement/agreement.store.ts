@@ -12,7 +12,7 @@ import {
   type Writer,
 } from '#core'
 import {conflict} from '#lib'
-import {leftService} from '#modules/personnel'
+import {leftService, unitNameOn, yearEndOf} from '#modules/personnel'
 import {isAuthor} from '#services/approvals'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
@@ -45,7 +45,7 @@ const withUnits = (db: Reader) =>
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .selectAll('agreement')
-    .select('unit.name as unitName')
+    .select(unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'))
 
 export type NamedAgreement = AgreementTable & {unitName: string}
 

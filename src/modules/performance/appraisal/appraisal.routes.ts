@@ -1,9 +1,11 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idPattern, idsOf} from '#lib'
+import {formerNameParts, formerOfficialNames, formerUnitNames} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
+import type {Day} from '#thai'
 import {type Ctx, formGroup, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
 import {reviewForm} from './appraisal.actions.ts'
 import {appraisalPage, type FormContent} from './appraisal.page.ts'
@@ -72,7 +74,7 @@ async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
   const shares = await sharesOfForm(deps.db, form.id)
   const people = [form.assessorId, form.reviewerId, form.upperId, ...shares.map(({assessorId}) => assessorId)]
   const units = shares.map(({unitId}) => unitId)
-  return {
+  const whole = {
     form,
     shares,
     items: await itemsOfShares(deps.db, idsOf(shares)),
@@ -80,6 +82,18 @@ async function readWhole(ctx: Ctx, deps: Deps): Promise<FormContent> {
     development: await developmentOf(deps.db, form.id),
     grievances: await grievancesOf(deps.db, ctx.state.caller.ability, form.id),
     names: await namesOf(deps.db, people, units),
+  }
+  return form.toldOn ? withNamesOn(deps, whole, form.toldOn) : whole
+}
+
+/** A finished form keeps the names under which it was signed. */
+async function withNamesOn({db}: Deps, {form, names, ...rest}: FormContent, day: Day): Promise<FormContent> {
+  const units = await formerUnitNames(db, [form.unitId, ...names.keys()], day)
+  const [own] = (await formerNameParts(db, [form.officialId], day)).values()
+  return {
+    ...rest,
+    form: {...form, ...own, unitName: units.get(form.unitId) ?? form.unitName},
+    names: new Map([...names, ...units, ...(await formerOfficialNames(db, [...names.keys()], day))]),
   }
 }
 

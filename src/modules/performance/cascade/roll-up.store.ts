@@ -1,4 +1,5 @@
 import type {Reader} from '#core'
+import {unitNameOn, yearEndOf} from '#modules/personnel'
 import {type Carrier, nearest} from './roll-up.ts'
 
 /** Who carries each indicator, and what they sent for a period. All count, so that every reader gets one figure. */
@@ -23,7 +24,7 @@ export async function carriersOf(db: Reader, agreementIds: string[], period: num
       'agreement.unitId',
       'agreement.officialId',
       'agreement.makerName',
-      'unit.name as unitName',
+      unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'),
     ])
     .select(['result.id as resultId', 'result.score', 'result.value', 'result.numerator', 'result.denominator'])
     .where('parent.agreementId', 'in', agreementIds)

@@ -29,7 +29,7 @@ export const announcement: DocumentTemplate = {
     const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
     const office = round.unitKind === 'province' ? 'governor' : 'unit-head'
     const approval = latest?.state === 'approved' ? (await stepsOf(db, latest.id)).at(-1) : undefined
-    const holder = await holderOn(deps, db, office, round.unitId, deps.clock.today())
+    const holder = await holderOn(deps, db, office, round.unitId, round.announcedOn ?? deps.clock.today())
     const model = {
       title: drawn.title,
       crumbs: [],

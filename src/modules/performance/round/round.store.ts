@@ -1,4 +1,5 @@
 import {type Ability, can, entity, type Reader, translator, visible} from '#core'
+import {unitNameOn, yearEndOf} from '#modules/personnel'
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
@@ -53,7 +54,7 @@ const visibleRows = (db: Reader, ability: Ability) =>
     .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
     .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
     .selectAll('appraisalRound')
-    .select(['unit.name as unitName', 'unit.kind as unitKind'])
+    .select([unitNameOn('unit', yearEndOf('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
 
 export type RoundRow = AppraisalRoundTable & {unitName: string; unitKind: string}
 
@@ -86,7 +87,7 @@ export const roundById = (db: Reader, id: string): Promise<RoundRow | undefined>
     .selectFrom('appraisalRound')
     .innerJoin('unit', 'unit.id', 'appraisalRound.unitId')
     .selectAll('appraisalRound')
-    .select(['unit.name as unitName', 'unit.kind as unitKind'])
+    .select([unitNameOn('unit', yearEndOf('appraisalRound.fiscalYear')).as('unitName'), 'unit.kind as unitKind'])
     .where('appraisalRound.id', '=', id)
     .executeTakeFirst()
 

@@ -168,7 +168,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const {statistics, acting, span, days} = await printedForm(deps, person, row)
   const {fresh, carried, last, rows} = statistics
   const over = directory.get(approvingUnit(row, directory) ?? '')
-  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, today))
+  const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, asOf))
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {

@@ -1,7 +1,7 @@
 // Completed engagements, for those who assess how an audit unit works.
 import type {Reader} from '#core'
 import type {Day} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementTable} from './tables.ts'
 
 const columns = [
@@ -34,7 +34,7 @@ const withAgencies = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(columns.map((column) => `engagement.${column}` as const))
-    .select(agencyColumns)
+    .select(engagementAgencyColumns)
 
 type Row = Awaited<ReturnType<ReturnType<typeof withAgencies>['executeTakeFirstOrThrow']>>
 

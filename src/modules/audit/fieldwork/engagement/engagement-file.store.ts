@@ -1,6 +1,8 @@
 // Reads a whole engagement: the large tables with one query each, and all small ones together in a single query.
+
 import {sql} from 'kysely'
 import type {Reader} from '#core'
+import {formerOfficialNames} from '#modules/personnel'
 import {fullName} from '#thai'
 import {heardColumns} from '../../follow-up/finding/answer/answer.store.ts'
 import type {Heard} from '../../follow-up/finding/answer/answer.ts'
@@ -91,10 +93,10 @@ export type SmallRecord = {
 
 /**
  * Objectives, team, slots, peers, steps, requests, meetings, distribution, hours, reports and papers for decision, in
- * one query.
+ * one query. Its people keep the names that they bore when it was done.
  */
-export async function smallRecords(db: Reader, engagementId: string): Promise<SmallRecord[]> {
-  const {rows} = await sql<SmallRecord & {title: string | null; firstName: string | null; surname: string | null}>`
+export async function smallRecords(db: Reader, engagementId: string, doneOn: string | null): Promise<SmallRecord[]> {
+  const {rows} = await sql<SmallRecord & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>>`
     ${sql.join(
       arms.map(({kind, from, columns}) => {
         const of = (name: ColumnName) => sql.raw(columns[name] ?? 'null')
@@ -105,9 +107,14 @@ export async function smallRecords(db: Reader, engagementId: string): Promise<Sm
       sql` union all `,
     )}
     order by 2`.execute(db)
-  return rows.map(({title, firstName, surname, whoName, ...row}) => ({
+  const renamed = rows.flatMap(({renamedId}) => renamedId ?? [])
+  const former = doneOn ? await formerOfficialNames(db, renamed, doneOn) : null
+  return rows.map(({title, firstName, surname, renamedId, whoName, ...row}) => ({
     ...row,
-    whoName: firstName === null ? whoName : fullName({title: title ?? '', firstName, surname: surname ?? ''}),
+    whoName:
+      firstName === null
+        ? whoName
+        : (former?.get(renamedId ?? '') ?? fullName({title: title ?? '', firstName, surname: surname ?? ''})),
   }))
 }
 
@@ -119,6 +126,7 @@ const columnNames = [
   'title',
   'first_name',
   'surname',
+  'renamed_id',
   'from_day',
   'to_day',
   'amount',
@@ -126,7 +134,13 @@ const columnNames = [
 ] as const
 type ColumnName = (typeof columnNames)[number]
 
-const person = {who: 'it.official_id', title: 'o.title', first_name: 'o.first_name', surname: 'o.surname'}
+const person = {
+  who: 'it.official_id',
+  title: 'o.title',
+  first_name: 'o.first_name',
+  surname: 'o.surname',
+  renamed_id: "(select max(e.official_id) from official_entry e where e.official_id = o.id and e.kind = 'name')",
+}
 const withOfficial = (table: string) => `${table} it join official o on o.id = it.official_id`
 
 const arms: {kind: SmallKind; from: string; columns: Partial<Record<ColumnName, string>>}[] = [

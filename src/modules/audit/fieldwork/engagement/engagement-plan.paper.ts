@@ -38,7 +38,7 @@ export async function programmeSheet(deps: Deps, {engagement, file}: FileRead): 
   return {
     title: 'แนวการตรวจสอบ',
     crumbs: [],
-    office: await officeOf(deps, engagement.unitId),
+    office: await officeOf(deps, engagement),
     under: engagement.title,
     back: programmePath(engagement.id),
     blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
@@ -53,7 +53,7 @@ export async function planSheet(deps: Deps, {engagement, file}: FileRead): Promi
   return {
     title: 'แผนการปฏิบัติงานตรวจสอบ',
     crumbs: [],
-    office: await officeOf(deps, engagement.unitId),
+    office: await officeOf(deps, engagement),
     under: engagement.title,
     back: engagementPath(engagement.id),
     blocks: [
@@ -94,15 +94,15 @@ export async function matrixSheet(deps: Deps, {engagement, file}: FileRead, with
   return {
     title: matrixName,
     crumbs: [],
-    office: await officeOf(deps, engagement.unitId),
+    office: await officeOf(deps, engagement),
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
     back: matrixPath(engagement.id),
     blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 
-async function officeOf(deps: Deps, unitId: string): Promise<string> {
-  const {unit, office} = await officeNames(deps, deps.db, unitId)
+async function officeOf(deps: Deps, {unitId, programmeApprovedOn}: FileRead['engagement']): Promise<string> {
+  const {unit, office} = await officeNames(deps, deps.db, unitId, programmeApprovedOn)
   return [...new Set([unit, office])].filter(Boolean).join(' ')
 }
 

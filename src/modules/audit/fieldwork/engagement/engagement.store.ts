@@ -1,5 +1,5 @@
 import {type Ability, cachedQuery, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import {engagementPath, stepDays} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
@@ -52,7 +52,7 @@ const withAgencies = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagement')
-    .select(agencyColumns)
+    .select(engagementAgencyColumns)
 
 /**
  * `inPlan`: its item in the plan in force. Null if that plan no longer has it, or the engagement is outside the plan.

@@ -56,7 +56,7 @@ export async function readEngagementFile(
   today: Day,
 ): Promise<EngagementFile> {
   const {id} = engagement
-  const all = await smallRecords(db, id)
+  const all = await smallRecords(db, id, engagement.reportDecidedOn ?? engagement.closedOn)
   const small = Object.fromEntries(kinds.map((kind) => [kind, all.filter((each) => each.kind === kind)])) as Record<
     SmallKind,
     SmallRecord[]

@@ -35,7 +35,7 @@ const titles = {opening: 'รายงานการประชุมเปิ
  * (SB-02).
  */
 async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
-  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId)
+  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId, row.heldOn)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
     title: titles[row.kind],

@@ -248,10 +248,10 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!row?.disclosedOn) throw notFound()
   if (!can(ability, 'read', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
-  const name = (await auditorNames(deps.db, [row.officialId])).get(row.officialId) ?? ''
-  const names = await officeNames(deps, deps.db, engagement.unitId)
+  const name = (await auditorNames(deps.db, [row.officialId], row.disclosedOn)).get(row.officialId) ?? ''
+  const names = await officeNames(deps, deps.db, engagement.unitId, row.disclosedOn)
   const to = postOf('governor', names)
-  const from = await letterheadOf(deps, deps.db, engagement.unitId)
+  const from = await letterheadOf(deps, deps.db, engagement.unitId, row.disclosedOn)
   await showDocument(
     ctx,
     deps,

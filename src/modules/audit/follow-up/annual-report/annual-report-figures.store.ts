@@ -3,7 +3,7 @@ import {idsOf} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {postedOn} from '#modules/personnel'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {recordsOf} from '../../planning/auditor/auditor.store.ts'
@@ -76,7 +76,7 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagement')
-    .select(agencyColumns)
+    .select(agencyColumnsOn(asOf))
     .where('engagement.unitId', '=', unitId)
     .where('fiscalYear', '<=', year)
     .where((eb) =>
@@ -134,7 +134,7 @@ async function findingsThen(db: Reader, {unitId, asOf}: Span) {
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
     .select([...balanceColumns(asOf), returnedAtIssue.as('atIssue')])
-    .select(agencyColumns)
+    .select(agencyColumnsOn(asOf))
     .where('finding.unitId', '=', unitId)
     .where('finding.state', '<>', 'withdrawn')
     .where('finding.issuedOn', '<=', asOf)

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import type {Day} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
 import {heardColumns} from './answer/answer.store.ts'
 import type {Heard} from './answer/answer.ts'
@@ -37,7 +37,7 @@ const withNames = (db: Reader) =>
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
-    .select(agencyColumns)
+    .select(agencyColumnsOn(sql.ref('finding.closedOn')))
     .select(balanceColumns())
     .select('engagement.title as engagementTitle')
 

@@ -9,7 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {leftService, postedOn} from '#modules/personnel'
+import {formerOfficialNames, leftService, postedOn} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
   AuditorAcknowledgementTable,
@@ -177,11 +177,12 @@ export async function auditUnitNames(db: Reader, ids: string[]): Promise<Map<str
   return new Map(rows.map(({id, name}) => [id, name]))
 }
 
-export async function auditorNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function auditorNames(db: Reader, ids: string[], on?: Day | null): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('official')
     .select(['id', 'title', 'firstName', 'surname'])
     .where('id', 'in', ids)
     .execute()
-  return new Map(rows.map((row) => [row.id, fullName(row)]))
+  const former = on ? await formerOfficialNames(db, ids, on) : null
+  return new Map(rows.map((row) => [row.id, former?.get(row.id) ?? fullName(row)]))
 }

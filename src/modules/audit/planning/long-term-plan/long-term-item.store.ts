@@ -1,5 +1,6 @@
+import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable, LongTermAuditPlanTable, LongTermItemTable} from '../../tables.ts'
 import {auditablesOfYear} from '../universe/auditable.store.ts'
 import {lineageOf, unspaced} from '../universe/auditable.ts'
@@ -23,8 +24,9 @@ export async function itemsOf(db: Reader, planId: string): Promise<LongTermItem[
     .selectFrom('longTermItem')
     .innerJoin('unit as agency', 'agency.id', 'longTermItem.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .innerJoin('longTermAuditPlan as plan', 'plan.id', 'longTermItem.planId')
     .selectAll('longTermItem')
-    .select(agencyColumns)
+    .select(agencyColumnsOn(sql.ref('plan.approvedOn')))
     .where('longTermItem.planId', '=', planId)
     .orderBy('longTermItem.position')
     .orderBy('longTermItem.id')

@@ -1,5 +1,7 @@
+import {sql} from 'kysely'
 import {type Ability, inBatches, type Reader, visible, type Writer, withEvents} from '#core'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {yearEndOf} from '#modules/personnel'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import type {AuditableTable, PlanItemTable} from '../../tables.ts'
 import {lineageOf} from '../universe/auditable.ts'
 import {eventOptions} from './annual-audit-plan.store.ts'
@@ -23,8 +25,11 @@ export async function itemsOf(db: Reader, editionId: string): Promise<PlanItemRo
     .innerJoin('unit as agency', 'agency.id', 'planItem.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .leftJoin('auditable', 'auditable.id', 'planItem.auditableId')
+    .innerJoin('planEdition as edition', 'edition.id', 'planItem.editionId')
+    .innerJoin('annualAuditPlan as plan', 'plan.id', 'edition.planId')
     .selectAll('planItem')
-    .select([...agencyColumns, 'auditable.risk'])
+    .select('auditable.risk')
+    .select(agencyColumnsOn(sql`coalesce(edition.earlier_on, edition.approved_on, ${yearEndOf('plan.fiscalYear')})`))
     .where('planItem.editionId', '=', editionId)
     .orderBy('planItem.position')
     .orderBy('planItem.id')
@@ -82,7 +87,7 @@ export async function leftOutOf(
       'auditable.agencyId',
       'auditable.risk',
       'planOmission.reason',
-      ...agencyColumns,
+      ...agencyColumnsOn(yearEndOf('auditable.fiscalYear')),
     ])
     .where('auditable.unitId', '=', unitId)
     .where('auditable.fiscalYear', '=', year)

@@ -44,7 +44,7 @@ export async function readPlan(
     edition,
     editions,
     items,
-    names: people.length > 0 ? await auditorNames(db, people) : new Map(),
+    names: people.length > 0 ? await auditorNames(db, people, edition.approvedOn) : new Map(),
     workingDays: workingDaysOf(plan.fiscalYear, await holidayCalendar(db)),
     basis,
     inner: inspects ? await innerOf(deps, caller, plan, edition, {basis, lang}) : null,

@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {addDays, addMonths, type Day, fullName} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
 import type {Span} from './working-time.ts'
 
@@ -23,7 +23,7 @@ const withNames = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagementSlot')
-    .select(agencyColumns)
+    .select(engagementAgencyColumns)
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, entity, type Reader, visible, type Writer} from '#core'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {yearEndOf} from '#modules/personnel'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {stampYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditablePath, lineageOf} from './auditable.ts'
@@ -34,7 +35,7 @@ const things = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'auditable.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('auditable')
-    .select(agencyColumns)
+    .select(agencyColumnsOn(yearEndOf('auditable.fiscalYear')))
 
 export async function visibleAuditable(db: Reader, ability: Ability, id: string): Promise<AuditableRow | undefined> {
   const row = await things(db)

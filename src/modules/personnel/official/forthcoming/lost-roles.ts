@@ -42,6 +42,18 @@ async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, rev
   return !withoutDuty.includes(onThatDay?.status ?? '')
 }
 
+const wasEndSetByHand = async (db: Reader, id: string) =>
+  (await historyOf(db, 'RoleGrant', id))
+    .slice(0, 1)
+    .some(({type, payload}) => type === 'identity.role-grant.end-set' && payload?.reason)
+
+async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
+  const days = [await movedOn(tx.db, grant.officialId), await leftOn(tx.db, grant.officialId)]
+  const [on] = days.filter((day) => day !== null && day > grant.fromDay).sort()
+  // a day after the revocation is that of a later move
+  if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
+}
+
 export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const changed = new Set(events.filter(({type}) => moving.test(type)).map(({subjectId}) => subjectId))
   if (changed.size === 0) return
@@ -49,13 +61,9 @@ export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // never a role that the administrator revoked, or that another file ended
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
+    if (await wasEndSetByHand(tx.db, grant.id)) continue
     if (await hasLostItsCause(tx.db, grant)) await restoreWithDuty(tx, grant, revocation.id)
-    else {
-      const on = await (revocation.payload?.reason === movedAway ? movedOn : leftOn)(tx.db, grant.officialId)
-      const wasMistake = grant.endedOn === grant.fromDay
-      // a day after the revocation is that of a later move
-      if (on && !wasMistake && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
-    }
+    else await followCorrectedDay(tx, grant)
   }
   await tx.flush()
 }

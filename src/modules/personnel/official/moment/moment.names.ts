@@ -2,7 +2,7 @@ import type {Reader} from '#core'
 import {type Day, fullName} from '#thai'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
 import {entriesOn} from '../../entry/entry.ts'
-import {nameOn} from '../../entry/name-borne.ts'
+import {formerName, type Name, nameOn} from '../../entry/name-borne.ts'
 import {officialRows} from '../official-records.store.ts'
 
 /** The full names that these officials had on a day, by id. */
@@ -13,6 +13,20 @@ export async function namesBorneOn(db: Reader, ids: string[], on: Day): Promise<
     [...rows].map(([id, row]) => [id, fullName(nameOn(entries.get(id) ?? [], {asOf: on, knownOn: null}, row))]),
   )
 }
+
+/** The names on a day of those officials who changed theirs afterwards. */
+export async function formerNameParts(db: Reader, ids: string[], on: Day): Promise<Map<string, Name>> {
+  const names = new Map<string, Name>()
+  for (const [id, entries] of await nameEntriesOf(db, ids)) {
+    const shown = entriesOn(entries, {shape: 'succession'}, {asOf: on, knownOn: null}, true)
+    const next = shown.findLast(({state}) => state === 'coming')
+    if (next) names.set(id, formerName(next.entry))
+  }
+  return names
+}
+
+export const formerOfficialNames = async (db: Reader, ids: string[], on: Day): Promise<Map<string, string>> =>
+  new Map([...(await formerNameParts(db, ids, on))].map(([id, name]) => [id, fullName(name)]))
 
 /** Since when officials have had their present names, for those who changed theirs. */
 export async function officialsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {

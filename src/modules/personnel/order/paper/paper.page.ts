@@ -105,7 +105,9 @@ export const orderForm: DocumentTemplate = {
   async draw(deps, db, id, on) {
     const order = await orderById(db, id)
     if (!order) return null
-    const signer = order.signedByName ?? (await holderOn(deps, db, 'governor', order.unitId, deps.clock.today()))?.name
+    const signer =
+      order.signedByName ??
+      (await holderOn(deps, db, 'governor', order.unitId, order.orderedOn ?? deps.clock.today()))?.name
     return drawOrder(db, {...order, signedByName: signer ?? null}, on)
   },
   unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),

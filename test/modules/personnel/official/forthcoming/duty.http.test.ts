@@ -95,7 +95,7 @@ test('who goes to another office acts for nobody in the old one, and the adminis
     }),
   )
   t.is((await correct(hr.client, officialId, moved(id('สำนักงานจังหวัดมุกดาหาร'), '10/1/2570'))).status, 303)
-  t.is((await deps.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-15')
+  t.is((await deps.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-10')
   const {items} = await undone()
   t.is(items.length, 1)
   t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร เดิม ผู้มีหน้าที่/)
@@ -107,4 +107,16 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   await staff('agency-hr-clerk', 'ผู้รับช่วง', {unitId: id(treasury)})
   t.notRegex((await head.client.get(office)).text, /ยังไม่มีผู้รับช่วง/)
   t.is(await undone(), null)
+})
+
+test('a leaving that is recorded late ends the role on its day, also when that day is corrected', async (t) => {
+  const {deps, officialId, hr, own, staff} = await holder(t, 'unit-head')
+  const admin = await staff('administrator', 'ผู้ดูแลระบบ')
+  const grants = deps.db.selectFrom('roleGrant').select('id').where('accountId', '=', own.accountId)
+  const path = `/accounts/grants/${(await grants.executeTakeFirstOrThrow()).id}`
+  const lastDay = async () => (await admin.client.getJson(path)).json().lastDay
+  t.is((await correct(hr.client, officialId, {...left('พ้นจากราชการ'), statusSince: '1/10/2569'})).status, 303)
+  t.is(await lastDay(), '2026-09-30')
+  t.is((await correct(hr.client, officialId, {statusManner: 'correction', statusSince: '1/11/2569'})).status, 303)
+  t.is(await lastDay(), '2026-10-31')
 })
