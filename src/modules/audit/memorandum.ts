@@ -1,6 +1,8 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
+
 import type {Deps, Reader} from '#core'
-import {actorOfAccount, holdersOf} from '#services/accounts'
+import {formerOfficialNames} from '#modules/personnel'
+import {grantsHeldOn} from '#services/accounts'
 import {
   type ApprovalRequest,
   contentOf,
@@ -47,8 +49,10 @@ export const memorandum = ({matter, subject, namesProposer, back, draw}: Memoran
 
 /** The name to print above the post of the unit's head. Among several nobody is guessed. */
 export async function chiefAuditorName(db: Reader, day: Day): Promise<string | null> {
-  const [id, other] = await holdersOf(db, 'chief-auditor', day)
-  return id && !other ? ((await actorOfAccount(db, id, day))?.name ?? null) : null
+  const [chief, ...others] = await grantsHeldOn(db, 'chief-auditor', day)
+  if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
+  const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []
+  return former ?? chief.name
 }
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
@@ -60,8 +64,8 @@ export async function memoToGovernor(
   {unitId, title, document}: Content,
   {day, back, letter = null, signerName = null}: MemoDetails,
 ): Promise<Drawn> {
-  const names = await officeNames(deps, db, unitId)
-  const from = await letterheadOf(deps, db, unitId)
+  const names = await officeNames(deps, db, unitId, day)
+  const from = await letterheadOf(deps, db, unitId, day)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
   signerName ??= await chiefAuditorName(db, day)
   const model = {...sheet, signer: postOf('unit-head', names), signerName, back}

@@ -13,14 +13,14 @@ import {
   translator,
 } from '#core'
 import {addMs, dayMs} from '#lib'
-import {restoreWithDuty} from '#services/accounts'
+import {redateWithDuty, restoreWithDuty} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {officialPath} from '../official.ts'
 import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
 import {withoutDuty} from '../official-status.ts'
-import {movedAway, movedOn, moving} from './duty.actions.ts'
+import {leftOn, movedAway, movedOn, moving} from './duty.actions.ts'
 import {revokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
@@ -42,14 +42,28 @@ async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, rev
   return !withoutDuty.includes(onThatDay?.status ?? '')
 }
 
+const wasEndSetByHand = async (db: Reader, id: string) =>
+  (await historyOf(db, 'RoleGrant', id))
+    .slice(0, 1)
+    .some(({type, payload}) => type === 'identity.role-grant.end-set' && payload?.reason)
+
+async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
+  const days = [await movedOn(tx.db, grant.officialId), await leftOn(tx.db, grant.officialId)]
+  const [on] = days.filter((day) => day !== null && day > grant.fromDay).sort()
+  // a day after the revocation is that of a later move
+  if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
+}
+
 export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const changed = new Set(events.filter(({type}) => moving.test(type)).map(({subjectId}) => subjectId))
   if (changed.size === 0) return
   for (const grant of await revokedBeforeCorrection(tx.db, {since: '', day: tx.today})) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // never a role that the administrator revoked, or that another file ended
-    if (revocation?.payload?.after?.officialId === grant.officialId && (await hasLostItsCause(tx.db, grant)))
-      await restoreWithDuty(tx, grant, revocation.id)
+    if (revocation?.payload?.after?.officialId !== grant.officialId) continue
+    if (await wasEndSetByHand(tx.db, grant.id)) continue
+    if (await hasLostItsCause(tx.db, grant)) await restoreWithDuty(tx, grant, revocation.id)
+    else await followCorrectedDay(tx, grant)
   }
   await tx.flush()
 }
