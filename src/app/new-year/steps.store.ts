@@ -1,150 +1,139 @@
 // The steps into a new fiscal year. Nobody ticks them off: each is read from the records that its reader keeps.
-import {
-  type Ability,
-  type Action,
-  anyTable,
-  type Caller,
-  canSome,
-  type Deps,
-  modulesFor,
-  type Reader,
-  type Subject,
-  type Table,
-  visible,
-} from '#core'
-import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 
-type Step = {
-  name: string
-  group: 'audit' | 'people' | 'office'
-  module: string
-  href: string
-  /** It cannot be taken before 1 October. */
-  afterTurn?: true
-  isHis: boolean
-  isDone(): Promise<boolean>
-}
+import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type Table, visible} from '#core'
+import {auditUnits, newYearProgress} from '#modules/audit'
+import {renewalProgress} from '#modules/performance'
+import {handoverTasks} from '#modules/personnel'
+import {toDo} from '#services/tasks'
+import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 
-/** From August on it is the coming year. */
-const yearAhead = (today: Day): number => fiscalYearOf(addMonths(today, 2))
+type Step = {name: string; href: string; isDone: boolean}
+type Keeper = {deps: Deps; caller: Caller; year: number}
 
-function allSteps(db: Reader, ability: Ability, year: number): Step[] {
-  const firstDay = fiscalYearStart(year)
-  const thisYear = {fiscalYear: year}
-  const lastYear = {fiscalYear: year - 1}
+/** They cannot be taken before 1 October. */
+const afterTurn = ['annualReport', 'salaryRound', 'giftPolicy']
 
-  /** A step of whoever may do `action`. It is done once a row that he keeps has these values, and the column `filled`. */
-  const recorded = <S extends Subject>(
-    action: Action<S>,
-    subject: S,
-    table: Table,
-    values: Record<string, unknown>,
-    filled = 'id',
-  ) => ({
-    isHis: canSome(ability, action, subject),
-    async isDone() {
-      const rows = anyTable(db)
-        .selectFrom(table as 'any')
-        .select('id')
-        .where(visible(ability, action, subject, table))
-      const row = await rows
+/** The rows of a table with which he may do `action`. Null if that is not his work. */
+function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: Action<S>, subject: S, table: Table) {
+  if (!canSome(ability, action, subject)) return null
+  const rows = anyTable(deps.db)
+    .selectFrom(table as 'any')
+    .select('id')
+    .where(visible(ability, action, subject, table))
+    .limit(1)
+  /** Whether one has these values, and something in the column `filled`. */
+  return async (values: Record<string, unknown>, filled = 'id') =>
+    (
+      await rows
         .where((where) => where.and(values))
         .where(filled, 'is not', null)
-        .limit(1)
-        .executeTakeFirst()
-      return row !== undefined
-    },
-  })
+        .execute()
+    ).length > 0
+}
 
-  const audit = {group: 'audit', module: 'audit'} as const
-  const performance = {group: 'people', module: 'performance'} as const
+/** Without `isDone` it is not his step. */
+const step = (name: string, href: string, isDone: boolean | undefined): Step[] =>
+  isDone === undefined ? [] : [{name, href, isDone}]
+
+async function planSteps({deps: {db, clock}, caller: {ability}, year}: Keeper): Promise<Step[]> {
+  if (!canSome(ability, 'draft', 'AnnualAuditPlan')) return []
+  const unit = (await auditUnits(db)).find(({id}) => can(ability, 'draft', 'AnnualAuditPlan', {unitId: id}))
+  if (!unit) return []
+  const {planId, state, undecided, isDrafted, isRiskConcluded} = await newYearProgress(
+    db,
+    {unitId: unit.id, year},
+    clock.today(),
+  )
+  const plan = planId ? `/audit/plans/${planId}` : '/audit/plans'
+  const isSubmitted = state !== null && state !== 'draft'
   return [
-    {
-      ...audit,
-      name: 'risk',
-      href: `/audit/risk?year=${year}`,
-      ...recorded('draft', 'RiskAssessment', 'riskAssessment', thisYear, 'completedOn'),
-    },
-    {
-      ...audit,
-      name: 'planDraft',
-      href: '/audit/plans',
-      ...recorded('draft', 'AnnualAuditPlan', 'annualAuditPlan', thisYear),
-    },
-    {
-      ...audit,
-      name: 'planApproval',
-      href: '/audit/plans',
-      ...recorded('propose', 'AnnualAuditPlan', 'annualAuditPlan', thisYear, 'approvedOn'),
-    },
-    {
-      ...audit,
-      name: 'annualReport',
-      href: '/audit/annual-reports',
-      afterTurn: true,
-      ...recorded('draft', 'AnnualAuditReport', 'annualAuditReport', lastYear, 'notedOn'),
-    },
-    {
-      ...audit,
-      module: 'quality',
-      name: 'selfAssessment',
-      href: '/audit/quality/assessments',
-      ...recorded('edit', 'QualityAssessment', 'qualityAssessment', {...lastYear, kind: 'self'}, 'completedOn'),
-    },
-    {
-      ...performance,
-      name: 'agreements',
-      href: `/agreements?year=${year}`,
-      ...recorded('reopen', 'Agreement', 'agreement', thisYear),
-    },
-    {
-      ...performance,
-      name: 'appraisalRound',
-      href: '/appraisal/rounds',
-      ...recorded('edit', 'AppraisalRound', 'appraisalRound', thisYear, 'announcedOn'),
-    },
-    {
-      group: 'people',
-      module: 'salary',
-      name: 'salaryRound',
-      href: '/personnel/salary-rounds',
-      afterTurn: true,
-      ...recorded('edit', 'SalaryRound', 'salaryRound', {effectiveOn: firstDay}, 'orderedOn'),
-    },
-    {
-      group: 'people',
-      module: 'development',
-      name: 'development',
-      href: `/duties/development?year=${year}`,
-      ...recorded('edit', 'DevelopmentYear', 'developmentYear', thisYear, 'approvedOn'),
-    },
-    {
-      group: 'office',
-      module: 'integrity',
-      name: 'giftPolicy',
-      href: '/integrity/gift-policies',
-      afterTurn: true,
-      ...recorded('propose', 'GiftPolicy', 'giftPolicy', thisYear, 'declaredOn'),
-    },
-    {
-      group: 'office',
-      module: 'control',
-      name: 'riskPlan',
-      href: '/duties/control',
-      ...recorded('edit', 'RiskPlan', 'riskPlan', thisYear, 'approvedOn'),
-    },
+    ...step('carryOver', state === 'proposed' ? plan : `/audit/plans/carry-over?year=${year}`, undecided === 0),
+    ...step('planDraft', isDrafted || isSubmitted ? plan : `/audit/plans/draft?year=${year}`, isDrafted || isSubmitted),
+    ...step('risk', `/audit/risk?year=${year}`, isRiskConcluded),
+    ...step('planApproval', plan, canSome(ability, 'propose', 'AnnualAuditPlan') ? state === 'approved' : undefined),
   ]
 }
 
-/** The reader's own steps, in the order in which they are taken. */
+async function auditSteps(keeper: Keeper): Promise<Step[]> {
+  const lastYear = {fiscalYear: keeper.year - 1}
+  const hasAssessment = ownRows(keeper, 'edit', 'QualityAssessment', 'qualityAssessment')
+  const hasReport = ownRows(keeper, 'draft', 'AnnualAuditReport', 'annualAuditReport')
+  return [
+    ...(await planSteps(keeper)),
+    ...step(
+      'selfAssessment',
+      '/audit/quality/assessments',
+      await hasAssessment?.({...lastYear, kind: 'self'}, 'completedOn'),
+    ),
+    ...step('annualReport', '/audit/annual-reports', await hasReport?.(lastYear, 'notedOn')),
+  ]
+}
+
+/** Only while somebody's work waits for him. */
+async function handoverSteps({deps, caller}: Keeper): Promise<Step[]> {
+  const {accountId} = caller.actor
+  const [next] = accountId ? toDo(await handoverTasks(deps, {...caller, actor: {...caller.actor, accountId}})) : []
+  return next ? step('handovers', next.href, false) : []
+}
+
+async function agreementSteps(keeper: Keeper): Promise<Step[]> {
+  const {deps, caller, year} = keeper
+  const hasAgreement = ownRows(keeper, 'draft', 'Agreement', 'agreement')
+  if (!hasAgreement) return []
+  const {open, done} = await renewalProgress(deps.db, caller.ability, year, deps.clock.today())
+  const isBegun = await hasAgreement({fiscalYear: year})
+  // every official may draft his own, but few have one
+  if (open + done === 0 && !isBegun && !canSome(caller.ability, 'reopen', 'Agreement')) return []
+  const isDrafted = isBegun && open === 0
+  const unsigned = await Promise.all(
+    ['draft', 'proposed', 'half-signed'].map((state) => hasAgreement({fiscalYear: year, state})),
+  )
+  const list = `/agreements?year=${year}`
+  return [
+    ...step('agreements', open + done > 0 ? `/agreements/renewal?year=${year}` : list, isDrafted),
+    ...step('signing', list, isDrafted && !unsigned.includes(true)),
+  ]
+}
+
+async function peopleSteps(keeper: Keeper): Promise<Step[]> {
+  const {year: fiscalYear} = keeper
+  const hasAppraisal = ownRows(keeper, 'edit', 'AppraisalRound', 'appraisalRound')
+  const hasSalary = ownRows(keeper, 'edit', 'SalaryRound', 'salaryRound')
+  const hasTraining = ownRows(keeper, 'edit', 'DevelopmentYear', 'developmentYear')
+  return [
+    ...(await handoverSteps(keeper)),
+    ...(await agreementSteps(keeper)),
+    ...step('appraisalRound', `/appraisal?year=${fiscalYear}`, await hasAppraisal?.({fiscalYear}, 'announcedOn')),
+    ...step(
+      'salaryRound',
+      '/personnel/salary-rounds',
+      await hasSalary?.({effectiveOn: fiscalYearStart(fiscalYear)}, 'orderedOn'),
+    ),
+    ...step('development', `/duties/development?year=${fiscalYear}`, await hasTraining?.({fiscalYear}, 'approvedOn')),
+  ]
+}
+
+async function officeSteps(keeper: Keeper): Promise<Step[]> {
+  const {year: fiscalYear} = keeper
+  const hasPolicy = ownRows(keeper, 'propose', 'GiftPolicy', 'giftPolicy')
+  const hasRiskPlan = ownRows(keeper, 'edit', 'RiskPlan', 'riskPlan')
+  return [
+    ...step('giftPolicy', '/integrity/gift-policies', await hasPolicy?.({fiscalYear}, 'declaredOn')),
+    ...step('riskPlan', '/duties/control', await hasRiskPlan?.({fiscalYear}, 'approvedOn')),
+  ]
+}
+
+/** The reader's own steps, in the order in which they are taken. From August on they lead into the coming year. */
 export async function stepsOf(deps: Deps, caller: Caller) {
   const today = deps.clock.today()
-  const year = yearAhead(today)
-  const inUse = modulesFor(deps, caller).map(({name}) => name)
-  const own = allSteps(deps.db, caller.ability, year).filter(({module, isHis}) => isHis && inUse.includes(module))
-  const steps = own.map(async ({name, group, href, afterTurn, isDone}) => {
-    const isEarly = afterTurn && today < fiscalYearStart(year)
-    return {name, group, href, state: (await isDone()) ? 'done' : isEarly ? 'later' : 'open'}
-  })
-  return {year, steps: await Promise.all(steps)}
+  const year = fiscalYearOf(addMonths(today, 2))
+  const keeper = {deps, caller, year}
+  const groups = {audit: await auditSteps(keeper), people: await peopleSteps(keeper), office: await officeSteps(keeper)}
+  const steps = Object.entries(groups).flatMap(([group, some]) =>
+    some.map(({name, href, isDone}) => {
+      const isEarly = afterTurn.includes(name) && today < fiscalYearStart(year)
+      return {name, group, href, state: isDone ? 'done' : isEarly ? 'later' : 'open'}
+    }),
+  )
+  return {year, steps}
 }

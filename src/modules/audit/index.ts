@@ -57,6 +57,8 @@ export {type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './pla
 export {requireAuditors} from './set-up.ts'
 export {standings} from './standing.ts'
 
+export const newYearProgress = lazy(async () => (await import('./planning/new-year/new-year.store.ts')).newYearProgress)
+
 export const audit: Module = {
   name: 'audit',
   api: {

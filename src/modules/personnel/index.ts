@@ -107,6 +107,7 @@ export const careersFor = lazy(async () => (await import('./entry/career.store.t
 export const recordDecorations = lazy(async () => (await import('./entry/entry-batch.actions.ts')).recordDecorations)
 export const removeDecoration = lazy(async () => (await import('./entry/entry-batch.actions.ts')).removeDecoration)
 export const leaveInHalfYear = lazy(async () => (await import('./leave/half-year.store.ts')).leaveInHalfYear)
+export const handoverTasks = lazy(async () => (await import('./handover/handover.tasks.ts')).handoverTasks)
 export const noteLeave = lazy(async () => (await import('./leave/leave.actions.ts')).noteLeave)
 export const removeNotedLeave = lazy(async () => (await import('./leave/leave.actions.ts')).removeNotedLeave)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
