@@ -53,7 +53,13 @@ export {ageOf, ages} from './follow-up/annual-report/annual-report.ts'
 export {memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {type ApprovalRef, approvalRefs, auditProposal} from './paper-refs.ts'
-export {type AuditUnit, auditorsToJudge, auditUnitNames, auditUnits} from './planning/auditor/auditor.store.ts'
+export {
+  type AuditUnit,
+  auditorsToJudge,
+  auditUnitNames,
+  auditUnits,
+  presentAuditorIds,
+} from './planning/auditor/auditor.store.ts'
 export {requireAuditors} from './set-up.ts'
 export {standings} from './standing.ts'
 
@@ -71,6 +77,7 @@ export const audit: Module = {
   },
   scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: tortTies,
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   issuedDocuments: async () => [
     (await import('./planning/charter/audit-charter.paper.ts')).charterSheet,

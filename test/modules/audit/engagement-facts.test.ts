@@ -104,7 +104,18 @@ test('before its report the records say it: papers, objectives, and who of today
     hasScope: true,
     hasConclusion: true,
   })
-  await memberIn(deps, id, await officialIn(deps, place.agencyId))
+  const came = await officialIn(deps, place.agencyId)
+  await memberIn(deps, id, came)
+  t.like(await factsOf(deps, id), {auditorsWithinLookBack: 0}, 'whoever is posted elsewhere is on the team no longer')
+  const posting = await deps.db
+    .selectFrom('officialPosting')
+    .selectAll()
+    .where('officialId', '=', came)
+    .executeTakeFirstOrThrow()
+  await deps.db
+    .insertInto('officialPosting')
+    .values({...posting, id: newId(), unitId: place.unitId, validFrom: '2026-10-01'})
+    .execute()
   const left = await officialIn(deps, place.agencyId)
   await memberIn(deps, id, left, '2026-11-30')
   t.like(await factsOf(deps, id), {auditorsWithinLookBack: 1})

@@ -7,7 +7,7 @@ import {onceOf} from '../../support/database.ts'
 import {countQueries} from '../../support/queries.ts'
 
 // a server may answer what was asked together at different moments, and what follows is then asked apart
-onceOf(test)('the page of an engagement costs at most fifteen queries, however much is on it', async (t) => {
+onceOf(test)('the page of an engagement costs at most sixteen queries, however much is on it', async (t) => {
   const office = await engagementOffice(t)
   for (const {state, come} of stages) if (state !== 'closed') await come(t, office)
   const {deps, people, engagement} = office
@@ -49,7 +49,7 @@ onceOf(test)('the page of an engagement costs at most fifteen queries, however m
   })
   const many = await cost()
   t.is(many, few)
-  t.true(many <= 15, `${many}`)
+  t.true(many <= 16, `${many}`)
   const page = await read(people.chief, engagement)
   t.true(page.objectives.length >= 40)
 })

@@ -33,6 +33,7 @@ const file = fc
     const small = {
       objective: [{more: 'บรรลุ'}],
       member: [lead],
+      slot: [],
       report: [{}],
       meeting: [{more: 'opening'}, {more: 'closing'}],
       distribution: distributed ? [{whoName: 'report'}] : [],

@@ -404,7 +404,7 @@ test('a programme of a hundred procedures asks as much of the database as one of
         .execute()
   })
   t.is(await asked(), few)
-  t.true(few <= 16, String(few))
+  t.true(few <= 17, String(few))
 })
 
 test('a procedure of the library is changed, withdrawn and restored', async (t) => {

@@ -1,8 +1,11 @@
 // What is an auditor's own. No query needs the answer of another, so that all of them go out together.
+
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {openStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {owingReply} from '../follow-up/finding/others/others.store.ts'
+import {presentAuditorIds} from '../planning/auditor/auditor.store.ts'
+import {working} from '../planning/schedule/schedule.store.ts'
 
 export type Me = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
 
@@ -57,14 +60,12 @@ export const engagementsLed = ({db, ability, officialId, today}: Omit<Me, 'accou
     today,
   })
 
-const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
+/** Without a working paper, or with one that is not signed. */
+export const unfinishedProcedures = (db: Reader) =>
   db
     .selectFrom('auditProcedure')
     .innerJoin('engagement', 'engagement.id', 'auditProcedure.engagementId')
-    .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title'])
-    .where('auditProcedure.officialId', '=', officialId)
-    .where('engagement.state', 'in', ['planned', 'notified', 'programme-approved', 'fieldwork'])
-    .where(rows)
+    .where('engagement.state', 'in', working)
     .where((where) => {
       const papers = where
         .selectFrom('workingPaper')
@@ -76,13 +77,61 @@ const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCo
         where.and([where('notDoneReason', 'is', null), where.not(where.exists(papers))]),
       ])
     })
+
+const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
+  unfinishedProcedures(db)
+    .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title'])
+    .where('auditProcedure.officialId', '=', officialId)
+    .where(rows)
     .orderBy('engagementId')
     .orderBy('position'),
 )
 
-/** Assigned to him, and without a working paper or with one that is not signed. */
 export const proceduresToDo = ({db, ability, officialId}: Me) =>
   openProcedures(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId})
+
+const leftBehind = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
+  const present = presentAuditorIds(db, today)
+  return db
+    .selectFrom('engagement as work')
+    .select(['work.id', 'work.title'])
+    .where('work.state', 'not in', over)
+    .where(rows)
+    .where(({and, or, not, exists, ref, eb}) => {
+      const id = ref('work.id')
+      const leads = db
+        .selectFrom('engagementMember')
+        .select('id')
+        .where('engagementId', '=', id)
+        .where('role', '=', 'lead')
+      const leading = leads.where((it) => it.or([it('toDay', 'is', null), it('toDay', '>=', today)]))
+      const slots = db
+        .selectFrom('engagementSlot')
+        .select('id')
+        .where('engagementId', '=', id)
+        .where('toDay', '>=', today)
+      const procedures = unfinishedProcedures(db).select('auditProcedure.id').where('engagement.id', '=', id)
+      return or([
+        and([
+          exists(leads.where('officialId', 'not in', present)),
+          not(exists(leading.where('officialId', 'in', present))),
+        ]),
+        and([eb('work.state', 'in', working), exists(slots.where('officialId', 'not in', present))]),
+        exists(procedures.where('officialId', 'not in', present)),
+      ])
+    })
+    .orderBy('work.id')
+})
+
+/** Engagements whose lead, coming days or unfinished procedures rest with somebody who has left the unit. */
+export const engagementsLeftBehind = ({db, ability, today}: Me) =>
+  leftBehind(db, {rows: visible(ability, 'lead', 'Engagement', 'work'), today})
+
+export const presentAuditors = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  presentAuditorIds(db, today)
+    .leftJoin('account', 'account.officialId', 'official.id')
+    .select('account.id as accountId'),
+)
 
 const unclearedNotes = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db

@@ -1,10 +1,12 @@
 // An auditor's tasks on the first page.
+
 import {can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementPath} from '../fieldwork/engagement/engagement.ts'
 import {handsOf, paperPath} from '../fieldwork/paper/working-paper.ts'
 import {programmePath} from '../fieldwork/programme/procedure.ts'
+import {teamPath} from '../fieldwork/team/team.ts'
 import {editionPath} from '../follow-up/finding/edition/edition.ts'
 import {findingPath} from '../follow-up/finding/finding.ts'
 import {tortsOf} from '../follow-up/tort/tort.store.ts'
@@ -13,8 +15,10 @@ import {
   answersThatCame,
   editionsProposed,
   engagementsLed,
+  engagementsLeftBehind,
   type Me,
   openNotes,
+  presentAuditors,
   proceduresToDo,
   repliesDue,
   teamsOf,
@@ -25,7 +29,9 @@ export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => 
   const {accountId, officialId} = actor
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
   return (
-    await Promise.all([replies, answers, editions, notes, procedures, engagements, torts].map((kind) => kind(me)))
+    await Promise.all(
+      [replies, answers, editions, notes, procedures, engagements, leftBehind, torts].map((kind) => kind(me)),
+    )
   ).flat()
 }
 
@@ -53,6 +59,16 @@ async function engagements(me: Me): Promise<Task[]> {
   })
 }
 
+const isHead = ({ability}: Me) => canSome(ability, 'lead', 'Engagement')
+
+async function leftBehind(me: Me): Promise<Task[]> {
+  return (isHead(me) ? await engagementsLeftBehind(me) : []).map(({id, title}) => ({
+    label: {key: 'auditHandover.task'},
+    about: message('within', {title}),
+    href: teamPath(id),
+  }))
+}
+
 async function procedures(me: Me): Promise<Task[]> {
   return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
     label: message('procedure'),
@@ -62,12 +78,21 @@ async function procedures(me: Me): Promise<Task[]> {
   }))
 }
 
-/** A note waits for those who wrote the paper; its answer, for whoever wrote the note. */
+/**
+ * A note waits for those who wrote the paper; its answer, for whoever wrote the note.
+ * Once the paper's writers have left, for the rest of the team.
+ */
 async function notes(me: Me): Promise<Task[]> {
-  return (await openNotes(me)).flatMap((note) => {
+  const open = await openNotes(me)
+  if (open.length === 0) return []
+  const [present, onTeam] = await Promise.all([presentAuditors(me.db, {today: me.today}), findingsOf(me)])
+  return open.flatMap((note) => {
     const {id, paperId, engagementId, reference, title, notedAt, answeredAt} = note
     const wrote = note.notedBy === me.accountId
-    if (answeredAt === null ? wrote || !handsOf(note).includes(me.accountId) : !wrote) return []
+    const hands = handsOf(note)
+    const isOrphan = !present.some(({accountId}) => hands.includes(accountId ?? ''))
+    const isHis = hands.includes(me.accountId) || (isOrphan && onTeam(engagementId))
+    if (answeredAt === null ? wrote || !isHis : !wrote) return []
     return {
       label: message(answeredAt === null ? 'note' : 'noteAnswered'),
       about: message('partOf', {title: `${reference} ${title}`, of: note.engagementTitle}),
@@ -121,19 +146,24 @@ async function replies(me: Me): Promise<Task[]> {
 
 /**
  * A case is for the auditor in charge; one without, for the team of its finding, or for all where it has none. The head
- * of the unit also sees those that nobody has taken, that are overdue, or whose auditor is impaired.
+ * of the unit also sees those that nobody has taken, that are overdue, or whose auditor is impaired or has left.
  */
 async function torts(me: Me): Promise<Task[]> {
   const [open, onTeam] = await Promise.all([tortsOf(me.db, me.ability, 'open', me.today), findingsOf(me)])
+  const hasOthers = isHead(me) && open.some(({auditorId}) => auditorId && auditorId !== me.officialId)
+  const present = hasOthers ? await presentAuditors(me.db, {today: me.today}) : null
   return open.flatMap((tort) => {
     const {auditorId, due} = tort
     const watches = can(me.ability, 'settle', 'TortCase', tort) && (auditorId === null || (due && due.on < me.today))
     const his = tort.caseId === null ? onTeam(tort.engagementId) : auditorId === me.officialId
     const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
-    if (!his && !watches && !reassigns) return []
+    const hasLeft = auditorId !== null && present?.every(({id}) => id !== auditorId)
+    if (!his && !watches && !reassigns && !hasLeft) return []
     return {
       label: message('tort'),
-      about: message(reassigns ? 'tortReassign' : 'tortNext', {title: tort.title, next: tort.next ?? 'closing'}),
+      about: hasLeft
+        ? {key: 'auditHandover.tort', values: {title: tort.title}}
+        : message(reassigns ? 'tortReassign' : 'tortNext', {title: tort.title, next: tort.next ?? 'closing'}),
       href: tortPath(tort.id),
       dueOn: due?.on ?? null,
       secret: true,

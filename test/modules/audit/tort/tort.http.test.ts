@@ -4,6 +4,7 @@ import type {Staff} from '../../../support/audit/audit-office.ts'
 import {idIn, problemsOf, read, send} from '../../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, step, upload, versionAt} from '../../../support/others.ts'
+import {restingWith, retires} from '../../../support/personnel/leaving.ts'
 import {officialIn} from '../../../support/personnel/officials.ts'
 import {isStoredPlain} from '../../../support/services/stored-files.ts'
 
@@ -242,4 +243,20 @@ test("damage in the unit's own finding is followed from its issue, also when the
   })
   t.deepEqual(await listed(), [`${finding}/tort`])
   await step(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
+})
+
+test('the case of an auditor who has left waits for the head, who alone passes it', async (t) => {
+  const {deps, auditor, second, chief, tort, ruled} = await damaged(t)
+  await ruled()
+  await retires(deps, auditor, '2027-01-15')
+  t.regex((await chief.client.get('/')).text, /ผู้รับผิดชอบพ้นจากหน่วยแล้ว/)
+  const his = await restingWith(deps, 'audit', auditor)
+  const row = (await his.rows()).at(-1)
+  t.like(row, {href: tort, secret: true})
+  t.deepEqual(
+    [chief, second].map(({caller}) => row?.mayPass(caller.ability)),
+    [true, false],
+  )
+  await his.passAll(chief, second)
+  t.true((await second.client.get(tort)).text.includes(persons))
 })

@@ -1,12 +1,15 @@
 // The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
 // of each team whose report has not gone up.
+
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
 import {idsOf} from '#lib'
+import {isGoneOn} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {referralsOf} from '../../follow-up/referral/referral.store.ts'
 import {referralFacts} from '../../follow-up/referral/referral.ts'
+import {lastDaysOf} from '../team/departure.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
 import {type SeriousFinding, worstOf} from './serious-finding.ts'
@@ -165,14 +168,18 @@ const disclosuresIn = (db: Reader, ids: readonly string[]) =>
     .where('disclosure', 'is not', null)
     .execute()
 
-const membersOn = (db: Reader, ids: readonly string[], day: Day) =>
-  db
+async function membersOn(db: Reader, ids: readonly string[], day: Day) {
+  const rows = await db
     .selectFrom('engagementMember')
-    .select(['engagementId', 'officialId'])
+    .innerJoin('engagement', 'engagement.id', 'engagementMember.engagementId')
+    .select(['engagementId', 'officialId', 'engagement.unitId'])
     .where('engagementId', 'in', ids)
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
     .execute()
+  const lastDayOf = await lastDaysOf(db, rows)
+  return rows.filter(({officialId, unitId}) => !isGoneOn(lastDayOf(officialId, unitId), day))
+}
 
 /**
  * Engagements whose facts change because of events elsewhere: in their papers, their findings or the plan and, until

@@ -10,8 +10,8 @@ import {programmeApproval} from '../programme/programme.ts'
 import type {FileRead} from '../programme/programme-reading.ts'
 import {submissionOf} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
-import type {EngagementFile} from './read-engagement.ts'
-import type {SignOffTable} from './tables.ts'
+import {type EngagementFile, leadFirst, placesUntil} from './read-engagement.ts'
+import type {AuditProcedureTable, SignOffTable} from './tables.ts'
 
 const t = translator('th')
 const long = (day: Day | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
@@ -119,15 +119,24 @@ const factsOf = (agency: string, {engagement}: EngagementFile): DocumentBlock =>
   ],
 })
 
-function teamBlocks({small}: EngagementFile): DocumentBlock[] {
-  const people = small.member
-    .filter(({toDay}) => toDay === null)
-    .sort((a, b) => Number(b.more === 'lead') - Number(a.more === 'lead'))
+/** Whoever left stays in it for the days he had. Whoever took over after the report did none of the work. */
+function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: EngagementFile): DocumentBlock[] {
+  const places = placesUntil(small, reportSubmittedOn)
+  const people = [...new Map(places.map((place) => [place.who, place])).values()]
+    .filter(
+      ({who, toDay}) =>
+        toDay === null ||
+        (startedOn && startedOn <= toDay) ||
+        small.slot.some((slot) => slot.who === who && slot.fromDay! <= toDay),
+    )
+    .sort(leadFirst)
   if (people.length === 0) return [text(null)]
-  const rows = people.map(({who, whoName, more}) => {
+  const rows = people.map(({who, whoName, more, toDay: until}) => {
     const own = small.slot.filter((slot) => slot.who === who)
     return [
-      cell(whoName ?? ''),
+      cell(
+        `${whoName ?? ''}${until && (!reportSubmittedOn || until < reportSubmittedOn) ? ` (ถึง ${short(until)})` : ''}`,
+      ),
       cell(more === 'lead' ? 'หัวหน้าคณะตรวจสอบ' : 'ผู้ตรวจสอบ'),
       cell(own.map(({fromDay, toDay}) => `${short(fromDay)} ถึง ${short(toDay)}`).join(', ') || '-'),
       figure(String(own.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0) || '-')),
@@ -136,8 +145,15 @@ function teamBlocks({small}: EngagementFile): DocumentBlock[] {
   return [{kind: 'table', head: [cell('ชื่อ'), cell('หน้าที่'), cell('ระยะเวลา'), figure('คนวัน')], rows}]
 }
 
-function programmeBlocks({procedures, small, papers}: EngagementFile): DocumentBlock[] {
+function programmeBlocks({engagement, procedures, small, papers}: EngagementFile): DocumentBlock[] {
   if (procedures.length === 0) return [text('ยังไม่ได้กำหนดวิธีการตรวจสอบ')]
+  /** Somebody who leaves is named only for what he has begun, or what is due in his time. */
+  function assigneeOf({id, officialId, dueOn}: AuditProcedureTable) {
+    const {whoName, toDay} = small.member.findLast(({who}) => who === officialId) ?? {}
+    const workEnds = engagement.fieldworkEndedOn ?? dueOn
+    const isHis = !toDay || (workEnds && workEnds <= toDay) || papers.some(({procedureId}) => procedureId === id)
+    return (isHis && whoName) || '-'
+  }
   return [
     {
       kind: 'table',
@@ -159,7 +175,7 @@ function programmeBlocks({procedures, small, papers}: EngagementFile): DocumentB
             .filter(Boolean)
             .join('\n') || '-',
         ),
-        cell(small.member.find(({who}) => who === row.officialId)?.whoName ?? '-'),
+        cell(assigneeOf(row)),
         cell(short(row.dueOn)),
         cell(
           papers

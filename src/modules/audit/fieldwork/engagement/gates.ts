@@ -8,7 +8,7 @@ import {isInDoubt} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {type Block, engagementPath, isConsulting} from './engagement.ts'
-import {type EngagementFile, teamOf} from './read-engagement.ts'
+import {type EngagementFile, teamOf, visitingTeam} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
 
 type Gate = (file: EngagementFile, today: Day) => Block[]
@@ -22,6 +22,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
     ...unless(file.small.objective.length > 0, file, 'noObjectives', '#objectives'),
     ...unless((file.engagement.scope ?? '') !== '', file, 'noScope', '#plan'),
     ...teamGate(file, today),
+    ...unless(!isLed(teamOf(file.small, today)) || isLed(visitingTeam(file, today)), file, 'leadLeaves', '/team'),
   ],
   'programme-approved': (file, today) => {
     const without = file.procedures.filter(({officialId}) => officialId === null).length
@@ -124,18 +125,12 @@ export const isOpen = ({state}: Pick<Finding, 'state'>): boolean =>
 /** A draft that lacks a required part. */
 export const isIncomplete = (finding: Finding): boolean => finding.state === 'draft' && missingParts(finding).length > 0
 
+const isLed = (team: EngagementFile['small']['member']) => team.some(({more}) => more === 'lead')
+
 function teamGate(file: EngagementFile, today: Day): Block[] {
   const team = teamOf(file.small, today)
   const barred = file.impairments.filter(({bars}) => bars).length
-  return [
-    ...unless(
-      team.some(({more}) => more === 'lead'),
-      file,
-      'noLead',
-      '/team',
-    ),
-    ...counted(barred, file, 'impaired', '/team'),
-  ]
+  return [...unless(isLed(team), file, 'noLead', '/team'), ...counted(barred, file, 'impaired', '/team')]
 }
 
 const unless = (holds: boolean, {engagement}: EngagementFile, key: string, place: string): Block[] =>

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {holderName, memo, officeNames, postOf, text} from '#services/approvals'
 import {type DocumentTemplate, lastModel} from '#services/documents'
 import {formatDay} from '#thai'
-import {slotsOf} from '../../planning/schedule/slot.store.ts'
+import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {distributionsOf} from '../report/report.store.ts'
 import {engagementById} from './engagement.store.ts'
 import {engagementPath, isOver} from './engagement.ts'
@@ -17,10 +17,10 @@ const newDaysKind = 'audit-new-days'
  * Compares the schedule with what the agency was told; null without a notice. The archive holds each letter's `periods`
  * by its entry in the distribution list, so a letter whose entry was withdrawn tells nothing.
  */
-export async function notifiedDays(db: Reader, {id, notifiedOn}: EngagementTable) {
+export async function notifiedDays(db: Reader, {id, unitId, notifiedOn}: EngagementTable) {
   const notice = notifiedOn && (await lastModel<{opening: string}>(db, noticeLetter.name, id))
   if (!notice) return null
-  const period = periodOf(await slotsOf(db, id))
+  const period = periodOf(await staffedSlotsOf(db, {id, unitId}))
   const {periods} = (await lastModel<{periods: Record<string, string>}>(db, newDaysKind, id)) ?? {}
   const last = periods && (await distributionsOf(db, id)).findLast((entry) => entry.id in periods)
   const isMoved = period !== null && !notice.opening.includes(period)

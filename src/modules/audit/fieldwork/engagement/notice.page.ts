@@ -7,7 +7,7 @@ import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documen
 import {type Day, formatDay} from '#thai'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
-import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
+import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
 const t = translator('th')
@@ -37,7 +37,10 @@ function noticeSheet(engagement: EngagementRow, {small}: EngagementFile, names: 
     opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${period ? ` ${period}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
     objectives,
     scope: engagement.scope,
-    team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),
+    team: visitingTeam({engagement, small}, day).map(
+      ({whoName, more, toDay}) =>
+        `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
+    ),
     requests: small.request.filter(({more}) => more === null).map(({words: what}) => what ?? ''),
     closing: 'จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป',
     signer: postOf('governor', names),

@@ -1,13 +1,15 @@
 // Everything about one engagement that its page, its gates and its documents need.
 
 import type {Reader} from '#core'
+import {lastDays} from '#modules/personnel'
 import {decisionPath} from '#services/approvals'
-import type {Day} from '#thai'
+import {type Day, fiscalYearStart} from '#thai'
 import type {Heard} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
+import {staffedSlots} from '../team/departure.store.ts'
 import {type Impairment, impairmentsOf} from '../team/impairment.store.ts'
 import {isOnFrom} from '../team/team.ts'
 import type {EngagementRow} from './engagement.store.ts'
@@ -25,7 +27,10 @@ import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.
 
 export type EngagementFile = {
   engagement: EngagementTable
+  /** Members and slots end with their auditor's last day in the unit. */
   small: Record<SmallKind, SmallRecord[]>
+  /** With the days after it. */
+  storedSlots?: SmallRecord[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
   papers: WorkingPaperInFile[]
@@ -61,17 +66,49 @@ export async function readEngagementFile(
     SmallKind,
     SmallRecord[]
   >
+  const storedSlots = small.slot
+  Object.assign(small, await untilDeparture(db, engagement, small, today))
   const team = [...new Set(small.member.filter((each) => isOnFrom(each, today)).map(({who}) => who ?? ''))]
   const [procedures, matrix] = await Promise.all([proceduresInFile(db, id), matrixOf(db, id)])
   return {
     engagement,
     small,
+    storedSlots,
     procedures,
     matrix,
     papers: await papersInFile(db, id),
     findings: await findingsInFile(db, id),
     signOffs: await signOffsInFile(db, id),
     impairments: await impairmentsOf(db, engagement, team, today),
+  }
+}
+
+/** Everybody retires some day, so a place gets an end only if that comes before the end of the work. */
+async function untilDeparture(db: Reader, engagement: EngagementTable, small: EngagementFile['small'], today: Day) {
+  const {unitId, fiscalYear, closedOn, cancelledOn} = engagement
+  const lastDayOf = await lastDays(
+    db,
+    small.member.map(({who}) => who),
+  )
+  const slots = small.slot.map((it) => ({
+    it,
+    officialId: it.who!,
+    fromDay: it.fromDay!,
+    toDay: it.toDay!,
+    personDays: Number(it.amount),
+  }))
+  const end =
+    closedOn ?? cancelledOn ?? [today, fiscalYearStart(fiscalYear), ...slots.map(({toDay}) => toDay)].sort().at(-1)!
+  return {
+    member: small.member.map((it) => {
+      const toDay = lastDayOf(it.who, unitId)
+      return toDay && toDay < (it.toDay ?? end) ? {...it, toDay} : it
+    }),
+    slot: (await staffedSlots(db, unitId, slots, lastDayOf)).map(({it, toDay, personDays}) => ({
+      ...it,
+      toDay,
+      amount: personDays,
+    })),
   }
 }
 
@@ -85,8 +122,36 @@ export const approvalRequestsIn = ({small}: Pick<EngagementFile, 'small'>): Appr
     closedOn: toDay,
   }))
 
+export const leadFirst = (a: SmallRecord, b: SmallRecord) => Number(b.more === 'lead') - Number(a.more === 'lead')
+
 /** The members of the team on a day, the lead first. */
 export const teamOf = ({member}: Pick<EngagementFile['small'], 'member'>, day: Day): SmallRecord[] =>
-  member
-    .filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay))
-    .sort((a, b) => Number(b.more === 'lead') - Number(a.more === 'lead'))
+  member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(leadFirst)
+
+/**
+ * Whom a notice of that day announces, the lead first: the team on the audit's first day, and those who join it for
+ * scheduled days. `toDay` is given for one who leaves before the last.
+ */
+export function visitingTeam(
+  {engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>,
+  day: Day,
+): SmallRecord[] {
+  const days = small.slot.flatMap(({fromDay, toDay}) => [fromDay!, toDay!]).sort()
+  const first = days[0] ?? engagement.startedOn
+  const atFirst = first
+    ? teamOf(small, first > day ? first : day)
+    : small.member.filter(({toDay}) => toDay === null).sort(leadFirst)
+  const later = small.slot
+    .filter(({toDay}) => toDay! >= day)
+    .flatMap(({who, toDay}) => teamOf(small, toDay!).filter((it) => it.who === who))
+  return [...Map.groupBy([...atFirst, ...later], ({who}) => who)].map(([who, [place]]) => {
+    const toDay = small.member.findLast((it) => it.who === who)?.toDay
+    return {...place!, toDay: toDay && toDay < (days.at(-1) ?? '') ? toDay : null}
+  })
+}
+
+/** The places that had begun by a day. All of them where the team was entered only later, as for a report on paper. */
+export function placesUntil({member}: EngagementFile['small'], day: Day | null): SmallRecord[] {
+  const begun = member.filter(({fromDay}) => day === null || fromDay! <= day)
+  return begun.length > 0 ? begun : member
+}

@@ -15,7 +15,7 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {slotsOf} from '../../planning/schedule/slot.store.ts'
+import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {hullOf} from '../../planning/schedule/working-time.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
@@ -78,15 +78,15 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     },
     values: step.values,
     fields: {onDay: dayOf('notice'), letter},
-    async model({id}, {page}, ctx) {
+    async model({id, unitId}, {page}, ctx) {
       const t = translatorFor(ctx)
       const shown = await page()
-      const days = hullOf(await slotsOf(deps.db, id))
+      const days = hullOf(await staffedSlotsOf(deps.db, {id, unitId}))
       const items = [{text: t('engagement.newDays.draft'), href: `${newDaysPath(id)}/print`}]
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
-    questions: async ({id}, {onDay}) => noticeQuestions(await slotsOf(deps.db, id), onDay),
+    questions: async ({id, unitId}, {onDay}) => noticeQuestions(await staffedSlotsOf(deps.db, {id, unitId}), onDay),
     run: (tx, {id}, input) => notifyNewDays(tx, deps, id, input),
     redirect: (_, {id}) => `${newDaysPath(id)}/print`,
   })

@@ -2,12 +2,14 @@
 
 import type {Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
+import {requireStaying} from '#modules/personnel'
+import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {teamFrom} from '../../planning/schedule/slot.store.ts'
 import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
 import {unlinkProcedure} from '../matrix/matrix.store.ts'
-import {isMember} from '../team/team.store.ts'
 import {dueDays} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
@@ -28,16 +30,18 @@ export async function programmeFor(tx: Tx, id: string): Promise<EngagementTable>
   return engagement
 }
 
-/** @throws Refusal invalid at `officialId`: neither on the team today nor assigned already */
+/** @throws Refusal invalid at `officialId`: neither on the team from today on nor assigned already, or gone when it is due */
 async function assertOnTeam(
   tx: Tx,
   engagement: EngagementTable,
-  {officialId}: Pick<ProcedureInput, 'officialId'>,
+  {officialId, dueOn = null}: {officialId: string | null; dueOn?: string | null},
   before: string | null,
 ) {
   if (officialId === null || officialId === before) return
-  if (!(await isMember(tx.db, engagement.id, officialId, tx.today)))
+  if (!(await teamFrom(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId))
     throw invalidField('officialId', 'programme.problem.notOnTeam')
+  const name = (await auditorNames(tx.db, [officialId])).get(officialId) ?? ''
+  await requireStaying(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
 }
 
 /** @returns the id of the new procedure, which comes last */

@@ -16,7 +16,7 @@ import {plannedMonths} from '../../planning/schedule/slot.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {type EngagementFile, placesUntil} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {sampleOf} from '../paper/sample.ts'
@@ -37,7 +37,7 @@ export async function reportDocument(
 ): Promise<DocumentBody> {
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
-  if (isConsulting(engagement)) return adviceDocument(file, agency, report)
+  if (isConsulting(engagement)) return adviceDocument(file, agency, report, on)
   const orders = await ordersOf(db, report.id)
   const findings = await Array.fromAsync(await findingsOf(db, engagement.id), async (row) => {
     const dueOn = (await effectOf(db, row, orders, on))?.dueOn ?? row.dueOn
@@ -58,7 +58,7 @@ export async function reportDocument(
         kind: 'facts',
         rows: [
           {label: 'หน่วยรับตรวจ', value: agency},
-          {label: 'คณะผู้ตรวจสอบ', value: teamNames(file)},
+          {label: 'คณะผู้ตรวจสอบ', value: teamNames(file, on)},
           ...factsOf(engagement, report, findings),
           ...answerFacts(findings, payload, time.final),
         ],
@@ -107,14 +107,19 @@ export const correctableBlocks = (file: EngagementFile): DocumentBlock[] => [
     : [{kind: 'facts' as const, rows: courseOf(file.engagement)}, ...objectiveBlocks(file), ...conclusionBlocks(file)]),
 ]
 
-const adviceDocument = ({engagement, small}: EngagementFile, agency: string, {summary}: Report): DocumentBody => ({
+const adviceDocument = (
+  {engagement, small}: EngagementFile,
+  agency: string,
+  {summary}: Report,
+  on: Day | null,
+): DocumentBody => ({
   opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
   blocks: [
     {
       kind: 'facts',
       rows: [
         {label: 'หน่วยรับบริการ', value: agency},
-        {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small})},
+        {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small}, on)},
       ],
     },
     ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : []),
@@ -132,12 +137,15 @@ function conclusionBlocks({engagement: {conclusion}, small: {objective}}: Engage
   return conclusion && !isRepeated ? [heading('สรุปผลโดยรวม'), ...typedBlocks(conclusion)] : []
 }
 
-/** The lead first. Whoever left the team before the work began did none of it. */
-function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>): string {
-  const members = small.member.filter(
+/** The lead first. Whoever left the team before the work began, or joined after the report, did none of it. */
+function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>, on: Day | null): string {
+  const day = engagement.reportSubmittedOn ?? on
+  const members = placesUntil(small, day).filter(
     ({fromDay, toDay}) => toDay === null || (toDay >= (fromDay ?? '') && toDay >= (engagement.startedOn ?? '')),
   )
-  const lead = members.findLast(({more, toDay}) => more === 'lead' && toDay === null)
+  const lead = members.findLast(
+    ({more, toDay}) => more === 'lead' && (toDay === null || (day !== null && day <= toDay)),
+  )
   const others = new Set(members.filter(({who}) => who !== lead?.who).map(({whoName}) => whoName))
   return [...(lead ? [`${lead.whoName} (หัวหน้าคณะ)`] : []), ...others].join('\n') || 'ไม่ได้บันทึก'
 }

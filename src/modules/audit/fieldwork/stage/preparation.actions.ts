@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {invalidField, Refusal} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
@@ -55,7 +56,12 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
       if (fromDay && toDay) {
         const working = workingDaysIn({fromDay, toDay}, await holidayCalendar(tx.db))
         const personDays = Math.max(1, Math.min(working, Math.ceil(planned / team.length)))
-        for (const officialId of team.filter((each) => !file.small.slot.some(({who}) => who === each)))
+        const hasDays = (each: string) => file.small.slot.some(({who}) => who === each)
+        const lastDayOf = await lastDays(tx.db, team)
+        // this form cannot take a member off the team
+        const leavesBefore = (each: string) =>
+          file.small.member.some(({who}) => who === each) && isGoneOn(lastDayOf(each, file.engagement.unitId), fromDay)
+        for (const officialId of team.filter((each) => !hasDays(each) && !leavesBefore(each)))
           await attempt(
             () => placeDays(tx, id, {officialId, fromDay, toDay, personDays}, input, warnings),
             (name) => (name in preparationFields ? name : 'team'),
@@ -74,7 +80,7 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
   const {id} = file.engagement
   const present = presentMembers(file, tx.today)
   const isLed = present.some(({more: role}) => role === 'lead')
-  // The notice names the team of its own day.
+  // The team exists on the day of its notice.
   const fromDay = onDay && onDay < tx.today ? onDay : tx.today
   for (const officialId of team.filter((each) => !present.some(({who}) => who === each))) {
     const role = officialId === leadId && !isLed ? 'lead' : 'member'
@@ -86,7 +92,9 @@ async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Pre
   const members = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, tx.today))
   const lead = members.find(({officialId}) => officialId === leadId)
   if (lead?.role === 'member') await changeLead(tx, id, lead.id, lead)
-  return [...new Set(members.map(({officialId}) => officialId))]
+  return [...new Set(members.map(({officialId}) => officialId))].filter(
+    (each) => team.includes(each) || present.some(({who}) => who === each),
+  )
 }
 
 /** Tries first with nothing accepted, so that a refused form also shows the warnings that were ticked already. */

@@ -1,9 +1,10 @@
-import type {Tx} from '#core'
-import {addDays} from '#thai'
+import {type Tx, translator} from '#core'
+import {addDays, type Day} from '#thai'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {teamFrom} from '../../planning/schedule/slot.store.ts'
 import type {Span} from '../../planning/schedule/working-time.ts'
-import type {EngagementTable} from '../engagement/tables.ts'
+import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
+import {lastDaysOf} from './departure.store.ts'
 import {members} from './team.store.ts'
 
 /**
@@ -17,6 +18,7 @@ export async function joinTeam(
   {fromDay, toDay}: Span,
 ): Promise<void> {
   const since = fromDay < tx.today ? fromDay : tx.today
+  await endDeparted(tx, engagement, tx.today)
   const team = await teamFrom(tx.db, engagement.id, since)
   const own = team.filter((each) => each.officialId === officialId)
   if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
@@ -32,4 +34,17 @@ export async function joinTeam(
     unitId: engagement.unitId,
     after: {auditor: names.get(officialId) ?? null},
   })
+}
+
+/** Ends the places of those who are gone from the unit on a day. By default only the lead's, so that another can lead. */
+export async function endDeparted(tx: Tx, {id, unitId}: EngagementTable, day: Day, places?: EngagementMemberTable[]) {
+  const team = places ?? (await teamFrom(tx.db, id, day)).filter(({role}) => role === 'lead')
+  const lastDayOf = await lastDaysOf(tx.db, team)
+  const reason = translator('th')('auditHandover.leftUnit')
+  for (const member of team) {
+    const toDay = lastDayOf(member.officialId, unitId)
+    if (toDay === null || day <= toDay) continue
+    const after = {auditor: (await auditorNames(tx.db, [member.officialId])).get(member.officialId) ?? null}
+    await members.change(tx, member, {toDay, reason}, 'member-removed', {unitId, after, reason})
+  }
 }

@@ -66,6 +66,7 @@ export function leftOpenBy(
     papers: file.papers.filter(
       ({state, preparerId}) => state === 'draft' && (preparers.get(preparerId ?? '') ?? null) === officialId,
     ).length,
-    slots: file.small.slot.filter(({who, toDay}) => who === officialId && (toDay ?? '') > day).length,
+    slots: (file.storedSlots ?? file.small.slot).filter(({who, toDay}) => who === officialId && (toDay ?? '') > day)
+      .length,
   }
 }

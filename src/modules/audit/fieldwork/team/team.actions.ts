@@ -1,6 +1,8 @@
 // The team of an engagement: who joins, leads and leaves it, the reviewer from outside, and what its members declare.
+
 import {type Actor, assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
+import {requireStaying} from '#modules/personnel'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
@@ -12,6 +14,7 @@ import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.
 import {requirePerson} from '../stage/sign-tick.ts'
 import {impairments, impairmentsOf} from './impairment.store.ts'
 import {type Impairment, keyOf} from './impairment.ts'
+import {endDeparted} from './join-team.ts'
 import type {Disclosure, NewMember, NewPeer} from './team.fields.ts'
 import {hasSignedOff, members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
 import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
@@ -25,15 +28,9 @@ type MemberRole = (typeof memberRoles)[number]
  */
 export async function assignMember(tx: Tx, id: string, input: NewMember): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', null)
-  const auditor = await visibleAuditor(tx.db, tx.ability, input.officialId)
-  if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'form.choiceUnknown')
+  const {auditor, problems} = await candidate(tx, row, input.officialId, input.fromDay)
+  if (input.role === 'lead') await endDeparted(tx, row, input.fromDay)
   const team = (await membersOf(tx.db, id)).filter((member) => isOnFrom(member, input.fromDay))
-  const problems: Problem[] = (await impairmentsOf(tx.db, row, [auditor.id], tx.today))
-    .filter(({bars}) => bars)
-    .map(({message}) => ({
-      field: 'officialId',
-      message: {key: 'team.problem.barred', values: {why: message.key, ...message.values}},
-    }))
   if (team.some(({officialId}) => officialId === auditor.id))
     problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
   if (input.role === 'lead' && team.some(({role}) => role === 'lead'))
@@ -43,14 +40,51 @@ export async function assignMember(tx: Tx, id: string, input: NewMember): Promis
   await members.add(tx, {engagementId: id, ...input}, 'member-assigned', {unitId: row.unitId, after})
 }
 
-/** Makes a present member the lead. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
-export async function changeLead(tx: Tx, id: string, memberId: string, {version}: {version: number}): Promise<void> {
+/** With what bars him. @throws Refusal invalid at `officialId`: no auditor of this unit on that day */
+async function candidate(tx: Tx, row: EngagementTable, officialId: string, day: Day) {
+  const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
+  if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'schedule.problem.notInService')
+  await requireStaying(tx.db, 'officialId', {officialId, unitId: row.unitId, name: fullName(auditor)}, day)
+  const problems: Problem[] = (await impairmentsOf(tx.db, row, [auditor.id], tx.today))
+    .filter(({bars}) => bars)
+    .map(({message}) => ({
+      field: 'officialId',
+      message: {key: 'team.problem.barred', values: {why: message.key, ...message.values}},
+    }))
+  return {auditor, problems}
+}
+
+/** A successor's place on the team. One who has it already passes the same checks. @throws Refusal as `assignMember` */
+export async function ensureMember(
+  tx: Tx,
+  id: string,
+  officialId: string,
+  fromDay: Day,
+): Promise<EngagementMemberTable> {
+  const {problems} = await candidate(tx, await engagementFor(tx, id, 'lead', null), officialId, fromDay)
+  if (problems.length > 0) throw invalid(problems)
+  const place = async () =>
+    (await membersOf(tx.db, id)).findLast((it) => it.officialId === officialId && isOnFrom(it, fromDay))
+  if (!(await place())) await assignMember(tx, id, {officialId, role: 'member', fromDay})
+  return orNotFound(await place())
+}
+
+/** Makes a member the lead from a day. The previous lead stays as a member. @throws Refusal conflict: changed meanwhile */
+export async function changeLead(
+  tx: Tx,
+  id: string,
+  memberId: string,
+  {version}: {version: number},
+  day: Day = tx.today,
+): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', null)
   const chosen = await members.locked(tx, memberId, version, {engagementId: id})
-  if (chosen.role === 'lead' || !isOn(chosen, tx.today)) throw conflict('refusal.changed')
-  const leads = (await membersOf(tx.db, id)).filter((member) => member.role === 'lead' && isOnFrom(member, tx.today))
-  for (const lead of leads) await standAs(tx, lead, 'member')
-  await standAs(tx, chosen, 'lead')
+  if (chosen.role === 'lead' || !isOn(chosen, day)) throw conflict('refusal.changed')
+  await candidate(tx, row, chosen.officialId, day)
+  await endDeparted(tx, row, day)
+  const leads = (await membersOf(tx.db, id)).filter((member) => member.role === 'lead' && isOnFrom(member, day))
+  for (const lead of leads) await standAs(tx, lead, 'member', day)
+  await standAs(tx, chosen, 'lead', day)
   const names = await namesOf(tx, [chosen, ...leads])
   engagements.tell(tx, row, 'lead-changed', {
     before: {auditor: leads.map(({officialId}) => names.get(officialId)).join(', ') || null},
@@ -58,12 +92,12 @@ export async function changeLead(tx: Tx, id: string, memberId: string, {version}
   })
 }
 
-/** Gives a member another role from today. His earlier role is kept on record. */
-async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole): Promise<void> {
+/** Gives a member another role from a day. His earlier role is kept on record. */
+async function standAs(tx: Tx, member: EngagementMemberTable, role: MemberRole, day: Day): Promise<void> {
   const {engagementId, officialId, fromDay, toDay} = member
-  const isNew = fromDay >= tx.today
-  await members.update(tx, member, isNew ? {role} : {toDay: addDays(tx.today, -1)})
-  if (!isNew) await members.insert(tx, {engagementId, officialId, role, fromDay: tx.today, toDay})
+  const isNew = fromDay >= day
+  await members.update(tx, member, isNew ? {role} : {toDay: addDays(day, -1)})
+  if (!isNew) await members.insert(tx, {engagementId, officialId, role, fromDay: day, toDay})
 }
 
 /**

@@ -121,7 +121,7 @@ function membersOf(read: TeamRead, leads: boolean, {lang, today, t}: PageReader)
               t,
             )
           : null,
-      removal: leads && at < 2 && toDay === null ? `${path}/members/${id}/removal` : null,
+      removal: leads && at < 2 && (toDay === null || text === null) ? `${path}/members/${id}/removal` : null,
       correct: leads ? `${path}/members/${id}/correction` : null,
       mistake: leads ? `${path}/members/${id}/mistake` : null,
     }

@@ -1,5 +1,6 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
@@ -211,7 +212,10 @@ async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment
 /** Shows what bars each auditor before anybody chooses him. */
 export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
-  const auditors = all.filter(({unitId}) => unitId === engagement.unitId)
+  const lastDayOf = await lastDays(deps.db, idsOf(all))
+  const auditors = all.filter(
+    ({id, unitId}) => unitId === engagement.unitId && !isGoneOn(lastDayOf(id, unitId), deps.clock.today()),
+  )
   const ids = idsOf(auditors)
   const tied = await tiedAuditors(deps, engagement, auditors)
   const impairments = await impairmentsOf(deps.db, engagement, ids, deps.clock.today())

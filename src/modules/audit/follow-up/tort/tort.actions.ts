@@ -1,6 +1,8 @@
 import {can, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, notFound} from '#lib'
+import {requireStaying} from '#modules/personnel'
 import {type Attached, attachAll} from '#services/files'
+import {fullName} from '#thai'
 import type {Upload} from '#web'
 import {visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {barsOf, requireUnbarred} from '../finding/bars.ts'
@@ -133,6 +135,12 @@ export async function handOver(
   if (!row) throw conflict('tort.problem.noStep')
   const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
   if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')
+  await requireStaying(
+    tx.db,
+    'auditorId',
+    {officialId: auditorId, unitId: row.unitId, name: fullName(auditor)},
+    tx.today,
+  )
   if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
   const [bar] = auditorId === tx.actor.officialId ? [] : await barsOf(tx.db, finding, auditorId, tx.today)
   if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})

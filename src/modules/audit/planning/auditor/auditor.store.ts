@@ -45,6 +45,12 @@ export const postedAuditors = (db: Reader) =>
     .where('unit.kind', '=', 'audit-unit')
     .where('official.status', '<>', leftService)
 
+/** The same without those past their day of retirement, as a subquery. */
+export const presentAuditorIds = (db: Reader, today: Day) =>
+  postedAuditors(db)
+    .select('official.id')
+    .where((eb) => eb.or([eb('official.retiresOn', 'is', null), eb('official.retiresOn', '>', today)]))
+
 const columns = [
   'official.id',
   'official.title',

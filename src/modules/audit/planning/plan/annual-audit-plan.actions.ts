@@ -1,6 +1,8 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {fiscalYearStart} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
@@ -14,6 +16,7 @@ import type {PlanFoundation, PlanItemInput, PlanItemValues} from './annual-audit
 import {editions, editionsOfPlans, plans, supersedeEditions} from './annual-audit-plan.store.ts'
 import {planMatter, planPath} from './annual-audit-plan.ts'
 import {deleteOmission, insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
+import {listsOf, staffProblems} from './plan-staff.store.ts'
 
 /**
  * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
@@ -34,6 +37,7 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
     invalidField('year', 'audit.problem.planThere', {year}),
   )
   const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
+  const lastDayOf = await lastDays(tx.db, idsOf(people))
   const [longTerm] = await longTermPlansFor(tx.db, unitId, year)
   await editions.insert(tx, {
     planId,
@@ -41,7 +45,11 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
     number: 1,
     ...undecided,
     longTermPlanId: longTerm?.id ?? null,
-    auditors: Math.max(1, people.filter((each) => each.unitId === unitId).length),
+    auditors: Math.max(
+      1,
+      people.filter((each) => each.unitId === unitId && !isGoneOn(lastDayOf(each.id, unitId), fiscalYearStart(year)))
+        .length,
+    ),
     ...usual,
   })
   return planId
@@ -73,7 +81,7 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
 
 /**
  * Sends the draft to the governor and freezes the risks it is based on.
- * @throws Refusal conflict: the plan is empty, or has items of closed agencies
+ * @throws Refusal conflict: the plan is empty, or has items of closed agencies or of auditors who will have left
  */
 export async function proposePlan(
   tx: Tx,
@@ -85,6 +93,9 @@ export async function proposePlan(
   const planned = await itemsOf(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
+  // a plan that was approved earlier is recorded as it was
+  if (!edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0)
+    throw conflict('auditHandover.items')
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})

@@ -226,7 +226,12 @@ function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
 // What speaks against a draft of the annual plan, each with the place where it is put right.
 
 /** `things`: the agency of the thing that each item was taken from, by the item's id. Null if nothing does. */
-export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agencyId: string}>, t: Translate) {
+export function objectionsTo(
+  read: PlanRead,
+  things: ReadonlyMap<string, {agencyId: string}>,
+  leavers: {name: string; lastDay: string; items: {id: string; what: string}[]}[],
+  t: Translate,
+) {
   const {plan, items, inner} = read
   const path = planPath(plan.id)
   const risk = `${riskPath}?year=${plan.fiscalYear}`
@@ -241,6 +246,13 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
     [notWhole(inner?.assessment, t), risk],
     [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
+    ...leavers.flatMap(({name, lastDay, items: later}): [string, string][] => [
+      [t('auditHandover.capacity', {name, lastDay}), `${path}#capacity`],
+      ...later.map(({id, what}): [string, string] => [
+        t('auditHandover.item', {what, name}),
+        `${path}/items/${id}/edit`,
+      ]),
+    ]),
     ...elsewhere.map(({id, what}): [string, string] => [
       t('audit.against.otherAgency', {what}),
       `${path}/items/${id}/edit`,

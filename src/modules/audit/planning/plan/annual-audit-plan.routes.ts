@@ -45,6 +45,7 @@ import {editionsOfPlans, plans, visiblePlans} from './annual-audit-plan.store.ts
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {comparisonPage} from './plan-comparison.page.ts'
 import {itemsOf, omissionsOf, thingsOfItems} from './plan-item.store.ts'
+import {leaversOf, listsOf, staffProblems} from './plan-staff.store.ts'
 import {planOf, readComparison, readPlan} from './read-plan.ts'
 
 // What the forms of an annual plan share.
@@ -191,7 +192,16 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       return {
         ...(await page()),
         returned: returnedNotice(details.inner?.papers ?? [], edition.state === 'draft', t),
-        against: objectionsTo(details, await thingsOfItems(deps.db, details.edition.id), t),
+        against: objectionsTo(
+          details,
+          await thingsOfItems(deps.db, details.edition.id),
+          await leaversOf(
+            deps.db,
+            plan,
+            details.items.map((it) => ({...it, ...listsOf(it)})),
+          ),
+          t,
+        ),
         panels: details.inner?.panels ?? [],
       }
     },
@@ -258,6 +268,9 @@ const itemForm = (deps: Deps) => ({
       },
     }
   },
+  // Only asked, because a plan that was signed on paper may name him. Proposing it is refused.
+  questions: async (plan: LoadedPlan, input: PlanItemValues) =>
+    (await staffProblems(deps.db, plan, [input])).map(({message}) => message),
   check: async (input: Partial<PlanItemValues>, _: LoadedPlan, ctx: Ctx) => [
     ...checkOrder(input),
     ...agencyProblems(await thingOf(ctx, deps, input.auditableId), input.agencyId),

@@ -1,9 +1,11 @@
 // The button 'the first days when all are free' sends the form of a team as a query, and gets it back with the days.
+
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {addYears} from '#thai'
 import {type Ctx, callout, queryOf, readerOf} from '#web'
 import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
+import {daysGone} from '../../fieldwork/team/departure.store.ts'
 import {firstFreeTogether} from './free-days.ts'
 import type {Placeable} from './placeable.ts'
 import {formatSpan} from './schedule.page.ts'
@@ -45,7 +47,7 @@ export async function teamValues(ctx: Ctx, deps: Deps, {unitId, placeables, audi
   const months = {fromDay: monthAround(fromDay).fromDay, toDay}
   const diary = {
     slots: await slotsOfYear(db, ability, unitId, months),
-    leaves: await leavesOf(db, team, months),
+    leaves: [...(await leavesOf(db, team, months)), ...(await daysGone(db, unitId, team, months))],
     calendar: await holidayCalendar(db),
   }
   const days = Math.ceil(personDays / team.length)

@@ -1,9 +1,11 @@
 import {canSome, type Deps} from '#core'
 import {idsOf, notFound} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
 import {engagementYears, unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import type {ScheduleRead} from './schedule.page.ts'
@@ -24,14 +26,19 @@ export async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleRead & {unitName: string}> {
   const {db} = deps
   const {ability, unit, year, span} = await readRequest(ctx, deps)
-  const auditors = await visibleAuditors(db, ability)
+  const posted = await visibleAuditors(db, ability)
+  const storedSlots = await slotsOfYear(db, ability, unit.id, span)
+  const lastDayOf = await lastDays(db, [...idsOf(posted), ...storedSlots.map(({officialId}) => officialId)])
+  const auditors = posted.filter(({id, unitId}) => !isGoneOn(lastDayOf(id, unitId), span.fromDay))
   return {
     unitId: unit.id,
     unitName: unit.name,
     year,
     years: await engagementYears(db, ability, [unit.id]),
     auditors,
-    slots: await slotsOfYear(db, ability, unit.id, span),
+    lastDayOf,
+    storedSlots,
+    slots: (await staffedSlots(db, unit.id, storedSlots, lastDayOf)).filter(({toDay}) => toDay >= span.fromDay),
     leaves: await leavesOf(db, idsOf(auditors), span),
     toPlace: await engagementsToPlace(db, ability, unit.id, year),
     unopened: await unopenedItems(db, unit.id, year),

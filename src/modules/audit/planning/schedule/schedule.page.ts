@@ -1,4 +1,5 @@
 import {can, type Translate, translator} from '#core'
+import {isGoneOn, type LastDayOf} from '#modules/personnel'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, type PageReader} from '#web'
 import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
@@ -21,6 +22,9 @@ export type ScheduleRead = {
   year: number
   years: readonly number[]
   auditors: readonly AuditorRow[]
+  lastDayOf: LastDayOf
+  storedSlots: readonly SlotRow[]
+  /** Without the days after their auditors have left. */
   slots: readonly SlotRow[]
   leaves: readonly Absence[]
   toPlace: readonly ToPlace[]
@@ -47,7 +51,11 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     }),
     ...workTabs('schedule', ability, t),
     years: yearLinks(schedulePath, year, years),
-    notices: [...noticesOf(months, calendar, t), ...holidayNotices(slots, calendar, reader)],
+    notices: [
+      ...noticesOf(months, calendar, t),
+      ...holidayNotices(read.storedSlots, calendar, reader),
+      ...departureNotices(read, reader),
+    ],
     months: months.map((month) => ({
       id: `month-${month.key}`,
       label: t(`audit.month.${month.month}`),
@@ -70,10 +78,22 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
   }
 }
 
+function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleRead, {today, lang, t}: PageReader) {
+  const items = storedSlots
+    .filter((slot) => slot.toDay >= today && !isOver(slot) && isGoneOn(lastDayOf(slot.officialId, unitId), slot.toDay))
+    .map((slot) => ({text: [slot.name, slot.title, formatSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
+  return items.length > 0
+    ? [{tone: 'attention', title: t('auditHandover.lapsed'), text: t('auditHandover.lapsedText'), items}]
+    : []
+}
+
 export type Row = {id: string; name: string; former: boolean; months: MonthOf[]}
 
 /** Auditors in service, then those who left but have slots in the year. */
-export function rowsOf({auditors, slots, leaves, calendar}: ScheduleRead, months: readonly Month[]): Row[] {
+export function rowsOf(
+  {unitId, auditors, slots, leaves, calendar, lastDayOf}: ScheduleRead,
+  months: readonly Month[],
+): Row[] {
   const bySlot = Map.groupBy(slots, ({officialId}) => officialId)
   const byLeave = Map.groupBy(leaves, ({officialId}) => officialId)
   const known = auditors.map((row) => ({id: row.id, name: fullName(row), former: false}))
@@ -82,7 +102,13 @@ export function rowsOf({auditors, slots, leaves, calendar}: ScheduleRead, months
     .map(([id, own]) => ({id, name: own[0]?.name ?? '', former: true}))
   return [...known, ...former].map((row) => ({
     ...row,
-    months: monthsOf(months, bySlot.get(row.id) ?? [], byLeave.get(row.id) ?? [], calendar),
+    months: monthsOf(
+      months,
+      bySlot.get(row.id) ?? [],
+      byLeave.get(row.id) ?? [],
+      calendar,
+      lastDayOf(row.id, auditors.find(({id}) => id === row.id)?.unitId ?? unitId),
+    ),
   }))
 }
 

@@ -1,14 +1,22 @@
 // What the schedule of a year needs besides its slots: the work still to be placed, planned and finished work by
 // quarter, and leave.
+
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {idsOf} from '#lib'
 import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/personnel'
 import type {Day} from '#thai'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
+import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import type {Absence} from './leave.ts'
 import type {Span} from './working-time.ts'
 
 /** States in which there is still work to be done. */
-const working = ['planned', 'notified', 'programme-approved', 'fieldwork'] as const satisfies readonly EngagementState[]
+export const working = [
+  'planned',
+  'notified',
+  'programme-approved',
+  'fieldwork',
+] as const satisfies readonly EngagementState[]
 
 /**
  * Engagements with work still to be done, in one year or in all. Each with the person-days placed so far and its months
@@ -17,10 +25,8 @@ const working = ['planned', 'notified', 'programme-approved', 'fieldwork'] as co
 export async function engagementsToPlace(db: Reader, ability: Ability, unitId: string, fiscalYear: number | null) {
   const rows = await db
     .selectFrom('engagement')
-    .leftJoin('engagementSlot', 'engagementSlot.engagementId', 'engagement.id')
     .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.personDays', 'engagement.planItemId'])
-    .select(({fn}) => fn.sum<number | string | null>('engagementSlot.personDays').as('placed'))
     .select((select) =>
       select
         .selectFrom('planItem')
@@ -34,14 +40,15 @@ export async function engagementsToPlace(db: Reader, ability: Ability, unitId: s
     .where('engagement.state', 'in', working)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .$if(fiscalYear !== null, (query) => query.where('engagement.fiscalYear', '=', fiscalYear ?? 0))
-    .groupBy(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.fiscalYear'])
-    .groupBy(['engagement.personDays', 'engagement.planItemId'])
     .orderBy('engagement.fiscalYear', 'desc')
     .orderBy('engagement.number')
     .execute()
-  return rows.map(({months, placed, ...row}) => ({
+  if (rows.length === 0) return []
+  const stored = await db.selectFrom('engagementSlot').selectAll().where('engagementId', 'in', idsOf(rows)).execute()
+  const slots = Map.groupBy(await staffedSlots(db, unitId, stored), ({engagementId}) => engagementId)
+  return rows.map(({months, ...row}) => ({
     ...row,
-    placed: Number(placed ?? 0),
+    placed: (slots.get(row.id) ?? []).reduce((sum, {personDays}) => sum + personDays, 0),
     months: months ? (JSON.parse(months) as number[]) : [],
   }))
 }

@@ -23,6 +23,7 @@ export function monthsOf(
   slots: readonly SlotRow[],
   leaves: readonly AuditorLeaveTable[],
   calendar: Calendar,
+  lastDay: Day | null = null,
 ): MonthOf[] {
   const shares = slots.map((slot) => ({slot, byMonth: personDaysByMonth(slot, calendar)}))
   return months.map((month) => {
@@ -30,11 +31,12 @@ export function monthsOf(
       const span = overlap(slot, month)
       return span ? [{slot, span, days: byMonth.get(month.key) ?? 0}] : []
     })
+    const served = overlap(month, {...month, toDay: lastDay ?? month.toDay})
     const gone = leaves.flatMap((leave) => {
-      const span = overlap(leave, month)
+      const span = served && overlap(leave, served)
       return span ? [{leave, span}] : []
     })
-    const working = workingDaysIn(month, calendar)
+    const working = served ? workingDaysIn(served, calendar) : 0
     const away = workingDaysInAny(
       gone.map(({span}) => span),
       calendar,

@@ -1,10 +1,13 @@
 // Changes of slots, and the checks that every placing of days passes, whichever form it comes from.
+
 import {assertUnchanged, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
+import {isGoneOn, lastDays, requireStaying} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
-import {type Day, fiscalYearOf} from '#thai'
+import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
 import {engagementFor, openPlanned} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
+import {lastDaysOf} from '../../fieldwork/team/departure.store.ts'
 import {impairmentsOf} from '../../fieldwork/team/impairment.store.ts'
 import {joinTeam} from '../../fieldwork/team/join-team.ts'
 import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -30,10 +33,17 @@ const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
   auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
 
-async function requireInService(tx: Tx, {unitId}: EngagementTable, officialIds: readonly string[]): Promise<void> {
+async function requireInService(
+  tx: Tx,
+  {unitId}: EngagementTable,
+  officialIds: readonly string[],
+  toDay: Day,
+): Promise<void> {
   const auditors = await visibleAuditors(tx.db, tx.ability)
   if (!officialIds.every((id) => auditors.some((row) => row.id === id && row.unitId === unitId)))
     throw invalidField('officialId', 'schedule.problem.notInService')
+  for (const row of auditors.filter(({id}) => officialIds.includes(id)))
+    await requireStaying(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
 }
 
 /** What holds for the whole team is said once. */
@@ -147,7 +157,7 @@ export async function placeTeam(
   {what, accept, reason, unmerged, fromDay, toDay, personDays}: Omit<Placing, 'officialId'> & Options & {what: string},
 ): Promise<string> {
   const engagement = await engagementFor(tx, await engagementToPlace(tx, what), 'lead', null)
-  await requireInService(tx, engagement, officialIds)
+  await requireInService(tx, engagement, officialIds, toDay)
   const shares = spread(
     personDays,
     officialIds.map(() => 1),
@@ -174,7 +184,7 @@ export async function moveSlot(
   const {row, engagement} = await slotFor(tx, id, version)
   // The slot of somebody who has left the unit or is barred by now can still be ended.
   const assigns = !isCutShort(row, slot)
-  if (assigns) await requireInService(tx, engagement, [slot.officialId])
+  if (assigns) await requireInService(tx, engagement, [slot.officialId], slot.toDay)
   const moves = [{row, slot}, ...(alone ? [] : await followersOf(tx, engagement, row, slot))]
   const team = moves.map((each) => each.slot)
   const checked = await checkPlacings(
@@ -204,7 +214,7 @@ export async function moveSlot(
 /** An agency that was notified expects one team, so its days from this slot on move together. Days worked stay. */
 async function followersOf(
   tx: Tx,
-  {id, notifiedOn, startedOn}: EngagementTable,
+  {id, unitId, notifiedOn, startedOn}: EngagementTable,
   moved: EngagementSlotTable,
   to: Placing,
 ) {
@@ -213,10 +223,17 @@ async function followersOf(
   if (notifiedOn === null || !isShifted || moved.officialId !== to.officialId) return []
   const calendar = await holidayCalendar(tx.db)
   const team = (await teamFrom(tx.db, id, tx.today)).map(({officialId}) => officialId)
+  const lastDayOf = await lastDays(tx.db, team)
   return (await slotsOf(tx.db, id)).flatMap((row) => {
     const {officialId, personDays} = row
     const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < tx.today)
-    if (row.id === moved.id || stays || !team.includes(officialId)) return []
+    if (
+      row.id === moved.id ||
+      stays ||
+      !team.includes(officialId) ||
+      isGoneOn(lastDayOf(officialId, unitId), row.fromDay)
+    )
+      return []
     return {row, slot: {officialId, personDays, ...followingDays(row, moved, to, calendar)}}
   })
 }
@@ -258,6 +275,32 @@ export async function removeSlot(tx: Tx, id: string, version: number): Promise<s
   const {row, engagement} = await slotFor(tx, id, version)
   await slots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await nameOf(tx, row)})
   return scheduleOf(fiscalYearOf(row.fromDay))
+}
+
+/** Takes the days from a day on out of a slot. @returns them */
+export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: Day) {
+  const {row, engagement} = await slotFor(tx, id, version)
+  if (day <= row.fromDay || row.personDays < 2) {
+    await removeSlot(tx, id, version)
+    return {fromDay: day < row.fromDay ? row.fromDay : day, toDay: row.toDay, personDays: row.personDays}
+  }
+  const calendar = await holidayCalendar(tx.db)
+  const [first, rest] = splitAt(row, day, calendar)
+  await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-moved', {
+    unitId: engagement.unitId,
+    after: await nameOf(tx, row),
+  })
+  return rest
+}
+
+/** Takes out the days after their auditors have left, so that they are not handed over once others have replaced them. */
+export async function endUnstaffedSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
+  const all = await slotsOf(tx.db, engagementId)
+  const lastDayOf = await lastDaysOf(tx.db, all)
+  for (const slot of all) {
+    const lastDay = lastDayOf(slot.officialId, unitId)
+    if (lastDay && lastDay < slot.toDay) await endSlot(tx, slot, addDays(lastDay, 1))
+  }
 }
 
 async function slotFor(tx: Tx, id: string, version: number) {

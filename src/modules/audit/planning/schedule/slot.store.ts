@@ -2,6 +2,7 @@ import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} fr
 import {addDays, addMonths, type Day, fullName} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
+import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import type {Span} from './working-time.ts'
 
 export const slots = withEvents('engagementSlot', {
@@ -69,14 +70,14 @@ export async function ownSlots(db: Reader, ability: Ability, officialId: string,
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagementSlot')
     .select(['engagement.kind', 'engagement.state', 'engagement.fiscalYear', 'engagement.notifiedOn'])
-    .select('engagement.version as engagementVersion')
+    .select(['engagement.version as engagementVersion', 'engagement.unitId'])
     .select(agencyColumns)
     .where('engagementSlot.officialId', '=', officialId)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
     .execute()
-  return rows.map(withAgency)
+  return rows[0] ? staffedSlots(db, rows[0].unitId, rows.map(withAgency)) : []
 }
 
 /** Locks the auditor. Otherwise two people who plan at the same time would both find him free. */
@@ -91,6 +92,9 @@ export const slotsOf = (db: Reader, engagementId: string) =>
     .orderBy('fromDay')
     .orderBy('id')
     .execute()
+
+export const staffedSlotsOf = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
+  staffedSlots(db, unitId, await slotsOf(db, id))
 
 /** The auditor's slots in a period. */
 export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span) =>

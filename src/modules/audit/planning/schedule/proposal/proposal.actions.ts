@@ -2,7 +2,7 @@ import {hash} from 'node:crypto'
 import {type Tx, translator} from '#core'
 import {conflict, invalid, invalidField, Refusal} from '#lib'
 import {fiscalYearOf} from '#thai'
-import {engagementToPlace, moveSlot, placeSlot, removeSlot} from '../slot.actions.ts'
+import {endUnstaffedSlots, engagementToPlace, moveSlot, placeSlot, removeSlot} from '../slot.actions.ts'
 import {slots} from '../slot.store.ts'
 import {type WarningKind, warningKinds} from '../slot.ts'
 import type {Item} from './proposal.ts'
@@ -61,7 +61,9 @@ async function saveCut(tx: Tx, {slot: {id, what, version}, remains: [first, ...r
 }
 
 async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: boolean) {
-  const what = `engagement.${await engagementToPlace(tx, work.what)}`
+  const id = await engagementToPlace(tx, work.what)
+  const what = `engagement.${id}`
+  await endUnstaffedSlots(tx, id, work.unitId)
   for (const slot of additions) {
     // A slot that is left unticked on somebody's leave still counts against his month.
     const accept: WarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']

@@ -1,7 +1,9 @@
 // Gathers what a proposal is made from, above all who is independent of which work.
+
 import type {Ability, Deps} from '#core'
 import {tiedTo} from '#services/interests'
 import {addYears, type Day} from '#thai'
+import {daysGone, staffedSlots} from '../../../fieldwork/team/departure.store.ts'
 import {impairmentRecords} from '../../../fieldwork/team/impairment.store.ts'
 import {findImpairments, type Impairment, type ImpairmentRecords} from '../../../fieldwork/team/impairment.ts'
 import {unitsConcerned} from '../../../fieldwork/team/units-concerned.ts'
@@ -38,7 +40,7 @@ export async function readSituation(
   const concerned = new Map(rows.map((row) => [row, unitsConcerned(recordsOf(row).units, row, around.fromDay, toDay)]))
   const advises = (advice: WorkRow, audit: WorkRow) =>
     advice.kind === 'consulting' && audit.kind !== 'consulting' && concerned.get(audit)?.has(advice.agencyId)
-  const slots = await slotsOfYear(db, ability, unitId, around)
+  const slots = await staffedSlots(db, unitId, await slotsOfYear(db, ability, unitId, around))
   return {
     works: rows.map((row) => ({
       ...row,
@@ -49,7 +51,7 @@ export async function readSituation(
     })),
     auditors,
     slots: slots.map((slot) => ({...slot, what: `engagement.${slot.engagementId}`})),
-    leaves: await leavesOf(db, auditors, around),
+    leaves: [...(await leavesOf(db, auditors, around)), ...(await daysGone(db, unitId, auditors, around))],
     calendar,
     span: {fromDay: [fromDay, today, anewFrom ?? today].reduce((a, b) => (a > b ? a : b)), toDay},
     isAnew: anewFrom !== null,

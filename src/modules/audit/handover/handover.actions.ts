@@ -1,0 +1,95 @@
+// Passes an auditor's work on, by the actions of its own forms.
+
+import type {Tx} from '#core'
+import {conflict, invalid} from '#lib'
+import type {Passing} from '#services/handover'
+import {addDays} from '#thai'
+import {engagementFor, openPlanned} from '../fieldwork/engagement/engagement.actions.ts'
+import {changeProcedure} from '../fieldwork/programme/procedure.actions.ts'
+import {procedures} from '../fieldwork/programme/procedure.store.ts'
+import {labelsOf} from '../fieldwork/programme/procedure.ts'
+import {endDeparted} from '../fieldwork/team/join-team.ts'
+import {assignMember, changeLead, ensureMember, removeMember} from '../fieldwork/team/team.actions.ts'
+import {members} from '../fieldwork/team/team.store.ts'
+import {handOver} from '../follow-up/tort/tort.actions.ts'
+import {changeItem} from '../planning/plan/annual-audit-plan.actions.ts'
+import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
+import {items} from '../planning/plan/plan-item.store.ts'
+import {listsOf, staffProblems} from '../planning/plan/plan-staff.store.ts'
+import {endSlot, placeSlot} from '../planning/schedule/slot.actions.ts'
+import {slots, teamFrom} from '../planning/schedule/slot.store.ts'
+import {draftItemsOf, plannedItemsOf, proceduresOf, slotsFrom, tortsInChargeOf} from './handover.store.ts'
+
+/** @throws Refusal conflict: it is finished, or somebody else's by now */
+function stillHis<R extends {id: string}>(rows: readonly R[], id: string): R {
+  const row = rows.find((each) => each.id === id)
+  if (!row) throw conflict('refusal.changed')
+  return row
+}
+
+/** `id` is the engagement's. */
+export async function passPlace(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
+  const engagement = await engagementFor(tx, id, 'lead', null)
+  const places = async () => (await teamFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
+  const before = await places()
+  if (before.length === 0) throw conflict('refusal.changed')
+  const lead = before.find(({role, toDay}) => role === 'lead' && toDay === null)
+  if (lead && !to) throw conflict('team.problem.leadNeeded')
+  await endDeparted(tx, engagement, addDays(day, -1), before)
+  for (const place of await places()) {
+    const event = {unitId: engagement.unitId, before: {auditor: from.name}, reason}
+    // he may have worked on the day he joined, but not in a place that has yet to begin
+    const toDay = place.fromDay < day ? addDays(day, -1) : place.fromDay
+    if (place.fromDay >= day && place.fromDay > tx.today) await members.remove(tx, place, 'member-withdrawn', event)
+    else await removeMember(tx, id, place.id, {toDay, reason, version: place.version})
+  }
+  if (!to) return
+  const place = await ensureMember(tx, id, to.officialId, day)
+  if (lead) await changeLead(tx, id, place.id, place, [day, place.fromDay, lead.fromDay].sort().at(-1))
+}
+
+/** What speaks against the days themselves stood in the schedule before. The successor's own clashes refuse them. */
+export async function passSlot(tx: Tx, {id, from, to, day, reason}: Passing): Promise<void> {
+  stillHis(await slotsFrom(tx.db, from.officialId, day), id)
+  const slot = await slots.locked(tx, id, null)
+  const rest = await endSlot(tx, slot, day)
+  if (!to) return
+  await ensureMember(tx, slot.engagementId, to.officialId, day)
+  await placeSlot(tx, {
+    ...rest,
+    what: `engagement.${slot.engagementId}`,
+    officialId: to.officialId,
+    accept: ['outsideMonths', 'afterLastDay', 'tooManyDays'],
+    reason: slot.reason ?? reason,
+  })
+}
+
+export async function passProcedure(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
+  const {engagementId} = stillHis(await proceduresOf(tx.db, from.officialId), id)
+  const {officialId} = await ensureMember(tx, engagementId, to!.officialId, day > tx.today ? day : tx.today)
+  const row = await procedures.locked(tx, id, null)
+  await changeProcedure(tx, engagementId, id, {...labelsOf(row), officialId, dueOn: row.dueOn, version: row.version})
+}
+
+export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
+  const plan = stillHis(await draftItemsOf(tx.db, from.officialId, day), id)
+  const item = await items.locked(tx, id, null)
+  const {months, auditors: before} = listsOf(item)
+  const auditors = [...new Set(before.map((each) => (each === from.officialId ? to!.officialId : each)))]
+  await changeItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
+  const problems = await staffProblems(tx.db, plan, [{months, auditors: [to!.officialId]}])
+  if (problems.length > 0) throw invalid(problems)
+}
+
+/** The approved plan stays as it was signed. Its audit is opened, with the successor on the team. */
+export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
+  const item = stillHis(await plannedItemsOf(tx.db, from.officialId, day), id)
+  const role = listsOf(item).auditors[0] === from.officialId ? 'lead' : 'member'
+  const engagementId = item.engagementId ?? (await openPlanned(tx, item.lineageId))
+  await assignMember(tx, engagementId, {officialId: to!.officialId, role, fromDay: day})
+}
+
+export async function passTort(tx: Tx, {id, from, to, reason}: Passing): Promise<void> {
+  const {findingId, version} = stillHis(await tortsInChargeOf(tx.db, from.officialId), id)
+  await handOver(tx, findingId, {auditorId: to!.officialId, reason, version})
+}

@@ -1,0 +1,89 @@
+// What rests with an auditor. Nothing here checks a permission.
+import type {Reader} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
+import {working} from '../planning/schedule/schedule.store.ts'
+import {unfinishedProcedures} from '../tasks/tasks.store.ts'
+
+const columns = ['engagement.id as engagementId', 'engagement.unitId', 'engagement.title'] as const
+
+const underWay = (db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .select(columns)
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .orderBy('engagement.id')
+
+/** A place that was ended on its first day is over too. */
+export const placesFrom = (db: Reader, officialId: string, day: Day) =>
+  underWay(db)
+    .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
+    .select('member.role')
+    .where('member.officialId', '=', officialId)
+    .where((eb) =>
+      eb.or([eb('toDay', 'is', null), eb.and([eb('toDay', '>=', day), eb('toDay', '>', eb.ref('fromDay'))])]),
+    )
+    .execute()
+
+export const slotsFrom = (db: Reader, officialId: string, day: Day) =>
+  underWay(db)
+    .innerJoin('engagementSlot as slot', 'slot.engagementId', 'engagement.id')
+    .select(['slot.id', 'slot.fromDay', 'slot.toDay'])
+    .where('engagement.state', 'in', working)
+    .where('slot.officialId', '=', officialId)
+    .where('slot.toDay', '>=', day)
+    .orderBy('slot.fromDay')
+    .execute()
+
+export const proceduresOf = (db: Reader, officialId: string) =>
+  unfinishedProcedures(db)
+    .select([...columns, 'auditProcedure.id', 'subject'])
+    .where('auditProcedure.officialId', '=', officialId)
+    .orderBy('engagement.id')
+    .orderBy('position')
+    .execute()
+
+export const peerReviewsFrom = (db: Reader, accountId: string, day: Day) =>
+  underWay(db)
+    .innerJoin('engagementPeer as peer', 'peer.engagementId', 'engagement.id')
+    .select('peer.id')
+    .where('peer.accountId', '=', accountId)
+    .where('peer.reason', 'is', null)
+    .where((eb) => eb.or([eb('toDay', 'is', null), eb('toDay', '>=', day)]))
+    .execute()
+
+export const tortsInChargeOf = (db: Reader, officialId: string) =>
+  db
+    .selectFrom('tortCase')
+    .innerJoin('finding', 'finding.id', 'tortCase.findingId')
+    .selectAll('tortCase')
+    .select('finding.title')
+    .where('tortCase.auditorId', '=', officialId)
+    .where('tortCase.closedOn', 'is', null)
+    .orderBy('tortCase.id')
+    .execute()
+
+const itemsNaming = (db: Reader, officialId: string, day: Day) =>
+  db
+    .selectFrom('annualAuditPlan as plan')
+    .innerJoin('planEdition as edition', 'edition.planId', 'plan.id')
+    .innerJoin('planItem as item', 'item.editionId', 'edition.id')
+    .select(['item.id', 'item.lineageId', 'item.what', 'item.months', 'item.auditors'])
+    .select(['edition.planId', 'plan.unitId', 'plan.fiscalYear'])
+    .where('plan.fiscalYear', '>=', fiscalYearOf(day))
+    .where('item.auditors', 'like', `%"${officialId}"%`)
+    .orderBy('plan.fiscalYear')
+    .orderBy('item.position')
+
+export const draftItemsOf = (db: Reader, officialId: string, day: Day) =>
+  itemsNaming(db, officialId, day).where('edition.state', '=', 'draft').execute()
+
+/** Items of the plan in force that have no team yet, and were not cancelled. */
+export const plannedItemsOf = (db: Reader, officialId: string, day: Day) =>
+  itemsNaming(db, officialId, day)
+    .leftJoin('engagement', 'engagement.planItemId', 'item.lineageId')
+    .leftJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
+    .select('engagement.id as engagementId')
+    .where('edition.state', '=', 'approved')
+    .where('member.id', 'is', null)
+    .where((eb) => eb.or([eb('engagement.id', 'is', null), eb('engagement.state', '=', 'planned')]))
+    .execute()

@@ -1,0 +1,180 @@
+import test, {type ExecutionContext} from 'ava'
+import {Refusal} from '#lib'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {approvedItem, blocksOf} from '../../support/audit/engagements.ts'
+import {procedure} from '../../support/audit/programmes.ts'
+import {
+  accepting,
+  placing,
+  proposalYear,
+  relativeAt,
+  scheduleYear,
+  slotsShown,
+  toPlace,
+} from '../../support/audit/schedule.ts'
+import {fieldwork} from '../../support/audit/working-papers.ts'
+import {ordered, restingWith, retires} from '../../support/personnel/leaving.ts'
+import {asShown, correct} from '../../support/personnel/official-form.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+
+const textOf = async (who: Staff, path: string) => (await who.client.get(path)).text
+const reassign = /มอบหมายงานของผู้ตรวจสอบที่พ้นจากหน่วย/
+
+/** The second auditor leads an audit, with 20 days from 1 to 26 November 2570 and a procedure. A third is free. */
+async function office(t: ExecutionContext) {
+  const made = await toPlace(t)
+  const {deps, unit, staff, chief, other, agency, engagement, place} = made
+  const thirdId = await officialIn(deps, unit, {firstName: 'สาม'})
+  const third = await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
+  const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
+  await place(other, {fromDay: '1/11/2570', toDay: '26/11/2570', personDays: '20'})
+  await send(t, chief, `${engagement}/programme/procedures`, procedure({officialId: other, dueOn: '26/11/2570'}))
+  const transfer = (effectiveOn: string) =>
+    ordered(t, deps, hr, {kind: 'relocate', effectiveOn}, {officialId: other, toUnitId: agency})
+  const rowOf = async (id: string) => (await read(chief, scheduleYear)).items.find((row: {id: string}) => row.id === id)
+  async function notify(more: Record<string, string> = {}) {
+    const {form} = await read(chief, `${engagement}/preparation`)
+    await send(t, chief, `${engagement}/preparation`, {...asShown(form), scope: 'ทั้งปี', letter: 'มห 1/1', ...more})
+    return (await read(chief, `${engagement}/notice/print`)).team
+  }
+  return {...made, third, thirdId, hr, transfer, rowOf, notify}
+}
+
+test('days after an ordered transfer are neither scheduled nor capacity, until the order is cancelled', async (t) => {
+  const {deps, hr, chief, other, what, place, engagement, transfer, rowOf} = await office(t)
+  const order = await transfer('15/11/2570')
+  t.like(await rowOf(other), {taken: 10, months: {1: {working: 10, left: 0}, 2: {working: 0, left: 0}}})
+  t.like((await read(chief, scheduleYear)).unplaced, [{left: 20}])
+  t.regex(await textOf(chief, scheduleYear), /มีวันที่จัดไว้หลังวันที่ผู้ตรวจสอบพ้นจากหน่วย/)
+  t.notRegex(await textOf(chief, `${engagement}/programme/print`), /นายสอง/)
+  const december = {fromDay: '13/12/2570', toDay: '17/12/2570', personDays: '5'}
+  t.regex(
+    problemsOf((await chief.client.post('/audit/schedule/slots', placing(what, other, december))).text),
+    /ถึงวันที่ 14/,
+  )
+  const assign = (dueOn: string) =>
+    chief.client.post(`${engagement}/programme/procedures`, procedure({officialId: other, dueOn}))
+  t.is((await assign('15/11/2570')).status, 422)
+  t.is((await assign('14/11/2570')).status, 303)
+  await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn: '15/11/2570'})
+  t.like(await rowOf(other), {taken: 20})
+  await place(other, december)
+})
+
+test('a notice does not name somebody who leaves before the audit, and needs a lead who stays', async (t) => {
+  const {chief, thirdId, engagement, transfer, notify} = await office(t)
+  await transfer('1/10/2570')
+  t.regex((await blocksOf(chief, engagement)).join(), /หัวหน้าคณะจะพ้นหน้าที่/)
+  t.deepEqual(await notify({team: thirdId, leadId: thirdId, fromDay: '8/11/2570', toDay: '12/11/2570'}), [
+    'นายสาม ใจดี (หัวหน้าคณะ)',
+  ])
+  t.notRegex(await textOf(chief, `${engagement}/plan/print`), /นายสอง/)
+  t.is((await read(chief, `${engagement}/notice/print`)).opening.includes('ระหว่างวันที่ 8 พฤศจิกายน'), true)
+})
+
+test('a proposal gives the days of somebody who retires to others', async (t) => {
+  const {deps, chief, auditor, other, rowOf} = await office(t)
+  await retires(deps, auditor, '2027-11-15')
+  await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
+  t.like(await rowOf(other), {taken: 10})
+  t.deepEqual((await read(chief, scheduleYear)).unplaced, [])
+  t.notRegex(await textOf(chief, scheduleYear), /มีวันที่จัดไว้หลัง/)
+})
+
+test('the work of somebody who has left waits for the head of the unit, until it is handed over', async (t) => {
+  const {deps, chief, auditor, third, engagement, transfer} = await office(t)
+  t.notRegex(await textOf(chief, '/'), reassign)
+  await transfer('15/1/2570')
+  t.regex(await textOf(chief, '/'), reassign)
+  t.deepEqual(await slotsShown(chief), [])
+  t.like((await read(chief, `${engagement}/team`)).members, [{toDay: '2027-01-14'}])
+  const his = await restingWith(deps, 'audit', auditor)
+  await his.passAll(chief, third)
+  t.deepEqual(await his.rows(), [])
+  t.notRegex(await textOf(chief, '/'), reassign)
+  t.regex(await textOf(third, '/'), /การจัดซื้อจัดจ้าง/)
+})
+
+test('another lead can be assigned after a file was corrected to say that the lead has left', async (t) => {
+  const {hr, chief, other, thirdId, engagement} = await office(t)
+  const assign = () =>
+    chief.client.post(`${engagement}/team/members`, {officialId: thirdId, role: 'lead', fromDay: '15/1/2570'})
+  t.is((await assign()).status, 422)
+  t.is(
+    (await correct(hr, other, {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'})).status,
+    303,
+  )
+  t.is((await assign()).status, 303)
+})
+
+test('lead, days and procedures pass from a day, and the days before it stay his', async (t) => {
+  const {deps, chief, auditor, third, thirdId, other, rowOf, notify} = await office(t)
+  const his = await restingWith(deps, 'audit', auditor, '2027-11-15')
+  const rows = await his.rows()
+  t.deepEqual(
+    rows.map(({kind}) => kind),
+    ['auditTeam', 'auditDays', 'auditProcedure'],
+  )
+  for (const {href, mayPass, mayRead} of rows) {
+    t.is((await chief.client.get(href)).status, 200)
+    t.deepEqual(
+      [mayPass(chief.caller.ability), mayPass(third.caller.ability), mayRead(third.caller.ability)],
+      [true, false, true],
+    )
+  }
+  await t.throwsAsync(his.passAll(third, third), {message: /forbidden/})
+  await t.throwsAsync(his.passAll(chief, null), {message: /leadNeeded/})
+  await his.passAll(chief, third)
+  t.deepEqual(await his.rows(), [])
+  t.like([await rowOf(other), await rowOf(thirdId)], [{taken: 10}, {taken: 10}])
+  t.deepEqual(await notify(), ['นายสอง ใจดี (หัวหน้าคณะ) ถึงวันที่ 14 พฤศจิกายน พ.ศ. 2570', 'นายสาม ใจดี (หัวหน้าคณะ)'])
+})
+
+test('a successor who is busy or not independent is refused', async (t) => {
+  const {deps, chief, auditor, third, thirdId, agency, special} = await office(t)
+  const his = await restingWith(deps, 'audit', auditor, '2027-10-01')
+  const why = async () =>
+    (await t.throwsAsync(his.passAll(chief, third), {instanceOf: Refusal})).problems[0]?.message.key
+  await send(t, chief, '/audit/schedule/slots', placing(await special('งานอื่น'), thirdId))
+  t.is(await why(), 'schedule.warning.engagement')
+  await send(t, third, `/audit/auditors/${thirdId}/kin`, relativeAt(agency))
+  t.is(await why(), 'team.problem.barred')
+  await his.passAll(chief, chief)
+})
+
+test('a draft plan that names somebody who retires before his item is not proposed until the item has passed', async (t) => {
+  const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
+  await send(t, chief, `${plan}/items`, item({agency, auditors}))
+  await retires(deps, auditor, '2027-10-01')
+  t.regex(await textOf(chief, `${plan}/proposal`), /เริ่มหลังวันที่ นายสอง/)
+  t.is((await chief.client.post(`${plan}/proposal`, {route: 'governor', note: ''})).status, 409)
+  await (await restingWith(deps, 'audit', auditor, '2027-10-01')).passAll(chief, chief)
+  t.notRegex(await textOf(chief, await propose()), /นายสอง/)
+})
+
+test('an audit of the approved plan is opened for the successor, and the plan stays as it was signed', async (t) => {
+  const {deps, chief, auditor, plan} = await approvedItem(t)
+  const his = await restingWith(deps, 'audit', auditor)
+  t.true((await his.rows())[0]?.mayPass(chief.caller.ability))
+  await his.passAll(chief, chief)
+  t.deepEqual(await his.rows(), [])
+  const [{href}] = (await read(chief, '/audit/engagements?year=2571')).items
+  t.like((await read(chief, `${href}/team`)).members, [{name: 'นายหนึ่ง ใจดี'}])
+  t.regex(await textOf(chief, plan), /นายสอง/)
+})
+
+test('a review note on the paper of somebody who has left waits for the rest of the team', async (t) => {
+  const {deps, unit, staff, chief, auditor, engagementId, paper} = await fieldwork(t)
+  const officialId = await officialIn(deps, unit)
+  const third = await staff('auditor', 'ผู้รับมอบ', {officialId})
+  await send(t, chief, `/audit/engagements/${engagementId}/team/members`, {
+    officialId,
+    role: 'member',
+    fromDay: '15/1/2570',
+  })
+  await send(t, chief, `${await paper()}/notes`, {note: 'ขาดหลักฐาน'})
+  t.notRegex(await textOf(third, '/'), /#note-/)
+  await retires(deps, auditor, '2027-01-15')
+  t.regex(await textOf(third, '/'), /#note-/)
+})
