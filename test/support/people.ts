@@ -76,7 +76,12 @@ async function grant(deps: Deps, accountId: string, roles: Role[], unitId: strin
     .execute()
 }
 
-async function callerFor(deps: Deps, accountId: string, name: string, officialId: string | null): Promise<Caller> {
+export async function callerFor(
+  deps: Deps,
+  accountId: string,
+  name: string,
+  officialId: string | null,
+): Promise<Caller> {
   const actor = await actorOn(deps.db, {id: accountId, name, officialId}, deps.clock.today())
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }

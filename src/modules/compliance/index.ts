@@ -87,6 +87,7 @@ export const compliance: Module = {
       async () => (await import('./calendar-duty/tasks.ts')).dutyTasks,
     ),
   ],
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   overview: lazy(async () => (await import('./cards.ts')).overview),
   jobs: {
     [checkJob]: lazy(async () => (await import('./jobs.ts')).checkChanged),

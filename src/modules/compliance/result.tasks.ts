@@ -3,8 +3,8 @@ import {accountById} from '#services/accounts'
 import type {ReadTasks, Task} from '#services/tasks'
 import {withQuery} from '#web'
 import {exceptionTasks} from './follow-up/exception-list.ts'
-import {assignedTo, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
-import {holdsOn} from './follow-up/follow-up.ts'
+import {assignedTo, leftBehind, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
+import {holdsOn, mayDirect} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import {readingOf, resultItem} from './reading.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
@@ -34,11 +34,16 @@ export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
   return [...counted, ...(await exceptionTasks(deps, ability))]
 }
 
-/** An assignment waits until it is done. It rests while an exception holds, and comes back when that ends. */
+/**
+ * An assignment waits until it is done. It rests while an exception holds, and comes back when that ends. When its
+ * assignee has left, it waits for those who keep the record.
+ */
 export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
   const {db} = deps
   const today = deps.clock.today()
-  const assigned = await withProgress(db, await assignedTo(db, actor.accountId))
+  const others = onlyWatches(actor) ? [] : await leftBehind(db, {today})
+  const toReassign = others.filter((followUp) => mayDirect(deps.modules, ability, followUp))
+  const assigned = await withProgress(db, [...(await assignedTo(db, actor.accountId)), ...toReassign])
   const open = assigned.filter(({settledOn, exceptions}) => !settledOn && !exceptions.some((it) => holdsOn(it, today)))
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
@@ -48,8 +53,9 @@ export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
   const found = (await resultsOf(db, idsOf(open)).where(visible).execute()).map(async (row): Promise<Task> => {
     const followUp = open.find(({id}) => id === row.followUpId)
     const {href, rule, dueOn, nextOn} = resultItem(reading, {...row, unitName: null})
+    const own = row.outcome === 'breached' ? 'mend' : 'prevent'
     return {
-      label: {key: `resultFollowUp.task.${row.outcome === 'breached' ? 'mend' : 'prevent'}`},
+      label: {key: `resultFollowUp.task.${followUp?.assigneeId === actor.accountId ? own : 'reassign'}`},
       about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: rule.title}},
       href,
       dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),

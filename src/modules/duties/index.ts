@@ -54,6 +54,7 @@ export const duties: Module = {
     ...ethicsRecords,
     ...openness.records,
   },
+  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   portal: openness.portal,
   calendar: {
     deadline(task) {

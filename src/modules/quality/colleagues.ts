@@ -1,7 +1,9 @@
 // The people of an audit unit, who can be made responsible for its tasks.
 
-import type {Reader} from '#core'
+import type {Reader, Tx} from '#core'
+import {invalidField} from '#lib'
 import {auditorsToJudge, staffOf} from '#modules/audit'
+import {requireStaying} from '#modules/personnel'
 import type {Day} from '#thai'
 import {fullName} from '#thai'
 
@@ -14,6 +16,14 @@ type Colleague = {id: string; name: string}
 export async function colleaguesOf(db: Reader, unitId: string): Promise<Colleague[]> {
   const rows = await auditorsToJudge(db, {after: null, limit: most})
   return rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)}))
+}
+
+/** `dueOn` is null for what is done. @throws Refusal invalid at `ownerId`: not of the unit, or gone when it is due */
+export async function ownerNameOf(tx: Tx, unitId: string, officialId: string, dueOn: Day | null): Promise<string> {
+  const owner = (await colleaguesOf(tx.db, unitId)).find(({id}) => id === officialId)
+  if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
+  if (dueOn) await requireStaying(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
+  return owner.name
 }
 
 export const colleagueOptions = async (db: Reader, unitId: string) =>

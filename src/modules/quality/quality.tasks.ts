@@ -25,7 +25,7 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     stepsDue(db, works, addMonths(today, 1)),
     awaitingHead(db, headed),
     countToAnswer(db, works),
-    countUnplannedActions(db, headed),
+    countUnplannedActions(db, headed, today),
     countLateActions(db, works, today),
   ])
   return [

@@ -1,5 +1,9 @@
 import {can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
+import {assessmentPath} from './assessment/assessment.ts'
+import {assessedBy} from './assessor/selection.store.ts'
+import {openStepsOf} from './cycle/cycle.store.ts'
+import {passStep} from './cycle/cycle-step.actions.ts'
 import {passAction} from './improvement/improvement.actions.ts'
 import {openActionsOf} from './improvement/improvement.store.ts'
 import {improvementPath} from './improvement/improvement.ts'
@@ -18,4 +22,33 @@ const improvement: ResponsibilityKind = {
   pass: (tx, {id, to}) => passAction(tx, id, to!.officialId),
 }
 
-export const responsibilities = {improvement}
+const cycleStep: ResponsibilityKind = {
+  label: 'quality.handover.steps',
+  columns: ['cycle_step.owner_id'],
+  mayLapse: true,
+  of: async (db, {officialId}) =>
+    (await openStepsOf(db, officialId)).map(({id, name, assessmentId, unitId}) => ({
+      id,
+      label: name,
+      href: assessmentPath(assessmentId),
+      mayRead: (ability) => can(ability, 'read', 'QualityAssessment', {id: assessmentId, unitId}),
+      mayPass: (ability) => can(ability, 'prepare', 'QualityAssessment', {id: assessmentId, unitId}),
+    })),
+  pass: (tx, {id, to}) => passStep(tx, id, to?.officialId ?? null),
+}
+
+/** Another assessor needs his qualifications and his declaration, so he is chosen on the assessment's page. */
+const qualityAssessor: ResponsibilityKind = {
+  label: 'quality.handover.assessor',
+  columns: ['assessment_assessor.account_id'],
+  of: async (db, {accountId}, day, t) =>
+    (await assessedBy(db, accountId ?? '', day)).map((row) => ({
+      id: row.id,
+      label: `${t('quality.handover.assessor')} · ${row.fiscalYear}`,
+      href: assessmentPath(row.id),
+      mayRead: (ability) => can(ability, 'read', 'QualityAssessment', row),
+      mayPass: (ability) => can(ability, 'edit', 'QualityAssessment', row),
+    })),
+}
+
+export const responsibilities = {improvement, cycleStep, qualityAssessor}

@@ -11,8 +11,9 @@ import {parseSheet} from '../../support/formats/sheet.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
-import {person} from '../../support/people.ts'
+import {callerFor, person} from '../../support/people.ts'
 import {compared} from '../../support/personnel/comparison.ts'
+import {restingWith} from '../../support/personnel/leaving.ts'
 import {tablesWith} from '../../support/privacy/remains.ts'
 import {samples} from '../../support/services/files.ts'
 import {changedPages, pagesOf} from '../../support/traces.ts'
@@ -316,4 +317,21 @@ test('an exception is not approved after its end', async (t) => {
   const {deps, head, governor, path, decide} = await office(t)
   await head.post(`${path}/exception`, grounds)
   t.is((await decide((await serve(t, onDay(deps, '2027-02-16'))).as(governor.cookie), 'approve')).status, 409)
+})
+
+test('a result whose assignee has left waits for its keepers, and passes only to somebody who may know of it', async (t) => {
+  const {deps, head, officer, colleague, path} = await office(t)
+  await head.post(`${path}/assignment`, {assigneeId: officer.accountId, assignedOn})
+  t.false(await isOnToday(head, path))
+  const acting = async (who: typeof head) => ({caller: await callerFor(deps, who.accountId, who.name, who.officialId)})
+  const leaver = await acting(officer)
+  await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', officer.accountId).execute()
+  t.true(await isOnToday(head, path))
+  const his = await restingWith(deps, 'compliance', leaver)
+  const keeper = await acting(head)
+  t.true((await his.rows())[0]?.mayPass(keeper.caller.ability))
+  await t.throwsAsync(his.passAll(keeper, await acting(await colleague('ไม่มี หน้าที่'))), {message: /invalid/})
+  const successor = await colleague('รับ มอบ', ['hr-officer'])
+  await his.passAll(keeper, await acting(successor))
+  t.deepEqual([await isOnToday(head, path), await isOnToday(successor, path)], [false, true])
 })

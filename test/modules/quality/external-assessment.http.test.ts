@@ -2,6 +2,7 @@ import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {read, send, takenNote} from '../../support/audit/audit-plans.ts'
 import {past} from '../../support/audit/findings.ts'
+import {restingWith} from '../../support/personnel/leaving.ts'
 import {conclude, practice, score} from '../../support/quality/assessments.ts'
 import {assessed, external, externals} from '../../support/quality/quality.ts'
 
@@ -262,4 +263,17 @@ test('the unit adds a step of its own to an assessment', async (t) => {
   const assessment = await send(t, chief, externals, external())
   await send(t, chief, `${assessment}/steps`, {name: 'จองห้องประชุม', dueOn: '31/3/2570', version: '0'})
   t.regex((await chief.client.get(assessment)).text, /จองห้องประชุม/)
+})
+
+test('open steps pass to a successor, and those that are done stay with their owner', async (t) => {
+  const {deps, chief, auditor} = await auditOffice(t)
+  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general', dueOn: '30/6/2571'}))
+  const {steps} = await read(chief, assessment)
+  const step = {name: 'เตรียมเอกสาร', dueOn: '1/2/2570', ownerId: auditor.caller.actor.officialId ?? '', version: '1'}
+  await send(t, chief, steps[0].href, {...step, doneOn: '15/1/2570'})
+  await send(t, chief, steps[1].href, step)
+  const his = await restingWith(deps, 'quality', auditor)
+  t.true((await his.rows())[0]?.mayPass(chief.caller.ability))
+  await his.passAll(chief, chief)
+  t.like((await read(chief, assessment)).steps, [{owner: 'นายสอง ใจดี'}, {owner: 'นายหนึ่ง ใจดี'}])
 })

@@ -3,6 +3,7 @@ import {mistakeLinks, resend} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {read, send} from '../../support/audit/audit-plans.ts'
 import {upload} from '../../support/others.ts'
+import {retires} from '../../support/personnel/leaving.ts'
 import {conclude, practice, score} from '../../support/quality/assessments.ts'
 
 const assessments = '/audit/quality/assessments'
@@ -120,4 +121,20 @@ test('mistaken follow-ups are withdrawn, and the improvement stands where the ot
   t.like(await row(), {state: 'open', doneOn: null})
   await assess('2570', chief, null)
   await resend(t, auditor, first, {}, 409)
+})
+
+test('an improvement whose owner has left is to be planned again, and the next plan does not name him', async (t) => {
+  const {deps, chief, auditor, action, assess} = await improving(t)
+  const ownerId = auditor.caller.actor.officialId ?? ''
+  await plan(t, chief, action, ownerId)
+  const waits = async () => (await chief.client.get('/')).text.includes('มอบหมายข้อปรับปรุงคุณภาพ')
+  t.false(await waits())
+  await retires(deps, auditor, '2027-01-15')
+  t.true(await waits())
+  t.like((await read(chief, '/audit/quality/improvements')).items, [{owner: null}])
+  t.is(
+    (await chief.client.post(`${action}/plan`, {remedy: 'แก้', ownerId, dueOn: '31/3/2570', version: '2'})).status,
+    422,
+  )
+  t.like((await read(chief, await assess('2570', chief, null))).actions, [{owner: null}])
 })

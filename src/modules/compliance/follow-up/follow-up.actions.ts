@@ -1,16 +1,18 @@
 import {type Ability, assertUnchanged, type Caller, type Deps, isDuplicate, type Reader, type Tx} from '#core'
 import type {Rule} from '#core/rules'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {requireStaying} from '#modules/personnel'
 import {actorOfAccount} from '#services/accounts'
 import {attachAll} from '#services/files'
 import {removeScans} from '#services/from-paper'
+import type {Holder} from '#services/handover'
 import type {Upload} from '#web'
 import {catalogueOf} from '../catalogue.ts'
 import {recordUnitOf} from '../result.ts'
 import {pastResults, type ResultRow, resultById} from '../result-list.store.ts'
 import {demandedFacts} from '../rule-facts.ts'
 import {visibleResults} from '../visible-results.store.ts'
-import {followUpOf} from './follow-up.store.ts'
+import {followUpOf, resultIdBehind} from './follow-up.store.ts'
 import {followUpSubject, followUps, isAssignee, keyOf, mayDirect} from './follow-up.ts'
 import type {FollowUp} from './tables.ts'
 
@@ -59,9 +61,17 @@ export async function assign(tx: Tx, deps: Deps, resultId: string, input: Assign
   if (input.assigneeId !== null && !actor) throw invalidField('assigneeId', 'form.choiceUnknown')
   if (actor && !(await knownResult(deps, tx.db, await deps.abilityOf(actor, tx.db), resultId)))
     throw invalidField('assigneeId', 'resultFollowUp.problem.cannotRead')
+  if (actor) await requireStaying(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
   const [latest] = await pastResults(tx.db, result, 1)
   const anew = {assignedAfter: latest?.id ?? null, correctedOn: null}
   await followUps.change(tx, followUp, {...input, ...anew, assigneeName: actor?.name ?? input.assigneeName}, 'assigned')
+}
+
+/** The successor gets it with the same day and instruction. */
+export async function passAssignment(tx: Tx, deps: Deps, followUpId: string, to: Holder | null) {
+  const {dueOn, instruction, version} = await followUps.locked(tx, followUpId, null)
+  const input = to && {assigneeId: to.accountId, assigneeName: to.name, assignedOn: tx.today, dueOn, instruction}
+  await assign(tx, deps, orNotFound(await resultIdBehind(tx.db, followUpId)), input, version)
 }
 
 /** Always encrypted, since a file may tell anything of the record. */

@@ -2,6 +2,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
   always,
+  cachedQuery,
   canSome,
   hasId,
   inBatches,
@@ -47,6 +48,17 @@ export const exceptionsOf = (db: Reader, followUpIds: string[]) =>
 
 const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subject_id
   and result_follow_up.subject = rule_result.subject and result_follow_up.rule_id = rule_result.rule_id`
+
+/** Assignments of unsettled results to accounts that are closed or have lost their roles, as on leaving. */
+export const leftBehind = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  all(db)
+    .innerJoin('account', 'account.id', 'resultFollowUp.assigneeId')
+    .where('correctedOn', 'is', null)
+    .where((eb) =>
+      eb.or([eb('account.closedAt', 'is not', null), eb('account.id', 'not in', holders(db, roles, today))]),
+    )
+    .where(sql<SqlBool>`(select outcome from rule_result where ${sameResult}) in ('breached', 'due', 'undecided')`),
+)
 
 /** The current results of follow-ups. */
 export const resultsOf = (db: Reader, followUpIds: string[]) =>

@@ -1,5 +1,6 @@
 import {type Deps, type Recorded, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {requireStaying} from '#modules/personnel'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {duties, evidenceOf, items, itemsDoneBy, itemsOf} from '../duty.store.ts'
@@ -24,20 +25,28 @@ export async function lockItem(tx: Tx, id: string, action: 'answer' | 'edit', ve
   return item
 }
 
-async function ownerNamed(tx: Tx, provinceId: string, id: string): Promise<Owner> {
+async function ownerNamed(tx: Tx, provinceId: string, id: string, dueDays: (Day | null)[]): Promise<Owner> {
   const owner = (await possibleOwners(tx.db, provinceId, tx.today)).find((each) => each.id === id)
   if (!owner) throw invalidField('ownerId', 'dutyItem.ownerUnknown')
+  await requireStaying(tx.db, 'ownerId', {...owner, unitId: null}, ...dueDays.flatMap((day) => [tx.today, day]))
   return owner
 }
 
 /** Hands items of one year to somebody. Without `dueOn` they keep their days. */
 export async function assignItems(tx: Tx, dutyId: string, ids: string[], ownerId: string, dueOn: Day | null = null) {
   const duty = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
-  const {name} = await ownerNamed(tx, duty.unitId, ownerId)
   const those = (await itemsOf(tx.db, dutyId)).filter(({id}) => ids.includes(id))
+  const dueDays = those.filter(({state}) => state === 'open').map((item) => dueOn ?? item.dueOn)
+  const {name} = await ownerNamed(tx, duty.unitId, ownerId, dueDays)
   if (those.length < ids.length) throw invalidField('items', 'form.choiceUnknown')
   for (const item of those)
     await items.change(tx, item, {ownerId, dueOn: dueOn ?? item.dueOn}, 'assigned', {after: {owner: name}})
+}
+
+export async function passItem(tx: Tx, id: string, ownerId: string): Promise<void> {
+  const {dutyId, state} = await lockItem(tx, id, 'edit')
+  if (state !== 'open') throw conflict('refusal.changed')
+  await assignItems(tx, dutyId, [id], ownerId)
 }
 
 type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
@@ -45,7 +54,7 @@ type Own = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 /** An item that no list has. Such codes begin with `+`, which those of a list cannot. */
 export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own): Promise<string> {
   const {unitId, kind} = whileOpen(await duties.lockForUpdate(tx, dutyId, 'edit', null))
-  const {name} = await ownerNamed(tx, unitId, input.ownerId)
+  const {name} = await ownerNamed(tx, unitId, input.ownerId, [input.dueOn])
   const all = await itemsOf(tx.db, dutyId)
   if (all.length >= mostItems) throw invalidField('title', 'dutyItem.tooMany', {most: mostItems})
   const number = 1 + Math.max(0, ...all.flatMap(({listed, code}) => (listed ? [] : [Number(code)])))
@@ -57,7 +66,7 @@ export async function addItem(tx: Tx, dutyId: string, {demands, ...input}: Own):
 /** The words of a listed item are changed with its list. */
 export async function changeItem(tx: Tx, id: string, version: number, {title, demands, ...input}: Own) {
   const item = await lockItem(tx, id, 'edit', version)
-  const {name} = await ownerNamed(tx, item.unitId, input.ownerId)
+  const {name} = await ownerNamed(tx, item.unitId, input.ownerId, item.state === 'open' ? [input.dueOn] : [])
   const own = item.listed ? {} : reworded(item, {title, demands: JSON.stringify(demands)})
   await items.change(tx, item, {...input, ...own}, 'changed', {after: {owner: name}})
 }

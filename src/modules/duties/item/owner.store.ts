@@ -9,7 +9,7 @@ import {insiders} from '../duty.store.ts'
 /** For a query that joins `account` and its `official`. */
 export const hasLeft = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftService})`
 
-export type Owner = {id: string; name: string; unit: string | null}
+export type Owner = {id: string; name: string; unit: string | null; officialId: string | null}
 
 /** Those who work in the province, as officials or by a role. */
 export async function possibleOwners(db: Reader, provinceId: string, day: Day): Promise<Owner[]> {
@@ -18,7 +18,7 @@ export async function possibleOwners(db: Reader, provinceId: string, day: Day): 
     .selectFrom('account')
     .leftJoin('official', 'official.id', 'account.officialId')
     .leftJoin('unit', 'unit.id', 'official.unitId')
-    .select(['account.id', 'account.name', 'unit.name as unit'])
+    .select(['account.id', 'account.name', 'account.officialId', 'unit.name as unit'])
     .where((where) => where.not(hasLeft))
     .where((where) =>
       where.or([
@@ -32,3 +32,17 @@ export async function possibleOwners(db: Reader, provinceId: string, day: Day): 
 
 export const ownerOptions = (owners: readonly Owner[]) =>
   owners.map(({id, name, unit}) => ({value: id, label: unit ? `${name} · ${unit}` : name}))
+
+export const itemsOwnedBy = (db: Reader, officialId: string) =>
+  db
+    .selectFrom('dutyItem')
+    .innerJoin('duty', 'duty.id', 'dutyItem.dutyId')
+    .innerJoin('account', 'account.id', 'dutyItem.ownerId')
+    .selectAll('dutyItem')
+    .select('duty.fiscalYear')
+    .where('account.officialId', '=', officialId)
+    .where('dutyItem.state', '=', 'open')
+    .where('duty.closedOn', 'is', null)
+    .orderBy('duty.id')
+    .orderBy('dutyItem.position')
+    .execute()

@@ -1,10 +1,10 @@
 import type {Deps, Reader, Reasoned, Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, type Message, notFound} from '#lib'
-import {lockProvince} from '#modules/personnel'
+import {isGoneOn, lastDays, lockProvince} from '#modules/personnel'
 import {decisionsOf} from '#services/approvals'
 import {assertUnused} from '#services/disposal'
 import {archiveIssued} from '#services/documents'
-import {addYears} from '#thai'
+import {addYears, fiscalYearStart} from '#thai'
 import {deleteDrafts, hasWork, removedCopies} from '../disposal/years.store.ts'
 import {duties, dutyById, dutyOfYear, evidenceOf, items, itemsOf, lastEdited} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutySubject, type ItemTable, itemSubject} from '../duty.ts'
@@ -32,7 +32,7 @@ function yearsLater({code, position, title, demands, page, yearsBack, more, done
   return {code, position, title, demands, page, yearsBack, more, doneBy, dueOn: addYears(dueOn, years)}
 }
 
-/** `copy`: with last year's owners who are still there, its answers as drafts, and the items the office added. */
+/** `copy`: with last year's owners who will still be there, its answers as drafts, and the items the office added. */
 export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
 /** @returns its id. @throws Refusal */
@@ -45,13 +45,20 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
   const duty = await dutyById(tx.db, await duties.add(tx, null, {...input, ...list.head}, 'opened'))
   const from = copy ? await dutyOfYear(tx.db, unitId, kind, fiscalYear - 1) : undefined
   const before = new Map((from ? await itemsOf(tx.db, from.id) : []).map((item) => [item.code, item]))
-  const owners = new Set(from ? (await possibleOwners(tx.db, unitId, tx.today)).map(({id}) => id) : [])
+  const earlier = new Set([...before.values()].map(({ownerId}) => ownerId))
+  const owners = from ? (await possibleOwners(tx.db, unitId, tx.today)).filter(({id}) => earlier.has(id)) : []
+  const lastDayOf = await lastDays(
+    tx.db,
+    owners.map(({officialId}) => officialId),
+  )
   const own = [...before.values()]
     .filter(({listed}) => listed === 0)
     .map((item) => ({...yearsLater(item, 1), listed: 0}))
   const rows = [...list.items.map((item) => ({...item, listed: 1})), ...own].map((item) => {
     const {ownerId = null, answer = null} = before.get(item.code) ?? {}
-    return {...item, ...unanswered(duty), answer, ownerId: owners.has(ownerId ?? '') ? ownerId : null}
+    const day = item.dueOn ?? fiscalYearStart(fiscalYear)
+    const stays = owners.some(({id, officialId}) => id === ownerId && !isGoneOn(lastDayOf(officialId, null), day))
+    return {...item, ...unanswered(duty), answer, ownerId: stays ? ownerId : null}
   })
   await items.addAll(tx, rows)
   if (!from) return duty.id

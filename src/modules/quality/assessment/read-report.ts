@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {assessorsById} from '../assessor/assessor.store.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
 import {staying} from '../assessor/selection.ts'
-import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {actionsOfAssessment, withoutLeavers} from '../improvement/improvement.store.ts'
 import {edition} from '../standard/standard.ts'
 import type {Reported} from './assessment-document.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
@@ -13,7 +13,7 @@ export const reportedOf = async (db: Reader, row: QualityAssessmentTable): Promi
   row,
   by: edition(row.edition),
   scores: await scoresOfAssessments(db, [row.id]),
-  actions: await actionsOfAssessment(db, row.id),
+  actions: await withoutLeavers(db, await actionsOfAssessment(db, row.id), row.completedOn),
   team: await teamOf(db, row.id),
 })
 

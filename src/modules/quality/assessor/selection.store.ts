@@ -57,3 +57,15 @@ export async function deleteSelections(db: Writer, assessmentId: string): Promis
   await db.deleteFrom('assessorNote').where('assessmentId', '=', assessmentId).execute()
   await db.deleteFrom('assessmentAssessor').where('assessmentId', '=', assessmentId).execute()
 }
+
+/** The unfinished assessments in which an account is an assessor on a day or later. */
+export const assessedBy = (db: Reader, accountId: string, day: string) =>
+  db
+    .selectFrom('qualityAssessment')
+    .innerJoin('assessmentAssessor as part', 'part.assessmentId', 'qualityAssessment.id')
+    .selectAll('qualityAssessment')
+    .where('completedOn', 'is', null)
+    .where('part.accountId', '=', accountId)
+    .where('part.endedOn', 'is', null)
+    .where('part.toDay', '>=', day)
+    .execute()

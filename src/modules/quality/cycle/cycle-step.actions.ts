@@ -1,10 +1,11 @@
 import {assertUnchanged, type Tx} from '#core'
-import {conflict, invalidField, orNotFound} from '#lib'
+import {conflict, orNotFound} from '#lib'
 import {field, type Versioned} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isCompleted, isSelf} from '../assessment/assessment.ts'
-import {colleaguesOf} from '../colleagues.ts'
+import {ownerNameOf} from '../colleagues.ts'
 import {stepById, steps, stepsOfAssessment} from './cycle.store.ts'
+import type {CycleStepTable} from './tables.ts'
 
 const key = 'cycle.stepForm'
 
@@ -33,11 +34,11 @@ async function prepared(tx: Tx, id: string) {
  * What was typed, with the name of the person responsible. @throws Refusal invalid at `ownerId` when he is not of the
  * unit
  */
-async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText) {
+async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText, before?: CycleStepTable) {
   if (text.ownerId === null) return {...text, ownerName: null}
-  const owner = (await colleaguesOf(tx.db, unitId)).find(({id}) => id === text.ownerId)
-  if (!owner) throw invalidField('ownerId', 'form.choiceUnknown')
-  return {...text, ownerName: owner.name}
+  // what he did stays his after he has left
+  if (before && text.doneOn && text.ownerId === before.ownerId) return {...text, ownerName: before.ownerName}
+  return {...text, ownerName: await ownerNameOf(tx, unitId, text.ownerId, text.doneOn ? null : text.dueOn)}
 }
 
 export async function addStep(tx: Tx, id: string, text: StepText): Promise<void> {
@@ -53,9 +54,15 @@ export async function changeStep(tx: Tx, id: string, stepId: string, text: StepT
   const row = await prepared(tx, id)
   const step = orNotFound(await stepById(tx.db, id, stepId))
   assertUnchanged(step, text.version)
-  const input = await written(tx, row.unitId, text)
+  const input = await written(tx, row.unitId, text, step)
   const verb = step.doneOn === null && input.doneOn !== null ? 'step-done' : 'step-changed'
   await steps.change(tx, step, input, verb)
+}
+
+export async function passStep(tx: Tx, id: string, ownerId: string | null): Promise<void> {
+  const step = await steps.locked(tx, id, null)
+  if (step.doneOn !== null) throw conflict('refusal.changed')
+  await changeStep(tx, step.assessmentId, id, {...step, ownerId})
 }
 
 /** @throws Refusal not-found; forbidden; conflict when the step is done */

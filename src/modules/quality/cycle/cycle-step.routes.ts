@@ -39,7 +39,11 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
       async widgets(row) {
         // Not in `load`, because the action refuses what is sent for a self-assessment as a conflict.
         if (isSelf(row)) throw notFound()
-        return {ownerId: {options: await colleagueOptions(deps.db, row.unitId)}}
+        const options = await colleagueOptions(deps.db, row.unitId)
+        const {ownerId, ownerName} = row.step ?? {}
+        if (ownerId && !options.some(({value}) => value === ownerId))
+          options.push({value: ownerId, label: ownerName ?? ''})
+        return {ownerId: {options}}
       },
       values: ({step, finishedOn}) => ({...step, doneOn: step?.doneOn ?? finishedOn}),
       version: ({step}) => step?.version ?? 0,

@@ -75,5 +75,16 @@ export async function stepsDue(db: Reader, unitIds: readonly string[], by: Day):
   return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
 }
 
+export async function openStepsOf(db: Reader, ownerId: string): Promise<CycleStepTable[]> {
+  const own = await db
+    .selectFrom('cycleStep')
+    .select(['unitId', 'dueOn'])
+    .where('ownerId', '=', ownerId)
+    .orderBy('dueOn', 'desc')
+    .execute()
+  const due = await stepsDue(db, [...new Set(own.map(({unitId}) => unitId))], own[0]?.dueOn ?? '')
+  return due.filter((step) => step.ownerId === ownerId)
+}
+
 export const deleteStepsOf = (db: Writer, assessmentId: string) =>
   db.deleteFrom('cycleStep').where('assessmentId', '=', assessmentId).execute()

@@ -5,7 +5,7 @@ import {field, type Upload, type Versioned} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
 import {isBeingAmended} from '../assessment/assessment.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
-import {colleaguesOf, isHisOwn} from '../colleagues.ts'
+import {isHisOwn, ownerNameOf} from '../colleagues.ts'
 import {
   actionsOfAssessment,
   deleteAction,
@@ -13,6 +13,7 @@ import {
   followUpsOf,
   improvements,
   standingActions,
+  withoutLeavers,
 } from './improvement.store.ts'
 import {isPlanned, isStanding} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -55,9 +56,8 @@ async function standing(
 /** Says who does it, and by when. The plan counts as made once this is known for every improvement. */
 export async function planAction(tx: Tx, id: string, {remedy, ownerId, dueOn, version}: PlanText): Promise<void> {
   const row = await standing(tx, id, 'plan', version)
-  const owner = (await colleaguesOf(tx.db, row.unitId)).find((each) => each.id === ownerId)
-  if (!owner) throw invalidField('ownerId', 'form.choiceUnknown')
-  await improvements.change(tx, row, {remedy, ownerId, ownerName: owner.name, dueOn}, 'planned')
+  const ownerName = await ownerNameOf(tx, row.unitId, ownerId, dueOn)
+  await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn}, 'planned')
   await settlePlan(tx, row.assessmentId)
 }
 
@@ -171,7 +171,7 @@ export async function planImprovements(
     )
   const goneOn = new Set(fresh.map(({carriedFromId}) => carriedFromId))
   const carried = earlier.filter(({id}) => !goneOn.has(id)).map((each) => actionOf(assessment, each, each))
-  await improvements.insertAll(tx, [...fresh, ...carried])
+  await improvements.insertAll(tx, await withoutLeavers(tx.db, [...fresh, ...carried], tx.today))
   for (const each of earlier) await carry(tx, each, assessment)
   return (await actionsOfAssessment(tx.db, assessment.id)).filter(isStanding).every(isPlanned)
 }

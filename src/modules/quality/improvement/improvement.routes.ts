@@ -36,7 +36,14 @@ import {
   verificationFields,
   verifyAction,
 } from './improvement.actions.ts'
-import {actionsOfAssessment, followUpsOf, improvements, lineageOf, visibleActions} from './improvement.store.ts'
+import {
+  actionsOfAssessment,
+  followUpsOf,
+  improvements,
+  lineageOf,
+  visibleActions,
+  withoutLeavers,
+} from './improvement.store.ts'
 import {improvementPath, improvementsPath, isLate, isStanding} from './improvement.ts'
 import {actionBadge, actionRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -223,7 +230,11 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
   const which: ShownList = queryOf(ctx).show === 'closed' ? 'closed' : 'standing'
-  const rows = await visibleActions(deps.db, ability, statesOf[which])
+  const rows = await withoutLeavers(
+    deps.db,
+    await visibleActions(deps.db, ability, statesOf[which]),
+    deps.clock.today(),
+  )
   return improvementsPage(rows, which, readerOf(ctx, deps))
 }
 

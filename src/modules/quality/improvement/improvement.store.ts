@@ -1,4 +1,6 @@
 import {type Ability, cachedQuery, entity, type Reader, type Writer, withEvents} from '#core'
+import {presentAuditorIds} from '#modules/audit'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import type {Day} from '#thai'
 import {improvementPath, improvementSubject} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
@@ -62,18 +64,24 @@ export async function countLateActions(db: Reader, unitIds: readonly string[], t
   return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null}
 }
 
-const unplannedActions = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
+const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
   db
     .selectFrom('improvementAction')
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
-    .where((eb) => eb.or([eb('ownerId', 'is', null), eb('dueOn', 'is', null)])),
+    .where((eb) =>
+      eb.or([
+        eb('ownerId', 'is', null),
+        eb('dueOn', 'is', null),
+        eb('ownerId', 'not in', presentAuditorIds(db, today)),
+      ]),
+    ),
 )
 
-/** How many improvements of these units have no owner or no day. */
-export const countUnplannedActions = async (db: Reader, unitIds: readonly string[]): Promise<number> =>
-  unitIds.length === 0 ? 0 : Number((await unplannedActions(db, {unitIds}))[0]?.count)
+/** How many improvements of these units have no day, or no owner who is still there. */
+export const countUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day): Promise<number> =>
+  unitIds.length === 0 ? 0 : Number((await unplannedActions(db, {unitIds, today}))[0]?.count)
 
 /** The ids of an improvement and of the same one in earlier plans. */
 export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {
@@ -100,3 +108,17 @@ export const deleteAction = (db: Writer, id: string) =>
 
 export const openActionsOf = (db: Reader, ownerId: string) =>
   db.selectFrom('improvementAction').selectAll().where('ownerId', '=', ownerId).where('state', '=', 'open').execute()
+
+type Owned = Pick<ImprovementActionTable, 'unitId' | 'state' | 'ownerId' | 'ownerName' | 'dueOn'>
+
+/** An open improvement has no owner if he is gone on `day`, or when it is due. */
+export async function withoutLeavers<R extends Owned>(db: Reader, rows: readonly R[], day: Day | null): Promise<R[]> {
+  const lastDayOf = await lastDays(
+    db,
+    rows.map(({ownerId}) => ownerId),
+  )
+  return rows.map((row) => {
+    const isGone = [day, row.dueOn].some((on) => on && isGoneOn(lastDayOf(row.ownerId, row.unitId), on))
+    return row.state === 'open' && isGone ? {...row, ownerId: null, ownerName: null} : row
+  })
+}

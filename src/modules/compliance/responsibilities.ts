@@ -1,0 +1,34 @@
+import {type Ability, translator} from '#core'
+import {idsOf} from '#lib'
+import type {Responsibility, ResponsibilityKind} from '#services/handover'
+import {paths} from './addresses.ts'
+import {catalogueOf} from './catalogue.ts'
+import {passAssignment} from './follow-up/follow-up.actions.ts'
+import {assignedTo, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
+import {mayDirect} from './follow-up/follow-up.ts'
+import {isSecretResult} from './follow-up/record.store.ts'
+
+/**
+ * Only a query can tell who may know of a result. So a row names the rule and not the record, and secret results are
+ * left to the Today of their keepers. `id` is the follow-up's.
+ */
+const assignedResult: ResponsibilityKind = {
+  label: 'resultFollowUp.assignedMany',
+  columns: ['result_follow_up.assignee_id'],
+  mayLapse: true,
+  async of(db, {accountId}, _, t, deps) {
+    const {modules} = deps
+    const open = (await withProgress(db, await assignedTo(db, accountId ?? ''))).filter(({settledOn}) => !settledOn)
+    const rows: Responsibility[] = []
+    for (const result of open.length > 0 ? await resultsOf(db, idsOf(open)).execute() : []) {
+      const label = catalogueOf(deps).rules.get(result.ruleId)?.title[t === translator('th') ? 'th' : 'en']
+      if (!label || (await isSecretResult({db, modules}, result))) continue
+      const directs = (ability: Ability) => mayDirect(modules, ability, result)
+      rows.push({id: result.followUpId, label, href: paths.result(result.id), mayRead: directs, mayPass: directs})
+    }
+    return rows
+  },
+  pass: (tx, {id, to}, deps) => passAssignment(tx, deps, id, to),
+}
+
+export const responsibilities = {assignedResult}

@@ -1,0 +1,27 @@
+import test from 'ava'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {person} from '../../support/people.ts'
+import {restingWith, retires} from '../../support/personnel/leaving.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+
+test('somebody who retires gets no item that is due after that, and his open items pass to a successor', async (t) => {
+  const {deps, agency, hr, head, year} = await dutyOffice(t)
+  const owner = await person(deps, {roles: [], officialId: await officialIn(deps, agency)})
+  await retires(deps, owner, '2027-10-01')
+  const {address, item} = await year('ethics')
+  const {id, code} = await deps.db.selectFrom('dutyItem').selectAll().executeTakeFirstOrThrow()
+  const assign = (dueOn: string) => hr.post(`${address}/owners`, {items: id, ownerId: owner.accountId, dueOn})
+  t.is((await assign('1/10/2570')).status, 422)
+  t.is((await assign('30/9/2570')).status, 303)
+  t.is((await (await year('ethics', 2571, true)).item(code)).ownerId, null)
+  const his = await restingWith(deps, 'duties', owner)
+  const [row] = await his.rows()
+  t.deepEqual(
+    [hr, head].map(({caller}) => row?.mayPass(caller.ability)),
+    [true, false],
+  )
+  const answer = `${(await item(code)).address}/answer`
+  t.is((await head.get(answer)).status, 403)
+  await his.passAll(hr, head)
+  t.is((await head.get(answer)).status, 200)
+})
