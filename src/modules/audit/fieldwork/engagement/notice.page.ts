@@ -5,10 +5,10 @@ import type {Message} from '#lib'
 import {holderName, letterheadOf, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
-import {slotsOf} from '../../planning/schedule/slot.store.ts'
+import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
-import {type EngagementFile, readEngagementFile, teamOf} from './read-engagement.ts'
+import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
@@ -17,8 +17,14 @@ const t = translator('th')
 type Names = Awaited<ReturnType<typeof officeNames>>
 
 /** The days of an audit as its letters name them: not those that had passed unused when it was notified or rescheduled. */
-export async function periodOf(db: Reader, {id, notifiedOn, startedOn}: EngagementTable): Promise<string | null> {
-  const slots = (await slotsOf(db, id)).map((slot) => ({...slot, placedOn: bangkokDay(slot.recordedAt)}))
+export async function periodOf(
+  db: Reader,
+  {id, unitId, notifiedOn, startedOn}: EngagementTable,
+): Promise<string | null> {
+  const slots = (await staffedSlotsOf(db, {id, unitId})).map((slot) => ({
+    ...slot,
+    placedOn: bangkokDay(slot.recordedAt),
+  }))
   const plannedOn = slots.reduce((last, {placedOn}) => (placedOn > last ? placedOn : last), notifiedOn ?? '')
   const since = startedOn !== null && startedOn < plannedOn ? startedOn : plannedOn
   // days that were typed after they had passed are a record of what happened
@@ -49,7 +55,10 @@ function noticeSheet(
     opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${period ? ` ${period}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
     objectives,
     scope: engagement.scope,
-    team: teamOf(small, day).map(({whoName, more}) => `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}`),
+    team: visitingTeam({engagement, small}, day).map(
+      ({whoName, more, toDay}) =>
+        `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
+    ),
     requests: small.request.filter(({more}) => more === null).map(({words: what}) => what ?? ''),
     closing: 'จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป',
     signer: postOf('governor', names),

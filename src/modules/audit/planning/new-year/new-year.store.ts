@@ -1,6 +1,9 @@
 // What the plan of a new year is drafted from.
+
 import type {Ability, Reader} from '#core'
-import {type Day, fiscalYearStart} from '#thai'
+import {idsOf} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import {membersOf} from '../../fieldwork/team/team.store.ts'
 import {isOnFrom} from '../../fieldwork/team/team.ts'
@@ -37,6 +40,8 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
   const planned = edition ? await itemsOf(db, edition.id) : []
   const lastScoreOf = await lastScores(db, unitId, year)
   const auditors = (await visibleAuditors(db, ability)).filter((each) => each.unitId === unitId)
+  const lastDayOf = await lastDays(db, idsOf(auditors))
+  const staying = idsOf(auditors).filter((id) => !isGoneOn(lastDayOf(id, unitId), fiscalYearEnd(year)))
   return {
     ...{unitId, year, today, edition, things, longTermItems, lastItems, planned, lastScoreOf},
     copiesUniverse: toCopy.length > 0,
@@ -46,7 +51,8 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
     unfinished: await unfinishedAudits(db, unitId, year, today),
     basis: await basisOfYear(db, unitId, year),
     agencies: await agenciesById(db, ability),
-    auditorIds: auditors.map(({id}) => id),
+    // whoever leaves during the year is named by hand, for the months that he has
+    auditorIds: staying.length > 0 ? staying : idsOf(auditors),
   }
 }
 

@@ -1,6 +1,8 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {fiscalYearStart} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
@@ -16,6 +18,7 @@ import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
 import {drops, dropsOf, unfinishedAudits} from './carry-over.store.ts'
 import {deleteOmission, insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
 import {isSameAudit} from './plan-matching.ts'
+import {listsOf, staffProblems} from './plan-staff.store.ts'
 
 /**
  * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
@@ -36,6 +39,7 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
     invalidField('year', 'audit.problem.planThere', {year}),
   )
   const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
+  const lastDayOf = await lastDays(tx.db, idsOf(people))
   const [longTerm] = await longTermPlansFor(tx.db, unitId, year)
   await editions.insert(tx, {
     planId,
@@ -43,7 +47,11 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
     number: 1,
     ...undecided,
     longTermPlanId: longTerm?.id ?? null,
-    auditors: Math.max(1, people.filter((each) => each.unitId === unitId).length),
+    auditors: Math.max(
+      1,
+      people.filter((each) => each.unitId === unitId && !isGoneOn(lastDayOf(each.id, unitId), fiscalYearStart(year)))
+        .length,
+    ),
     ...usual,
   })
   return planId
@@ -75,7 +83,7 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
 
 /**
  * Sends the draft to the governor and freezes the risks it is based on.
- * @throws Refusal conflict: the plan is empty, has items of closed agencies, or calls a finished audit unfinished
+ * @throws Refusal conflict: the plan is empty, names closed agencies or leavers, or calls a finished audit unfinished
  */
 export async function proposePlan(
   tx: Tx,
@@ -91,6 +99,9 @@ export async function proposePlan(
     const remedy = {label: 'carryOver.title', href: `${carryOverPath}?year=${plan.fiscalYear}`}
     throw conflict('carryOver.problem.outdated', {remedy})
   }
+  // a plan that was approved earlier is recorded as it was
+  if (!edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0)
+    throw conflict('auditHandover.items')
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})

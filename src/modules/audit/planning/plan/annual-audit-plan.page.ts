@@ -260,7 +260,12 @@ function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
 // What speaks against a draft of the annual plan, each with the place where it is put right.
 
 /** `things`: the agency of the thing that each item was taken from, by the item's id. Null if nothing does. */
-export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agencyId: string}>, t: Translate) {
+export function objectionsTo(
+  read: PlanRead,
+  things: ReadonlyMap<string, {agencyId: string}>,
+  leavers: {name: string; lastDay: string; items: {id: string; what: string}[]}[],
+  t: Translate,
+) {
   const {plan, items, inner} = read
   const path = planPath(plan.id)
   const risk = `${riskPath}?year=${plan.fiscalYear}`
@@ -285,6 +290,13 @@ export function objectionsTo(read: PlanRead, things: ReadonlyMap<string, {agency
     [undecidedText(unfinished, t), carryOver],
     [unfinished.some(({isOutdated}) => isOutdated) && t('carryOver.problem.outdated'), carryOver],
     ...twins.map(({what}): [string, string] => [t('carryOver.likelyTwin', {what}), `${path}#items`]),
+    ...leavers.flatMap(({name, lastDay, items: later}): [string, string][] => [
+      [t('auditHandover.capacity', {name, lastDay}), `${path}#capacity`],
+      ...later.map(({id, what}): [string, string] => [
+        t('auditHandover.item', {what, name}),
+        `${path}/items/${id}/edit`,
+      ]),
+    ]),
     ...elsewhere.map(({id, what}): [string, string] => [
       t('audit.against.otherAgency', {what}),
       `${path}/items/${id}/edit`,

@@ -7,11 +7,17 @@ import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/per
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
+import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import type {Absence} from './leave.ts'
 import type {Span} from './working-time.ts'
 
 /** States in which there is still work to be done. */
-const working = ['planned', 'notified', 'programme-approved', 'fieldwork'] as const satisfies readonly EngagementState[]
+export const working = [
+  'planned',
+  'notified',
+  'programme-approved',
+  'fieldwork',
+] as const satisfies readonly EngagementState[]
 
 /**
  * Engagements with work still to be done, in one year or in all. Each with the person-days placed so far and its months
@@ -34,7 +40,7 @@ export async function engagementsToPlace(
     .orderBy('number')
     .execute()
   const items = await plannedTimes(db, rows.map(planLineageOf))
-  const slots = await slotsWithUse(db, idsOf(rows))
+  const slots = await staffedSlots(db, unitId, await slotsWithUse(db, idsOf(rows)))
   return rows.flatMap(({startedOn, state, ...row}) => {
     const item = items.find(({lineageId}) => lineageId === planLineageOf(row))
     const carried = item && item.fiscalYear > row.fiscalYear ? item : null
@@ -55,7 +61,7 @@ export async function engagementsToPlace(
 const slotsWithUse = (db: Reader, engagementIds: string[]) =>
   db
     .selectFrom('engagementSlot as slot')
-    .select(['slot.engagementId', 'slot.toDay', 'slot.personDays'])
+    .select(['slot.engagementId', 'slot.officialId', 'slot.fromDay', 'slot.toDay', 'slot.personDays'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('workHours')
