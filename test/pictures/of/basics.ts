@@ -17,6 +17,7 @@ export const pictures: Pictures = {
   comparisons: {as, path: '/recorded-later/comparisons'},
   alerts: {as: 'chief-auditor', path: '/alerts'},
   'in-my-name': {as: 'governor', path: '/recorded-later/mine'},
+  'new-year': {as: 'chief-auditor', path: '/new-year'},
   handover: {
     as: 'chief-auditor',
     path: record('/personnel/officials/:id/handover', ({db}) =>

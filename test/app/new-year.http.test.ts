@@ -1,0 +1,51 @@
+import test from 'ava'
+import {type Client, serve} from '../support/app.ts'
+import {auditOffice} from '../support/audit/audit-office.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import {signedIn} from '../support/people.ts'
+import {asShown} from '../support/personnel/official-form.ts'
+
+type Row = {name: string; state: string; href: string}
+
+async function stepsOf(client: Client): Promise<Record<string, Row>> {
+  const {groups} = (await client.getJson('/new-year')).json() as {groups: {rows: Row[]}[]}
+  return Object.fromEntries(groups.flatMap(({rows}) => rows.map((row) => [row.name, row])))
+}
+
+for (const [today, year, isAnnounced, report] of [
+  ['2027-07-31', 2570, false, 'open'],
+  ['2027-08-01', 2571, true, 'later'],
+  ['2027-10-01', 2571, true, 'open'],
+  ['2028-01-01', 2571, false, 'open'],
+] as const)
+  test(`on ${today} the steps lead into ${year}, for those whose work they are`, async (t) => {
+    const {chief, auditor, staff} = await auditOffice(t, {today})
+    t.is((await chief.client.getJson('/new-year')).json().year, year)
+    t.is((await chief.client.get('/')).text.includes('href="/new-year"'), isAnnounced)
+    t.like(await stepsOf(chief.client), {planApproval: {state: 'open'}, annualReport: {state: report}})
+    t.false('planApproval' in (await stepsOf(auditor.client)))
+    const {client} = await staff('front-office', 'หน้าห้อง')
+    t.deepEqual(await stepsOf(client), {})
+    t.false((await client.get('/')).text.includes('href="/new-year"'))
+  })
+
+test('three forms draft the plan and all agreements, and every step opens before and after', async (t) => {
+  const deps = await seeded(t, exampleProvince, {today: '2027-09-01'})
+  const nobody = await serve(t, deps)
+  for (const [account, name, typed] of [
+    ['chief-auditor', 'carryOver', {reason: 'ผู้ตรวจสอบไม่พอ'}],
+    ['chief-auditor', 'planDraft', {scoresReason: 'ความเสี่ยงไม่เปลี่ยน'}],
+    ['hr-head', 'agreements', {all: '6'}],
+  ] as const) {
+    const client = await signedIn(deps, nobody, account)
+    const before = await stepsOf(client)
+    for (const {href} of Object.values(before)) t.is((await client.get(href)).status, 200, href)
+    const {href, state} = before[name]!
+    t.is(state, 'open', name)
+    const {form} = (await client.getJson(href)).json()
+    t.is((await client.post(href, {...asShown(form), ...typed})).status, 303, name)
+    const after = await stepsOf(client)
+    t.is(after[name]?.state, 'done', name)
+    for (const {href} of Object.values(after)) t.is((await client.get(href)).status, 200, href)
+  }
+})
