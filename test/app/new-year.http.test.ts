@@ -1,4 +1,5 @@
 import test from 'ava'
+import type {FieldModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
 import {auditOffice} from '../support/audit/audit-office.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
@@ -35,7 +36,7 @@ test('three forms draft the plan and all agreements, and every step opens before
   for (const [account, name, typed] of [
     ['chief-auditor', 'carryOver', {reason: 'ผู้ตรวจสอบไม่พอ'}],
     ['chief-auditor', 'planDraft', {scoresReason: 'ความเสี่ยงไม่เปลี่ยน'}],
-    ['hr-head', 'agreements', {all: '6'}],
+    ['hr-head', 'agreements', {all: 'yes', total: '6'}],
   ] as const) {
     const client = await signedIn(deps, nobody, account)
     const before = await stepsOf(client)
@@ -43,7 +44,10 @@ test('three forms draft the plan and all agreements, and every step opens before
     const {href, state} = before[name]!
     t.is(state, 'open', name)
     const {form} = (await client.getJson(href)).json()
-    t.is((await client.post(href, {...asShown(form), ...typed})).status, 303, name)
+    const ticks = (form.list as FieldModel[])
+      .filter(({kind}) => kind === 'checkboxes')
+      .map(({name, options}) => [name, options.flatMap(({selected, value}) => (selected ? value : []))])
+    t.is((await client.post(href, {...asShown(form), ...Object.fromEntries(ticks), ...typed})).status, 303, name)
     const after = await stepsOf(client)
     t.is(after[name]?.state, 'done', name)
     for (const {href} of Object.values(after)) t.is((await client.get(href)).status, 200, href)
