@@ -13,6 +13,9 @@ import {loadEnvironment, runOrExit} from './start.ts'
 /** The legal day in the demo, unless `TODAY` says otherwise: within fiscal year 2570. */
 const exampleDay = '2027-01-15'
 
+/** The first day of that year. The tests write the example as of both days, so any other can fall back on them. */
+const firstDay = '2026-10-01'
+
 /** Lies beside the database, and holds the last day for which it was written or caught up. */
 const dayFile = 'day'
 
@@ -55,13 +58,15 @@ async function start(): Promise<void> {
 async function writeProvince(config: Config, today: string): Promise<void> {
   const failure = await runWorker({...config, today})
   if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
-  if (today === exampleDay) throw failure
+  // time can pass after the example was written, but what it did on a later day cannot be undone
+  const fallback = today < exampleDay ? firstDay : exampleDay
+  if (today === fallback) throw failure
   // the stories obey the law, and on a distant day their people are not yet appointed or have retired
   process.stderr.write(
-    `The example cannot be written as of ${today} (${failure.message}). Taking that of ${exampleDay}.\n`,
+    `The example cannot be written as of ${today} (${failure.message}). Taking that of ${fallback}.\n`,
   )
   await remove(config.dataDir)
-  return writeProvince(config, exampleDay)
+  return writeProvince(config, fallback)
 }
 
 /** Also after a failure it waits until the thread has ended, because Windows neither moves nor removes open files. */

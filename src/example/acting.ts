@@ -15,11 +15,17 @@ export async function as<T>(deps: Deps, account: string, act: (tx: Tx) => Promis
   return transact(deps, await callerNamed(deps, account), act)
 }
 
+/** A day that is counted from the start of a year or round may be ahead. A story that can wait stops there. */
+export const hasCome = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
+
+/** What other stories build on cannot wait, and is done today. */
+export const todayAtLatest = (deps: Deps, day: Day): Day => (hasCome(deps, day) ? day : deps.clock.today())
+
 export type Acting = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
 
-/** Runs `act` as the holder of an account on a day. `self` is the id of the official the account belongs to. */
+/** Runs `act` as the holder of an account on a day, today at the latest. `self` is the id of the holder's file. */
 export function actingOn(deps: Deps, day: string): Acting {
-  const then = {...deps, clock: clockOn(day)}
+  const then = {...deps, clock: clockOn(todayAtLatest(deps, day))}
   return async (account, act) => {
     const actor = await actorNamed(then, account)
     const caller = await callerOf(then, actor)
@@ -27,8 +33,8 @@ export function actingOn(deps: Deps, day: string): Acting {
   }
 }
 
-/** Pretends it is another day, so that the demo can write the past through the same actions as the present. */
-export const onDay = (deps: Deps, day: Day): Deps => ({
-  ...deps,
-  clock: clockAt(day, `${day}T03:00:00.000Z`),
-})
+/** Pretends it is an earlier day, so that the demo can write the past through the same actions as the present. */
+export function onDay(deps: Deps, plannedOn: Day): Deps {
+  const day = todayAtLatest(deps, plannedOn)
+  return {...deps, clock: clockAt(day, `${day}T03:00:00.000Z`)}
+}

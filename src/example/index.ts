@@ -1,5 +1,5 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
-import type {Deps} from '#core'
+import type {Deps, Listener} from '#core'
 import {demo as audit} from './audit/index.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
@@ -37,11 +37,19 @@ export const steps = {
   compliance,
 }
 
+/** The actions refuse a day after their own, but believe whichever clock a story gives them. */
+const refuseAfter = (today: string): Listener => ({
+  listen(tx, [event]) {
+    if (tx.today > today) throw new Error(`${event?.type} on ${tx.today} lies after today`)
+  },
+})
+
 /** @param onStep is called as each module begins, with its place among all */
 export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
+  const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
   const all = Object.entries(steps)
   for (const [at, [name, step]] of all.entries()) {
     onStep?.(name, at + 1, all.length)
-    await step(deps)
+    await step({...deps, listeners})
   }
 }

@@ -19,27 +19,21 @@ import {fingerprint} from '#modules/audit/fieldwork/programme/programme-review.t
 import {assignMember} from '#modules/audit/fieldwork/team/team.actions.ts'
 import {placeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
 import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
-import {addDays, type Day, fiscalYearStart} from '#thai'
+import {addDays, fiscalYearStart} from '#thai'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 import {matrixPlanned} from './engagement-matrix.ts'
 import {audits, things} from './things.ts'
 
 // Places the example's auditors in the schedule, as the chief auditor would.
 
-/** Keeps a slot within the year of its plan, even if today is early or late in the year. */
-function withinYear(day: Day, year: number): Day {
-  const first = fiscalYearStart(year)
-  const last = addDays(fiscalYearStart(year + 1), -1)
-  if (day < first) return first
-  return day > last ? last : day
-}
-
 /** Depending on today's date, there may be more warnings. The chief auditor accepts them all with the same reason. */
 function placed({story, ids, officials, put, later}: Telling): void {
   for (const {who, from, to, days, inYear} of story.slots ?? [])
     put(-24, 'chief-auditor', (tx) => {
-      const on = (day: number) =>
-        withinYear(inYear ? addDays(fiscalYearStart(story.year), day) : later(day), story.year)
+      const start = fiscalYearStart(story.year)
+      // once the months of the plan have begun, the days move with the fieldwork
+      const origin = start > later(-from) ? start : later(-from)
+      const on = (day: number) => (inYear ? addDays(origin, day) : later(day))
       return placeSlot(tx, {
         what: `engagement.${ids.engagement}`,
         officialId: officials[who],

@@ -4,7 +4,7 @@ import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.
 import {pathOf} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import type {EngagementState, EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {actingOn} from '../acting.ts'
+import {actingOn, todayAtLatest} from '../acting.ts'
 import {kits} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
 
@@ -53,8 +53,7 @@ export function telling(
   const first = addDays(story.of === 'today' ? today : fiscalYearStart(story.year), story.begins)
   const at = (days: number): Day => {
     const day = addDays(first, days)
-    const since = known.floor < today ? known.floor : today
-    return day > today ? today : day < since ? since : day
+    return todayAtLatest(deps, day < known.floor ? known.floor : day)
   }
   const path = pathOf({kind: kindOf(story)})
   return {

@@ -1,10 +1,26 @@
 // Engagements of this year's plan that have begun.
+
+import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agencies} from './audited-agencies.ts'
 import * as f from './engagement-findings.ts'
 import type {Story} from './engagement-story.ts'
+import {planInForceOn} from './planning.ts'
+import {audits, things} from './things.ts'
 
-/** @param year the fiscal year of today */
-export const presentStories = (year: number): Story[] => [
+/** Fieldwork that began before the plan was approved was ordered outside it, and may run on from last year. */
+export function presentStories(today: Day): Story[] {
+  const year = fiscalYearOf(today)
+  return plannedStories(year).map((story) => {
+    const {planned, ...rest} = story
+    const item = audits.find(({thing}) => thing === planned)
+    if (!item || addDays(today, story.begins) >= planInForceOn(year)) return story
+    const title = `ตรวจสอบ${things[item.thing]?.name}`
+    const order = {reason: 'ผู้ว่าราชการจังหวัดสั่งให้ตรวจสอบเพิ่มเติม', letter: `มห 0017/${3810 + item.thing}`}
+    return {...rest, ordered: {...order, title, kind: item.kind, days: item.personDays}}
+  })
+}
+
+const plannedStories = (year: number): Story[] => [
   {
     year,
     begins: -72,

@@ -14,11 +14,12 @@ import {presentStories} from './engagement-stories-now.ts'
 import {orderedStories} from './engagement-stories-ordered.ts'
 import {pastStories} from './engagement-stories-past.ts'
 import {library, otherFindings} from './other-findings.ts'
-import {planCut} from './planning.ts'
+import {planCut, planInForceOn} from './planning.ts'
 import {expert, torts} from './torts.ts'
 
 export async function engagements(deps: Deps): Promise<void> {
-  const year = fiscalYearOf(deps.clock.today())
+  const today = deps.clock.today()
+  const year = fiscalYearOf(today)
   await agencyHeads(deps)
   await library(deps, addDays(fiscalYearStart(year - 2), 5))
   const officials = {
@@ -27,9 +28,9 @@ export async function engagements(deps: Deps): Promise<void> {
     second: (await actorNamed(deps, 'auditor-2')).officialId ?? '',
   }
   const deeds: Deed[] = [...annualReport(deps, year - 2), ...annualReport(deps, year - 1), planCut(deps, year - 1)]
-  for (const [at, story] of [...pastStories(year), ...presentStories(year), ...orderedStories(year)].entries()) {
+  for (const [at, story] of [...pastStories(year), ...presentStories(today), ...orderedStories(year)].entries()) {
     // an engagement can be opened only once the plan of its year is approved
-    const floor = addDays(fiscalYearStart(story.planned === undefined ? year - 2 : story.year), 2)
+    const floor = planInForceOn(story.planned === undefined ? year - 2 : story.year)
     const desk = desks[story.agency] ?? {head: '', contact: ''}
     playScenario(telling(deps, story, deeds, {officials, desk, floor, letter: `มห 0017.6/${412 + at * 37}`}))
   }

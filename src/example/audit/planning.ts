@@ -36,7 +36,7 @@ import {recordOnPaper, sign} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Acting, actingOn} from '../acting.ts'
+import {type Acting, actingOn, hasCome} from '../acting.ts'
 import type {Deed} from './engagement-deeds.ts'
 import {audits, charterText, factorOrder, things} from './things.ts'
 
@@ -210,6 +210,7 @@ const auditorsAtHand = async ({db, ability}: Tx): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
 async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
+  if (!hasCome(deps, day)) return
   await actingOn(deps, day)('chief-auditor', (tx) =>
     publishPlan(tx, planId, {publishedOn: day, publishedLetter: letter}),
   )
@@ -274,6 +275,9 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
   await actingOn(deps, addDays(day, 9))('governor', (tx, then) => sign(tx, then, second, approve))
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
+
+/** From this day even the late plan is approved. */
+export const planInForceOn = (year: number): Day => addDays(fiscalYearStart(year), 2)
 
 /** Approved two days after the legal deadline. */
 async function late(deps: Deps, year: number): Promise<void> {

@@ -18,7 +18,7 @@ import {reportById} from '#modules/control/report/report.store.ts'
 import {unitNamed} from '#modules/personnel'
 import {sign} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {actingOn} from '../acting.ts'
+import {actingOn, hasCome} from '../acting.ts'
 import {opennessDemo} from '../duties/openness.ts'
 import {exampleYears} from '../duties/years.ts'
 
@@ -88,13 +88,17 @@ async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): 
   await decide(deps, end, report, 'note')
 }
 
+const sentAfter = 83
+
+/** Takes the report as far as today allows. */
 async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
-  const on = (days: number) => actingOn(deps, after(days))
-  const id = await on(15)(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn: after(61), agencies}))
+  const on = (days: number) => (hasCome(deps, after(days)) ? actingOn(deps, after(days)) : null)
+  const id = await on(15)?.(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn: after(61), agencies}))
+  if (!id) return
   const called = await assessmentsOf(deps.db, id)
   for (const [at, [head, row]] of Object.entries(rows).entries())
-    await on(55 + at * 8)(head, async (tx, then) => {
+    await on(55 + at * 8)?.(head, async (tx, then) => {
       const own = called.find((each) => each.unitId === agencies[at])?.id ?? ''
       await writeComponents(tx, own, components, 1)
       await addRow(tx, own, {...row, dueOn: after(182), progress: null, progressWords: null})
@@ -107,22 +111,18 @@ async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear
     addressee: 'ปลัดกระทรวงมหาดไทย',
     rows: (await rowsOfReport(deps.db, id)).map((it) => it.id),
   }
-  await on(68)(secretary, (tx) => mergeReport(tx, id, merged, version))
-  await on(76)('chief-auditor', async (tx, then) => {
+  await on(68)?.(secretary, (tx) => mergeReport(tx, id, merged, version))
+  await on(76)?.('chief-auditor', async (tx, then) => {
     const observations = 'ควรรายงานลูกหนี้เงินยืมค้างชำระต่อผู้บริหารทุกเดือน'
     await writeReview(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
     await signReview(tx, then, id, (await versionOf(reportById(tx.db, id))) + 1)
   })
   const now = () => versionOf(reportById(deps.db, id))
   const reviewed = await now()
-  await decide(
-    deps,
-    after(82),
-    await on(79)(secretary, (tx, then) => proposeReport(tx, then, id, straight, reviewed)),
-    'sign',
-  )
+  const paper = await on(79)?.(secretary, (tx, then) => proposeReport(tx, then, id, straight, reviewed))
+  if (paper && hasCome(deps, after(82))) await decide(deps, after(82), paper, 'sign')
   const signed = await now()
-  await on(83)(secretary, (tx) => sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: after(83)}, signed))
+  await on(sentAfter)?.(secretary, (tx) => sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: tx.today}, signed))
 }
 
 export async function demo(deps: Deps): Promise<void> {
@@ -133,11 +133,13 @@ export async function demo(deps: Deps): Promise<void> {
   await plan(deps, unitId, fiscalYear - 1, true)
   await plan(deps, unitId, fiscalYear, false)
   await report(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
-  const now = actingOn(deps, today)
-  const dueOn = addDays(fiscalYearEnd(fiscalYear), 61)
-  const id = await now(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn, agencies}))
-  const treasury = (await assessmentsOf(deps.db, id)).find((each) => each.unitId === agencies[0])
-  await now('unit-head', (tx) => copyEarlier(tx, treasury?.id ?? ''))
+  if (hasCome(deps, addDays(fiscalYearEnd(fiscalYear - 1), sentAfter))) {
+    const now = actingOn(deps, today)
+    const dueOn = addDays(fiscalYearEnd(fiscalYear), 61)
+    const id = await now(secretary, (tx) => callAgencies(tx, unitId, {fiscalYear, dueOn, agencies}))
+    const treasury = (await assessmentsOf(deps.db, id)).find((each) => each.unitId === agencies[0])
+    await now('unit-head', (tx) => copyEarlier(tx, treasury?.id ?? ''))
+  }
   await exampleYears(deps, 'control', secretary)
   await opennessDemo(deps)
 }

@@ -12,7 +12,7 @@ import {planYear} from '#modules/development/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerOf} from '../acting.ts'
+import {callerOf, todayAtLatest} from '../acting.ts'
 import {exampleYears} from '../duties/years.ts'
 
 const analysis = 'การคิดวิเคราะห์'
@@ -46,7 +46,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: clockOn(day < today ? day : today)}, await callerOf(deps, actor), act)
+    transact({...deps, clock: clockOn(todayAtLatest(deps, day))}, await callerOf(deps, actor), act)
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
@@ -78,8 +78,11 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     const superior = plan.superiorId
       ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
       : await actorNamed(deps, 'governor')
-    await by(superior, addDays(day, 3), async (tx) => agreePlan(tx, plan.id, await seen(tx, plan.id)))
-    await by(official, addDays(today, -7), async (tx) => {
+    const agreedOn = addDays(day, 3)
+    await by(superior, agreedOn, async (tx) => agreePlan(tx, plan.id, await seen(tx, plan.id)))
+    const followedOn = addDays(today, -7)
+    if (followedOn < agreedOn) continue
+    await by(official, followedOn, async (tx) => {
       const [{id} = {id: ''}] = await activitiesOf(tx.db, plan.id)
       const found = {progress: 'running', result: 'เริ่มแล้วตามแผน', hours: null} as const
       await followActivity(tx, plan.id, id, found, await seen(tx, plan.id))

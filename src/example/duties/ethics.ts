@@ -7,6 +7,7 @@ import {breaches} from '#modules/duties/ethics/ethics.store.ts'
 import {standardsOn} from '#modules/duties/ethics/ethics.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {hasCome} from '../acting.ts'
 import {actingOn, exampleYears} from './years.ts'
 
 const activities = [
@@ -22,8 +23,7 @@ export async function ethicsDemo(all: Deps): Promise<void> {
   const {officialId} = await actorNamed(all, 'unit-contact')
   await exampleYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {
     const start = fiscalYearStart(fiscalYear)
-    const dueOn = addDays(fiscalYearEnd(fiscalYear), 22)
-    const sentOn = dueOn < today ? dueOn : today
+    const sentOn = addDays(fiscalYearEnd(fiscalYear), 22)
     const over = fiscalYearEnd(fiscalYear) < today
     const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
       ask(
@@ -52,6 +52,7 @@ export async function ethicsDemo(all: Deps): Promise<void> {
         orderedBy: 'คลังจังหวัดมุกดาหาร',
       })
     })
-    if (over) await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
+    if (hasCome(all, sentOn))
+      await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })
 }

@@ -17,6 +17,7 @@ import {unitNamed} from '#modules/personnel'
 import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
+import {todayAtLatest} from '../acting.ts'
 import {actingOn} from './years.ts'
 
 const profile = {
@@ -61,7 +62,7 @@ export async function pmqaDemo(all: Deps): Promise<void> {
   const today = all.clock.today()
   const year = fiscalYearOf(today)
   const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
-  const day = (days: number) => [addDays(fiscalYearStart(year), days), today].sort()[0] ?? today
+  const day = (days: number) => todayAtLatest(all, addDays(fiscalYearStart(year), days))
   const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})

@@ -9,14 +9,14 @@ import {drawLive} from '#modules/duties/evidence/live.ts'
 import {assignItems, finishItem} from '#modules/duties/item/item.actions.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
-import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {callerNamed, hasCome, todayAtLatest} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
 export const actingOn =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
-    const deps = {...all, clock: clockOn(day)}
+    const deps = {...all, clock: clockOn(todayAtLatest(all, day))}
     const caller = await callerNamed(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }
@@ -53,14 +53,16 @@ export async function exampleYears(
   await fill?.(await dutyById(all.db, now))
   const done = await itemsOf(all.db, last)
   const begun = await itemsOf(all.db, now)
+  // last year's reports are written until the end of December
+  const closes = hasCome(all, addMonths(fiscalYearStart(year), 3))
   const due = [
-    ...done.map((item) => ({item, of: year - 1})),
+    ...done.filter(({dueOn}) => closes || dueOn < today).map((item) => ({item, of: year - 1})),
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),
   ]
-  for (const [day, some] of Map.groupBy(due, ({item}) => (item.dueOn < today ? item.dueOn : today)))
+  for (const [day, some] of Map.groupBy(due, ({item}) => todayAtLatest(all, item.dueOn)))
     await on(day, async (tx, deps) => {
       for (const {item, of} of some) await finish(tx, deps, item, of)
     })
-  await on(today, (tx, deps) => closeDuty(tx, deps, last))
+  if (closes) await on(today, (tx, deps) => closeDuty(tx, deps, last))
   return {last, now}
 }

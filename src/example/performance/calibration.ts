@@ -11,7 +11,7 @@ import {announceRound, makeRounds, proposeRound} from '#modules/performance/roun
 import {rounds, roundsOfUnit} from '#modules/performance/round/round.store.ts'
 import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {as, callerNamed, onDay} from '../acting.ts'
+import {as, callerNamed, hasCome, onDay} from '../acting.ts'
 import {acknowledged, agreedBy, assessedThemselves, reviewed, scoredBy} from './calibration-people.ts'
 
 export async function demo(deps: Deps): Promise<void> {
@@ -54,6 +54,8 @@ async function opened(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<
   await makeForms(then, {id: '', payload: {roundId: id}, caller, signal, progress() {}, async conclude() {}})
 }
 
+const reviewedAfter = 9
+
 /** Takes a finished round as far as today allows. Results are told in the fourth week after its end. */
 async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
@@ -62,13 +64,13 @@ async function finished(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   const steps: [Day, (then: Deps) => Promise<unknown>][] = [
     [addDays(round.endsOn, 1), (then) => assessedThemselves(then, round)],
     [addDays(round.endsOn, 5), (then) => scoredBy(then, round)],
-    [addDays(round.endsOn, 9), (then) => reviewed(then, round)],
+    [addDays(round.endsOn, reviewedAfter), (then) => reviewed(then, round)],
     [addDays(toldOn, -1), () => screenedDemo(deps, round, toldOn)],
     [toldOn, (then) => as(then, 'hr-head', (tx) => tellResults(tx, round.id))],
     [addDays(toldOn, 1), (then) => published(then, round)],
     [addDays(toldOn, 3), (then) => acknowledged(then, round)],
   ]
-  for (const [day, act] of steps) if (day <= deps.clock.today()) await act(onDay(deps, day))
+  for (const [day, act] of steps) if (hasCome(deps, day)) await act(onDay(deps, day))
 }
 
 /** Publishes the names of officials with the upper grades. */
@@ -80,8 +82,10 @@ function published(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): P
 /** Two assessors in three have settled the indicators; the others have been reminded. */
 async function underWay(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await opened(deps, round)
-  await agreedBy(onDay(deps, addDays(round.startsOn, 20)), round, (at) => at % 3 !== 0)
-  await as(onDay(deps, addDays(deps.clock.today(), -6)), 'hr-head', (tx) => remind(tx, round.id, 'agree'))
+  const agreedOn = addDays(round.startsOn, 20)
+  if (hasCome(deps, agreedOn)) await agreedBy(onDay(deps, agreedOn), round, (at) => at % 3 !== 0)
+  const remindedOn = addDays(deps.clock.today(), -6)
+  if (remindedOn >= agreedOn) await as(onDay(deps, remindedOn), 'hr-head', (tx) => remind(tx, round.id, 'agree'))
 }
 
 // The screening committee of the example province gives its opinion on the finished round.
@@ -93,7 +97,10 @@ async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, toldO
     .where('kind', '=', screeningKind)
     .executeTakeFirst()
   const meeting =
-    committee && (await meetingsHeld(deps.db, committee.id)).find(({heldOn}) => heldOn > endsOn && heldOn <= toldOn)
+    committee &&
+    (await meetingsHeld(deps.db, committee.id)).find(
+      ({heldOn}) => heldOn >= addDays(endsOn, reviewedAfter) && heldOn <= toldOn,
+    )
   if (!meeting) return
   const then = onDay(deps, meeting.heldOn)
   await as(then, 'hr-head', (tx) => nameCommittee(tx, id, {committeeId: committee.id, version: 0}))
