@@ -11,6 +11,8 @@ import {certificateAbilities, certificateRecord} from './certificate/certificate
 import {formerFiles} from './duplicate/former-file.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
+import {successionRecord} from './handover/handover.store.ts'
+import {handoverJob} from './handover/handover.ts'
 import {imports} from './import/import.store.ts'
 import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
@@ -37,26 +39,32 @@ import {taskSources} from './task-sources.ts'
 export type {Career} from './entry/career.store.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
 export type {ImportOptions, ImportReport} from './import/import-officials.ts'
+export {isGoneOn, type LastDayOf, lastDays, requireStaying} from './last-day.store.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} from './leave/leave.store.ts'
 export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {type Called, nameAndPost, officialsCalled} from './official/called.store.ts'
 export {implausibleSalary} from './official/implausible-salary.ts'
+export {formerNameParts, formerOfficialNames} from './official/moment/moment.names.ts'
 export {type PostHeld, postedOn, postsHeldOn} from './official/moment/moment.store.ts'
 export {levelName, officialPath, personnelTypes, postName} from './official/official.ts'
 export {officialOf} from './official/official-batch.store.ts'
 export {type Relative, relativesOf} from './official/official-records.store.ts'
 export {readableNationalId} from './official/official-row.ts'
-export {atWork, leftService, suspended} from './official/official-status.ts'
+export {atWork, isGone, leftService, servesElsewhere, statusOf, suspended} from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {isFoundNow} from './official/search/index.ts'
 export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'
 export {
   countedFrom,
+  departedAmong,
   directingRank,
+  isOutOfService,
   type Leg,
+  leavingDay,
   legsBetween,
+  movingDay,
   type Tenure,
   tenureOf,
 } from './official/tenure/index.ts'
@@ -85,6 +93,7 @@ export {levelsOf, positionTypes} from './position/position-level.ts'
 export {agencyOf, lockProvince, provinceOfUnit, type Successor, successorOf, unitNamed} from './unit/unit.store.ts'
 export {isGroup, shippedUnits} from './unit/unit.ts'
 export {type DirectoryUnit, directoryFor, directoryOn, unitFilter} from './unit/unit-directory.ts'
+export {formerUnitNames, unitNameOn, yearEndOf} from './unit/unit-name.store.ts'
 export {nameInRow, personColumns} from './workbook/person-columns.ts'
 export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'
 
@@ -99,6 +108,7 @@ export const careersFor = lazy(async () => (await import('./entry/career.store.t
 export const recordDecorations = lazy(async () => (await import('./entry/entry-batch.actions.ts')).recordDecorations)
 export const removeDecoration = lazy(async () => (await import('./entry/entry-batch.actions.ts')).removeDecoration)
 export const leaveInHalfYear = lazy(async () => (await import('./leave/half-year.store.ts')).leaveInHalfYear)
+export const handoverTasks = lazy(async () => (await import('./handover/handover.tasks.ts')).handoverTasks)
 export const noteLeave = lazy(async () => (await import('./leave/leave.actions.ts')).noteLeave)
 export const removeNotedLeave = lazy(async () => (await import('./leave/leave.actions.ts')).removeNotedLeave)
 export const adoptNewKeys = lazy(async () => (await import('./official/lost-keys/index.ts')).adoptNewKeys)
@@ -160,6 +170,7 @@ export const personnel: Module = {
     ...letters.record,
     ...leaveRecords,
     ...savedLists.record,
+    Succession: successionRecord,
     Unit: unitRecord,
   },
   jobs: {
@@ -171,6 +182,7 @@ export const personnel: Module = {
     [exportRosterJob]: exportJob(lazy(async () => (await import('./roster/roster.export.ts')).rosterSheet)),
     'personnel.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewPersonnelKeys),
     'personnel.take-effect': lazy(async () => (await import('./official/forthcoming/index.ts')).takeEffectNightly),
+    [handoverJob]: lazy(async () => (await import('./handover/handover.jobs.ts')).handOverNightly),
     [applyPositionsJob]: lazy(async () => (await import('./position/position-import.actions.ts')).applyPositions),
     [applyOrdersJob]: lazy(async () => (await import('./order/effect/effect.actions.ts')).applyOrders),
   },
@@ -219,6 +231,10 @@ export const personnel: Module = {
       listen: lazy(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),
     },
     {hears: ['Official'], listen: forgetCounts},
+    {
+      hears: ['Order', 'RoleGrant'],
+      listen: lazy(async () => (await import('./handover/handover.tasks.ts')).planHandovers),
+    },
     {
       hears: ['Official', 'OfficialEntry'],
       listen: async () => (await import('./contract/contract.store.ts')).forgetContracts(),

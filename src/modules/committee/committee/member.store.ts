@@ -1,12 +1,13 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
+import {sql} from 'kysely'
 import {cachedQuery, inBatches, type Reader} from '#core'
-import {officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
-import {holders} from '#services/accounts'
+import {leavingDay, movingDay, officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
+import {grantsHeldOn, wasOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {bySeat, counts, seatedOffice, sitsOn} from './member.ts'
+import {bySeat, counts, officeCapacities, seatedOffice, sitsOn} from './member.ts'
 
 /**
  * A seat on a day. `name`: null if the post is vacant and nobody acts in it. `counted`: he is a member with a vote,
@@ -28,7 +29,8 @@ export type Seated = {
 
 type Person = {name: string; officialId: string | null; accountId: string | null}
 
-type SeatRow = CommitteeMemberTable & {provinceId: string}
+/** `hasDeparted`: `endedOn` is not stored, but the day on which the register has him leave the service or his office. */
+type SeatRow = CommitteeMemberTable & {provinceId: string; hasDeparted?: true}
 
 const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db
@@ -36,18 +38,33 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
     .innerJoin('unit', 'unit.id', 'committee.unitId')
     .selectAll('committeeMember')
-    .select('unit.provinceId')
+    .select(({ref}) => [
+      'unit.provinceId',
+      leavingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('leftOn'),
+      movingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('movedOn'),
+    ])
     .where('committeeMember.committeeId', 'in', ids),
 )
 
 /** A seat that was entered by mistake ends on its first day. It is listed only until its access has been ended. */
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
+type StoredSeat = SeatRow & {leftOn: Day | null; movedOn: Day | null}
+
+function untilDeparture({leftOn, movedOn, ...seat}: StoredSeat): SeatRow {
+  const [day] = [leftOn ?? [], movedOn ?? []].flat().sort()
+  if (!day || !officeCapacities.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day)) return seat
+  return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
+}
+
 /** All seats of these committees, past ones included. */
 export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
-  const found: SeatRow[] = []
+  const found: StoredSeat[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
-  return found.filter((seat) => !isWithdrawn(seat)).sort(bySeat)
+  return found
+    .filter((seat) => !isWithdrawn(seat))
+    .map(untilDeparture)
+    .sort(bySeat)
 }
 
 /**
@@ -78,6 +95,7 @@ export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day):
       ...[...posts.values()].flatMap((post) => post.officialId ?? []),
     ],
     [...governors.values(), ...acting.values()],
+    day,
   )
   const counted = new Set<string>()
   return seats.map((seat) => {
@@ -147,18 +165,11 @@ async function officesOn(db: Reader, seats: readonly SeatRow[], day: Day): Promi
   return found
 }
 
-const governorGrants = cachedQuery((db: Reader, {provinceIds, day}: {provinceIds: readonly string[]; day: Day}) =>
-  holders(db, ['governor'], day)
-    .select('roleGrant.scopeId')
-    .where('roleGrant.scopeId', 'in', provinceIds)
-    .orderBy('roleGrant.id'),
-)
-
-/** The governor's account, by province. */
+/** The governor's account, by province. Of two, it is the one who came later. */
 async function governorsOn(db: Reader, provinceIds: readonly string[], day: Day): Promise<Map<string, string>> {
   if (provinceIds.length === 0) return new Map()
-  const rows = await governorGrants(db, {provinceIds, day})
-  return new Map(rows.map(({scopeId, accountId}) => [scopeId ?? '', accountId]))
+  const rows = (await grantsHeldOn(db, 'governor', day)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
+  return new Map(rows.flatMap(({scopeId, accountId}) => (scopeId ? [[scopeId, accountId] as const] : [])))
 }
 
 /** The account of whoever acts for the head of a unit, by unit. */
@@ -171,33 +182,40 @@ async function actingOn(db: Reader, unitIds: readonly string[], day: Day): Promi
   return new Map(rows.map(({unitId, accountId}) => [unitId, accountId]))
 }
 
-const openAccounts = cachedQuery(
+const accountsOf = cachedQuery(
   (db: Reader, {accountIds, officialIds}: {accountIds: readonly string[]; officialIds: readonly string[]}) =>
     db
       .selectFrom('account')
-      .select(['id', 'name', 'officialId'])
-      .where('closedAt', 'is', null)
+      .select(['id', 'name', 'officialId', 'closedAt', 'closedOn'])
       .where((where) =>
         where.or([where('id', 'in', ['', ...accountIds]), where('officialId', 'in', ['', ...officialIds])]),
       ),
 )
 
-const officialNames = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
-  db.selectFrom('official').select(['id', 'title', 'firstName', 'surname', 'positionTitle']).where('id', 'in', ids),
+const officialNames = cachedQuery((db: Reader, {ids, day}: {ids: readonly string[]; day: Day}) =>
+  db
+    .selectFrom('official')
+    .select(['id', 'title', 'firstName', 'surname'])
+    .select(
+      sql<string | null>`coalesce((select past.position_title from official_posting as past
+        where past.official_id = official.id and past.superseded_at is null and coalesce(past.valid_from, '') <= ${day}
+        order by past.valid_from desc limit 1), official.position_title)`.as('positionTitle'),
+    )
+    .where('id', 'in', ids),
 )
 
-async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[]) {
+async function peopleOf(db: Reader, officialIds: readonly string[], accountIds: readonly string[], day: Day) {
   const accounts = new Map<string, Person>()
   const byOfficial = new Map<string, string>()
   const officials = new Map<string, Person & {post: string | null}>()
   if (officialIds.length + accountIds.length === 0) return {accounts, officials}
-  const accountRows = await openAccounts(db, {accountIds, officialIds})
-  for (const {id, name, officialId} of accountRows) {
-    accounts.set(id, {name, officialId, accountId: id})
-    if (officialId !== null) byOfficial.set(officialId, id)
+  const accountRows = await accountsOf(db, {accountIds, officialIds})
+  for (const {id, name, officialId, closedAt} of accountRows.filter((row) => wasOpenOn(row, day))) {
+    accounts.set(id, {name, officialId, accountId: closedAt === null ? id : null})
+    if (officialId !== null && closedAt === null) byOfficial.set(officialId, id)
   }
   await inBatches([...new Set(officialIds)], async (batch) => {
-    const rows = await officialNames(db, {ids: batch})
+    const rows = await officialNames(db, {ids: batch, day})
     for (const row of rows)
       officials.set(row.id, {
         name: fullName(row),

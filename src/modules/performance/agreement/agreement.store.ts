@@ -12,6 +12,7 @@ import {
   type Writer,
 } from '#core'
 import {conflict} from '#lib'
+import {leftService, unitNameOn, yearEndOf} from '#modules/personnel'
 import {isAuthor} from '#services/approvals'
 import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
@@ -45,7 +46,7 @@ export const withUnits = (db: Reader) =>
     .selectFrom('agreement')
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
     .selectAll('agreement')
-    .select('unit.name as unitName')
+    .select(unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'))
 
 export type NamedAgreement = AgreementTable & {unitName: string}
 
@@ -150,12 +151,13 @@ export const officialParty = (db: Reader, id: string) =>
     .where('official.id', '=', id)
     .executeTakeFirst()
 
-/** What an official sent up about his own agreement stays his. */
+/** What an official sent up about his own agreement stays his, until he leaves. */
 export const ownAgreementRequests = (_: Reader, ability: Ability) =>
   sql<boolean>`exists (select 1 from agreement where agreement.id = decision.subject_id
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
-    and (${isAuthor(ability)} or not exists (select 1 from account
-      where account.id = decision.proposed_by and account.official_id = agreement.official_id)))`
+    and (${isAuthor(ability)} or not exists (select 1 from account join official on official.id = account.official_id
+      where account.id = decision.proposed_by and official.id = agreement.official_id
+      and account.closed_at is null and official.status <> ${leftService})))`
 
 /**
  * The agreements that a check goes through. Left out are cancelled ones, drafts before their fiscal year begins and,

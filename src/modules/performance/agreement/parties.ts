@@ -2,8 +2,8 @@
 // the agreement goes to be signed.
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
-import type {Problem} from '#lib'
-import {leavingOf} from '#modules/personnel'
+import {idsOf, type Problem} from '#lib'
+import {departedAmong, leavingOf, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {officeNames, penHolders, postOf, type RouteTemplate} from '#services/approvals'
 import {type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
@@ -117,6 +117,27 @@ async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Offic
   for (const office of heads)
     if ((await holdersOf(deps, db, unitId, office, deps.clock.today())).length > 0) return office
   return 'unit-head'
+}
+
+/** Whether the official whom a draft names for an office has left it by a day. */
+export async function hasDeparted(db: Reader, row: AgreementTable, side: 'maker' | 'receiver', day: Day) {
+  const name = row[`${side}Name`]
+  const isOffice =
+    side === 'maker' ? row.officialId === null : frameworkOf(row.framework, row.fiscalYear).receiver.side !== 'outside'
+  if (!isOffice || name === '') return false
+  const called = (await officialsCalled(db, await provinceOfUnit(db, row.unitId), [name])).get(name) ?? []
+  const departed = await departedAmong(db, idsOf(called), day, {since: row.recordedAt, awayFrom: row.unitId})
+  return called.length > 0 && called.every(({id}) => departed.has(id))
+}
+
+/** A draft of September is often signed in October, by the successors of those whom it names. */
+export async function newParties(deps: Deps, db: Reader, row: AgreementTable, day: Day) {
+  const maker = (await hasDeparted(db, row, 'maker', day)) && (await partyFinder(deps, db).of(row, 'maker'))
+  const receiver = (await hasDeparted(db, row, 'receiver', day)) && (await partyFinder(deps, db).of(row, 'receiver'))
+  return {
+    ...(maker && {makerName: maker.name, makerPost: maker.post}),
+    ...(receiver && {receiverName: receiver.name, receiverPost: receiver.post}),
+  }
 }
 
 const signs = (office: Office) => ({office, kind: 'signature' as const})

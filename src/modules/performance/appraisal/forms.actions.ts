@@ -19,10 +19,11 @@ import {
   peopleIn,
   sharesOfRound,
 } from './forms.store.ts'
-import {houseDuring, unitsUnder} from './house.store.ts'
+import {houseAsOf, unitsUnder} from './house.store.ts'
 import {type Making, newForm, newShare, placesOf} from './new-form.ts'
 import {forms, shares} from './records.store.ts'
 import {type Share, sharesOf} from './shares.ts'
+import {followSuccessors} from './succession.actions.ts'
 import {inCircles, type Superior} from './superiors.ts'
 import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
 
@@ -74,7 +75,7 @@ async function followRegister(
   round: AppraisalRoundTable,
   progress: (done: number) => void = () => {},
 ): Promise<Followed> {
-  const house = await houseDuring(tx.db, round.unitId, round)
+  const house = await houseAsOf(tx.db, round.unitId, round, tx.today)
   const unitIds = unitsUnder(house, round.unitId, await unitsWithOwnRound(tx.db, round))
   const legs = await legsBetween(
     tx.db,
@@ -102,25 +103,28 @@ async function followRegister(
     fresh.shares.push(...parts.map(({row}) => row))
     for (const {items} of parts) fresh.items.push(...items)
   }
-  let changed = 0
+  const changed: string[] = []
   for (const person of people) {
     const wanted = worked.get(person.id) ?? []
     const form = known.get(person.id)
     if (form) {
       const parts = await followOne(tx, making, {person, form, stored: stored.get(form.id) ?? [], wanted})
       if (parts === null) continue
-      changed += 1
+      changed.push(form.id)
       add(parts)
       continue
     }
-    const made = isElsewhere(person.id) ? null : newForm(making, person, wanted)
+    // whoever moved out before the last month is on the payroll of his new office, which appraises him
+    const wasGone = (legs.get(person.id)?.at(-1)?.to ?? round.endsOn) < `${round.endsOn.slice(0, 8)}01`
+    const made = wasGone || isElsewhere(person.id) ? null : newForm(making, person, wanted)
     if (!made) continue
     fresh.forms.push(made.form)
     add(made.parts)
   }
   progress(0.5)
   await insertForms(tx.db, fresh)
-  return {made: fresh.forms.length, changed}
+  const succeeded = known.size > 0 ? await followSuccessors(tx, round.id, house) : []
+  return {made: fresh.forms.length, changed: new Set([...changed, ...succeeded]).size}
 }
 
 /** Two people must not assess each other, even through others. Their assessors are left open for HR to name. */

@@ -1,12 +1,15 @@
 // The facts about engagements that the rules check: a constant number of queries for each batch, plus the impairments
 // of each team whose report has not gone up.
+
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
 import {idsOf} from '#lib'
+import {isGoneOn} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {referralsOf} from '../../follow-up/referral/referral.store.ts'
 import {referralFacts} from '../../follow-up/referral/referral.ts'
+import {lastDaysOf} from '../team/departure.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
 import {type SeriousFinding, worstOf} from './serious-finding.ts'
@@ -76,12 +79,12 @@ const stood =
  * for.
  */
 async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
-  const planIds = [...new Set(rows.flatMap(({planId}) => planId ?? []))]
-  if (planIds.length === 0) return () => false
+  const unitIds = [...new Set(rows.flatMap(({planId, unitId}) => (planId ? unitId : [])))]
+  if (unitIds.length === 0) return () => false
   const editions = await db
     .selectFrom('planEdition')
     .select(['id', 'planId', 'approvedOn'])
-    .where('planId', 'in', planIds)
+    .where('unitId', 'in', unitIds)
     .where('state', 'in', ['approved', 'superseded'])
     .where('approvedOn', 'is not', null)
     .orderBy('number')
@@ -93,10 +96,11 @@ async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
     .where('lineageId', 'in', lineages)
     .execute()
   const itemKeys = new Set(items.map(({editionId, lineageId}) => `${editionId} ${lineageId}`))
-  return ({planId, planItemId, startedOn}: EngagementRow, today: Day): boolean => {
+  return ({planItemId, startedOn}: EngagementRow, today: Day): boolean => {
     const day = startedOn !== null && startedOn < today ? startedOn : today
-    const inForce = editions.findLast((each) => each.planId === planId && (each.approvedOn ?? '') <= day)
-    return planItemId !== null && inForce !== undefined && itemKeys.has(`${inForce.id} ${planItemId}`)
+    // an audit that was carried over is in the plans of two years
+    const inForce = new Map(editions.filter((each) => (each.approvedOn ?? '') <= day).map((it) => [it.planId, it.id]))
+    return [...inForce.values()].some((editionId) => itemKeys.has(`${editionId} ${planItemId}`))
   }
 }
 
@@ -165,14 +169,18 @@ const disclosuresIn = (db: Reader, ids: readonly string[]) =>
     .where('disclosure', 'is not', null)
     .execute()
 
-const membersOn = (db: Reader, ids: readonly string[], day: Day) =>
-  db
+async function membersOn(db: Reader, ids: readonly string[], day: Day) {
+  const rows = await db
     .selectFrom('engagementMember')
-    .select(['engagementId', 'officialId'])
+    .innerJoin('engagement', 'engagement.id', 'engagementMember.engagementId')
+    .select(['engagementId', 'officialId', 'engagement.unitId'])
     .where('engagementId', 'in', ids)
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
     .execute()
+  const lastDayOf = await lastDaysOf(db, rows)
+  return rows.filter(({officialId, unitId}) => !isGoneOn(lastDayOf(officialId, unitId), day))
+}
 
 /**
  * Engagements whose facts change because of events elsewhere: in their papers, their findings or the plan and, until

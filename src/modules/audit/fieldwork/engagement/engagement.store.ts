@@ -1,5 +1,5 @@
 import {type Ability, cachedQuery, entity, type Reader, reaches, visible, type Writer, withEvents} from '#core'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import {engagementPath, stepDays} from './engagement.ts'
 import type {EngagementObjectiveTable, EngagementTable} from './tables.ts'
 
@@ -52,10 +52,10 @@ const withAgencies = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagement')
-    .select(agencyColumns)
+    .select(engagementAgencyColumns)
 
 /**
- * `inPlan`: its item in the plan in force. Null if that plan no longer has it, or the engagement is outside the plan.
+ * `planYear`: the latest year whose plan in force has it. Null if none has.
  */
 export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
   const row = await withAgencies(db)
@@ -63,10 +63,11 @@ export async function visibleOrDestroyed(db: Reader, ability: Ability, id: strin
       select
         .selectFrom('planItem')
         .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-        .select('planItem.id')
-        .whereRef('planItem.lineageId', '=', 'engagement.planItemId')
+        .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+        .select(({fn}) => fn.max('annualAuditPlan.fiscalYear').as('year'))
+        .where('planItem.lineageId', '=', select.fn.coalesce('engagement.planItemId', 'engagement.id'))
         .where('planEdition.state', '=', 'approved')
-        .as('inPlan'),
+        .as('planYear'),
     )
     .where('engagement.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))

@@ -1,5 +1,6 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {letterheadOf, officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {fullName} from '#thai'
@@ -211,7 +212,10 @@ async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment
 /** Shows what bars each auditor before anybody chooses him. */
 export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
-  const auditors = all.filter(({unitId}) => unitId === engagement.unitId)
+  const lastDayOf = await lastDays(deps.db, idsOf(all))
+  const auditors = all.filter(
+    ({id, unitId}) => unitId === engagement.unitId && !isGoneOn(lastDayOf(id, unitId), deps.clock.today()),
+  )
   const ids = idsOf(auditors)
   const tied = await tiedAuditors(deps, engagement, auditors)
   const impairments = await impairmentsOf(deps.db, engagement, ids, deps.clock.today())
@@ -248,10 +252,10 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!row?.disclosedOn) throw notFound()
   if (!can(ability, 'read', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
-  const name = (await auditorNames(deps.db, [row.officialId])).get(row.officialId) ?? ''
-  const names = await officeNames(deps, deps.db, engagement.unitId)
+  const name = (await auditorNames(deps.db, [row.officialId], row.disclosedOn)).get(row.officialId) ?? ''
+  const names = await officeNames(deps, deps.db, engagement.unitId, row.disclosedOn)
   const to = postOf('governor', names)
-  const from = await letterheadOf(deps, deps.db, engagement.unitId)
+  const from = await letterheadOf(deps, deps.db, engagement.unitId, row.disclosedOn)
   await showDocument(
     ctx,
     deps,

@@ -1,7 +1,8 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {addDays, addMonths, type Day, fullName} from '#thai'
-import {agencyColumns, withAgency} from '../../agency.store.ts'
+import {agencyColumns, engagementAgencyColumns, withAgency} from '../../agency.store.ts'
 import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
+import {staffedSlots} from '../../fieldwork/team/departure.store.ts'
 import type {Span} from './working-time.ts'
 
 export const slots = withEvents('engagementSlot', {
@@ -23,7 +24,7 @@ const withNames = (db: Reader) =>
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagementSlot')
-    .select(agencyColumns)
+    .select(engagementAgencyColumns)
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')
@@ -69,14 +70,14 @@ export async function ownSlots(db: Reader, ability: Ability, officialId: string,
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('engagementSlot')
     .select(['engagement.kind', 'engagement.state', 'engagement.fiscalYear', 'engagement.notifiedOn'])
-    .select('engagement.version as engagementVersion')
+    .select(['engagement.version as engagementVersion', 'engagement.unitId'])
     .select(agencyColumns)
     .where('engagementSlot.officialId', '=', officialId)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
     .execute()
-  return rows.map(withAgency)
+  return rows[0] ? staffedSlots(db, rows[0].unitId, rows.map(withAgency)) : []
 }
 
 /** Locks the auditor. Otherwise two people who plan at the same time would both find him free. */
@@ -92,6 +93,9 @@ export const slotsOf = (db: Reader, engagementId: string) =>
     .orderBy('id')
     .execute()
 
+export const staffedSlotsOf = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
+  staffedSlots(db, unitId, await slotsOf(db, id))
+
 /** The auditor's slots in a period. */
 export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Span) =>
   db
@@ -105,19 +109,6 @@ export const slotsAround = (db: Reader, officialId: string, {fromDay, toDay}: Sp
     .where('engagementSlot.toDay', '>=', fromDay)
     .orderBy('engagementSlot.fromDay')
     .execute()
-
-/** The months (1 to 12) of an item in the plan in force. Null if that plan does not contain it. */
-export async function plannedMonths(db: Reader, lineageId: string | null): Promise<number[] | null> {
-  if (lineageId === null) return null
-  const row = await db
-    .selectFrom('planItem')
-    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-    .select('planItem.months')
-    .where('planItem.lineageId', '=', lineageId)
-    .where('planEdition.state', '=', 'approved')
-    .executeTakeFirst()
-  return row ? (JSON.parse(row.months) as number[]) : null
-}
 
 /** The members of an engagement's team on a day or later. */
 export const teamFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>

@@ -1,6 +1,6 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
-import {endSessionsOf, endWithDuty} from '#services/accounts'
+import {endSessionsOf, endWithDuty, invalidateAbility} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
 import type {Day} from '#thai'
 import {datedRowsOf} from '../official-file.store.ts'
@@ -16,28 +16,29 @@ export const moving =
 
 export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))
-  if (changed.length > 0) await endDuties(tx, [...new Set(changed.map(({subjectId}) => subjectId))])
+  if (changed.length === 0) return
+  const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
+  // an assessor or the owner of a task has no role that could end
+  for (const {accountId} of await holdersAmong(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
+  await endDuties(tx, officialIds)
 }
 
 /** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
 export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
   const holders = await holdersAmong(tx.db, officialIds)
   const gone = holders.filter(({status}) => withoutDuty.includes(status))
-  if (gone.length > 0)
-    await endOfOfficials(
-      tx,
-      gone.map(({officialId}) => officialId),
-      tx.today,
-    )
-  for (const {accountId, officialId, status} of gone) {
-    await endWithDuty(tx, accountId, {before: null, reason: status, ...causeIn(tx.db, officialId)})
+  for (const {accountId, officialId, status, isElsewhere} of gone) {
+    const reason = isElsewhere ? movedAway : status
+    const on = (await leftOn(tx.db, officialId)) ?? tx.today
+    await endOfOfficials(tx, [officialId], on)
+    await endWithDuty(tx, accountId, {on, before: null, reason, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
     const before = await movedOn(tx.db, officialId)
     if (before === null) continue
-    await endOfOfficials(tx, [officialId], tx.today, before)
-    await endWithDuty(tx, accountId, {before, reason: movedAway, ...causeIn(tx.db, officialId)})
+    await endOfOfficials(tx, [officialId], before, before)
+    await endWithDuty(tx, accountId, {on: before, before, reason: movedAway, ...causeIn(tx.db, officialId)})
   }
   await tx.flush()
 }
@@ -68,7 +69,7 @@ export async function officialsWithRole(db: Reader): Promise<string[]> {
   return rows.flatMap(({officialId}) => officialId ?? [])
 }
 
-type Holder = {accountId: string; officialId: string; status: string}
+type Holder = {accountId: string; officialId: string; status: string; isElsewhere?: number | null | undefined}
 
 /** The officials with an open account. */
 function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holder[]> {
@@ -76,10 +77,18 @@ function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holde
     db
       .selectFrom('account')
       .innerJoin('official', 'official.id', 'account.officialId')
-      .select(['account.id as accountId', 'official.id as officialId', 'official.status'])
+      .select(['account.id as accountId', 'official.id as officialId', 'official.status', 'official.isElsewhere'])
       .where('account.closedAt', 'is', null)
       .where('official.id', 'in', batch),
   )
+}
+
+/** Since when an official is without duty; null if he is at work, or his file does not tell. */
+export async function leftOn(db: Reader, officialId: string): Promise<Day | null> {
+  const begun = (await datedRowsOf(db, officialId)).status
+    .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
+    .sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
+  return begun[begun.findLastIndex(({status}) => !withoutDuty.includes(status)) + 1]?.validFrom ?? null
 }
 
 /** The day on which an official last came from another office; null if he never did, as far as his file tells. */
