@@ -1,7 +1,7 @@
 // Development in the example province: last year's courses with their results, this year's plan, and individual plans.
 
 import {type Actor, type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
+import {clockAt} from '#lib'
 import {namePeople, planCourse, recordResults} from '#modules/development/course/course.actions.ts'
 import {participantsOf} from '#modules/development/course/course.store.ts'
 import {officialsOf} from '#modules/development/names.store.ts'
@@ -45,8 +45,10 @@ export async function developmentDemo(deps: Deps): Promise<void> {
   const people = await Promise.all(['official', 'unit-contact', 'agency-clerk'].map((it) => actorNamed(deps, it)))
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await officialsOf(deps.db, ids)).values()].map(({name}) => name).sort()
+  // the duty to plan counts as done when the plan was recorded, and the computer's clock may be ahead of today
+  const now = () => [deps.clock.now(), `${today}T03:00:00.000Z`].sort()[0] ?? ''
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: clockOn(todayAtLatest(deps, day))}, await callerOf(deps, actor), act)
+    transact({...deps, clock: clockAt(todayAtLatest(deps, day), now())}, await callerOf(deps, actor), act)
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
     const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'

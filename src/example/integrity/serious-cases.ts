@@ -1,10 +1,22 @@
 // Serious cases of the example.
+import {Refusal} from '#lib'
 import {secretMatterDemo} from '../committee/offer.ts'
 import {byHand, type Deed, entered, receiptSent, reported, type Story, signed, step, takenUp} from './deeds.ts'
 
 const committee = {chair: 'เพ็ญศรี แก้วมามุก', members: 'หทัยรัตน์ ทองศรี', rankConfirmed: 'yes'}
 const place = 'ห้องประชุมชั้น 3 ศาลากลางจังหวัดมุกดาหาร'
-const meeting = (purpose: string, text: string, by?: string) => step('meeting', {purpose, place, words: text}, by)
+
+/** A long holiday can put the first meeting off beyond its deadline, and the form then asks for the reason. */
+const meeting =
+  (purpose: string, text: string, by?: string): Deed =>
+  (scene) => {
+    const record = (more = {}) => step('meeting', {purpose, place, words: text, ...more}, by)(scene)
+    return record().catch((error) => {
+      if (!(error instanceof Refusal && error.problems.some(({field}) => field === 'whyLate'))) throw error
+      return record({whyLate: 'ติดวันหยุดราชการต่อเนื่องหลายวัน'})
+    })
+  }
+
 const toSubcommittee = (text: string) => signed('sent-to-committee', {to: 'province', words: text})
 const beforeSubcommittee =
   (resolution: string): Deed =>

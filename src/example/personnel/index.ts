@@ -70,9 +70,9 @@ export async function demo(deps: Deps): Promise<void> {
     const found = await officialOf(deps.db, deps.keys, nationalId)
     const row = found ? await visibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
-    // if the example's day is early, nobody may be on probation since before he entered service
+    // on an early day the entry into service moves back with the probation, which cannot begin before it
     const {onProbationSince: since} = fields as {onProbationSince?: string}
-    const begun = since && since < row.enteredOn ? {onProbationSince: row.enteredOn} : {}
+    const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
     const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
