@@ -1,24 +1,19 @@
 // The turn of the fiscal year: one page with each role's steps, on Today from August to December.
 import type {Module} from '#core'
-import {countTask} from '#services/tasks'
+import {countTask, type ReadTasks} from '#services/tasks'
 import {monthOf} from '#thai'
 
 const august = 8
 
+const newYearTasks: ReadTasks = async (deps, caller) => {
+  if (monthOf(deps.clock.today()) < august) return []
+  const {year, steps} = await (await import('./steps.store.ts')).stepsOf(deps, caller)
+  const open = steps.filter(({state}) => state === 'open').length
+  return countTask('newYear.task', open, '/new-year', {about: {key: 'newYear.about', values: {year: String(year)}}})
+}
+
 export const newYear: Module = {
   name: 'new-year',
   pages: {under: ['new-year'], read: async () => (await import('./new-year.routes.ts')).newYearRoutes},
-  tasks: [
-    {
-      concerns: ({actor}) => actor.grants.length > 0,
-      async read(deps, caller) {
-        if (monthOf(deps.clock.today()) < august) return []
-        const {year, steps} = await (await import('./steps.store.ts')).stepsOf(deps, caller)
-        const open = steps.filter(({state}) => state === 'open').length
-        return countTask('newYear.task', open, '/new-year', {
-          about: {key: 'newYear.about', values: {year: String(year)}},
-        })
-      },
-    },
-  ],
+  tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: newYearTasks}],
 }
