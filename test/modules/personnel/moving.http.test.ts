@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {postsHeldOn} from '#modules/personnel'
 import {readOfficialStatus} from '#modules/personnel/official/official-status.ts'
 import {runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
@@ -32,13 +33,14 @@ async function desk(t: ExecutionContext) {
 }
 
 test('whoever moves out serves elsewhere in file, lists and certificate, until the order is cancelled', async (t) => {
-  const {inForce, page, path, status, cancel, hr, official, as} = await desk(t)
+  const {inForce, page, path, status, cancel, hr, official, as, deps} = await desk(t)
   const self = await as({officialId: official.id})
   t.is((await self.post(`${path}/certificates`, {purpose: 'กู้เงิน'})).status, 303)
   const at = await inForce(out, {otherOffice})
   t.deepEqual([await status(), await status('?asOf=2026-09-30')], [elsewhere, atWork])
   for (const each of [path, `${path}/record`]) t.notRegex((await hr.get(each)).text, /(?<!วัน)พ้นจากราชการ/)
   t.regex((await hr.get(at)).text, /นครพนม/)
+  t.like(await postsHeldOn(deps.db, [official.id], '2026-10-01'), [{status: elsewhere}], 'as other modules show him')
   const listed = (query: string) => page(`/personnel/officials?${encodeURI(query)}`)
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
   t.like(await listed('asOf=2026-12-01'), {items: [{status: elsewhere}]})

@@ -1,7 +1,7 @@
 // The people whom an order names: how they are typed, and who may not be among them.
 
 import {newId, type Problem} from '#lib'
-import {leftService, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {isGone, type PostHeld, postsHeldOn} from '#modules/personnel'
 import {isCalled} from '#thai'
 import type {Member} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
@@ -115,7 +115,7 @@ export async function unfitAmong(at: At, members: readonly Member[]): Promise<Un
   const concerns = await concernsOf(at, at, members.map(asSomebody))
   const posts = await postsHeldOn(at.db, ids, at.today)
   return members.flatMap((member, place) => {
-    const left = posts.some(({officialId, status}) => officialId === member.officialId && status === leftService)
+    const left = posts.some(({officialId, status}) => officialId === member.officialId && isGone(status))
     const why = concerns[place] ?? (left ? 'left' : null)
     return why ? {member, why} : []
   })

@@ -8,7 +8,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {directoryOn} from '../../unit/unit-directory.ts'
 import {postName} from '../official.ts'
 import type {OfficialValues} from '../official-row.ts'
-import {leftService} from '../official-status.ts'
+import {leftService, statusOf} from '../official-status.ts'
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
@@ -126,7 +126,7 @@ export async function postsHeldOn(
       personnelType: row.personnelType,
       positionType: row.positionType,
       positionLevel: row.positionLevel,
-      status: row.status,
+      status: statusOf(row),
       agencyId: row.unitId,
       agency: unit?.label.slice(0, 255).trim() ?? null,
       ministry: post?.ministry || unit?.ministry || units.get(unit?.officeId ?? '')?.ministry || null,
