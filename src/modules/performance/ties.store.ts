@@ -2,7 +2,7 @@
 // ends by what the register says of them.
 import {type Abilities, cachedQuery, type Reader, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
-import {isOutOfService, movingDay} from '#modules/personnel'
+import {isOutOn, movingDay, movingDays, readTimeline} from '#modules/personnel'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -24,13 +24,6 @@ export const notLeftBehind = (tied: Abilities['tied']): Record<string, {$nin: st
   tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}
 
 type Whose = {officialId: string; day: Day}
-
-const departure = cachedQuery((db: Reader, {officialId, day}: Whose) =>
-  db
-    .selectFrom('official')
-    .select([isOutOfService(officialId, day).as('hasLeft'), movingDay(officialId, '').as('movedOn')])
-    .where('id', '=', officialId),
-)
 
 const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
   db
@@ -61,7 +54,7 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
 
 export const performanceTies: TiesOf = async (db, {officialId}, day): Promise<Ties> => {
   if (officialId === null) return {}
-  const [row] = await departure(db, {officialId, day})
-  if (Number(row?.hasLeft) === 1) return {[outOfService]: [officialId]}
-  return row?.movedOn ? {[leftBehind]: idsOf(await recordsLeftBehind(db, {officialId, day}))} : {}
+  const timeline = await readTimeline(db, officialId, 'recorded')
+  if (isOutOn(timeline, day)) return {[outOfService]: [officialId]}
+  return movingDays(timeline).length > 0 ? {[leftBehind]: idsOf(await recordsLeftBehind(db, {officialId, day}))} : {}
 }

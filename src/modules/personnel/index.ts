@@ -36,10 +36,20 @@ import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 
+export {
+  departedAmong,
+  goneBy,
+  type LastDayOf,
+  lastDays,
+  readTimeline,
+  requireStaying,
+  timelines,
+} from './departure/departure.store.ts'
+export {departureDay, isGoneOn, isOutOn, movingDays} from './departure/departure.ts'
+export {isOutOfService, movingDay} from './departure/filters.store.ts'
 export type {Career} from './entry/career.store.ts'
 export {decorationClasses, decorationNames, serviceMedal} from './entry/decorations.ts'
 export type {ImportOptions, ImportReport} from './import/import-officials.ts'
-export {isGoneOn, type LastDayOf, lastDays, requireStaying} from './last-day.store.ts'
 export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} from './leave/leave.store.ts'
 export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
@@ -58,13 +68,9 @@ export {isFoundNow} from './official/search/index.ts'
 export {isOwnFile, namedOfficials, noteSuperior} from './official/signers.ts'
 export {
   countedFrom,
-  departedAmong,
   directingRank,
-  isOutOfService,
   type Leg,
-  leavingDay,
   legsBetween,
-  movingDay,
   type Tenure,
   tenureOf,
 } from './official/tenure/index.ts'

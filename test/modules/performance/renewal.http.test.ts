@@ -126,7 +126,7 @@ test('whoever retires is no maker or owner of the new year, and his group goes o
   t.is((await rowsOf(group)).length, 3)
 })
 
-test('a draft that names the former governor is not signed, and the same form puts in the new one', async (t) => {
+test('a draft that names the former governor takes the new one when it is submitted, or by the same form', async (t) => {
   const {hr, deps, governor, staff, on, renew, draftOf, post} = await august(t)
   await renew()
   await deps.db
@@ -135,16 +135,16 @@ test('a draft that names the former governor is not signed, and the same form pu
     .where('accountId', '=', governor.accountId)
     .execute()
   on('2027-10-05')
-  await staff('governor', 'นายใหม่ มาแทน')
   const draft = await draftOf(treasury)
+  t.is((await post(draft, 'proposal')).status, 422, 'he has no successor yet')
+  await staff('governor', 'นายใหม่ มาแทน')
   t.regex((await pageOf(hr, draft)).lacks.items[0].text, /ผู้ว่า ไม่ได้ดำรงตำแหน่ง/)
-  t.is((await post(draft, 'proposal')).status, 422)
   const paper = await sendWithScan(hr.client, `${draft}/from-paper`, {doneOn: '4/10/2570', signer: 'นายใหม่ มาแทน'})
   t.regex(paper.text, /ผู้ว่า ไม่ได้ดำรงตำแหน่ง/)
+  t.is((await post(draft, 'proposal')).status, 303)
   await renew()
   for (const path of [draft, await draftOf(provinceName)]) t.regex(await html(hr, `${path}/print`), /นายใหม่/)
   t.is((await pageOf(hr, renewal)).act, null)
-  t.is((await post(draft, 'proposal')).status, 303)
 })
 
 for (const when of ['before', 'after'])

@@ -2,7 +2,7 @@
 
 import {sql} from 'kysely'
 import {cachedQuery, inBatches, type Reader} from '#core'
-import {leavingDay, movingDay, officeHolders, type PostOnDay, postsOnDay} from '#modules/personnel'
+import {departureDay, officeHolders, type PostOnDay, postsOnDay, timelines} from '#modules/personnel'
 import {grantsHeldOn, wasOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
 import {type Day, fullName} from '#thai'
@@ -38,32 +38,30 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
     .innerJoin('committee', 'committee.id', 'committeeMember.committeeId')
     .innerJoin('unit', 'unit.id', 'committee.unitId')
     .selectAll('committeeMember')
-    .select(({ref}) => [
-      'unit.provinceId',
-      leavingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('leftOn'),
-      movingDay(ref('committeeMember.officialId'), ref('committeeMember.fromDay')).as('movedOn'),
-    ])
+    .select('unit.provinceId')
     .where('committeeMember.committeeId', 'in', ids),
 )
 
 /** A seat that was entered by mistake ends on its first day. It is listed only until its access has been ended. */
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
-type StoredSeat = SeatRow & {leftOn: Day | null; movedOn: Day | null}
-
-function untilDeparture({leftOn, movedOn, ...seat}: StoredSeat): SeatRow {
-  const [day] = [leftOn ?? [], movedOn ?? []].flat().sort()
+function untilDeparture(seat: SeatRow, day: Day | null): SeatRow {
   if (!day || !officeCapacities.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day)) return seat
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }
 
 /** All seats of these committees, past ones included. */
 export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
-  const found: StoredSeat[] = []
+  const found: SeatRow[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
+  const timelineOf = await timelines(
+    db,
+    found.map(({officialId}) => officialId),
+    'recorded',
+  )
   return found
     .filter((seat) => !isWithdrawn(seat))
-    .map(untilDeparture)
+    .map((seat) => untilDeparture(seat, departureDay(timelineOf(seat.officialId), {since: seat.fromDay})))
     .sort(bySeat)
 }
 

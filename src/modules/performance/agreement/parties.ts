@@ -3,7 +3,7 @@
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
 import {idsOf, type Problem} from '#lib'
-import {departedAmong, leavingOf, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {departureDay, goneBy, officialsCalled, timelines} from '#modules/personnel'
 import {officeNames, penHolders, postOf, type RouteTemplate} from '#services/approvals'
 import {type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
@@ -13,21 +13,11 @@ import {agreementMatter, type Side} from './agreement.ts'
 export const heads = ['unit-head', 'head-of-office'] as const
 
 const parties = ['maker', 'receiver'] as const
-type Party = (typeof parties)[number]
+export type Party = (typeof parties)[number]
 
 /** The agreements of a coming year name the people of its first day. */
 export const namingDay = (year: number, today: Day): Day =>
   fiscalYearStart(year) > today ? fiscalYearStart(year) : today
-
-/** Those of the officials who have left on a day, or will have by an order or their age. */
-export async function goneBy(db: Reader, ids: readonly (string | null)[], day: Day, today = day): Promise<Set<string>> {
-  const leaving = await leavingOf(
-    db,
-    [...new Set(ids)].filter((id) => id !== null),
-    today,
-  )
-  return new Set(leaving.filter(({on}) => on === null || on <= day).map(({officialId}) => officialId))
-}
 
 const holdersOf = (deps: Deps, db: Reader, unitId: string, office: Office, day: Day) =>
   penHolders(deps, db, {office, unitId, matter: agreementMatter, amount: null, proposedBy: null}, day)
@@ -51,10 +41,9 @@ export function partyFinder(deps: Deps, db: Reader) {
       db,
       holders.map(({officialId}) => officialId),
       day,
-      today,
     )
     const post = postOf(office, await officeNames(deps, db, unitId))
-    return holders.filter(({officialId}) => !gone.has(officialId ?? '')).map(({name}) => ({name, post}))
+    return holders.filter(({officialId}) => !gone.has(officialId)).map(({name}) => ({name, post}))
   }
 
   async function holdersOn(side: Side, party: Party, days: Day[]) {
@@ -77,12 +66,18 @@ export function partyFinder(deps: Deps, db: Reader) {
     )
   }
 
-  /** A name that never was a holder's was typed on purpose, and is left alone. */
+  /** By his role or, since not every signer has an account, by his file. Any other name is left alone. */
   async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
-    const holdsOn = async (days: Day[]) =>
-      (await holdersOn(row, party, days)).some(({name}) => isSameName(name, row[`${party}Name`]))
+    const name = row[`${party}Name`]
+    const holdsOn = async (days: Day[]) => (await holdersOn(row, party, days)).some((it) => isSameName(it.name, name))
+    if (name === '' || officesOf(row, party).length === 0 || (await holdsOn([day]))) return false
     const earlier = [row.recordedAt.slice(0, 10), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
-    return !(await holdsOn([day])) && holdsOn(earlier)
+    if (await holdsOn(earlier)) return true
+    const unit = await rowById(db, 'unit', row.unitId)
+    const ids = idsOf((await officialsCalled(db, unit?.provinceId ?? null, [name])).get(name) ?? [])
+    const timelineOf = await timelines(db, ids, 'expected')
+    const days = ids.map((id) => departureDay(timelineOf(id), {since: row.recordedAt, awayFrom: unit}))
+    return days.length > 0 && days.every((each) => each !== null && each <= day)
   }
 
   /** The present holders, where a draft names nobody or one who has left. */
@@ -102,14 +97,14 @@ export function partyFinder(deps: Deps, db: Reader) {
   async function problems(row: AgreementTable, days = {maker: today, receiver: today}): Promise<Problem[]> {
     const closedOn = (await rowById(db, 'unit', row.unitId))?.closedOn
     if (closedOn && closedOn <= days.maker) return [{field: '', message: {key: 'agreement.problem.unitClosed'}}]
-    if ((await goneBy(db, [row.officialId], fiscalYearStart(row.fiscalYear), today)).size > 0)
+    if ((await goneBy(db, [row.officialId], fiscalYearStart(row.fiscalYear))).size > 0)
       return [{field: '', message: {key: 'agreement.problem.makerGone'}}]
     const names = []
     for (const party of parties) if (await hasLeft(row, party, days[party])) names.push(row[`${party}Name`])
     return names.map((name) => ({field: '', message: {key: 'agreement.problem.formerParty', values: {name}}}))
   }
 
-  return {of, newNames, problems}
+  return {of, hasLeft, newNames, problems}
 }
 
 /** A unit has its own head; the Provincial Office has its Chief. */
@@ -117,27 +112,6 @@ async function headOffice(deps: Deps, db: Reader, unitId: string): Promise<Offic
   for (const office of heads)
     if ((await holdersOf(deps, db, unitId, office, deps.clock.today())).length > 0) return office
   return 'unit-head'
-}
-
-/** Whether the official whom a draft names for an office has left it by a day. */
-export async function hasDeparted(db: Reader, row: AgreementTable, side: 'maker' | 'receiver', day: Day) {
-  const name = row[`${side}Name`]
-  const isOffice =
-    side === 'maker' ? row.officialId === null : frameworkOf(row.framework, row.fiscalYear).receiver.side !== 'outside'
-  if (!isOffice || name === '') return false
-  const called = (await officialsCalled(db, await provinceOfUnit(db, row.unitId), [name])).get(name) ?? []
-  const departed = await departedAmong(db, idsOf(called), day, {since: row.recordedAt, awayFrom: row.unitId})
-  return called.length > 0 && called.every(({id}) => departed.has(id))
-}
-
-/** A draft of September is often signed in October, by the successors of those whom it names. */
-export async function newParties(deps: Deps, db: Reader, row: AgreementTable, day: Day) {
-  const maker = (await hasDeparted(db, row, 'maker', day)) && (await partyFinder(deps, db).of(row, 'maker'))
-  const receiver = (await hasDeparted(db, row, 'receiver', day)) && (await partyFinder(deps, db).of(row, 'receiver'))
-  return {
-    ...(maker && {makerName: maker.name, makerPost: maker.post}),
-    ...(receiver && {receiverName: receiver.name, receiverPost: receiver.post}),
-  }
 }
 
 const signs = (office: Office) => ({office, kind: 'signature' as const})

@@ -17,7 +17,7 @@ import {agreements} from './agreement.store.ts'
 import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
-import {hasDeparted, newParties, partyFinder, signingRoute} from './parties.ts'
+import {type Party, partyFinder, signingRoute} from './parties.ts'
 import {changeSigned} from './signed-change.actions.ts'
 import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
@@ -37,9 +37,10 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   const now = editionOf(row, await indicatorsOf(tx.db, id))
   if (change && differences(now, editionAfter(change), thai).length === 0) throw conflict('agreement.problem.unchanged')
   if (change) await assertResultsFit(tx.db, id, editionAfter(change).indicators)
-  const parties = change ? {} : await newParties(deps, tx.db, row, tx.today)
+  const finder = partyFinder(deps, tx.db)
+  const parties = change ? {} : await finder.newNames(row)
   const problems = lacking({...row, ...parties}, change ? editionAfter(change) : now)
-  if (!change) problems.push(...(await partyFinder(deps, tx.db).problems({...row, ...parties})))
+  if (!change) problems.push(...(await finder.problems({...row, ...parties})))
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : penOf(tx, row, input.signedOn)
   if (row.officialId && input.signedOn) await noteMaker(tx, deps, row, input.signedOn, 'signedOn')
@@ -70,7 +71,7 @@ function penOf(tx: Tx, {officialId}: AgreementTable, signedOn: Day | null): Day 
 /**
  * Settles the agreement when its paper has been decided. If the paper was sent back, the agreement is a draft again.
  */
-export async function agreementEnded(tx: Tx, id: string, ended: Ended): Promise<void> {
+export async function agreementEnded(tx: Tx, id: string, ended: Ended, deps: Deps): Promise<void> {
   const row = await agreements.locked(tx, id, null)
   if (ended.state === 'approved' && row.officialId !== null && row.officialId === tx.actor.officialId)
     throw forbidden('decision.problem.bothSides')
@@ -78,7 +79,8 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended): Promise<
   if (change) return changeEnded(tx, row, change, ended)
   const {decisionId, state, on} = ended
   const signed = state === 'approved' ? await signedBy(tx, row, ended) : unsigned
-  if (signed.makerSignedOn) await requireInOffice(tx, row, decisionId, {maker: signed.makerSignedOn, receiver: on})
+  if (signed.makerSignedOn)
+    await requireInOffice(tx, deps, row, decisionId, {maker: signed.makerSignedOn, receiver: on})
   await agreements.change(tx, row, {...signed, decisionId}, state === 'approved' ? signed.state : state, {
     after: {day: on},
   })
@@ -86,9 +88,9 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended): Promise<
 }
 
 /** @throws Refusal conflict: the paper would show a signature of somebody who had gone */
-async function requireInOffice(tx: Tx, row: AgreementTable, decisionId: string, days: {maker: Day; receiver: Day}) {
+async function requireInOffice(tx: Tx, deps: Deps, row: AgreementTable, decisionId: string, days: Record<Party, Day>) {
   for (const side of ['maker', 'receiver'] as const) {
-    if (!(await hasDeparted(tx.db, row, side, days[side]))) continue
+    if (!(await partyFinder(deps, tx.db).hasLeft(row, side, days[side]))) continue
     const name = row[`${side}Name`]
     // he may act in his former post
     if ((await signedSides(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue

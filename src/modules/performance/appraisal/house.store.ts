@@ -1,7 +1,7 @@
 // Reads from the register who heads which unit during a round, for the whole province at once.
 
 import type {Reader} from '#core'
-import {departedAmong, directingRank, type Leg, leavingDay, legsBetween, movingDay} from '#modules/personnel'
+import {departedAmong, departureDay, directingRank, type Leg, legsBetween, timelines} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {type AssessingHouse, type Claim, headSpans} from './superiors.ts'
 
@@ -30,10 +30,15 @@ export async function houseDuring(db: Reader, unitId: string, period: Period): P
   const claims = new Map<string, Claim[]>()
   const claim = (unit: string, made: Claim) => claims.set(unit, [...(claims.get(unit) ?? []), made])
   for (const [officialId, own] of legs) for (const leg of own) claimOf(leg, officialId, claim)
-  for (const {unitId: unit, officialId, fromDay, toDay, leftOn, movedOn} of named) {
-    const lastDays = [leftOn ?? [], movedOn ?? []].flat().map((day) => addDays(day, -1))
-    const [to = period.endsOn] = [toDay ?? [], lastDays].flat().sort()
-    claim(unit, {officialId, from: fromDay, to, rank: namedRank})
+  const timelineOf = await timelines(
+    db,
+    named.map(({officialId}) => officialId),
+    'recorded',
+  )
+  for (const {officialId, fromDay, toDay, ...unit} of named) {
+    const day = departureDay(timelineOf(officialId), {since: fromDay, awayFrom: unit})
+    const [to = period.endsOn] = [toDay ?? [], day ? addDays(day, -1) : []].flat().sort()
+    claim(unit.id, {officialId, from: fromDay, to, rank: namedRank})
   }
   return {
     units: new Map(units.map((unit) => [unit.id, unit])),
@@ -63,11 +68,8 @@ function claimOf(leg: Leg, officialId: string, claim: (unitId: string, made: Cla
 const namedDuring = (db: Reader, {startsOn, endsOn}: Period) =>
   db
     .selectFrom('unitAssessor')
-    .selectAll()
-    .select(({ref}) => [
-      leavingDay(ref('unitAssessor.officialId'), ref('unitAssessor.fromDay')).as('leftOn'),
-      movingDay(ref('unitAssessor.officialId'), ref('unitAssessor.fromDay'), ref('unitAssessor.unitId')).as('movedOn'),
-    ])
+    .innerJoin('unit', 'unit.id', 'unitAssessor.unitId')
+    .select(['officialId', 'fromDay', 'toDay', 'unit.id', 'parentId', 'reportsToId'])
     .where('fromDay', '<=', endsOn)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', startsOn)]))
     .execute()

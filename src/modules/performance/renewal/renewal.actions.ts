@@ -1,13 +1,14 @@
 import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {newId, orNotFound} from '#lib'
 import {wordKey} from '#lib/tables'
+import {goneBy} from '#modules/personnel'
 import {fiscalYearStart} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import {addAgreement, recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {periodsOf} from '../agreement/agreement.ts'
 import {onTerms} from '../agreement/change.actions.ts'
-import {goneBy, namingDay, partyFinder} from '../agreement/parties.ts'
+import {namingDay, partyFinder} from '../agreement/parties.ts'
 import {isBelow, recordHandedOn} from '../cascade/hand-on.actions.ts'
 import {frameworkOf} from '../framework/framework.ts'
 import {changeInDraft, draftFor, saveDraft} from '../indicator/indicator.actions.ts'
@@ -25,7 +26,6 @@ export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year
     db,
     renewals.flatMap(({target}) => ownerIds(target)),
     namingDay(year, today),
-    today,
   )
   const parties = partyFinder(deps, db)
   const plan = []
@@ -70,8 +70,8 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
 /** An owner is left out once he has left the service, or the agency whose agreement it is. */
 async function stayingOwners({db, today}: Tx, renewals: readonly Renewal[], year: number) {
   const ids = renewals.flatMap(({source}) => ownerIds(source))
-  const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1), today)
-  const now = await unitsOfStaff(db, ids, namingDay(year, today), today)
+  const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1))
+  const now = await unitsOfStaff(db, ids, namingDay(year, today))
   const units = await presentUnits(db)
   return (id: string | null, unitId: string) => {
     if (id === null || !now.has(id)) return null

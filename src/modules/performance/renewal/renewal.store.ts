@@ -1,8 +1,8 @@
 import {type Ability, can, type Reader, visible} from '#core'
-import {directoryOn, postsHeldOn, successorOf} from '#modules/personnel'
+import {directoryOn, goneBy, postsHeldOn, successorOf} from '#modules/personnel'
 import type {Day} from '#thai'
 import {withUnits} from '../agreement/agreement.store.ts'
-import {goneBy, namingDay} from '../agreement/parties.ts'
+import {namingDay} from '../agreement/parties.ts'
 import {isMerged, type Renewal, sideKey, takesCopy, type WithIndicators} from './renewal.ts'
 
 /** Those that the reader may draft; without one, all. */
@@ -36,8 +36,8 @@ export async function presentUnits(db: Reader) {
 }
 
 /** The units of those officials who are still in service on a day. */
-export async function unitsOfStaff(db: Reader, officialIds: readonly (string | null)[], day: Day, today: Day) {
-  const gone = await goneBy(db, officialIds, day, today)
+export async function unitsOfStaff(db: Reader, officialIds: readonly (string | null)[], day: Day) {
+  const gone = await goneBy(db, officialIds, day)
   const ids = [...new Set(officialIds)].flatMap((id) => (id === null || gone.has(id) ? [] : id))
   return new Map((await postsHeldOn(db, ids, day)).map(({officialId, agencyId}) => [officialId, agencyId]))
 }
@@ -55,7 +55,6 @@ export async function renewalsOf(db: Reader, ability: Ability, year: number, tod
     db,
     sources.map(({officialId}) => officialId),
     namingDay(year, today),
-    today,
   )
 
   /** No register names the head of a group, so he is known by the agreement that was drafted for him. */

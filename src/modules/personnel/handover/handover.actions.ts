@@ -5,10 +5,10 @@ import {isOfOneRecord} from '#services/accounts'
 import type {Holder} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {rowField} from '#web'
+import {comingLines} from '../departure/departure.store.ts'
 import {takeEffect} from '../official/forthcoming/index.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {applyOrder, HeldUp} from '../order/effect/effect.actions.ts'
-import {comingLines} from './departure.store.ts'
 import {type Choice, type HandoverInput, readChoices} from './handover.fields.ts'
 import {
   type Handover,
@@ -84,7 +84,7 @@ async function rolledBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promis
 async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
   for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
     await takeEffect(tx, id)
-    for (const {orderId} of await comingLines(tx.db).where('line.officialId', '=', id).execute())
+    for (const {orderId} of await comingLines(tx.db).where('officialId', '=', id).orderBy('effectiveOn').execute())
       await applyOrder(tx, orderId).catch((error) => {
         if (!(error instanceof HeldUp)) throw error
       })

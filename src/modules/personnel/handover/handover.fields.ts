@@ -4,9 +4,10 @@ import type {Holder} from '#services/handover'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
 import {problemAt} from '#web/fields'
+import {timelines} from '../departure/departure.store.ts'
+import {isOutOn} from '../departure/departure.ts'
 import {type Called, officialsCalled} from '../official/called.store.ts'
 import {writtenOrder} from '../order/order.ts'
-import {departuresOf, isOutOn} from './departure.store.ts'
 import {type HandoverView, holderOf, mayArrange} from './handover.read.ts'
 import {orderOn} from './handover.store.ts'
 
@@ -91,10 +92,10 @@ export async function storedValues(db: Reader, view: HandoverView) {
 
 /** Finds the successors. A row whose successor is not found is left out, and has a problem instead. */
 export async function readChoices(db: Reader, view: HandoverView, input: Partial<HandoverInput>, day: Day) {
-  const {from, units, today} = view.handover
+  const {from} = view.handover
   const {successor, rows = [], orderNumber = null} = input
   const called = await bearers(db, view, [successor, ...rows.map(({to}) => to)])
-  const departures = await departuresOf(db, idsOf([...called.values()].flat()), units, today)
+  const timelineOf = await timelines(db, idsOf([...called.values()].flat()), 'expected')
   const problems = new Map<string, Problem>()
   function refuse(at: string, key: string, values: Record<string, string> = {}) {
     problems.set(at, problemAt(at, key, values))
@@ -104,7 +105,7 @@ export async function readChoices(db: Reader, view: HandoverView, input: Partial
     if (!name) return refuse(at, 'succession.problem.unnamed')
     const all = called.get(name) ?? []
     const others = all.filter(({id}) => id !== from.officialId)
-    const serving = others.filter(({id}) => !isOutOn(departures.get(id), day))
+    const serving = others.filter(({id}) => !isOutOn(timelineOf(id), day))
     if (all.length === 0) return refuse(at, 'succession.problem.nobody', {name})
     if (others.length === 0) return refuse(at, 'succession.problem.himself')
     if (serving.length > 1) return refuse(at, 'succession.problem.several', {which: serving.map(withPost).join(', ')})

@@ -3,10 +3,10 @@ import {type Caller, can, type Deps, type Tx, transact} from '#core'
 import {addMs, conflict, dayBegan, type Message} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
-import {addDays} from '#thai'
+import {addDays, addMonths} from '#thai'
+import {possiblyDeparting, readTimeline, timelines} from '../departure/departure.store.ts'
+import {departuresOf, isOutOn} from '../departure/departure.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
-import {departuresOf, isOutOn, possiblyDeparting} from './departure.store.ts'
 import {eventOf, passRow, reasonOf, stillHis} from './handover.actions.ts'
 import {
   currentDeparture,
@@ -21,6 +21,7 @@ import {
 import {
   allNotices,
   grantsOnEve,
+  labelledUntil,
   replaceNotice,
   successions,
   successionsOf,
@@ -29,12 +30,12 @@ import {
 import {noticeDays, type Step, type Succession} from './handover.ts'
 
 /** Whoever agreed, if he still may. Somebody who goes on that very day acts with the roles of his last day. */
-async function whoAgreed(deps: Deps, {from, units, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
+async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
   const actor = await actorOfAccount(deps.db, recordedBy, today)
   if (!actor) return null
   const id = actor.officialId ?? ''
-  const departures = (await departuresOf(deps.db, [id], units, today)).get(id)
-  const goes = id === from.officialId || departures?.some(({day}) => day === fromDay)
+  const departures = departuresOf(await readTimeline(deps.db, id, 'expected'))
+  const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
   // counted back from now, because `TODAY` moves days but not instants
   const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
   for (const each of goes
@@ -76,14 +77,13 @@ async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Pro
 type Due = {handover: Handover; row: Row; entry: Succession; sender: Caller | null}
 
 async function passDue(deps: Deps, system: Caller, {handover, row, entry, sender}: Due): Promise<void> {
-  const {from, units, today} = handover
+  const {from, today} = handover
   const {successorId: id} = entry
   try {
     if (!sender) throw conflict('succession.problem.powerless')
     await withEntry(deps, sender, entry, async (tx) => {
       if (!(await stillHis(tx, deps, from, row, today)).has(row.item.id)) return settle(tx, handover, entry, 'gone')
-      if (id && isOutOn((await departuresOf(tx.db, [id], units, today)).get(id), today))
-        throw conflict('succession.problem.out')
+      if (isOutOn(await readTimeline(tx.db, id, 'expected'), today)) throw conflict('succession.problem.out')
       await passRow(
         tx,
         deps,
@@ -100,11 +100,11 @@ async function passDue(deps: Deps, system: Caller, {handover, row, entry, sender
 }
 
 function stepOf(handover: Handover, person: Person): Step | null {
-  const {from, rows, done, departure, departures, today} = handover
+  const {from, rows, done, departure, today} = handover
   const {actor, ability} = person
   const follows =
     actor.officialId === from.officialId
-      ? !isOutOn(departures, today)
+      ? !(departure?.isFinal && departure.day <= today)
       : can(ability, 'correct', 'Official', {id: from.officialId, unitId: from.unitId})
   const own = rows.filter(({item}) => item.mayPass(ability)).map(({state}) => state)
   const all = [...own, ...rows.filter(({item}) => follows && !item.secret).map(({state}) => state)]
@@ -140,22 +140,24 @@ export async function announce(deps: Deps, caller: Caller, officialId: string): 
 }
 
 /** Whoever went long ago and was found to hold nothing is not looked at again. */
-async function officialsToAnnounce({db, clock}: Deps, {ability}: Caller): Promise<string[]> {
+async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
   const today = clock.today()
   const notices = new Map((await allNotices(db)).map((notice) => [notice.officialId, notice]))
-  const ids = [...new Set([...notices.keys(), ...(await possiblyDeparting(db, today))])]
-  const departures = await departuresOf(db, ids, await directoryFor(db, ability), today)
+  const ids = [...new Set([...notices.keys(), ...(await possiblyDeparting(db, today, noticeDays))])]
+  const timelineOf = await timelines(db, ids, 'expected')
   return ids.filter((id) => {
     const notice = notices.get(id)
-    const day = currentDeparture(departures.get(id) ?? [], notice, today)?.day
+    const {day, isUndated} = currentDeparture(departuresOf(timelineOf(id)), notice, today) ?? {}
     if (!notice || !day) return Boolean(notice ?? day)
-    return (
-      day !== notice.departsOn || day >= addDays(today, -noticeDays) || notice.itemKeys !== '[]' || notice.isOpen === 1
-    )
+    const isRecent = !isUndated && day >= addDays(today, -noticeDays)
+    return day !== notice.departsOn || isRecent || notice.itemKeys !== '[]' || notice.isOpen === 1
   })
 }
 
 export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
+  // a label quotes another record, and the disposal of that record does not reach it
+  for (const entry of await labelledUntil(deps.db, addMonths(deps.clock.today(), -12)))
+    await withEntry(deps, caller, entry, (tx) => successions.change(tx, entry, {label: null}, 'label-cleared'))
   const begun = (await unfinishedSuccessions(deps.db, deps.clock.today())).map(({officialId}) => officialId)
   const due: Due[] = []
   for (const id of begun) {
@@ -169,7 +171,7 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
   // Every sender's ability is built before a role passes, and every successor has his role before his work.
   due.sort((a, b) => Number(b.entry.kind === 'role') - Number(a.entry.kind === 'role'))
   for (const each of due) await passDue(deps, caller, each)
-  for (const id of new Set([...begun, ...(await officialsToAnnounce(deps, caller))])) {
+  for (const id of new Set([...begun, ...(await officialsToAnnounce(deps))])) {
     if (signal.aborted) return null
     await announce(deps, caller, id)
   }

@@ -5,8 +5,9 @@ import {hashToken} from '#lib'
 import {cachedCaller} from '#services/accounts'
 import type {Holder, Responsibility, ResponsibilityKind} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
+import {readTimeline} from '../departure/departure.store.ts'
+import {type Departure, departuresOf} from '../departure/departure.ts'
 import {directoryFor} from '../unit/unit-directory.ts'
-import {type Departure, departuresOf} from './departure.store.ts'
 import {accountsConcerned, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
 import {type HandoverNotice, noticeDays, pendingStates, type Succession} from './handover.ts'
 
@@ -66,7 +67,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     noticeOf(db, officialId),
     directoryFor(db, caller.ability),
   ])
-  const departures = (await departuresOf(db, [officialId], units, today)).get(officialId) ?? []
+  const departures = departuresOf(await readTimeline(db, officialId, 'expected'))
   const departure = currentDeparture(departures, notice, today)
   const hasLostCause = ({departsOn}: Succession) => departsOn !== null && !departures.some(({day}) => day === departsOn)
   const hasMoved = departure && !departure.isFinal && departure.day <= today && departure.day === notice?.departsOn

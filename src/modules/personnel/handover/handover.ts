@@ -16,7 +16,7 @@ export type Succession = {
   /** A hash of kind and id, which forms can show to those who may not read the thing. */
   itemKey: string
   secret: number
-  /** A module no longer tells of what has passed, so its Thai label is frozen for the paper. Null for a secret. */
+  /** A module no longer tells of what has passed, so its Thai label is frozen for a year. Null for a secret. */
   label: string | null
   /** Who could read that label, as JSON: by account, the ids of the grants that he must still hold. */
   readers: string

@@ -184,3 +184,61 @@ test('somebody who moves within the province can keep a thing, and his new work 
   t.is((await o.send(o.chief, {[`way-${old?.key}`]: 'stay'})).status, 303)
   t.is(await o.step(o.hr), undefined)
 })
+
+test('somebody who moves out keeps nothing, is no successor while away, and hands nothing over on his return', async (t) => {
+  const o = await handoverOffice(t)
+  const own = await o.as(null, o.desk.official.id)
+  await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
+  t.deepEqual([await o.step(o.hr), await o.step(own)], ['arrange', 'arrange'])
+  t.is((await o.send(o.chief, {[`way-${(await o.rows(o.chief))[0]?.key}`]: 'stay'})).status, 422)
+  await o.send(o.chief, {successor})
+  await o.night('2027-03-01')
+  t.deepEqual([await o.heldBy(o.heir.id), await o.step(o.hr)], [['task'], undefined])
+  t.regex(String(o.calls.at(-1)), /77\/2570/)
+  await o.order(
+    {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'},
+    {toUnitId: o.elsewhere, toPositionNumber: '55'},
+  )
+  const path = `/personnel/officials/${o.heir.id}/handover`
+  const form = {...asShown((await o.hr.getJson(path)).json().form), successor: 'สมชาย ใจดี'}
+  t.is((await o.hr.post(path, {...form, fromDay: '31/3/2570'})).status, 422)
+  await o.give('task')
+  await o.night('2027-04-01')
+  t.is(await o.step(o.hr), undefined)
+  t.is((await o.hr.post(path, {...form, fromDay: '1/4/2570'})).status, 303)
+})
+
+test('neither a draft nor a secret order is announced before the file shows it', async (t) => {
+  const o = await handoverOffice(t)
+  const at = await o.desk.draft({...resigns, effectiveOn: '1/3/2570'})
+  await o.night('2027-01-15')
+  t.is(await o.step(o.hr), undefined)
+  await o.deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
+  t.is(await o.desk.enforce(at), 303)
+  await o.night('2027-02-28')
+  t.is(await o.step(o.hr), undefined)
+  await o.night('2027-03-01')
+  t.is(await o.step(o.hr), 'arrange')
+})
+
+test('somebody past retirement age is a successor only once a later day of leaving is recorded', async (t) => {
+  const o = await handoverOffice(t)
+  const {id} = await officialIn(o.deps, 3, o.desk.treasury, {firstName: 'ปิติ', birthDate: '5/3/2509'})
+  t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 422)
+  await o.order({kind: 'retire', effectiveOn: '1/10/2570'}, {officialId: id})
+  t.is((await o.send(o.chief, {successor: 'ปิติ ใจดี'})).status, 303)
+})
+
+test('a year after its day the memorandum only counts what has passed', async (t) => {
+  const o = await handoverOffice(t)
+  await o.send(o.chief, {successor})
+  const paper = async () => (await o.chief.getJson(`${o.path}/print`)).text
+  await o.night('2028-01-14')
+  t.regex(await paper(), /thing-task/)
+  await o.night('2028-01-15')
+  t.regex(await paper(), /1 รายการ.*มานะ/)
+  t.like(await o.deps.db.selectFrom('succession').selectAll().execute(), [
+    {label: null, recordedByName: 'chief-auditor'},
+  ])
+  t.regex((await o.hr.get((await o.page(o.hr)).history)).text, /ลบชื่อรายการ/)
+})

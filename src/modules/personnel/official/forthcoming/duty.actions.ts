@@ -1,9 +1,10 @@
 // Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
+
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
 import {endSessionsOf, endWithDuty, invalidateAbility} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
-import type {Day} from '#thai'
-import {datedRowsOf} from '../official-file.store.ts'
+import {timelines} from '../../departure/departure.store.ts'
+import {movingDays, withoutDutySince} from '../../departure/departure.ts'
 import {withoutDuty} from '../official-status.ts'
 import {orderTypist} from '../overseer.actions.ts'
 
@@ -26,17 +27,22 @@ export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[])
 /** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
 export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
   const holders = await holdersAmong(tx.db, officialIds)
+  const timelineOf = await timelines(
+    tx.db,
+    holders.map(({officialId}) => officialId),
+    'begun',
+  )
   const gone = holders.filter(({status}) => withoutDuty.includes(status))
   for (const {accountId, officialId, status, isElsewhere} of gone) {
     const reason = isElsewhere ? movedAway : status
-    const on = (await leftOn(tx.db, officialId)) ?? tx.today
+    const on = withoutDutySince(timelineOf(officialId)) ?? tx.today
     await endOfOfficials(tx, [officialId], on)
     await endWithDuty(tx, accountId, {on, before: null, reason, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
-    const before = await movedOn(tx.db, officialId)
-    if (before === null) continue
+    const before = movingDays(timelineOf(officialId)).at(-1)
+    if (!before) continue
     await endOfOfficials(tx, [officialId], before, before)
     await endWithDuty(tx, accountId, {on: before, before, reason: movedAway, ...causeIn(tx.db, officialId)})
   }
@@ -81,34 +87,4 @@ function holdersAmong(db: Reader, officialIds: readonly string[]): Promise<Holde
       .where('account.closedAt', 'is', null)
       .where('official.id', 'in', batch),
   )
-}
-
-/** Since when an official is without duty; null if he is at work, or his file does not tell. */
-export async function leftOn(db: Reader, officialId: string): Promise<Day | null> {
-  const begun = (await datedRowsOf(db, officialId)).status
-    .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
-    .sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
-  return begun[begun.findLastIndex(({status}) => !withoutDuty.includes(status)) + 1]?.validFrom ?? null
-}
-
-/** The day on which an official last came from another office; null if he never did, as far as his file tells. */
-export async function movedOn(db: Reader, officialId: string): Promise<Day | null> {
-  const {posting} = await datedRowsOf(db, officialId)
-  const begun = posting
-    .filter(({pending, supersededAt}) => pending === 0 && supersededAt === null)
-    .sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? 1 : -1))
-  for (const [at, {unitId, validFrom}] of begun.entries()) {
-    const before = begun[at + 1]?.unitId
-    if (before === undefined || validFrom === null) return null
-    if (before !== unitId && !(await isWithin(db, unitId, before)) && !(await isWithin(db, before, unitId)))
-      return validFrom
-  }
-  return null
-}
-
-/** Whether a unit belongs to another one, directly or through units between them. */
-async function isWithin(db: Reader, unitId: string, above: string): Promise<boolean> {
-  const unit = await db.selectFrom('unit').select('parentId').where('id', '=', unitId).executeTakeFirst()
-  if (!unit?.parentId) return false
-  return unit.parentId === above || isWithin(db, unit.parentId, above)
 }

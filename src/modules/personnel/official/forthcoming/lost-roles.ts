@@ -1,5 +1,6 @@
 // Roles that ended with a status or move which the file no longer shows. They come back with the withdrawal; those that
 // cannot are shown to HR and the administrator.
+
 import {
   type Ability,
   type Caller,
@@ -17,10 +18,12 @@ import {redateWithDuty, restoreWithDuty} from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {bangkokDay, type Lang} from '#thai'
 import type {Panel} from '#web'
+import {readTimeline} from '../../departure/departure.store.ts'
+import {movingDays, withoutDutySince} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
-import {datedRowsOf, visibleOfficial} from '../official-file.store.ts'
+import {visibleOfficial} from '../official-file.store.ts'
 import {withoutDuty} from '../official-status.ts'
-import {leftOn, movedAway, movedOn, moving} from './duty.actions.ts'
+import {movedAway, moving} from './duty.actions.ts'
 import {revokedBeforeCorrection} from './lost-roles.store.ts'
 
 const shownDays = 90
@@ -31,14 +34,12 @@ const revocationOf = async (db: Reader, id: string) =>
   (await historyOf(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
 
 async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, revokedAt}: Revoked): Promise<boolean> {
-  if (withoutDuty.includes(status) || fromDay < ((await movedOn(db, officialId)) ?? '')) return false
+  const timeline = await readTimeline(db, officialId, 'begun')
+  if (withoutDuty.includes(status) || movingDays(timeline, {since: fromDay}).length > 0) return false
   const revocation = await revocationOf(db, id)
   if (![movedAway, ...withoutDuty].includes(revocation?.payload?.reason ?? '')) return false
   const endedOn = bangkokDay(revokedAt ?? '')
-  const onThatDay = (await datedRowsOf(db, officialId)).status
-    .filter(({supersededAt, validFrom}) => supersededAt === null && (validFrom ?? '') <= endedOn)
-    .sort((a, b) => (a.validFrom ?? '').localeCompare(b.validFrom ?? ''))
-    .at(-1)
+  const onThatDay = timeline.statuses.findLast(({day}) => (day ?? '') <= endedOn)
   return !withoutDuty.includes(onThatDay?.status ?? '')
 }
 
@@ -48,8 +49,9 @@ const wasEndSetByHand = async (db: Reader, id: string) =>
     .some(({type, payload}) => type === 'identity.role-grant.end-set' && payload?.reason)
 
 async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
-  const days = [await movedOn(tx.db, grant.officialId), await leftOn(tx.db, grant.officialId)]
-  const [on] = days.filter((day) => day !== null && day > grant.fromDay).sort()
+  const timeline = await readTimeline(tx.db, grant.officialId, 'begun')
+  const days = [movingDays(timeline).at(-1), withoutDutySince(timeline)]
+  const [on] = days.filter((day) => day && day > grant.fromDay).sort()
   // a day after the revocation is that of a later move
   if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
 }

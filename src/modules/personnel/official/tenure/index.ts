@@ -10,5 +10,4 @@ export {
   monthsBetween,
   overlaps,
 } from './breaks.ts'
-export {departedAmong, isOutOfService, leavingDay, movingDay} from './departure.store.ts'
 export {directingRank, type Leg, legsBetween, type Tenure, tenureOf} from './legs.store.ts'

@@ -90,7 +90,7 @@ const reasons = {
   'move-out': 'moved',
 } as const
 
-/** When each of these officials left service or is to leave it: by an order, even a draft, else by his age. */
+/** Only to warn the keeper of a case, who must hear even of a draft order. Decisions rest on `departure/`. */
 export async function leavingOf(db: Reader, ids: readonly string[], today: Day): Promise<Leaving[]> {
   if (ids.length === 0) return []
   const [officials, statuses, lines] = await Promise.all([
