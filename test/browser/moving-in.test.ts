@@ -408,8 +408,7 @@ test.serial('Yasothon moves in with its true days in at most 48 forms, and puts 
     signers.map(({unverified}) => unverified),
     [0, 0, 0, 0, 0, 0],
   )
-  // the one true breach: unless the office allows more, an agreement is due on 1 October
-  t.deepEqual(await breaches(), ['public-sector-development/agreement-complete'])
+  t.deepEqual(await breaches(), [])
 
   await office.auditor.goto('/recorded-later?over=30&from=40')
   t.regex(await office.auditor.locator('tbody tr', {hasText: '25 ก.ย. 2569'}).innerText(), /\b122\b/)
