@@ -94,7 +94,8 @@ test('an indicator whose next report is late stays as weak as it was last report
     {value: '2', tone: 'attention', note: 'ตามผลล่าสุดของ 3 จาก 4 ตัวชี้วัด'},
   ])
   const page = (await governor.getJson('/agreements/dashboard')).json()
-  const both = 'ยังไม่รายงาน · ผลล่าสุด: ต่ำกว่าระดับกลาง'
+  t.regex((await governor.get('/overview')).text, /ยังไม่รายงานรอบ 6 เดือน/)
+  const both = 'ยังไม่รายงานรอบ 6 เดือน · ผลล่าสุด: ต่ำกว่าระดับกลาง'
   t.like(page.items, [{weakness: null}, {standing: 'awaited', weakness: 'behind'}, {weakness: 'no-data'}])
   t.regex((await governor.get('/agreements/dashboard')).text, /ผลล่าสุด: ต่ำกว่าระดับกลาง/)
   t.true((await governor.get(page.print)).text.includes(both))

@@ -61,7 +61,7 @@ function agreementCard(scored: ScoredAgreement, href: string, t: Translate): Car
       return {
         label: indicator.name,
         href: indicatorPath(indicator.id),
-        value: last ? formatScore(last.score) : t(`dashboard.standing.${standing}`),
+        value: last ? formatScore(last.score) : t(`dashboard.standing.${standing}`, {period: scored.ended ?? 0}),
         width: last ? Math.round((last.score * 100) / highest) : null,
       }
     })
@@ -260,7 +260,7 @@ function agencyRow(each: ScoredAgreement, {t, nameOf}: YearReader) {
     name: nameOf(agreement),
     score: score === null ? null : formatScore(score),
     source: sourceText(each, t),
-    badge: {tone, label: t(`dashboard.agency.${standing}`, {count: awaited, of: measured.length})},
+    badge: {tone, label: t(`dashboard.agency.${standing}`, {period: ended ?? 0, count: awaited, of: measured.length})},
     late: standing === 'awaited',
   }
 }

@@ -47,7 +47,9 @@ const alsoWeak = ({standing, weakness}: Measured, t: Translate): string | null =
 
 /** The standing in the words of `dashboard.standing` or `dashboard.why`, with the weakness of a late indicator. */
 export const standingText = (measured: Measured, keyPrefix: 'standing' | 'why', t: Translate): string =>
-  [t(`dashboard.${keyPrefix}.${measured.standing}`), alsoWeak(measured, t)].filter(Boolean).join(' · ')
+  [t(`dashboard.${keyPrefix}.${measured.standing}`, {period: measured.ended ?? 0}), alsoWeak(measured, t)]
+    .filter(Boolean)
+    .join(' · ')
 
 /** The measured value, or a word for a yes-or-no indicator. */
 export function valueText(value: number | null, {direction}: Pick<YearIndicator, 'direction'>, t: Translate): string {
@@ -97,7 +99,7 @@ export function indicatorRow(measured: Measured, scale: Scale, t: Translate) {
     score: last ? formatScore(last.score) : null,
     standing,
     weakness,
-    badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`)},
+    badge: {tone: tones[standing], label: t(`dashboard.standing.${standing}`, {period: measured.ended ?? 0})},
     alsoWeak: alsoWeak(measured, t),
     trend,
     trendSaid: trend ? t(`dashboard.trend.${trend}`) : null,

@@ -56,6 +56,8 @@ export type Measured = {
   indicator: YearIndicator
   results: readonly YearResult[]
   standing: Standing
+  /** The period that the standing is about, in months. */
+  ended: number | null
   weakness: Weakness | null
   trend: Trend | null
   /**
@@ -104,6 +106,7 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
       return {
         indicator,
         results: own,
+        ended,
         standing: waits && last.period >= (ended ?? 0) ? 'coming' : standingOf(own, ended, scale),
         weakness: weaknessOf(own, scale),
         trend: trendOf(own),
