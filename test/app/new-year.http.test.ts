@@ -2,8 +2,10 @@ import test from 'ava'
 import type {FieldModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
 import {auditOffice} from '../support/audit/audit-office.ts'
+import {past} from '../support/audit/findings.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {signedIn} from '../support/people.ts'
+import {resultsOffice} from '../support/performance/period-results.ts'
 import {asShown} from '../support/personnel/official-form.ts'
 
 type Row = {name: string; state: string; href: string}
@@ -29,6 +31,22 @@ for (const [today, year, isAnnounced, report] of [
     t.deepEqual(await stepsOf(client), {})
     t.false((await client.get('/')).text.includes('href="/new-year"'))
   })
+
+test('last year’s final reports are a step until they are sent', async (t) => {
+  const {deps, hr, measured, signedOnPaper} = await resultsOffice(t)
+  await signedOnPaper(await measured())
+  const stateOn = async (day: string) => {
+    deps.clock.today = () => day
+    return (await stepsOf(hr.client)).finalReports?.state
+  }
+  t.is(await stateOn('2027-07-31'), undefined)
+  t.is(await stateOn('2027-09-30'), 'later')
+  t.is(await stateOn('2027-10-01'), 'open')
+  await past(deps, (db) =>
+    db.updateTable('agreementReport').set({sentOn: '2027-10-02'}).where('period', '=', 12).execute(),
+  )
+  t.is(await stateOn('2027-10-02'), 'done')
+})
 
 test('three forms draft the plan and all agreements, and every step opens before and after', async (t) => {
   const deps = await seeded(t, exampleProvince, {today: '2027-09-01'})

@@ -8,12 +8,12 @@ export const newYearRoutes: DefinePages = (router, deps) => {
     const years = {year: String(year), lastYear: String(year - 1)}
     const groups = [...Map.groupBy(steps, ({group}) => group)].map(([group, some]) => ({
       title: t(`newYear.group.${group}`),
-      rows: some.map(({name, href, state}, at) => ({
+      rows: some.map(({name, href, state, number}, at) => ({
         name,
         state,
         place: at + 1,
         label: t(`newYear.step.${name}.label`, years),
-        note: t(state === 'open' ? `newYear.step.${name}.about` : `newYear.state.${state}`),
+        note: t(state === 'open' ? `newYear.step.${name}.about` : `newYear.state.${state}`, {number}),
         href,
         isDone: state === 'done',
       })),

@@ -2,16 +2,16 @@
 
 import {type Action, anyTable, type Caller, can, canSome, type Deps, type Subject, type Table, visible} from '#core'
 import {auditUnits, newYearProgress} from '#modules/audit'
-import {renewalProgress} from '#modules/performance'
+import {areFinalReportsSent, renewalProgress} from '#modules/performance'
 import {handoverTasks} from '#modules/personnel'
 import {toDo} from '#services/tasks'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 
-type Step = {name: string; href: string; isDone: boolean}
+type Step = {name: string; href: string; isDone: boolean; number: number}
 type Keeper = {deps: Deps; caller: Caller; year: number}
 
 /** They cannot be taken before 1 October. */
-const afterTurn = ['annualReport', 'salaryRound', 'giftPolicy']
+const afterTurn = ['annualReport', 'finalReports', 'salaryRound', 'giftPolicy']
 
 /** The rows of a table with which he may do `action`. Null if that is not his work. */
 function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: Action<S>, subject: S, table: Table) {
@@ -31,26 +31,34 @@ function ownRows<S extends Subject>({deps, caller: {ability}}: Keeper, action: A
     ).length > 0
 }
 
-/** Without `isDone` it is not his step. */
-const step = (name: string, href: string, isDone: boolean | undefined): Step[] =>
-  isDone === undefined ? [] : [{name, href, isDone}]
+/** Without `isDone` it is not his step. `number`: how many are left, where its note says so. */
+const step = (name: string, href: string, isDone: boolean | undefined, number = 0): Step[] =>
+  isDone === undefined ? [] : [{name, href, isDone, number}]
 
 async function planSteps({deps: {db, clock}, caller: {ability}, year}: Keeper): Promise<Step[]> {
   if (!canSome(ability, 'draft', 'AnnualAuditPlan')) return []
   const unit = (await auditUnits(db)).find(({id}) => can(ability, 'draft', 'AnnualAuditPlan', {unitId: id}))
   if (!unit) return []
-  const {planId, state, undecided, isDrafted, isRiskConcluded} = await newYearProgress(
+  const {planId, state, undecided, isDrafted, isRiskConcluded, isPublished} = await newYearProgress(
     db,
     {unitId: unit.id, year},
     clock.today(),
   )
   const plan = planId ? `/audit/plans/${planId}` : '/audit/plans'
+  const proposes = canSome(ability, 'propose', 'AnnualAuditPlan')
+  const publication = state === 'approved' && !isPublished ? `${plan}/publication` : plan
   const isSubmitted = state !== null && state !== 'draft'
   return [
-    ...step('carryOver', state === 'proposed' ? plan : `/audit/plans/carry-over?year=${year}`, undecided === 0),
+    ...step(
+      'carryOver',
+      state === 'proposed' ? plan : `/audit/plans/carry-over?year=${year}`,
+      undecided === 0,
+      undecided,
+    ),
     ...step('planDraft', isDrafted || isSubmitted ? plan : `/audit/plans/draft?year=${year}`, isDrafted || isSubmitted),
     ...step('risk', `/audit/risk?year=${year}`, isRiskConcluded),
-    ...step('planApproval', plan, canSome(ability, 'propose', 'AnnualAuditPlan') ? state === 'approved' : undefined),
+    ...step('planApproval', plan, proposes ? state === 'approved' : undefined),
+    ...step('planPublication', publication, proposes ? isPublished : undefined),
   ]
 }
 
@@ -96,13 +104,17 @@ async function agreementSteps(keeper: Keeper): Promise<Step[]> {
 }
 
 async function peopleSteps(keeper: Keeper): Promise<Step[]> {
-  const {year: fiscalYear} = keeper
+  const {deps, caller, year: fiscalYear} = keeper
+  const isReported = canSome(caller.ability, 'report', 'Agreement')
+    ? await areFinalReportsSent(deps.db, caller.ability, fiscalYear - 1)
+    : undefined
   const hasAppraisal = ownRows(keeper, 'edit', 'AppraisalRound', 'appraisalRound')
   const hasSalary = ownRows(keeper, 'edit', 'SalaryRound', 'salaryRound')
   const hasTraining = ownRows(keeper, 'edit', 'DevelopmentYear', 'developmentYear')
   return [
     ...(await handoverSteps(keeper)),
     ...(await agreementSteps(keeper)),
+    ...step('finalReports', `/agreements?year=${fiscalYear - 1}`, isReported),
     ...step('appraisalRound', `/appraisal?year=${fiscalYear}`, await hasAppraisal?.({fiscalYear}, 'announcedOn')),
     ...step(
       'salaryRound',
@@ -130,9 +142,9 @@ export async function stepsOf(deps: Deps, caller: Caller) {
   const keeper = {deps, caller, year}
   const groups = {audit: await auditSteps(keeper), people: await peopleSteps(keeper), office: await officeSteps(keeper)}
   const steps = Object.entries(groups).flatMap(([group, some]) =>
-    some.map(({name, href, isDone}) => {
+    some.map(({name, href, isDone, number}) => {
       const isEarly = afterTurn.includes(name) && today < fiscalYearStart(year)
-      return {name, group, href, state: isDone ? 'done' : isEarly ? 'later' : 'open'}
+      return {name, group, href, number, state: isDone ? 'done' : isEarly ? 'later' : 'open'}
     }),
   )
   return {year, steps}

@@ -4,7 +4,7 @@ import {fiscalYearOf, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {bars} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
+import {carriedInto, countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
 import {earlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
 import {unitsInspected} from './follow-up/finding/board/board.store.ts'
@@ -26,6 +26,7 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
   const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
+  for (const {state} of await carriedInto(db, ability, {year})) counts.push({state, count: 1})
   const among = (...states: string[]) =>
     counts.reduce((sum, {state, count}) => (states.includes(state) ? sum + Number(count) : sum), 0)
   const reported = among('final-report', 'follow-up', 'closed')

@@ -4,6 +4,7 @@ import {lateAnswerPanels} from './fieldwork/report/report-since.page.ts'
 import {followUpPanels} from './follow-up/finding/follow-up/follow-up.page.ts'
 import {letterPanels} from './follow-up/finding/others/others.panel.ts'
 import {tortPanels} from './follow-up/tort/tort.page.ts'
+import {carryOverPanels} from './planning/plan/carry-over.panel.ts'
 
 /** What the module shows beside a record. */
 export const panels: NonNullable<Module['panels']> = async (...args) => [
@@ -12,4 +13,5 @@ export const panels: NonNullable<Module['panels']> = async (...args) => [
   ...(await matrixPanels(...args)),
   ...(await tortPanels(...args)),
   ...(await lateAnswerPanels(...args)),
+  ...(await carryOverPanels(...args)),
 ]

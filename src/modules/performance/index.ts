@@ -29,6 +29,7 @@ export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
 export {servingOfficial} from './ties.store.ts'
 
 export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
+export const areFinalReportsSent = lazy(async () => (await import('./report/report.store.ts')).areFinalReportsSent)
 export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)
 export const ownBands = lazy(async () => (await import('./round/round.actions.ts')).ownBands)
 export const renewalProgress = lazy(async () => (await import('./renewal/renewal.store.ts')).renewalProgress)

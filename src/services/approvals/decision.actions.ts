@@ -41,7 +41,7 @@ type Proposal = {
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
-  const asToday = orNotFound(await kind.draw(tx.db, subjectId))
+  const asToday = orNotFound(await kind.draw(tx.db, subjectId, undefined, Boolean(earlier)))
   const names = earlier && asToday.names && (await namesOn(deps, tx.db, asToday.names, earlier.doneOn))
   const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
   const drawn = isRenamed ? orNotFound(await kind.draw(tx.db, subjectId, names)) : asToday

@@ -110,8 +110,16 @@ export type ApprovalKind = {
   /** The first route is the usual one. */
   routes: [RouteTemplate, ...RouteTemplate[]]
   href(subjectId: string): string
-  /** Builds the request from the current record, with the names it was proposed with; null without such a record. */
-  draw(db: Reader, subjectId: string, names?: ApprovalRequest['names']): Promise<ApprovalRequest | null>
+  /**
+   * Builds the request from the current record, with the names it was proposed with; null without such a record.
+   * `isCopy`: it was signed before it was typed, so it must not tell how things stand today.
+   */
+  draw(
+    db: Reader,
+    subjectId: string,
+    names?: ApprovalRequest['names'],
+    isCopy?: boolean,
+  ): Promise<ApprovalRequest | null>
   /**
    * What comparing the text cannot show: figures in the record that were worked out from other records, which have changed
    * since. A kind that has such figures follows up their amendment itself.

@@ -46,7 +46,7 @@ export const approvalPower =
   async (typing: Typing, {subjectId, unitId}: ActedOn): Promise<Power> => {
     const kind = await approvalKind(typing.modules, matter)
     const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
-    const drawn = await kind.draw(typing.db, subjectId)
+    const drawn = await kind.draw(typing.db, subjectId, undefined, true)
     return {
       ...officePower(typing, {offices, matter, unitId: drawn?.unitId ?? unitId, amount: drawn?.amount ?? null}),
       ...(drawn && {document: wholeDocument(drawn.document), ...(await kind.stake?.(typing, subjectId))}),

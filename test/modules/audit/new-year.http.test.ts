@@ -70,8 +70,7 @@ const as = (outcome: string, ...audits: string[]) =>
 test('unfinished audits are carried over or dropped with the new plan, and both years tell it', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, plan, first, second, third, roads, stores, unopened} = office
-  const order = {title: 'เรื่องลับ', agencyId: office.agency, kind: 'special', specialReason: 'สั่ง', personDays: '10'}
-  await send(t, chief, '/audit/engagements', order)
+  await special(t, office)
   t.like(await office.progress(), {undecided: 4})
   const typed = {...as('dropped', second), [`personDays-${idIn(first)}`]: '12'}
   t.regex(await submit(t, chief, carryOver, typed, 422), /ระบุเหตุผล/)
@@ -149,6 +148,107 @@ test('a plan neither carries nor drops an audit that was finished meanwhile', as
   await approve(next)
 })
 
+const paperOf = async (who: Who, plan: string) => (await textOf(who, `${plan}/print`)).replace(/<[^>]+>|\p{Cf}/gu, '')
+
+const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: Staff; agency: string}) =>
+  send(t, chief, '/audit/engagements', {
+    title: 'เรื่องลับ',
+    agencyId,
+    kind: 'special',
+    specialReason: 'สั่ง',
+    personDays: '10',
+  })
+
+test('the reason for a drop explains its high risk, for as long as it is dropped', async (t) => {
+  const {deps, chief, first} = await yearEnding(t)
+  const next = await submit(t, chief, carryOver, {...as('dropped', first), reason})
+  await submit(t, chief, draft, {scoresReason: 'ไม่เปลี่ยน'})
+  const unexplained = async () =>
+    (await planFacts(deps.db, {ids: [idIn(next)]}, deps.clock.today()))[0]?.highRiskLeftOut
+  t.is(await unexplained(), 0)
+  t.regex(await paperOf(chief, next), /ความเสี่ยงสูงแต่ไม่อยู่ในแผน.*ผู้ตรวจสอบไม่พอ/s)
+  await submit(t, chief, carryOver, as('open', first))
+  t.is(await unexplained(), 1)
+})
+
+for (const change of ['special cancelled', 'planned cancelled', 'reported', 'dropped begun'])
+  test(`a plan is not signed once work has overtaken it: ${change}`, async (t) => {
+    const office = await yearEnding(t)
+    const {deps, chief, governor, first, second, roads, stores} = office
+    const ordered = await special(t, office)
+    const next = await submit(t, chief, carryOver, {...as('dropped', second), reason})
+    const request = await send(t, chief, `${next}/proposal`, proposal)
+    if (change === 'reported') await office.reportRoads()
+    else if (change === 'dropped begun')
+      await past(deps, (db) =>
+        db.updateTable('engagement').set({startedOn: '2028-08-15'}).where('id', '=', idIn(stores)).execute(),
+      )
+    else await submit(t, chief, `${change === 'special cancelled' ? ordered : roads}/cancellation`, {reason})
+    t.is((await governor.client.post(`${request}/signature`, approval)).status, 409)
+    t.regex(await textOf(governor, request), /สถานะของ.*เปลี่ยนไป/)
+    await submit(t, chief, `${request}/recall`, {reason})
+    if (change === 'special cancelled') t.regex(await submit(t, chief, carryOver, {}, 422), /ถูกยกเลิกแล้ว/)
+    await submit(t, chief, carryOver, as('open', change === 'reported' ? first : ordered))
+    await office.approve(next)
+  })
+
+test('carried work from outside the plan that is cancelled later gets no twin', async (t) => {
+  const office = await yearEnding(t)
+  const {deps, chief, third} = office
+  const ordered = await special(t, office)
+  const next = await submit(t, chief, carryOver, {reason})
+  await office.approve(next)
+  await submit(t, chief, `${ordered}/cancellation`, {reason})
+  deps.clock.today = () => '2028-10-01'
+  t.deepEqual(await office.unopened(2572), [third])
+  t.is((await chief.client.post(`/audit/engagements/planned/${idIn(ordered)}`, {})).status, 409)
+  t.regex(await textOf(chief, next), /ให้แก้ข้อเสนอของงานนั้น/)
+  for (const year of ['2571', '2572']) {
+    const {figures} = await read(chief, await send(t, chief, '/audit/annual-reports', {year}))
+    t.like(figures.audits.at(-1), {outcome: 'cancelled', fate: undefined})
+  }
+})
+
+test('carried audits have their budget, and count in the new year’s list and overview', async (t) => {
+  const {deps, chief, governor, second, roads, stores, approve} = await yearEnding(t)
+  await past(deps, (db) => db.updateTable('engagement').set({state: 'fieldwork', startedOn: '2028-08-01'}).execute())
+  const budget = `budget-${idIn(second)}`
+  await submit(t, chief, carryOver, {reason, [budget]: ''}, 422)
+  const next = await submit(t, chief, carryOver, {reason, [budget]: '500'})
+  t.like((await read(chief, next)).items, [{budget: '20,000'}, {budget: '500'}])
+  for (const text of [await textOf(chief, next), await paperOf(chief, next)]) t.regex(text, /เหตุที่ยกมา/)
+  await approve(next)
+  deps.clock.today = () => '2028-10-01'
+  const list = await read(chief, '/audit/engagements')
+  t.like(list, {earlier: null, items: [{href: stores, carried: 'ยกมาจากปีงบประมาณ 2571'}, {href: roads}]})
+  t.regex(await textOf(chief, '/audit/engagements'), /ยกมาจาก.*2\/2571/)
+  t.deepEqual((await read(chief, '/audit/engagements?state=planned')).items, [])
+  const {cards} = await read(governor, '/overview')
+  t.like(
+    cards.find(({id}: {id: string}) => id === 'engagements'),
+    {figure: '3', late: null},
+  )
+})
+
+test('the governor can open what he drops, and reads what is left undecided', async (t) => {
+  const office = await yearEnding(t)
+  const {chief, governor, first} = office
+  const ordered = await special(t, office)
+  const next = await submit(t, chief, carryOver, {...as('dropped', ordered), ...as('open', first), reason})
+  const request = await send(t, chief, `${next}/proposal`, proposal)
+  for (const page of [request, next]) t.true((await textOf(governor, page)).includes(`href="${ordered}"`))
+  t.is((await governor.client.get(ordered)).status, 200)
+  t.regex(await textOf(chief, '/new-year'), /ยังไม่ตัดสินใจ 1 เรื่อง/)
+  await office.reportRoads()
+  await send(t, governor, `${request}/signature`, approval)
+  t.regex(await paperOf(chief, next), /ยังไม่ได้ยกมาหรือยกเลิก.*ตรวจถนน/s)
+  t.notRegex(await paperOf(chief, next), /เรื่องลับ/)
+  const step = async () => (await read(chief, '/new-year')).groups[0].rows[4]
+  t.like(await step(), {name: 'planPublication', state: 'open'})
+  await send(t, chief, (await step()).href, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
+  t.is((await step()).state, 'done')
+})
+
 test('a plan from paper that drops an audit waits for a second person', async (t) => {
   const office = await fourAccounts(t)
   const {deps, auditor, governor, hr} = office
@@ -161,6 +261,18 @@ test('a plan from paper that drops an audit waits for a second person', async (t
   t.notRegex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
   await compared(hr.client, sent)
   t.regex(await textOf(auditor, engagement), /งานนี้ถูกยกเลิก/)
+})
+
+test('the copy of a plan from paper says nothing of what is undecided today', async (t) => {
+  const office = await fourAccounts(t)
+  const {deps, auditor, governor} = office
+  await plannedAudit(t, office)
+  deps.clock.today = () => '2027-09-20'
+  const next = await send(t, auditor, '/audit/plans', {year: '2571'})
+  await send(t, auditor, `${next}/items`, planItem(office))
+  t.regex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
+  await record(t, auditor, `${next}/from-paper`, {doneOn: '17/9/2570', signer: governor.name})
+  t.notRegex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
 })
 
 test('three forms make a whole draft from the long-term plan, the risks and last year', async (t) => {

@@ -14,6 +14,7 @@ import {agreementSubject} from '../agreement/agreement.ts'
 import {carriersOf} from '../cascade/roll-up.store.ts'
 import {formatScore} from '../decimal.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {wholeYear} from '../indicator/measurement.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import type {AgreementReportTable, AgreementTable} from '../tables.ts'
 import {type Grid, gridOf} from './grid.ts'
@@ -110,6 +111,21 @@ export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'r
     .orderBy('agreementReport.id')
     .limit(maxOpenItems)
     .execute()
+
+/** Whether the reports on a whole year that the reader may send are all sent; undefined if he has none. */
+export async function areFinalReportsSent(db: Reader, ability: Ability, year: number): Promise<boolean | undefined> {
+  const rows = await db
+    .selectFrom('agreementReport')
+    .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
+    .select('agreementReport.sentOn')
+    .distinct()
+    .where('agreement.fiscalYear', '=', year)
+    .where('agreementReport.period', '=', wholeYear)
+    .where('agreement.state', 'in', ['signed', 'half-signed'])
+    .where(visible(ability, 'report', 'Agreement', 'agreement'))
+    .execute()
+  return rows.length === 0 ? undefined : rows.every(({sentOn}) => sentOn !== null)
+}
 
 const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   overdue(db, rows, today).select(({fn}) => [

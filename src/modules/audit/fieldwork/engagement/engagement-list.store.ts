@@ -1,5 +1,6 @@
 // The list of engagements, with its years and the items of the plan for which none has been opened.
 
+import {sql} from 'kysely'
 import {
   type Ability,
   askTexts,
@@ -48,8 +49,9 @@ const shown = {
 } as const
 
 /** `step`: the latest step, with its day. */
-export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
-  ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
+export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> & {
+  carriedFrom?: number
+} & ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
 /** `officialId`: a member of the present team. */
 export type EngagementFilter = {year: number; state?: string; officialId?: string}
@@ -113,8 +115,7 @@ const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_i
 /** Not carried work from outside the plan, which is open under its own id, nor what a later plan carries or drops. */
 const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
   and plan_edition.state = 'approved' and opened.id is null
-  and not exists (select 1 from engagement as special
-    where special.id = plan_item.lineage_id and special.state <> 'cancelled')
+  and not exists (select 1 from engagement as special where special.id = plan_item.lineage_id)
   and not exists (select 1 from plan_item as later join plan_edition as its on its.id = later.edition_id
     where later.lineage_id = plan_item.lineage_id and its.state = 'approved'
     and later.carried_from_year > coalesce(plan_item.carried_from_year, 0))
@@ -173,23 +174,52 @@ export const countByState = (db: Reader, ability: Ability, year: number) =>
     .groupBy('state')
     .execute()
 
-/** The engagements of years before `year` that are not over, the oldest first. */
-export async function openBefore(db: Reader, ability: Ability, {year, state, officialId}: EngagementFilter) {
-  const states = assurancePath.filter((each) => each !== 'closed' && each === (state ?? each))
-  if (states.length === 0) return []
+/** The engagements of years before `year` that are, or are not, carried into its plan in force. */
+function engagementsBefore(
+  db: Reader,
+  ability: Ability,
+  {year, state, officialId}: EngagementFilter,
+  isCarried: boolean,
+) {
   const teams = db.selectFrom('engagementMember').select('engagementId').where('toDay', 'is', null)
-  const rows = await db
+  const carried = db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select('planItem.lineageId')
+    .where('annualAuditPlan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .where('planItem.carriedFromYear', 'is not', null)
+  return db
     .selectFrom('engagement')
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagement.fiscalYear', '<', year)
+    .where(sql<string>`coalesce(engagement.plan_item_id, engagement.id)`, isCarried ? 'in' : 'not in', carried)
+    .$if(state !== undefined, (query) => query.where('engagement.state', '=', state as EngagementTable['state']))
+    .$if(officialId !== undefined, (query) =>
+      query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
+    )
+}
+
+/** They count among the year's own. A cancelled engagement of a plan's item does not, as the item is unopened again. */
+export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter): Promise<ListedEngagement[]> =>
+  engagementsBefore(db, ability, filter, true)
+    .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'fiscalYear as carriedFrom'])
+    .select([sql.raw(shown.step).as('step'), sql.raw(shown.steppedOn).as('steppedOn')])
+    .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
+    .orderBy('id', 'desc')
+    .$castTo<ListedEngagement>()
+    .execute()
+
+/** The engagements of years before `year` that are neither over nor carried into it, the oldest first. */
+export async function openBefore(db: Reader, ability: Ability, filter: EngagementFilter) {
+  const states = assurancePath.filter((each) => each !== 'closed')
+  const rows = await engagementsBefore(db, ability, filter, false)
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.state', ...agencyColumns])
     .select(['engagement.fiscalYear', 'engagement.reportSubmittedOn'])
-    .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagement.state', 'in', states)
-    .where('engagement.fiscalYear', '<', year)
-    .$if(officialId !== undefined, (query) =>
-      query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
-    )
     .orderBy('engagement.fiscalYear')
     .orderBy('engagement.number')
     .limit(maxOpenItems)

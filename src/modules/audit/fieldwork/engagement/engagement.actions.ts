@@ -64,6 +64,7 @@ export async function openPlanned(tx: Tx, lineageId: string): Promise<string> {
   const {plan, item} = found
   tx.require('lead', 'Engagement', plan)
   await requireUnopened(tx, plan.unitId, lineageId)
+  if (await engagements.one(tx.db, tx.ability, lineageId)) throw conflict('carryOver.problem.cancelled')
   const {unitId, provinceId, fiscalYear} = plan
   const {what: title, kind, agencyId, personDays, objective} = item
   const planned = {title, agencyId, kind, personDays, fiscalYear, unitId, provinceId}

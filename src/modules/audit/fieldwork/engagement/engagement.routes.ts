@@ -36,7 +36,7 @@ import {agreementFields, planFields, specialFields} from './engagement.fields.ts
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
-import {engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
+import {carriedInto, engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
 import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
 import {lastAuditPanels, lastScope} from './last-audit.panel.ts'
 import {isLetterDue, newDaysPath} from './new-days.paper.ts'
@@ -68,6 +68,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     filter,
     before,
     rows,
+    carried: before === null ? await carriedInto(db, ability, filter) : [],
     agencies: await agenciesById(db, ability),
     years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
     outside: !unit,

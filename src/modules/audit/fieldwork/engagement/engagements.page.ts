@@ -51,6 +51,7 @@ type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: 
 type EngagementsPageData = Named & {
   before: string | null
   rows: ListedEngagement[]
+  carried: ListedEngagement[]
   agencies: ReadonlyMap<string, Agency>
   years: number[]
   /** The reader is a peer from outside the unit. */
@@ -109,7 +110,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
   return {
     ...frame,
     unopened: unopened.map((item) => unopenedOf(item, leads, reader.t)),
-    items: itemsOf(shown, read, reader),
+    items: itemsOf([...read.carried, ...shown], read, reader),
     next,
     total: null,
     pager: pagerOf(before === null ? null : address, next),
@@ -122,7 +123,8 @@ function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageDa
     id: row.id,
     href: engagementPath(row.id),
     title: row.title,
-    numbered: nameOf({number: row.number, fiscalYear: filter.year}, t),
+    numbered: nameOf({number: row.number, fiscalYear: row.carriedFrom ?? filter.year}, t),
+    carried: row.carriedFrom ? t('carryOver.from', {year: row.carriedFrom}) : null,
     kind: kinds[row.kind],
     agency: agencies.get(row.agencyId)?.name ?? '',
     badge: badges[row.state],

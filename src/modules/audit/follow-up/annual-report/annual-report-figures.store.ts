@@ -28,7 +28,12 @@ async function auditFigures(deps: Deps, db: Reader, span: Span, year: number) {
   const own = all.filter((row) => row.fiscalYear === year || lineageIds.includes(planLineageOf(row)))
   const fates = await fatesIn(db, span.unitId, year + 1)
   function outcomeOf(line: Omit<AuditOutcome, 'origin'>, origin: AuditOutcome['origin'], id: string): AuditOutcome {
-    const fate = line.outcome.startsWith('reported') ? undefined : fates.get(id)
+    // unlike an item of the plan, other work ends with its cancellation
+    const hasEnded = line.outcome === 'cancelled' && found.some((row) => row.id === id)
+    const fate =
+      line.outcome.startsWith('reported') || (hasEnded && fates.get(id)?.outcome === 'carried')
+        ? undefined
+        : fates.get(id)
     return {...line, origin, ...(fate && {fate: fate.reason === line.reason ? {...fate, reason: ''} : fate})}
   }
   const audits: AuditOutcome[] = [
@@ -90,6 +95,7 @@ async function engagementsThen(deps: Deps, db: Reader, {unitId, from, asOf}: Spa
     .where((eb) =>
       eb.or([
         eb('fiscalYear', '=', year),
+        eb('engagement.id', 'in', ['', ...lineageIds]),
         eb('fiscalYear', '<', year).and(eb.fn.coalesce('reportSubmittedOn', 'cancelledOn', eb.val(from)), '>=', from),
         eb(eb.fn.coalesce('planItemId', 'engagement.id'), 'in', ['', ...lineageIds])
           .and('startedOn', '<=', asOf)

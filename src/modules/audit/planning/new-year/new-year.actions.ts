@@ -6,7 +6,7 @@ import type {AuditKind} from '../../audit-kind.ts'
 import {addItem, beginEdition, draftOf, leaveOut, makePlan, removeItem} from '../plan/annual-audit-plan.actions.ts'
 import {editions, editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
-import {drops, engagementsOfLineages, type UnfinishedAudit} from '../plan/carry-over.store.ts'
+import {drops, engagementsOfLineages, nameInPlan, type UnfinishedAudit} from '../plan/carry-over.store.ts'
 import {deleteOmission, items, itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
 import {isSameAudit} from '../plan/plan-matching.ts'
 import {carryScores} from '../risk/risk-assessment.actions.ts'
@@ -42,6 +42,7 @@ const ifCarried = {optional: true, neededWhen: 'carryOver.ifCarried'} as const
 export const decisionFields = {
   outcome: field.radios(['carried', 'dropped', 'open'], 'carryOver.outcome', {label: 'carryOver.field.outcome'}),
   personDays: field.integer(1, 2000, {label: 'carryOver.field.personDays', ...ifCarried}),
+  budget: field.money({zero: true}, {label: 'carryOver.field.budget', help: 'carryOver.help.budget', ...ifCarried}),
   months: field.checkboxes(fiscalMonths.map(String), 'audit.month', {
     label: 'audit.planForm.item.months',
     width: 'short',
@@ -62,13 +63,16 @@ export function checkDecision({key, outcome, ...input}: Decision, audit: Unfinis
     [(outcome === 'carried' || outcome === 'dropped') && input.reason === null, 'reason', 'carryOver.problem.reason'],
     [outcome === 'carried' && input.personDays === null, 'personDays', 'form.required'],
     [outcome === 'carried' && input.months?.length === 0, 'months', 'audit.problem.month'],
+    [outcome === 'carried' && input.budget === null, 'budget', 'form.required'],
+    [outcome === 'carried' && audit.isCancelled, 'outcome', 'carryOver.problem.cancelled'],
     [outcome === 'dropped' && audit.isFieldworkOver, 'outcome', 'carryOver.problem.reportOwed'],
   ]
   return faults.flatMap(([isWrong, name, message]) => (isWrong ? problemAt(rowField(name, key), message) : []))
 }
 
-const columnsOf = ({personDays, months, reason}: Decision) => ({
+const columnsOf = ({personDays, budget, months, reason}: Decision) => ({
   personDays: personDays ?? 1,
+  budget: budget ?? 0,
   months: JSON.stringify(fiscalMonths.filter((month) => months.includes(String(month)))),
   why: reason,
 })
@@ -112,12 +116,6 @@ export async function decideUnfinished(tx: Tx, before: NewYearRead, decisions: D
   return planId
 }
 
-/** The title of work outside the plan may name a suspect, and a plan outlasts the audit's file. */
-const nameInPlan = ({what, engagement}: UnfinishedAudit): string =>
-  engagement?.planItemId === null
-    ? thai('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})
-    : what
-
 async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Decision): Promise<Problem[]> {
   const {planId, unitId, id: editionId} = draft.edition
   const event = {subjectId: planId, unitId}
@@ -143,7 +141,6 @@ async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Dec
     objective: item?.objective ?? thai('carryOver.objective'),
     times: 1,
     auditors: JSON.stringify(presentAuditors(draft, await auditorsOf(tx.db, audit, tx.today))),
-    budget: engagement?.startedOn ? 0 : (item?.budget ?? 0),
     orderedBy: item?.orderedBy ?? null,
     orderLetter: item?.orderLetter ?? null,
     orderedOn: item?.orderedOn ?? null,

@@ -52,7 +52,7 @@ function sectionsOf({audits}: Unfinished, t: Translate) {
   if (audits.length === 0) return [{title: t('carryOver.all'), fields: [], note: t('carryOver.none')}]
   return [
     {title: t('carryOver.all'), fields: ['reason']},
-    ...audits.map(({id, number, what, agencyName, fromYear, engagement, twin, isOutdated}) => ({
+    ...audits.map(({id, number, what, agencyName, fromYear, engagement, twin, outdatedOn}) => ({
       title: `${number}. ${what}`,
       fields: [id],
       note: [
@@ -60,7 +60,7 @@ function sectionsOf({audits}: Unfinished, t: Translate) {
         t('audit.year', {year: fromYear}),
         t(engagement ? `engagement.state.${engagement.state}` : 'annualReport.outcome.notBegun'),
         ...(twin ? [t('carryOver.twin')] : []),
-        ...(isOutdated ? [t('carryOver.outdated')] : []),
+        ...(outdatedOn ? [t('carryOver.outdated')] : []),
       ].join(' · '),
       links: engagement ? [{label: t('engagement.one'), href: engagementPath(engagement.id)}] : [],
     })),
@@ -86,13 +86,14 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     adapt: ({audits}) => ({decisions: numberedRows(decisionFields, audits)}),
     values: (read) => ({
       year: read.year,
-      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft}) => {
+      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
         const item = carried ?? twin
         // what was left open at an earlier saving stays so
-        const isOpen = !carried && read.audits.some(({isDecided}) => isDecided)
+        const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
         return {
           outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
           personDays: item?.personDays ?? daysLeft,
+          budget: (item ?? audit.item)?.budget ?? 0,
           months: item ? JSON.parse(item.months) : monthsLeft(read).slice(0, 3),
           reason: carried?.why ?? drop?.reason,
         }

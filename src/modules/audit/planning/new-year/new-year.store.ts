@@ -102,6 +102,7 @@ export async function newYearProgress(db: Reader, {unitId, year}: NewYear, today
     state: edition?.state ?? null,
     undecided: unfinished.filter(({isDecided}) => !isDecided).length,
     isDrafted: planned.some(({carriedFromYear}) => carriedFromYear === null),
+    isPublished: Boolean(plan?.publishedOn),
     isRiskConcluded: isConcluded(await assessmentOf(db, unitId, year)),
   }
 }

@@ -5,6 +5,7 @@ import {type Batch, type Reader, readInBatches} from '#core'
 import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
+import {dropReason} from './plan-item.store.ts'
 import {basisFor} from './planning-basis.ts'
 
 export type PlanFacts = {
@@ -140,6 +141,7 @@ async function leftOut(
     .where('planEdition.id', 'in', ids)
     .where('auditable.withinRemit', '=', 1)
     .where('auditable.risk', '>=', Math.min(...bounds.values()))
+    .where(dropReason, 'is', null)
     .where((where) =>
       where.not(
         where.exists(

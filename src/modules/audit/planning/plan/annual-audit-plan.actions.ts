@@ -95,7 +95,7 @@ export async function proposePlan(
   const planned = await itemsOf(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
-  if ((await unfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, tx.today)).some(({isOutdated}) => isOutdated)) {
+  if ((await unfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, tx.today)).some(({outdatedOn}) => outdatedOn)) {
     const remedy = {label: 'carryOver.title', href: `${carryOverPath}?year=${plan.fiscalYear}`}
     throw conflict('carryOver.problem.outdated', {remedy})
   }

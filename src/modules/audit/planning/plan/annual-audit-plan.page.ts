@@ -47,6 +47,7 @@ function itemOf(
     closed: item.agencyClosedOn === null ? null : t('audit.agencyClosed'),
     kind: t(`audit.kind.${item.kind}`),
     objective: item.objective,
+    whyLabel: t(item.carriedFromYear ? 'carryOver.why' : 'audit.planForm.item.why'),
     why: inner ? item.why : null,
     months: fiscalMonths.map((month) => ({on: months.includes(month), label: t(`audit.month.${month}`)})),
     monthWords: months.map((month) => t(`audit.month.${month}`)).join(' '),
@@ -188,10 +189,14 @@ function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | nu
   return number > 0 ? t('carryOver.undecided', {number}) : null
 }
 
+const outdatedText = (unfinished: UnfinishedAudit[], t: Translate): string | null =>
+  unfinished.some(({outdatedOn}) => outdatedOn) ? t('carryOver.problem.outdated') : null
+
 function unfinishedOf({plan}: PlanRead, {unfinished, drops}: Inner, mayDecide: boolean, t: Translate) {
   if (unfinished.length + drops.length === 0) return null
   return {
     undecided: undecidedText(unfinished, t),
+    outdated: outdatedText(unfinished, t),
     drops: drops.map(({what, agencyName: agency, reason}) => ({what, agency, reason})),
     decide: mayDecide && unfinished.length > 0 ? `${carryOverPath}?year=${plan.fiscalYear}` : null,
   }
@@ -288,7 +293,7 @@ export function objectionsTo(
     [unexplained > 0 && t('audit.against.leftOut', {count: unexplained}), `${path}#left-out`],
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
     [undecidedText(unfinished, t), carryOver],
-    [unfinished.some(({isOutdated}) => isOutdated) && t('carryOver.problem.outdated'), carryOver],
+    [outdatedText(unfinished, t), carryOver],
     ...twins.map(({what}): [string, string] => [t('carryOver.likelyTwin', {what}), `${path}#items`]),
     ...leavers.flatMap(({name, lastDay, items: later}): [string, string][] => [
       [t('auditHandover.capacity', {name, lastDay}), `${path}#capacity`],

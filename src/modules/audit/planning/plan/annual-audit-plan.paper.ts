@@ -2,6 +2,7 @@
 // out.
 
 import {type Reader, translator} from '#core'
+import {idsOf} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
@@ -15,7 +16,7 @@ import {
   whenAmended,
 } from '#services/approvals'
 import {holidayCalendar} from '#services/settings'
-import {formatBaht, formatDay} from '#thai'
+import {fiscalYearStart, formatBaht, formatDay} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {cancelDropped} from '../../fieldwork/engagement/step.actions.ts'
 import {reopenPlan} from '../../from-paper/decision-withdrawal.actions.ts'
@@ -27,7 +28,7 @@ import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
 import {planEnded, proposePlan} from './annual-audit-plan.actions.ts'
 import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
-import {type DropRow, dropsOf} from './carry-over.store.ts'
+import {type DropRow, dropsOf, nameInPlan, type UnfinishedAudit, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import {workingDaysOf} from './working-days.ts'
@@ -58,6 +59,13 @@ export const planApproval: ApprovalKind = {
       earlier.some(({approvedOn}) => approvedOn !== null),
     )
   },
+  async drifted(_, db, {subjectId, names}, on) {
+    const plan = await planById(db, subjectId)
+    return (plan ? await unfinishedOf(db, plan) : []).flatMap((audit) => {
+      const day = audit.outdatedOn ?? (names?.[contraryKey]?.includes(audit.id) ? null : contraryStepOn(audit))
+      return day && day <= on ? [{key: 'carryOver.overtaken', values: {what: nameInPlan(audit), day}}] : []
+    })
+  },
   propose: proposePlan,
   async ended(tx, id, ended) {
     await planEnded(tx, id, ended)
@@ -76,6 +84,26 @@ const gapKey = 'unscored'
 /** Kept with a paper that claims no risk assessment. One that went up with the claim is drawn with it again. */
 const unassessedKey = 'unassessed'
 
+/** Kept with a paper: the audits that it leaves undecided. Finishing one of them does not hold up the signature. */
+const undecidedKey = 'undecided'
+const maxUndecided = 30
+
+/** Kept with a paper: the audits whose contrary step had been taken when it went up. */
+const contraryKey = 'contrary'
+
+/** A dropped audit began, or the engagement of a carried one was cancelled. The proposer may mean it all the same. */
+const contraryStepOn = ({drop, carried, engagement}: UnfinishedAudit) =>
+  drop ? engagement?.startedOn : carried && engagement?.cancelledOn
+
+const unfinishedOf = (db: Reader, {unitId, fiscalYear}: AnnualAuditPlanTable) =>
+  unfinishedAudits(db, unitId, fiscalYear, fiscalYearStart(fiscalYear))
+
+function undecidedText(unfinished: UnfinishedAudit[]): string {
+  const all = unfinished.flatMap((audit) => (audit.isDecided ? [] : `${nameInPlan(audit)} (${audit.agencyName})`))
+  const list = `${all.length > maxUndecided ? 'เช่น' : 'ได้แก่'} ${all.slice(0, maxUndecided).join(', ')}`
+  return all.length === 0 ? '' : `ณ วันที่เสนอแผน มีงานที่ยังไม่ได้รายงานผล ${all.length} เรื่อง ${list}`
+}
+
 const monthWord = (month: number): string => t(`audit.month.${month}`)
 
 /** The edition that is being written or decided, which is always the latest. */
@@ -83,6 +111,7 @@ async function drawPlan(
   db: Reader,
   planId: string,
   frozen?: ApprovalRequest['names'],
+  isCopy = false,
 ): Promise<ApprovalRequest | null> {
   const plan = await planById(db, planId)
   const [edition] = await editionsOfPlans(db, [planId])
@@ -97,6 +126,9 @@ async function drawPlan(
   const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''
   const isUnassessed = frozen ? unassessedKey in frozen : !(await assessmentOf(db, plan.unitId, year))?.completedOn
   const source = isUnassessed ? say(unassessedKey, '') : ' จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
+  const unfinished = frozen ? [] : await unfinishedOf(db, plan)
+  say(contraryKey, idsOf(unfinished.filter(contraryStepOn)).join())
+  const undecided = say(undecidedKey, isCopy || edition.earlierOn ? '' : undecidedText(unfinished))
   return {
     unitId: plan.unitId,
     unitName,
@@ -104,7 +136,10 @@ async function drawPlan(
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
     document: {
       opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
-      blocks: await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen}),
+      blocks: [
+        ...(await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen})),
+        ...(undecided ? [heading('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), text(undecided)] : []),
+      ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
     },
     names: usedNames,
@@ -210,7 +245,7 @@ function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): Do
     const order = item.orderedBy
       ? ` ตามคำสั่งของ${item.orderedBy} หนังสือที่ ${item.orderLetter ?? ''}${item.orderedOn ? ` ลงวันที่ ${formatDay(item.orderedOn, 'th', 'long')}` : ''}`
       : ''
-    const why = item.why ? ` เหตุผล: ${item.why}` : ''
+    const why = item.why ? ` ${item.carriedFromYear ? t('carryOver.why') : 'เหตุผล'}: ${item.why}` : ''
     return `${at + 1}. ${item.what} วัตถุประสงค์: ${item.objective}${why}${order} ผู้รับผิดชอบ: ${people.join(', ')}`
   }
   return [heading('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => text(itemBlocks(item, at)))]
@@ -234,9 +269,9 @@ function leftOutBlocks(left: LeftOut[]): DocumentBlock[] {
 }
 
 function dropBlocks(dropped: DropRow[]): DocumentBlock[] {
-  const head = ['เรื่อง', 'หน่วยรับตรวจ', 'ปีงบประมาณ', 'เหตุผล'].map(cell)
+  const head = ['เรื่อง', 'หน่วยรับตรวจ', 'ปี', 'เหตุผล'].map(cell)
   const rows = dropped.map(({what, agencyName, fromYear, reason}) =>
     [what, agencyName, `${fromYear}`, reason].map(cell),
   )
-  return rows.length === 0 ? [] : [heading('งานค้างจากปีก่อนที่ขออนุมัติยกเลิก'), {kind: 'table', head, rows}]
+  return rows.length === 0 ? [] : [heading('งานค้างจากปีงบประมาณก่อนที่ขออนุมัติยกเลิก'), {kind: 'table', head, rows}]
 }

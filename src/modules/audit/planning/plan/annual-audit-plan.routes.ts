@@ -260,6 +260,7 @@ const itemForm = (deps: Deps) => ({
     const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
     const {signer} = await offerSigners(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
     return {
+      why: item?.carriedFromYear ? {label: 'carryOver.why', help: 'carryOver.help.why'} : {},
       orderedBy: {suggestions: signer?.suggestions ?? []},
       auditableId: subjectField(await auditablesOfYear(deps.db, unitId, fiscalYear), selected, known),
       agencyId: {options: agencyOptions(known, item?.agencyId ?? null)},

@@ -1,6 +1,6 @@
 // What a plan does with the audits that earlier years left unfinished. A carried audit is an item that keeps its
 // lineage, and so its engagement; a dropped one is a row of the edition. Both hold only while that edition is in force.
-import {type Reader, withEvents} from '#core'
+import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
@@ -97,6 +97,8 @@ export async function unfinishedAudits(db: Reader, unitId: string, year: number,
   const planned = edition ? await itemsOf(db, edition.id) : []
   const carriedItems = planned.filter(({carriedFromYear}) => carriedFromYear !== null)
   const dropRows = edition ? await dropsOf(db, edition.id) : []
+  const inForce = editions.find((each) => each.state === 'approved' && each !== edition)
+  const earlierDrops = inForce ? await dropsOf(db, inForce.id) : []
   const lastItems = await itemsInForce(db, unitId, year - 1)
   const named = [...lastItems, ...carriedItems, ...dropRows].map(({lineageId}) => lineageId)
   const opened = await engagementsOfLineages(db, unitId, named, year)
@@ -110,13 +112,23 @@ export async function unfinishedAudits(db: Reader, unitId: string, year: number,
     const source = item ?? (engagement && {...engagement, what: engagement.title}) ?? decision.carried ?? decision.drop
     if (!source || (reportedOn && !isDecided)) return []
     const {what, agencyId, agencyName} = source
-    const isFieldworkOver = Boolean(reportedOn ?? (engagement?.cancelledOn ? null : engagement?.fieldworkEndedOn))
+    const endedOn = (engagement?.cancelledOn ? null : engagement?.fieldworkEndedOn) ?? reportedOn
+    // A plan's item outlasts a cancelled engagement; other work ends with it, unless its drop is being taken back.
+    const isDropInForce = own(edition?.state === 'approved' ? dropRows : earlierDrops) !== undefined
+    const cancelledOn = engagement?.id === id && !isDropInForce ? engagement.cancelledOn : null
+    const overOn = reportedOn !== null && reportedOn < fiscalYearStart(year) ? reportedOn : cancelledOn
     // the work has overtaken the decision, so the plan would say what is not so
-    const isOutdated = decision.drop ? isFieldworkOver : reportedOn !== null && reportedOn < fiscalYearStart(year)
+    const outdatedOn = decision.drop ? endedOn : decision.carried ? overOn : null
     const fromYear = item || !engagement ? year - 1 : engagement.fiscalYear
-    const status = {isDecided, isFieldworkOver, isOutdated}
+    const status = {isDecided, isFieldworkOver: endedOn !== null, isCancelled: cancelledOn !== null, outdatedOn}
     return [{id, what, agencyId, agencyName, fromYear, item, engagement, ...decision, ...status}]
   })
 }
 
 export type UnfinishedAudit = Awaited<ReturnType<typeof unfinishedAudits>>[number]
+
+/** The title of work outside the plan may name a suspect, and a plan outlasts the audit's file. */
+export const nameInPlan = ({what, engagement}: UnfinishedAudit): string =>
+  engagement?.planItemId === null
+    ? translator('th')('carryOver.special', {number: engagement.number, year: engagement.fiscalYear})
+    : what

@@ -62,6 +62,15 @@ export async function insertOmissions(
 export const deleteOmission = (db: Writer, editionId: string, auditableId: string) =>
   db.deleteFrom('planOmission').where('editionId', '=', editionId).where('auditableId', '=', auditableId).execute()
 
+/** Why the edition `plan_edition` drops an unfinished audit of the thing `auditable`; null if it drops none. */
+export const dropReason = sql<string | null>`(select min(plan_drop.reason) from plan_drop
+  join plan_item as old_item on old_item.lineage_id = plan_drop.lineage_id
+  join plan_edition as old_edition on old_edition.id = old_item.edition_id and old_edition.state = 'approved'
+  left join auditable as old_thing on old_thing.id = old_item.auditable_id
+  where plan_drop.edition_id = plan_edition.id
+  and (coalesce(old_thing.origin_id, old_thing.id) = auditable.origin_id or (old_item.agency_id = auditable.agency_id
+    and replace(coalesce(old_thing.name, old_item.what), ' ', '') = replace(auditable.name, ' ', ''))))`
+
 /**
  * High-risk items of a year within the unit's remit that the edition does not contain, each with the reason, if one is
  * given.
@@ -75,6 +84,7 @@ export async function leftOutOf(
     .selectFrom('auditable')
     .innerJoin('unit as agency', 'agency.id', 'auditable.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .innerJoin('planEdition', (join) => join.on('planEdition.id', '=', editionId))
     .leftJoin('planItem', (join) =>
       join.onRef('planItem.auditableId', '=', 'auditable.id').on('planItem.editionId', '=', editionId),
     )
@@ -86,7 +96,7 @@ export async function leftOutOf(
       'auditable.name',
       'auditable.agencyId',
       'auditable.risk',
-      'planOmission.reason',
+      sql<string | null>`coalesce(plan_omission.reason, ${dropReason})`.as('reason'),
       ...agencyColumnsOn(yearEndOf('auditable.fiscalYear')),
     ])
     .where('auditable.unitId', '=', unitId)
