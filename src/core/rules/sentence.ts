@@ -54,11 +54,13 @@ function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): strin
 function named(name: string, evaluation: Evaluation): Known {
   // some subjects have a fact of this name, and most of their rules set no day of their own
   if ((name === 'dueOn' || name === 'nextOn') && evaluation[name] !== null) return evaluation[name]
+  // a fact comes before a parameter of the same name, which `expected.` still gives
+  const compared = evaluation.reasons.find(({fact}) => fact === name)
+  if (compared) return compared.actual ?? null
   const parameter = evaluation.parameters[name]
   if (parameter !== undefined) return parameter
   const [, kind, fact] = /^(expected|late)\.(.*)$/.exec(name) ?? []
   if (kind === 'late') return daysLate(fact!, evaluation.reasons)
-  if (kind !== 'expected') return evaluation.reasons.find((reason) => reason.fact === name)?.actual ?? null
   return evaluation.reasons.find((reason) => reason.fact === fact && reason.operator !== 'known')?.expected ?? null
 }
 

@@ -14,6 +14,9 @@ const ofEngagement = ({engagementId: id, unitId}: {engagementId: string | null; 
   mayPass: (ability: Ability) => can(ability, 'lead', 'Engagement', {id, unitId}),
 })
 
+const nameOf = (row: {number: number; fiscalYear: number; title: string}) =>
+  `${row.number}/${row.fiscalYear} ${row.title}`
+
 const auditTeam: ResponsibilityKind = {
   label: 'auditHandover.team',
   columns: ['engagement_member.official_id'],
@@ -23,7 +26,7 @@ const auditTeam: ResponsibilityKind = {
     const places = Map.groupBy(await store.placesFrom(db, officialId, day), ({engagementId}) => engagementId)
     return [...places].map(([id, rows]) => {
       const row = rows.find(({role}) => role === 'lead') ?? rows[0]!
-      return {id, label: `${row.title} · ${t(`team.role.${row.role}`)}`, href: teamPath(id), ...ofEngagement(row)}
+      return {id, label: `${nameOf(row)} · ${t(`team.role.${row.role}`)}`, href: teamPath(id), ...ofEngagement(row)}
     })
   },
   pass: act.passPlace,
@@ -35,9 +38,9 @@ const auditDays: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: async (db, {officialId}, day, t) =>
-    (await store.slotsFrom(db, officialId, day)).map(({id, title, fromDay, toDay, ...row}) => ({
+    (await store.slotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
-      label: t('auditHandover.daysOf', {title, fromDay: fromDay < day ? day : fromDay, toDay}),
+      label: t('auditHandover.daysOf', {title: nameOf(row), fromDay: fromDay < day ? day : fromDay, toDay}),
       href: slotPath(id),
       ...ofEngagement(row),
     })),
@@ -50,7 +53,7 @@ const auditProcedure: ResponsibilityKind = {
   of: async (db, {officialId}) =>
     (await store.proceduresOf(db, officialId)).map((row) => ({
       id: row.id,
-      label: `${row.subject} · ${row.title}`,
+      label: `${row.subject} · ${nameOf(row)}`,
       href: `${programmePath(row.engagementId)}#procedure-${row.id}`,
       ...ofEngagement(row),
     })),
@@ -94,7 +97,7 @@ const peerReview: ResponsibilityKind = {
   of: async (db, {accountId}, day) =>
     (await store.peerReviewsFrom(db, accountId ?? '', day)).map((row) => ({
       id: row.id,
-      label: row.title,
+      label: nameOf(row),
       href: teamPath(row.engagementId),
       ...ofEngagement(row),
     })),

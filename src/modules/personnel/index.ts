@@ -231,7 +231,10 @@ export const personnel: Module = {
       hears: ['Official', 'Position'],
       listen: lazy(async () => (await import('./official/overseer.actions.ts')).alertOverseerChanges),
     },
-    {hears: ['Official'], listen: lazy(async () => (await import('./official/forthcoming/index.ts')).restoreRoles)},
+    {
+      hears: ['Official', 'Order'],
+      listen: lazy(async () => (await import('./official/forthcoming/index.ts')).restoreRoles),
+    },
     {
       hears: ['Official'],
       listen: lazy(async () => (await import('./official/forthcoming/index.ts')).endDutiesOfChanged),

@@ -6,6 +6,7 @@ export const taskSources: TaskSource[] = [
     async () => (await import('./first-steps.ts')).firstSteps,
   ),
   tasksFor(whoCan('read', 'Official'), async () => (await import('./tasks.ts')).retiring),
+  tasksFor(whoCan('correct', 'Official'), async () => (await import('./tasks.ts')).exitsToRecord),
   tasksFor(whoCan('draft', 'Order'), async () => (await import('./tasks.ts')).ordersToNumber),
   tasksFor(whoCan('draft', 'Order'), async () => (await import('./tasks.ts')).contractsEnding),
   tasksFor(whoCan('draft', 'Order'), async () => (await import('./probation/probation.tasks.ts')).probationTasks),

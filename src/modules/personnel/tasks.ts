@@ -1,9 +1,12 @@
 import {canSome} from '#core'
+import {idsOf} from '#lib'
 import {countTask, type ReadTasks} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsPath, foreseenUntil} from './contract/contract.ts'
+import {timelines} from './departure/departure.store.ts'
+import {retiredSince} from './departure/departure.ts'
 import {unreadRefusals} from './leave/leave.store.ts'
 import {leavePath, leavesPath} from './leave/leave.ts'
 import {waitingFor} from './leave/waiting.ts'
@@ -14,7 +17,7 @@ import {ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
 import {countUnread, countWaiting} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
-import {countAllRetirements} from './retirement/retirements.store.ts'
+import {countAllRetirements, pastRetirement} from './retirement/retirements.store.ts'
 
 const figure = (key: string, count: number, href: string) =>
   countTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
@@ -24,6 +27,13 @@ export const retiring: ReadTasks = async ({db, clock}, {ability}) => {
   const year = fiscalYearOf(clock.today())
   const count = await countAllRetirements(db, ability, spanOf(year))
   return figure('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
+}
+
+export const exitsToRecord: ReadTasks = async ({db, clock}, {ability}) => {
+  const ids = idsOf(await pastRetirement(db, ability, clock.today()))
+  const timelineOf = await timelines(db, ids, 'expected')
+  const days = ids.flatMap((id) => retiredSince(timelineOf(id), clock.today()) ?? []).sort()
+  return countTask('personnel.tile.exits', days.length, retirementsPath, {dueOn: days[0] ?? null})
 }
 
 export const ordersToNumber: ReadTasks = async ({db}, {ability}) => {

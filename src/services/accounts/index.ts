@@ -55,8 +55,10 @@ export {
   endWithDuty,
   grantOverRecord,
   grantRole,
+  type LostDuty,
   redateWithDuty,
   restoreWithDuty,
+  secureAccount,
 } from './role-grant.actions.ts'
 export {grantRows} from './role-grant.page.ts'
 export {

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {idsOf} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {unitNames} from './person.store.ts'
-import {passGrant} from './role-grant.actions.ts'
+import {isOver, passGrant} from './role-grant.actions.ts'
 import {grantsOfAccount} from './role-grant.store.ts'
 import {grantState, isOfOneRecord, lastDayOf} from './role-grant.ts'
 import {vacantRoles} from './undone.ts'
@@ -35,6 +35,16 @@ const role: ResponsibilityKind = {
     }))
   },
   pass: passGrant,
+  async setbacks(db, from, to, day) {
+    const received = await grantsOfAccount(db, {accountId: to.accountId ?? ''})
+    return (await grantsOfAccount(db, {accountId: from.accountId ?? ''})).flatMap((grant) => {
+      const states = received
+        .filter((other) => isOver(other, grant) && (other.toDay ?? day) >= day)
+        .map((other) => grantState(other, other.fromDay))
+      const state = states.findLast((each) => each === 'waiting' || each === 'in-force') ?? states.at(-1)
+      return state === 'waiting' || state === 'refused' || state === 'revoked' ? [{id: grant.id, setback: state}] : []
+    })
+  },
 }
 
 export const responsibilities = {role}

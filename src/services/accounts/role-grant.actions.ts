@@ -120,7 +120,7 @@ export async function grantOverRecord(tx: Tx, accountId: string, grant: NewGrant
 
 type OverRecord = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
 
-const isOver = (grant: OverRecord, {role, scopeKind, scopeId}: OverRecord): boolean =>
+export const isOver = (grant: OverRecord, {role, scopeKind, scopeId}: OverRecord): boolean =>
   grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
 
 /** Ends all of an account's grants over one record, from now on. */
@@ -235,24 +235,29 @@ export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise
   if ((ended.toDay ?? day) >= day) await change(tx, ended, {toDay: lastDay}, 'end-set', {reason})
 }
 
-/** `enteredBy`: the account that entered the cause, which a job may apply later. It cannot acknowledge the alert. */
-type LostDuty = {on: Day; before: Day | null; reason: string; officialId: string; enteredBy(): Promise<string | null>}
+export type LostDuty = {
+  on: Day
+  reason: string
+  officialId: string
+  /** Whether a role or mandate was given for another duty than the lost one. */
+  stays(fromDay: Day, givenAt: string): boolean
+  /** The account that entered the cause, which a job may apply later. It cannot acknowledge the alert. */
+  enteredBy(): Promise<string | null>
+}
 
 /**
- * Ends the roles that somebody was given for a duty he no longer has: those from before a day, or all. This is
+ * Ends the roles that somebody was given for a duty he no longer has. This is
  * automatic, so no permission is checked. Roles over single records are left to end with their records, and the only
  * administrator keeps his role, because nobody else could grant it again.
  */
 export async function endWithDuty(
   tx: Tx,
   accountId: string,
-  {on, before, reason, officialId, enteredBy}: LostDuty,
+  {on, stays, reason, officialId, enteredBy}: LostDuty,
 ): Promise<void> {
   const standing = (await standingGrants(tx.db, accountId)).filter(
     (grant) =>
-      !isOfOneRecord(grant.role) &&
-      grantState(grant, tx.today) !== 'ended' &&
-      (before === null || grant.fromDay < before),
+      !isOfOneRecord(grant.role) && grantState(grant, tx.today) !== 'ended' && !stays(grant.fromDay, grant.grantedAt),
   )
   for (const grant of standing) {
     if (grant.role === 'administrator' && !(await otherHolder(tx.db, ['administrator'], [accountId], tx.today)))
@@ -265,10 +270,16 @@ export async function endWithDuty(
   }
 }
 
-/** Undoes `endWithDuty`, unless the account may have changed hands while no second person guarded its links. */
+/** Ends its links before a power returns. False if it may have changed hands while no second person guarded them. */
+export async function secureAccount(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
+  if (await usedLinkAfter(tx.db, accountId, sinceEventId)) return false
+  await endLinks(tx.db, accountId, tx.now)
+  return true
+}
+
+/** Undoes `endWithDuty`. */
 export async function restoreWithDuty(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
-  if (await usedLinkAfter(tx.db, grant.accountId, revocationId)) return
-  await endLinks(tx.db, grant.accountId, tx.now)
+  if (!(await secureAccount(tx, grant.accountId, revocationId))) return
   const alert = await accountAlert(tx, grant.accountId, 'identity.alert.restored', roleOf(grant))
   await change(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
 }

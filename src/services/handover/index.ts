@@ -1,2 +1,2 @@
 // What rests with a person in every module, so that it can pass to a successor.
-export type {Holder, Passing, Responsibility, ResponsibilityKind} from './responsibility.ts'
+export type {Holder, Passing, Responsibility, ResponsibilityKind, Setback} from './responsibility.ts'

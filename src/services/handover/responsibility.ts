@@ -20,6 +20,9 @@ export type Responsibility = {
 /** `day` is the successor's first. `to` is null only for a kind that `mayLapse`. */
 export type Passing = {id: string; from: Holder; to: Holder | null; day: Day; reason: string}
 
+/** `waiting`: for its second person. */
+export type Setback = 'waiting' | 'refused' | 'revoked'
+
 export type ResponsibilityKind = {
   /** The message of its heading. */
   label: string
@@ -36,6 +39,8 @@ export type ResponsibilityKind = {
    * an order: the handover then leads to `href`. @throws Refusal
    */
   pass?(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
+  /** What `to` would not hold although it was passed to him from that day, by the id that it had with `from`. */
+  setbacks?(db: Reader, from: Holder, to: Holder, day: Day): Promise<{id: string; setback: Setback}[]>
 }
 
 declare module '#core' {

@@ -11,7 +11,15 @@ import {orderedAct} from './role-order.ts'
 export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
 export {type MandateRow, mandatesOf} from './mandate.store.ts'
 export {lastDayOf, type MandateState, mandatePath, mandateState} from './mandate.ts'
-export {citeAnew, endByLines, endByOrder, endOfOfficials, giveByOrder, mandatesBetween} from './mandate-by-order.ts'
+export {
+  citeAnew,
+  endByLines,
+  endByOrder,
+  endOfOfficials,
+  giveByOrder,
+  mandatesBetween,
+  restoreMandate,
+} from './mandate-by-order.ts'
 
 const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'confirm', 'Mandate')) return []

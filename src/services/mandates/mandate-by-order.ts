@@ -1,6 +1,6 @@
 // Mandates given by an order in this system: the order creates them, and only another order ends them.
-import {cachedQuery, differs, type Reader, readInBatches, type Tx, type Writer} from '#core'
-import {accountAlert, invalidateAbility, type MandateTable} from '#services/accounts'
+import {cachedQuery, differs, historyOf, type Reader, readInBatches, type Tx, type Writer} from '#core'
+import {accountAlert, invalidateAbility, type LostDuty, type MandateTable, secureAccount} from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
 
@@ -37,8 +37,12 @@ export async function endAlert(tx: Tx, {office, accountId, orderNumber: order}: 
   return accountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
 }
 
-async function end(tx: Tx, row: MandateTable, on: Day): Promise<void> {
-  await mandates.change(tx, row, {endedOn: on}, 'ended', {alert: await endAlert(tx, row)})
+async function end(tx: Tx, row: MandateTable, on: Day, lost?: LostDuty): Promise<void> {
+  const alert = await endAlert(tx, row)
+  await mandates.change(tx, row, {endedOn: on}, 'ended', {
+    alert: alert && lost ? {...alert, concerns: await lost.enteredBy()} : alert,
+    ...(lost && {after: {officialId: lost.officialId}}),
+  })
   await invalidateAbility(tx.db, row.accountId)
 }
 
@@ -66,19 +70,23 @@ export async function citeAnew(
   }
 }
 
-/**
- * Ends the mandates of officials who leave service on a day, whatever order gave them.
- * @param begunBefore for a transfer to another office: mandates that begin on or after this day stay
- */
-export async function endOfOfficials(
-  tx: Tx,
-  officialIds: readonly string[],
-  on: Day,
-  begunBefore?: Day,
-): Promise<void> {
-  const locked = await lockMandatesFrom(tx.db, officialIds, on)
-  for (const row of locked.filter(({fromDay}) => begunBefore === undefined || fromDay < begunBefore))
-    await end(tx, row, on)
+/** Ends the mandates of officials who go on a day, whatever order gave them. */
+export async function endOfOfficials(tx: Tx, officialIds: readonly string[], on: Day, lost?: LostDuty): Promise<void> {
+  for (const row of await lockMandatesFrom(tx.db, officialIds, on))
+    if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)
+}
+
+/** Undoes the end that a lost duty of this official gave it, unless its order has been touched since. */
+export async function restoreMandate(tx: Tx, row: MandateTable, officialId: string): Promise<void> {
+  const history = await historyOf(tx.db, 'Mandate', row.id)
+  // a corrected day may have ended it more than once
+  const ending = history[history.findIndex(({payload}) => payload?.after?.officialId !== officialId) - 1]
+  const [ofOrder] = row.orderId ? await historyOf(tx.db, 'Order', row.orderId, 1) : []
+  if (!ending || (ofOrder && ofOrder.id > ending.id) || !(await secureAccount(tx, row.accountId, ending.id))) return
+  const values = {office: {key: `role.${row.office}`}, order: row.orderNumber}
+  const alert = await accountAlert(tx, row.accountId, 'mandate.alert.restored', values)
+  await mandates.change(tx, row, {endedOn: (ending.payload?.before?.day ?? null) as Day | null}, 'restored', {alert})
+  await invalidateAbility(tx.db, row.accountId)
 }
 
 function lockMandatesFrom(db: Writer, officialIds: readonly string[], on: Day): Promise<MandateTable[]> {

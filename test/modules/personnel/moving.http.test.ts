@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {postsHeldOn} from '#modules/personnel'
 import {readOfficialStatus} from '#modules/personnel/official/official-status.ts'
 import {runJobs} from '#services/jobs'
@@ -109,7 +110,7 @@ test('the paper for the new office has the order and his leave, and says what is
   const unknown = 'ไม่ได้บันทึกไว้'
   t.deepEqual(
     leave[0].facts.map(({value}: {value: string}) => value),
-    [unknown, unknown, '2', unknown, '7', '15', unknown],
+    [unknown, unknown, '2', unknown, '7', '15', unknown, 'ลาพักผ่อน 28 ม.ค. 2570 ถึง 2 ก.พ. 2570 ไม่นับวันลาตั้งแต่วันย้ายหรือโอน'],
   )
   t.regex((await hr.get(paper)).text, /new-office&amp;as(=|&#x3D;)word/)
   t.is((await hr.get(`${paper}&as=word`)).status, 200)
@@ -159,4 +160,27 @@ test('a workbook that says โอนออก of somebody who had left keeps the
     null,
     null,
   ])
+})
+
+test('the paper has the balance of his leave page, and names a request that waits', async (t) => {
+  const {deps, official, inForce, page, path, send} = await desk(t)
+  await send(`/personnel/leave/totals/2026-04-01/officials/${official.id}`, {vacationLeft: '14'})
+  await leaveIn(deps, official.id, ['vacation', '2027-01-28', '2027-01-29'], {state: 'waiting'})
+  await inForce({...out, effectiveOn: '1/10/2570'}, {otherOffice})
+  const [{facts}] = (await page(`${path}/record?for=new-office`)).move.leave
+  t.like(await page(`/personnel/leave/officials/${official.id}`), {balances: [{left: 22}]})
+  t.like(facts.slice(5), [{value: '22'}, {value: 'ไม่ได้บันทึกไว้'}, {value: '20'}, {label: 'ใบลาที่รอพิจารณา'}])
+  t.regex(facts.at(-1).value, /^ลาพักผ่อน 28 ม.ค./)
+})
+
+test('a move in warns of a held post only until the move out of its holder is issued', async (t) => {
+  const {deps, treasury, draft, inForce, hr} = await desk(t)
+  const {id} = await officialIn(deps, 2, treasury, {status: elsewhere})
+  const effectiveOn = '1/10/2570'
+  const at = await draft({...back, effectiveOn}, {officialId: id, toUnitId: treasury, toPositionNumber: '1001'})
+  const warns = async () =>
+    (await hr.get(at)).text.includes(translator('th')('official.notice.postShared', {number: '1001'}))
+  t.true(await warns())
+  await inForce({...out, effectiveOn}, {otherOffice})
+  t.false(await warns())
 })

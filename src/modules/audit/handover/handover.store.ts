@@ -4,7 +4,13 @@ import {type Day, fiscalYearOf} from '#thai'
 import {working} from '../planning/schedule/schedule.store.ts'
 import {unfinishedProcedures} from '../tasks/tasks.store.ts'
 
-const columns = ['engagement.id as engagementId', 'engagement.unitId', 'engagement.title'] as const
+const columns = [
+  'engagement.id as engagementId',
+  'engagement.unitId',
+  'engagement.title',
+  'engagement.number',
+  'engagement.fiscalYear',
+] as const
 
 const underWay = (db: Reader) =>
   db

@@ -37,7 +37,11 @@ export async function possiblyDeparting(db: Reader, today: Day, noticeDays: numb
         where.or([where('status', '=', leftService), where('retiresOn', '<=', addDays(today, noticeDays))]),
       )
       .execute(),
-    db.selectFrom('officialStatus').select('officialId').where('pending', '=', 1).execute(),
+    db
+      .selectFrom('officialStatus')
+      .select('officialId')
+      .where('validFrom', '>=', addDays(today, -noticeDays))
+      .execute(),
     db
       .selectFrom('officialPosting')
       .select('officialId')
@@ -100,7 +104,7 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
 
 type Ids = readonly (string | null)[]
 
-/** Plans and new papers go by what is expected; what somebody holds ends only by his file. */
+/** Plans and new papers go by what is expected; what somebody holds ends by his file, and his roles also by age. */
 export async function timelines(db: Reader, officialIds: Ids, certainty: keyof typeof certainties) {
   const rows: Row[] = []
   const named = [...new Set(officialIds)].filter((id) => id !== null)

@@ -81,8 +81,19 @@ export function lastDayIn(timeline: Timeline, unitId: string | null): Day | null
 
 export const isGoneOn = (lastDay: Day | null, day: Day): boolean => lastDay !== null && lastDay < day
 
+/** His times out of service, elsewhere or suspended. */
+export const timesWithoutDuty = ({statuses}: Timeline): Departure[] =>
+  absences(statuses, ({status}) => withoutDuty.includes(status ?? ''))
+
 /** Null if he is at work, or his file does not tell since when he is not. */
-export function withoutDutySince({statuses}: Timeline): Day | null {
-  const absence = lasting(absences(statuses, ({status}) => withoutDuty.includes(status ?? '')))
+export function withoutDutySince(timeline: Timeline): Day | null {
+  const absence = lasting(timesWithoutDuty(timeline))
   return absence && !absence.isUndated ? absence.day : null
+}
+
+/** His retirement day, if it has come and no later leaving or return extends his service. */
+export function retiredSince(expected: Timeline, today: Day): Day | null {
+  const {retiresOn} = expected
+  if (!retiresOn || retiresOn > today) return null
+  return exitsOf(expected).some(({day, until}) => day > retiresOn || (until && until >= retiresOn)) ? null : retiresOn
 }

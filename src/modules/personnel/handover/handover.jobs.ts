@@ -1,6 +1,6 @@
 // Passes what was agreed for today, and works out whose Today tells of which handover.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
-import {addMs, conflict, dayBegan, type Message} from '#lib'
+import {addMs, conflict, dayBegan, type Message, newId} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import {addDays, addMonths} from '#thai'
@@ -155,9 +155,17 @@ async function officialsToAnnounce({db, clock}: Deps): Promise<string[]> {
 }
 
 export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
-  // a label quotes another record, and the disposal of that record does not reach it
+  // a label or a problem quotes another record, and the disposal of that record does not reach it
   for (const entry of await labelledUntil(deps.db, addMonths(deps.clock.today(), -12)))
-    await withEntry(deps, caller, entry, (tx) => successions.change(tx, entry, {label: null}, 'label-cleared'))
+    await withEntry(deps, caller, entry, (tx) =>
+      successions.change(
+        tx,
+        entry,
+        {label: null, problem: null},
+        'label-cleared',
+        entry.secret ? {subjectId: newId()} : {},
+      ),
+    )
   const begun = (await unfinishedSuccessions(deps.db, deps.clock.today())).map(({officialId}) => officialId)
   const due: Due[] = []
   for (const id of begun) {

@@ -2,14 +2,17 @@
 import {type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
-import {addDays} from '#thai'
+import type {Setback} from '#services/handover'
+import {addDays, type Day} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
 import {officeOver} from '../leave/approver.ts'
 import {holdingOn} from '../official/moment/moment.store.ts'
+import {writtenOrder} from '../order/order.ts'
 import {type HandoverView, mayArrange, type Row, readsLabel} from './handover.read.ts'
+import {orderOn} from './handover.store.ts'
 import {handoverPath, type Succession} from './handover.ts'
 
-const sections = ['passed', 'agreed', 'proposed', 'open', 'stays', 'gone'] as const
+const sections = ['passed', 'agreed', 'waiting', 'proposed', 'refused', 'revoked', 'open', 'stays', 'gone'] as const
 
 function sectionOf(state: Row['state'], isAhead: boolean): (typeof sections)[number] {
   if (state === 'failed') return 'open'
@@ -18,22 +21,24 @@ function sectionOf(state: Row['state'], isAhead: boolean): (typeof sections)[num
 }
 
 function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
-  function statusOf(state: Row['state'], entry: Succession | undefined) {
+  function statusOf(state: Row['state'], entry: Succession | undefined, setback?: Setback) {
     const section = sectionOf(state, !!entry && entry.fromDay > handover.today)
     const plan = section === 'passed' || section === 'agreed' || section === 'proposed' ? entry : undefined
     const values = plan && {name: plan.successorName ?? '', day: plan.fromDay, by: plan.recordedByName}
     return {
-      section,
-      status: t(`succession.section.${section}`),
+      section: setback ?? section,
+      status: t(`succession.section.${setback ?? section}`),
       successor: plan?.successorName ?? null,
       detail: values ? t(values.name ? 'succession.detail.to' : 'succession.detail.end', values) : null,
     }
   }
   function problemOf(entry: Succession, mayPass: boolean): string {
     if (handover.hasLostCause(entry)) return t('succession.problem.dayChanged')
-    const {key, values} = JSON.parse(String(entry.problem)) as Message
     // the reason may tell of the successor's private ties
-    return mayPass ? t('succession.problem.failedFor', {reason: t(key, values)}) : t('succession.problem.failed')
+    if (!mayPass) return t('succession.problem.failed')
+    if (!entry.problem) return t('succession.problem.failedLongAgo')
+    const {key, values} = JSON.parse(entry.problem) as Message
+    return t('succession.problem.failedFor', {reason: t(key, values)})
   }
   const open = rows.map(({key, kind, item, entry, state, mayPass}) => ({
     key,
@@ -48,7 +53,7 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
   const over = done.map((entry) => ({
     kind: t(handover.kinds.get(entry.kind)?.label ?? 'succession.one'),
     label: readsLabel(entry, person) ? entry.label : null,
-    ...statusOf(entry.state === 'passed' ? 'passed' : 'gone', entry),
+    ...statusOf(entry.state === 'passed' ? 'passed' : 'gone', entry, entry.setback),
   }))
   return {open, over}
 }
@@ -56,7 +61,9 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
 const isUndone = ({done, handover}: HandoverView) =>
   done.some((entry) => entry.state === 'passed' && handover.hasLostCause(entry))
 
-export function handoverPage(view: HandoverView, {fields}: FormModel, t: Translate) {
+export function handoverPage(view: HandoverView, form: FormModel, t: Translate) {
+  const {fields, summary} = form
+  const backOn = view.handover.departure?.until
   const {officialId} = view.handover.from
   const {open, over} = linesOf(view, t)
   const rows = open.map((line) => {
@@ -64,7 +71,14 @@ export function handoverPage(view: HandoverView, {fields}: FormModel, t: Transla
     const to = line.isElsewhere ? undefined : fields[rowField('to', line.key)]
     return {...line, way: way ? {...way, optional: false} : null, to: to ?? null}
   })
+  // all rows have the same labels
+  function withItem(error: FormModel['errors'][number]) {
+    const row = open.find(({key}) => error.href?.endsWith(key))
+    return row ? {...error, text: `${row.label ?? row.kind} · ${error.text}`} : error
+  }
   return {
+    form: {...form, summary: summary && {...summary, items: summary.items.map(withItem)}},
+    returns: backOn && rows.length > 0 ? callout('attention', null, t('succession.returns', {day: backOn})) : null,
     groups: [...Map.groupBy(rows, ({kind}) => kind)].map(([title, rows]) => ({title, rows})),
     done: over,
     hasChoices: rows.some(({way}) => way),
@@ -76,14 +90,28 @@ export function handoverPage(view: HandoverView, {fields}: FormModel, t: Transla
 
 type Line = ReturnType<typeof linesOf>['over'][number]
 
-/** Things that the reader may not read are counted by their kind. */
-const tableOf = (lines: readonly Line[]): DocumentBlock => ({
-  kind: 'table',
-  head: ['ประเภทงาน', 'รายการ', 'ผู้รับมอบ'].map(cell),
-  rows: [...Map.groupBy(lines, ({kind, label, detail}, at) => (label ? at : `${kind} ${detail}`)).values()].map(
-    (same) => [same[0]?.kind ?? '', same[0]?.label ?? `${same.length} รายการ`, same[0]?.detail ?? '-'].map(cell),
-  ),
-})
+/** A table under each successor and day. Things that the reader may not read are counted by their kind. */
+const tablesOf = (lines: readonly Line[]) =>
+  [...Map.groupBy(lines, ({detail}) => detail)].flatMap(([detail, own]): DocumentBlock[] => [
+    ...(detail ? [text(own[0]?.successor ? `ผู้รับมอบ ${detail}` : detail)] : []),
+    {
+      kind: 'table',
+      head: ['ประเภทงาน', 'รายการ'].map(cell),
+      rows: [...Map.groupBy(own, ({kind, label}, at) => (label ? at : kind)).values()].map((same) =>
+        [same[0]?.kind ?? '', same[0]?.label ?? `${same.length} รายการ`].map(cell),
+      ),
+    },
+  ])
+
+/** The order by which he goes, and those that were typed into the form. */
+async function ordersCited({db}: Deps, {handover, rows, done}: HandoverView, leftOn: Day | null | undefined) {
+  const order = leftOn && (await orderOn(db, handover.from.officialId, leftOn))
+  const entries = [...done, ...rows.map(({entry}) => entry)].filter(
+    (entry) => entry && !entry.secret && !handover.hasLostCause(entry),
+  )
+  const numbers = new Set([order && writtenOrder(order), ...entries.map((entry) => entry?.orderNumber)])
+  return [...numbers].filter(Boolean).join(' และ ')
+}
 
 /** บันทึกส่งมอบงาน as things stand today, from the office that he leaves. `view` must have been read in Thai. */
 export async function handoverPaper(deps: Deps, view: HandoverView) {
@@ -100,13 +128,15 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
   const head = office && units.get(unitId)?.kind !== 'audit-unit' ? postOf(officeOver(office), names) : null
   const blocks = sections.flatMap((section) => {
     const own = lines.filter((line) => line.section === section)
-    return own[0] ? [heading(own[0].status), tableOf(own)] : []
+    return own[0] ? [heading(own[0].status), ...tablesOf(own)] : []
   })
   if (lines.length === 0) blocks.push(text('ไม่มีรายการ'))
-  if (view.done.some(({kind}) => kind === 'role'))
+  if (view.rows.some(({kindName, state}) => kindName === 'role' && state === 'agreed'))
     blocks.push(text('บทบาทในระบบที่ต้องมีผู้ยืนยันอีกคนหนึ่ง มีผลเมื่อได้รับการยืนยันแล้ว'))
   if (isUndone(view)) blocks.push(text('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
-  const opening = `งานในความรับผิดชอบของ ${from.name}${post && ` ตำแหน่ง${post}`} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้`
+  const orders = await ordersCited(deps, view, leftOn)
+  const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
+  const opening = `${orders && `ตามคำสั่งที่ ${orders} นั้น `}งานในความรับผิดชอบของ ${from.name}${post && ` ตำแหน่ง${post}`} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้`
   return {
     ...memo({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
@@ -118,6 +148,6 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
     }),
     back: handoverPath(from.officialId),
     giver: from.name,
-    receivers: [...new Set(lines.flatMap(({section, successor}) => (section === 'proposed' ? [] : (successor ?? []))))],
+    receivers: [...new Set(signing.flatMap(({successor}) => successor ?? []))],
   }
 }

@@ -3,7 +3,7 @@ import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
 import {hashToken} from '#lib'
 import {cachedCaller} from '#services/accounts'
-import type {Holder, Responsibility, ResponsibilityKind} from '#services/handover'
+import type {Holder, Responsibility, ResponsibilityKind, Setback} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
 import {readTimeline} from '../departure/departure.store.ts'
 import {type Departure, departuresOf} from '../departure/departure.ts'
@@ -47,12 +47,33 @@ async function kindsFor(deps: Deps, caller: Person) {
   return new Map(all.sort(([a], [b]) => Number(b === 'role') - Number(a === 'role')))
 }
 
-/** The next one if it is near, else the last. A move is forgotten once it is old and has left nothing behind. */
+/**
+ * The next one if it is near, else the last. A move is forgotten once it is old and has left nothing behind. A time away
+ * from which he returns counts as a move: his roles have ended, so somebody must say whether he keeps his work.
+ */
 export function currentDeparture(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
-  const known = all.filter(({day, until}) => !until && day <= addDays(today, noticeDays))
-  const isRemembered = ({day, isFinal}: Departure) =>
-    isFinal || day >= addDays(today, -noticeDays) || (day === notice?.departsOn && notice.itemKeys !== '[]')
+  const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
+  const known = all
+    .filter(
+      ({day, until, isUndated}) => day <= addDays(today, noticeDays) && (!until || !isUndated || hasLeftWork(day)),
+    )
+    .map((each) => (each.until ? {...each, isFinal: false} : each))
+  const isRemembered = ({day, isFinal}: Departure) => isFinal || day >= addDays(today, -noticeDays) || hasLeftWork(day)
   return known.find(({day, isFinal}) => isFinal || day >= today) ?? known.findLast(isRemembered)
+}
+
+const keyOf = (kind: string, id: string) => hashToken(`${kind} ${id}`).slice(0, 16)
+
+async function withSetback(
+  db: Reader,
+  from: Holder,
+  entry: Succession,
+  kind?: ResponsibilityKind,
+): Promise<Succession & {setback?: Setback | undefined}> {
+  if (!kind?.setbacks || entry.state !== 'passed' || !entry.successorId) return entry
+  const to = await holderOf(db, entry.successorId)
+  const all = to ? await kind.setbacks(db, from, to, entry.fromDay) : []
+  return {...entry, setback: all.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)?.setback}
 }
 
 /** It checks no permission: show only what `seenBy` leaves of it. */
@@ -82,7 +103,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     const days = pending.filter((entry) => entry.kind === kindName && !entry.secret).map(({fromDay}) => fromDay)
     const day = notBefore(today, [departure?.day ?? today, ...days].sort()[0])
     for (const item of await kind.of(db, from, day, translator(lang), deps)) {
-      const key = hashToken(`${kindName} ${item.id}`).slice(0, 16)
+      const key = keyOf(kindName, item.id)
       const last = entries.findLast(({itemKey}) => itemKey === key)
       if (last?.state === 'passed' && last.fromDay > day) continue
       const entry = last?.state === 'passed' || last?.state === 'gone' ? undefined : last
@@ -108,7 +129,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     entries,
     pending,
     rows,
-    done: over.filter(isCurrent),
+    done: await Promise.all(over.filter(isCurrent).map((entry) => withSetback(db, from, entry, kinds.get(entry.kind)))),
   }
 }
 

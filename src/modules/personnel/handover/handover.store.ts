@@ -42,7 +42,12 @@ export const successionsOf = (db: Reader, officialId: string) =>
   db.selectFrom('succession').selectAll().where('officialId', '=', officialId).orderBy('id').execute()
 
 export const labelledUntil = (db: Reader, day: Day) =>
-  db.selectFrom('succession').selectAll().where('label', 'is not', null).where('fromDay', '<=', day).execute()
+  db
+    .selectFrom('succession')
+    .selectAll()
+    .where((where) => where('label', 'is not', null).or('problem', 'is not', null))
+    .where('fromDay', '<=', day)
+    .execute()
 
 /** The officials of those that wait for somebody, or for their day. */
 export const unfinishedSuccessions = (db: Reader, today: Day) =>

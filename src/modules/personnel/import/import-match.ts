@@ -8,7 +8,7 @@ import {formerNationalIds} from '../duplicate/former-file.ts'
 import {namesakeMessage} from '../duplicate/namesake.ts'
 import {degreesOf, educationToStore} from '../entry/education.ts'
 import {officialsByIndex} from '../official/official-batch.store.ts'
-import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
+import {derivedAnew, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {isGone, leftService} from '../official/official-status.ts'
 import {overseersIn} from '../official/overseer.store.ts'
 import {unusualValues} from '../official/unusual.ts'
@@ -30,23 +30,27 @@ import {plain} from './import-value.ts'
 // Refuses rows that would undo what an order changed. Only another order may do that, and a workbook is often older
 // than the latest orders.
 
-/** Takes no query if no row changes what orders change. */
+/** Takes no query if no row changes what orders change, or when somebody retires. */
 async function refuseOrdered(
   db: Reader,
   planned: PlannedRow<OfficialRow>[],
   namesOf: UnitNames,
   today: string,
 ): Promise<PlannedRow<OfficialRow>[]> {
-  const ids = planned.flatMap((row) => (row.outcome === 'changed' && row.changes.some(isOrders) ? [row.stored.id] : []))
+  const ids = planned.flatMap((row) =>
+    row.outcome === 'changed' && row.changes.some(isGuarded) ? [row.stored.id] : [],
+  )
   if (ids.length === 0) return planned
   const lines = Map.groupBy(await appliedLinesOf(db, ids), ({officialId}) => officialId)
   const {atStake} = await overseersIn(db, today)
   return planned.map((row) => {
     if (row.outcome !== 'changed') return row
-    const problems = row.changes.filter(isOrders).flatMap((change) => {
-      const order = orderBehind(change, lines.get(row.stored.id) ?? [])
+    const problems = row.changes.filter(isGuarded).flatMap((change) => {
+      const order = isOrders(change) && orderBehind(change, lines.get(row.stored.id) ?? [])
       if (order) return problemsAt(row.row, change, orderedProblem(order), namesOf)
-      const role = atStake(row.stored, {...row.stored, ...fieldsOf([change], 'after')})
+      // the days of birth and entry decide together when age ends a role
+      const next = {...row.stored, ...fieldsOf(isAge(change) ? row.changes.filter(isAge) : [change], 'after')}
+      const role = atStake(row.stored, {...next, ...derivedAnew(row.stored, next)})
       if (!role) return []
       const problem = {key: 'official.overseer.follows', values: {role}}
       return problemsAt(row.row, change, {problem, hint: {key: 'official.overseer.notByImport'}}, namesOf)
@@ -60,6 +64,9 @@ async function refuseOrdered(
 /** The first day of the post is an order's too: with another one, the order's own dated row would be replaced. */
 const isOrders = (change: FieldChange): boolean =>
   moves([change]) || (change.field === 'positionSince' && change.before !== null)
+
+const isAge = ({field}: FieldChange): boolean => field === 'birthDate' || field === 'enteredOn'
+const isGuarded = (change: FieldChange): boolean => isOrders(change) || isAge(change)
 
 function orderedProblem(order: AppliedLine) {
   const day = order.effectiveOn

@@ -40,11 +40,12 @@ import {pickCircumstances} from './rule-subject/rule-subject.ts'
 async function citedOrder(
   {db, today}: Tx,
   row: OfficialRow,
-  {steps: [step]}: Correction,
+  {steps: [step], row: next}: Correction,
   body: Body,
 ): Promise<{problems: Problem[]; after?: {orderNumber: string}}> {
-  const positionId = step?.values.positionNumber === row.positionNumber ? row.positionId : null
-  const role = step && (await overseersIn(db, today)).atStake(row, {...step.values, positionId})
+  const values = {...(step?.values ?? next), retiresOn: next.retiresOn}
+  const positionId = values.positionNumber === row.positionNumber ? row.positionId : null
+  const role = (await overseersIn(db, today)).atStake(row, {...values, positionId})
   if (!role) return {problems: []}
   const orderNumber = requiredText(200).safeParse(body.orderNumber).data
   if (orderNumber && /\p{N}/u.test(orderNumber)) return {problems: [], after: {orderNumber}}

@@ -10,7 +10,7 @@ const changing = /^personnel\.(position\.|official\.(created|corrected|import|me
 
 /** The fields of events that say who holds an office, and on which days. */
 const decisive =
-  /^(firstName|surname|enteredOn|unitId|position(Title|Number|Type)|postingSince|status(Since)?|formerFileId)$/
+  /^(firstName|surname|birthDate|retiresOn|enteredOn|unitId|position(Title|Number|Type)|postingSince|status(Since)?|formerFileId)$/
 
 export async function alertOverseerChanges(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const changes = events.filter(({type}) => changing.test(type))

@@ -11,7 +11,10 @@ const topOffices = ['governor', 'deputy-governor', 'head-of-office'] as const
 type Post = Pick<PostingColumns, 'unitId' | 'positionTitle' | 'positionType' | 'positionLevel'> & {
   positionId?: string | null
 }
-type Standing = Post & {status: string}
+type Standing = Post & {status: string} & Pick<OfficialRow, 'enteredOn' | 'retiresOn'>
+
+/** Age ends no role of somebody who entered after it. */
+const endByAge = ({enteredOn, retiresOn}: Standing) => (retiresOn && enteredOn < retiresOn ? retiresOn : '9999-12-31')
 
 export type Overseers = Awaited<ReturnType<typeof overseersIn>>
 
@@ -62,7 +65,7 @@ export async function overseersIn(db: Reader, day: string) {
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
     /** An office or role that the official would gain or lose by these values. */
     atStake(row: Standing & {id: string}, next: Standing): Role | undefined {
-      const lost = !serves(next) || next.unitId !== row.unitId ? rolesOf(row.id) : []
+      const lost = !serves(next) || next.unitId !== row.unitId || endByAge(next) < endByAge(row) ? rolesOf(row.id) : []
       return [...lost, ...new Set(held(row)).symmetricDifference(new Set(held(next)))][0]
     },
   }

@@ -23,7 +23,7 @@ const holders = (db: Reader) =>
   db
     .selectFrom('official')
     .leftJoin('position', 'position.id', 'official.positionId')
-    .select(['nationalIdIndex', 'personnelType', 'positionNumber', 'positionId', homeUnit.as('unitId')])
+    .select(['official.id', 'nationalIdIndex', 'personnelType', 'positionNumber', 'positionId', homeUnit.as('unitId')])
     .where('status', '<>', leftService)
 
 /** Everybody in service who has a number of these units. */

@@ -1,13 +1,13 @@
 // What the print of a file adds for the office that somebody moves to: the order, his service and his leave.
 import {type Deps, translator} from '#core'
 import {orNotFound} from '#lib'
-import {addDays, type Day, fiscalYearOf, formatDay} from '#thai'
-import {vacationLeft} from '../leave/balance.ts'
+import {addDays, type Day, fiscalYearOf, formatDay, formatNumber} from '#thai'
+import {balanceOf, vacationLeft, vacationOf} from '../leave/balance.ts'
 import {type LeaveLaw, leaveLaw} from '../leave/law.ts'
 import {halfYearsOf} from '../leave/leave.ts'
 import {figureText, halfYearColumns, yearColumns, yearFigures} from '../leave/people.page.ts'
 import {peopleOf} from '../leave/person.store.ts'
-import {halfYearOfPerson, type Person} from '../leave/person.ts'
+import {halfYearOfPerson, leavesInYear, type Person} from '../leave/person.ts'
 import {lastingBreak} from '../official/tenure/index.ts'
 import type {OrderKnown} from '../order/list/list.official.ts'
 import {writtenOrder} from '../order/order.ts'
@@ -40,20 +40,40 @@ export async function moveSection(deps: Deps, id: string, orders: readonly Order
   }
 }
 
+/** As on his leave page: less the requests that wait, and with what the records leave in doubt. */
+function vacationText(person: Person, year: number, law: LeaveLaw): string {
+  const {min, max} = vacationLeft(person, year, law)
+  if (min === max) return formatNumber(min)
+  const {left, days, isWhole} = balanceOf(person, 'vacation', year, law)
+  const doubts = [max === Infinity && t('leave.left.unrecorded', {days}), !isWhole && t('leave.left.atLeast')]
+  return [formatNumber(left), ...doubts].filter(Boolean).join(' · ')
+}
+
 /** Leave that was booked for days after the move is not taken here. */
 function leaveUntil(all: Person, lastDay: Day, law: LeaveLaw) {
   const leaves = all.leaves
-    .filter(({state, fromDay}) => state === 'approved' && fromDay <= lastDay)
+    .filter(({fromDay}) => fromDay <= lastDay)
     .map((leave) => (leave.toDay > lastDay ? {...leave, toDay: lastDay, endsAtNoon: 0} : leave))
   const person = {...all, leaves}
   const year = fiscalYearOf(lastDay)
-  const {min, max} = vacationLeft(person, year, law)
-  const ofYear = {...yearFigures(person, year, law), left: min === max ? min : null}
+  const ofYear = yearFigures(person, year, law)
+  const figure = (name: string) => (name === 'left' ? vacationText(person, year, law) : figureText(ofYear, name, t))
+  const carried = fiscalYearOf(addDays(lastDay, 1)) > year ? vacationOf(person, year + 1, law).carried : null
+  const open = leavesInYear(all, year).filter(({state, toDay}) => state !== 'approved' || toDay > lastDay)
   const halves = halfYearsOf(year).filter(({from}) => from <= lastDay)
   return [
     {
       heading: t('official.move.year', {year}),
-      facts: yearColumns.map((name) => fact(`leave.year.${name}`, figureText(ofYear, name, t))),
+      facts: [
+        ...yearColumns.map((name) => fact(`leave.year.${name}`, figure(name))),
+        ...(carried === null ? [] : [fact('official.move.carried', formatNumber(carried))]),
+        ...open.map(({kind, state, fromDay, toDay}) =>
+          fact(
+            state === 'approved' ? 'official.move.booked' : 'official.move.pending',
+            t(toDay > lastDay ? 'official.move.notCounted' : 'official.move.counted', {kind, fromDay, toDay}),
+          ),
+        ),
+      ],
     },
     ...halves.map((half) => {
       const figures = halfYearOfPerson(person, half, law.calendar)

@@ -1,6 +1,6 @@
 import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
 import {binding, leaves, orderActions} from '../order/order.ts'
@@ -56,6 +56,16 @@ export async function countAllRetirements(db: Reader, ability: Ability, {from, u
   const [row] = await countWithin(db, {rows: knownTo(ability), from, until})
   return Number(row?.count ?? 0)
 }
+
+const idsWithin = cachedQuery((db: Reader, within: Within) => leavingWithin(db, within).select('id'))
+
+/** Those whose files the reader keeps, and which still have them in service on or after their day. */
+export const pastRetirement = (db: Reader, ability: Ability, today: Day) =>
+  idsWithin(db, {
+    rows: visible(ability, 'correct', 'Official', 'official'),
+    from: '1900-01-01',
+    until: addDays(today, 1),
+  })
 
 const thingOf: Record<Breakdown, RawBuilder<string | null>> = {
   kind: sql`personnel_type`,

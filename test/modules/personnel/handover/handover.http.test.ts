@@ -1,5 +1,5 @@
 import test from 'ava'
-import {translator} from '#core'
+import {historyOf, translator} from '#core'
 import {endRoles} from '../../../support/people.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
 import {asShown, officialIn} from '../../../support/personnel/official-form.ts'
@@ -21,7 +21,7 @@ test('HR proposes, the chief confirms, and what has no days of its own passes in
   t.is((await o.send(hr, {successor})).status, 303)
   t.deepEqual(o.calls, [])
   t.deepEqual(await steps(), ['waiting', 'confirm', 'waiting'])
-  t.regex(await paper(hr), /เสนอไว้.*2 รายการ.*มานะ/)
+  t.regex(await paper(hr), /เสนอไว้.*มานะ.*2 รายการ/)
   t.is((await o.send(chief)).location, path)
   t.deepEqual(await o.heldBy(o.heir.id), ['team'])
   t.deepEqual(await steps(), [undefined, undefined, undefined])
@@ -31,7 +31,8 @@ test('HR proposes, the chief confirms, and what has no days of its own passes in
   await o.night('2027-03-01')
   t.deepEqual(await o.heldBy(o.heir.id), ['task', 'team'])
   t.regex(String(o.calls.at(-1)), /^task 2027-03-01 chief-auditor .*77\/2570/)
-  t.regex(await paper(), /ส่งมอบแล้ว.*thing-task.*thing-team/)
+  t.regex(await paper(), /77\/2570.*ส่งมอบแล้ว.*thing-task.*thing-team/)
+  t.is((await paper()).match(/บันทึกโดย/g)?.length, 1)
   t.notRegex((await hr.get(path)).text + (await paper(hr)), /thing-/)
   t.is((await chief.get(`${path}/print?as=word`)).status, 200)
   t.regex((await hr.get((await o.page(hr)).history)).text, /เสนอการส่งมอบงาน/)
@@ -56,6 +57,7 @@ test('all refusals stand at their rows and nothing is written, whether the day h
   for (const fromDay of ['15/1/2570', '1/3/2570']) {
     const {status, text} = await o.send(o.chief, {fromDay, successor, [`to-${seat}`]: 'ไม่มี คนนี้'})
     t.is(status, 422)
+    t.true(text.includes(`#f-to-${task}">thing-task`))
     for (const key of [task, team, seat]) t.true(text.includes(`id="f-to-${key}-error"`))
     t.deepEqual(await o.heldBy(o.heir.id), [])
   }
@@ -236,9 +238,37 @@ test('a year after its day the memorandum only counts what has passed', async (t
   await o.night('2028-01-14')
   t.regex(await paper(), /thing-task/)
   await o.night('2028-01-15')
-  t.regex(await paper(), /1 รายการ.*มานะ/)
+  t.regex(await paper(), /มานะ.*1 รายการ/)
   t.like(await o.deps.db.selectFrom('succession').selectAll().execute(), [
     {label: null, recordedByName: 'chief-auditor'},
   ])
   t.regex((await o.hr.get((await o.page(o.hr)).history)).text, /ลบชื่อรายการ/)
+})
+
+test('work that was not handed over is still asked for after a return', async (t) => {
+  const o = await handoverOffice(t)
+  await o.order({kind: 'move-out'}, {otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
+  await o.night('2027-03-01')
+  await o.order(
+    {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'},
+    {toUnitId: o.desk.treasury, toPositionNumber: '55'},
+  )
+  t.is(await o.step(o.chief), 'arrange')
+  await o.night('2027-08-01')
+  t.deepEqual([await o.step(o.chief), await o.step(o.hr)], ['arrange', 'arrange'])
+  t.regex((await o.chief.get(o.path)).text, /บทบาทเดิมในระบบไม่กลับคืนเอง/)
+  await o.send(o.chief, {[`way-${(await o.rows(o.chief))[0]?.key}`]: 'stay'})
+  t.is(await o.step(o.chief), undefined)
+})
+
+test('the reason of a failure is cleared after a year, that of a secret unseen', async (t) => {
+  const o = await handoverOffice(t, {task: {}, secret: {}})
+  await o.send(o.chief, {successor, fromDay: '1/3/2570'})
+  o.barred.add('task').add('secret')
+  await o.night('2027-03-01')
+  await o.night('2028-03-01')
+  t.like(await o.deps.db.selectFrom('succession').selectAll().execute(), [{problem: null}, {problem: null}])
+  t.true((await o.chief.get(o.path)).text.includes(th('succession.problem.failedLongAgo')))
+  const history = await historyOf(o.deps.db, 'Succession', o.desk.official.id)
+  t.is(history.filter(({type}) => type.endsWith('label-cleared')).length, 1)
 })

@@ -1,19 +1,23 @@
-// Whoever leaves service, is suspended or goes to another office loses what he had because of his duty, from that day.
+// Whoever leaves, retires, is suspended or goes to another office loses what he had because of his duty, from that day.
 
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
-import {endSessionsOf, endWithDuty, invalidateAbility} from '#services/accounts'
+import {endSessionsOf, endWithDuty, invalidateAbility, type LostDuty} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
+import {bangkokDay, type Day} from '#thai'
 import {timelines} from '../../departure/departure.store.ts'
-import {movingDays, withoutDutySince} from '../../departure/departure.ts'
-import {withoutDuty} from '../official-status.ts'
+import {movingDays, retiredSince, type Timeline, timesWithoutDuty, withoutDutySince} from '../../departure/departure.ts'
+import {isGone, withoutDuty} from '../official-status.ts'
 import {orderTypist} from '../overseer.actions.ts'
 
 /** The reason in the trail of a role that ended with a move. */
 export const movedAway = 'ย้ายสังกัด'
 
-/** Events after which an official may have another status or unit. A merger moves whole units with their people. */
+/** The same of one that ended by age, before the file showed a leaving. */
+export const retired = 'เกษียณอายุราชการ'
+
+/** Events after which an official may have another status, unit or retirement day. A merger moves whole units with their people. */
 export const moving =
-  /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect)$/
+  /^personnel\.official\.(corrected|imported|import-reversed|merged|ordered|order-undone|took-effect|withdrawn)$/
 
 export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[]): Promise<void> {
   const changed = officials.filter(({type}) => moving.test(type))
@@ -27,26 +31,37 @@ export async function endDutiesOfChanged(tx: Tx, officials: readonly Recorded[])
 /** Ends the roles and mandates of those among these officials who lost the duty for which they had them. */
 export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise<void> {
   const holders = await holdersAmong(tx.db, officialIds)
-  const timelineOf = await timelines(
-    tx.db,
-    holders.map(({officialId}) => officialId),
-    'begun',
-  )
-  const gone = holders.filter(({status}) => withoutDuty.includes(status))
-  for (const {accountId, officialId, status, isElsewhere} of gone) {
-    const reason = isElsewhere ? movedAway : status
-    const on = withoutDutySince(timelineOf(officialId)) ?? tx.today
-    await endOfOfficials(tx, [officialId], on)
-    await endWithDuty(tx, accountId, {on, before: null, reason, ...causeIn(tx.db, officialId)})
-    await endSessionsOf(tx.db, accountId)
-  }
-  for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
-    const before = movingDays(timelineOf(officialId)).at(-1)
-    if (!before) continue
-    await endOfOfficials(tx, [officialId], before, before)
-    await endWithDuty(tx, accountId, {on: before, before, reason: movedAway, ...causeIn(tx.db, officialId)})
+  const ids = holders.map(({officialId}) => officialId)
+  const begunOf = await timelines(tx.db, ids, 'begun')
+  const expectedOf = await timelines(tx.db, ids, 'expected')
+  for (const {accountId, officialId, status, isElsewhere} of holders) {
+    const begun = begunOf(officialId)
+    const expected = expectedOf(officialId)
+    async function end(on: Day, reason: string, stays: LostDuty['stays'] = (fromDay) => fromDay >= on) {
+      const lost = {on, reason, stays, ...causeIn(tx.db, officialId)}
+      await endOfOfficials(tx, [officialId], on, lost)
+      await endWithDuty(tx, accountId, lost)
+    }
+    if (withoutDuty.includes(status)) {
+      const stays = isGone(status) ? isForComingPost(begun, expected, tx.today) : () => false
+      await end(withoutDutySince(begun) ?? tx.today, isElsewhere ? movedAway : status, stays)
+      await endSessionsOf(tx.db, accountId)
+      continue
+    }
+    const movedOn = movingDays(begun).at(-1)
+    if (movedOn) await end(movedOn, movedAway)
+    const retiredOn = retiredSince(expected, tx.today)
+    if (retiredOn) await end(retiredOn, retired)
   }
   await tx.flush()
+}
+
+/** It begins with his arrival or later. One that he got while away has until its first day for the order to be entered. */
+function isForComingPost(begun: Timeline, expected: Timeline, today: Day): LostDuty['stays'] {
+  const away = begun.statuses.at(-1)
+  const arrival = timesWithoutDuty(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
+  return (fromDay, givenAt) =>
+    (!!arrival && fromDay >= arrival) || (!!away && fromDay > today && bangkokDay(givenAt) >= away.recordedOn)
 }
 
 /** The file, and who last changed it: by hand, or by an order that he entered. */
@@ -61,16 +76,18 @@ const causeIn = (db: Reader, officialId: string) => ({
   },
 })
 
-/** The officials who hold a role: for those whose duty ended before the program ended roles with it. */
+/** The officials with a role or mandate. No event tells that one of them has reached his retirement day. */
 export async function officialsWithRole(db: Reader): Promise<string[]> {
   const rows = await db
     .selectFrom('account')
-    .innerJoin('roleGrant', 'roleGrant.accountId', 'account.id')
-    .select('account.officialId')
-    .distinct()
-    .where('account.officialId', 'is not', null)
-    .where('account.closedAt', 'is', null)
-    .where('roleGrant.revokedAt', 'is', null)
+    .select('officialId')
+    .where('closedAt', 'is', null)
+    .where((where) =>
+      where.or([
+        where('id', 'in', db.selectFrom('roleGrant').select('accountId').where('revokedAt', 'is', null)),
+        where('id', 'in', db.selectFrom('mandate').select('accountId')),
+      ]),
+    )
     .execute()
   return rows.flatMap(({officialId}) => officialId ?? [])
 }

@@ -1,7 +1,8 @@
 import {cachedQuery, type Reader} from '#core'
 
-/** Roles revoked since an instant and not given again, of officials whose posting or status was replaced afterwards. */
-export const revokedBeforeCorrection = cachedQuery((db: Reader, {since, day}: {since: string; day: string}) =>
+type Since = {since: string; day: string}
+
+const notGivenAgain = (db: Reader, {since, day}: Since) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
@@ -11,18 +12,6 @@ export const revokedBeforeCorrection = cachedQuery((db: Reader, {since, day}: {s
     .where('account.closedAt', 'is', null)
     .where('roleGrant.revokedAt', '>=', since)
     .where((where) => where.or([where('roleGrant.toDay', 'is', null), where('roleGrant.toDay', '>=', day)]))
-    .where(({or, exists, selectFrom}) =>
-      or(
-        (['officialPosting', 'officialStatus'] as const).map((table) =>
-          exists(
-            selectFrom(table)
-              .select('supersededAt')
-              .whereRef('officialId', '=', 'official.id')
-              .whereRef('supersededAt', '>=', 'roleGrant.revokedAt'),
-          ),
-        ),
-      ),
-    )
     .where(({not, exists, selectFrom}) =>
       not(
         exists(
@@ -41,5 +30,40 @@ export const revokedBeforeCorrection = cachedQuery((db: Reader, {since, day}: {s
         ),
       ),
     )
-    .orderBy('roleGrant.id'),
+    .orderBy('roleGrant.id')
+
+/** Roles revoked since an instant and not given again. */
+export const revokedRoles = cachedQuery(notGivenAgain)
+
+/** Only those of officials whose posting or status was replaced afterwards. */
+export const revokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
+  notGivenAgain(db, since).where(({or, exists, selectFrom}) =>
+    or(
+      (['officialPosting', 'officialStatus'] as const).map((table) =>
+        exists(
+          selectFrom(table)
+            .select('supersededAt')
+            .whereRef('officialId', '=', 'official.id')
+            .whereRef('supersededAt', '>=', 'roleGrant.revokedAt'),
+        ),
+      ),
+    ),
+  ),
+)
+
+/** Mandates that were ended before their last day, but by no order that undoes theirs. */
+export const endedMandates = cachedQuery((db: Reader, {day}: {day: string}) =>
+  db
+    .selectFrom('mandate')
+    .innerJoin('account', 'account.id', 'mandate.accountId')
+    .innerJoin('official', 'official.id', 'account.officialId')
+    .leftJoin('personnelOrder as later', (join) =>
+      join.onRef('later.correctsOrderId', '=', 'mandate.orderId').on('later.issued', '=', 1),
+    )
+    .selectAll('mandate')
+    .select('official.id as officialId')
+    .where('later.id', 'is', null)
+    .where('account.closedAt', 'is', null)
+    .where('mandate.endedOn', 'is not', null)
+    .where((where) => where('mandate.toDay', 'is', null).or('mandate.toDay', '>=', day)),
 )

@@ -1,5 +1,5 @@
-// Roles that ended with a status or move which the file no longer shows. They come back with the withdrawal; those that
-// cannot are shown to HR and the administrator.
+// Roles and mandates that ended with a status, move or retirement day which the file no longer shows. They come back
+// with the correction; roles that cannot are shown to HR and the administrator.
 
 import {
   type Ability,
@@ -13,18 +13,19 @@ import {
   type Tx,
   translator,
 } from '#core'
-import {addMs, dayMs} from '#lib'
+import {addMs, dayMs, idsOf, once} from '#lib'
 import {redateWithDuty, restoreWithDuty} from '#services/accounts'
+import {restoreMandate} from '#services/mandates'
 import type {Task} from '#services/tasks'
-import {bangkokDay, type Lang} from '#thai'
+import {bangkokDay, type Day, type Lang} from '#thai'
 import type {Panel} from '#web'
-import {readTimeline} from '../../departure/departure.store.ts'
-import {movingDays, withoutDutySince} from '../../departure/departure.ts'
+import {comingLines, readTimeline} from '../../departure/departure.store.ts'
+import {movingDays, retiredSince, timesWithoutDuty} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 import {withoutDuty} from '../official-status.ts'
-import {movedAway, moving} from './duty.actions.ts'
-import {revokedBeforeCorrection} from './lost-roles.store.ts'
+import {movedAway, moving, retired} from './duty.actions.ts'
+import {endedMandates, revokedBeforeCorrection, revokedRoles} from './lost-roles.store.ts'
 
 const shownDays = 90
 
@@ -33,14 +34,25 @@ type Revoked = Awaited<ReturnType<typeof revokedBeforeCorrection>>[number]
 const revocationOf = async (db: Reader, id: string) =>
   (await historyOf(db, 'RoleGrant', id)).find(({type}) => type === 'identity.role-grant.revoked')
 
-async function hasLostItsCause(db: Reader, {id, officialId, status, fromDay, revokedAt}: Revoked): Promise<boolean> {
+type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
+
+/** The days on which the file, as it is now, would end it. Null for a leaving without a day. */
+async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, today: Day) {
   const timeline = await readTimeline(db, officialId, 'begun')
-  if (withoutDuty.includes(status) || movingDays(timeline, {since: fromDay}).length > 0) return false
-  const revocation = await revocationOf(db, id)
-  if (![movedAway, ...withoutDuty].includes(revocation?.payload?.reason ?? '')) return false
-  const endedOn = bangkokDay(revokedAt ?? '')
-  const onThatDay = timeline.statuses.findLast(({day}) => (day ?? '') <= endedOn)
-  return !withoutDuty.includes(onThatDay?.status ?? '')
+  const retiredOn = retiredSince(await readTimeline(db, officialId, 'expected'), today)
+  const absences = timesWithoutDuty(timeline).filter(
+    ({until}) => !until || (until > fromDay && until > (endedOn ?? '')),
+  )
+  return [
+    ...movingDays(timeline, {since: fromDay}),
+    ...absences.map(({day, isUndated}) => (isUndated ? null : day)),
+    ...(retiredOn && retiredOn > fromDay ? [retiredOn] : []),
+  ]
+}
+
+async function hasLostItsCause(db: Reader, grant: Revoked, today: Day): Promise<boolean> {
+  if (withoutDuty.includes(grant.status) || (await endingDays(db, grant, today)).length > 0) return false
+  return [movedAway, retired, ...withoutDuty].includes((await revocationOf(db, grant.id))?.payload?.reason ?? '')
 }
 
 const wasEndSetByHand = async (db: Reader, id: string) =>
@@ -49,24 +61,32 @@ const wasEndSetByHand = async (db: Reader, id: string) =>
     .some(({type, payload}) => type === 'identity.role-grant.end-set' && payload?.reason)
 
 async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
-  const timeline = await readTimeline(tx.db, grant.officialId, 'begun')
-  const days = [movingDays(timeline).at(-1), withoutDutySince(timeline)]
-  const [on] = days.filter((day) => day && day > grant.fromDay).sort()
+  const [on] = (await endingDays(tx.db, grant, tx.today)).filter((day) => day && day > grant.fromDay).sort()
   // a day after the revocation is that of a later move
   if (on && on <= bangkokDay(grant.revokedAt ?? '')) await redateWithDuty(tx, grant, on)
 }
 
 export async function restoreRoles(tx: Tx, events: readonly Recorded[]): Promise<void> {
   const changed = new Set(events.filter(({type}) => moving.test(type)).map(({subjectId}) => subjectId))
+  // an order of retirement for a later day extends service as soon as it is issued
+  if (events.some(({subject}) => subject === 'Order'))
+    for (const {officialId} of await comingLines(tx.db).where('action', '=', 'retire').execute())
+      changed.add(officialId)
   if (changed.size === 0) return
-  for (const grant of await revokedBeforeCorrection(tx.db, {since: '', day: tx.today})) {
+  const ever = {since: '', day: tx.today}
+  const corrected = once(async () => idsOf(await revokedBeforeCorrection(tx.db, ever)))
+  for (const grant of await revokedRoles(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
     // never a role that the administrator revoked, or that another file ended
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
     if (await wasEndSetByHand(tx.db, grant.id)) continue
-    if (await hasLostItsCause(tx.db, grant)) await restoreWithDuty(tx, grant, revocation.id)
-    else await followCorrectedDay(tx, grant)
+    if (await hasLostItsCause(tx.db, grant, tx.today)) await restoreWithDuty(tx, grant, revocation.id)
+    else if (revocation.payload?.reason === retired || (await corrected()).includes(grant.id))
+      await followCorrectedDay(tx, grant)
   }
+  for (const {officialId, ...row} of await endedMandates(tx.db, {day: tx.today}))
+    if (changed.has(officialId) && (await endingDays(tx.db, {...row, officialId}, tx.today)).length === 0)
+      await restoreMandate(tx, row, officialId)
   await tx.flush()
 }
 
@@ -84,7 +104,7 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   for (const grant of await revokedBeforeCorrection(db, {since, day: clock.today()})) {
     if (officialId && grant.officialId !== officialId) continue
     const maySee = givesRoles(ability) || (await keepsFile(db, ability, grant.officialId))
-    if (maySee && (await hasLostItsCause(db, grant))) lost.push(grant)
+    if (maySee && (await hasLostItsCause(db, grant, clock.today()))) lost.push(grant)
   }
   return lost
 }

@@ -169,7 +169,7 @@ async function postsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Ma
 }
 
 /** Those of these officials who leave their posts by an order in force, on this day or before. */
-async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
+export async function leavingOn(db: Reader, officialIds: string[], on: Day): Promise<string[]> {
   const rows = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('personnelOrderLine')

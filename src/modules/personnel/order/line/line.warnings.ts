@@ -1,7 +1,8 @@
 // What is unusual in the lines of an order, for whoever types, proposes or signs it.
 
 import type {Reader, Translate} from '#core'
-import {invalid, type Message} from '#lib'
+import {idsOf, invalid, type Message} from '#lib'
+import {goneBy} from '../../departure/departure.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import {overseersIn} from '../../official/overseer.store.ts'
@@ -15,6 +16,7 @@ import {explicitValues} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {emptiesPost, undoes} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {leavingOn} from './line.posts.store.ts'
 import {salariesFrom} from './line.store.ts'
 import type {LineInput} from './line.ts'
 
@@ -65,7 +67,7 @@ const penalty = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 /** The lines with something unusual. It includes what forms do not ask back, because it is often right. */
 export async function lineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const changes = await changesOf(db, order, lines)
-  const sharing = await sharingNumbers(db, changes)
+  const sharing = await sharingNumbers(db, changes, order.effectiveOn)
   const {atStake} = await overseersIn(db, order.effectiveOn)
   const later = await salariesFrom(db, lines, order.effectiveOn)
   const mayPayLess = undoes(order.kind) || penalty.test(order.subject)
@@ -86,7 +88,7 @@ export async function lineWarnings(db: Reader, order: OrderTable, lines: readonl
 }
 
 /** The lines that give a number which somebody else keeps. For posts in the register, `postProblems` refuses that. */
-async function sharingNumbers(db: Reader, changes: readonly Change[]): Promise<Set<OrderLineTable>> {
+async function sharingNumbers(db: Reader, changes: readonly Change[], on: string): Promise<Set<OrderLineTable>> {
   const numbered = changes.filter(
     ({line, before, after}) => line.toPositionId === null && after.positionNumber !== before.positionNumber,
   )
@@ -94,8 +96,14 @@ async function sharingNumbers(db: Reader, changes: readonly Change[]): Promise<S
   const departments = departmentsOf(await allUnits(db))
   const wanted = new Set(numbered.map(({after}) => departments.get(after.unitId)))
   const unitIds = [...departments.keys()].filter((id) => wanted.has(departments.get(id)))
-  const leaving = new Set(changes.filter(({line}) => emptiesPost(line)).map(({before}) => before.nationalIdIndex))
-  const staying = (await holdersIn(db, unitIds)).filter(({nationalIdIndex}) => !leaving.has(nationalIdIndex))
+  const numbers = new Set(numbered.map(({after}) => seatOf(after, departments)))
+  const holders = (await holdersIn(db, unitIds)).filter((holder) => numbers.has(seatOf(holder, departments)))
+  const leaving = new Set([
+    ...changes.filter(({line}) => emptiesPost(line)).map(({before}) => before.id),
+    ...(await leavingOn(db, idsOf(holders), on)),
+    ...(await goneBy(db, idsOf(holders), on)),
+  ])
+  const staying = holders.filter(({id}) => !leaving.has(id))
   const seats = new Set(staying.map((holder) => seatOf(holder, departments)))
   return new Set(numbered.filter(({after}) => seats.has(seatOf(after, departments))).map(({line}) => line))
 }

@@ -1,0 +1,167 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Role, transact} from '#core'
+import {clockOn, newId} from '#lib'
+import {importOfficials} from '#modules/personnel/import/import-officials.ts'
+import {actorOfAccount} from '#services/accounts'
+import {planJob, runJobs} from '#services/jobs'
+import {giveByOrder} from '#services/mandates'
+import {serve} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
+import {person} from '../../../../support/people.ts'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {asShown, correct, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
+import {fileOf, person as row} from '../../../../support/personnel/personnel-file.ts'
+
+const october = '2027-10-01'
+const elsewhere = {status: 'รับราชการที่อื่น'}
+const sixty = {birthDate: '5/3/2510'}
+
+/** An official with an account, and those who give and confirm roles. */
+async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []) {
+  const desk = await hrDesk(t)
+  const {deps, province: unitId, treasury} = desk
+  const {id} = await officialIn(deps, 2, treasury, {firstName: 'มานะ', ...file})
+  const {accountId} = await person(deps, {officialId: id, roles, unitId})
+  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const second = await desk.as({roles: ['chief-auditor']})
+  const grants = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('id', 'desc')
+  async function decide(verb: string, client = second) {
+    const {id, version} = await grants.executeTakeFirstOrThrow()
+    t.is(
+      (await client.post(`/accounts/grants/${id}/${verb}`, {version: String(version), reason: 'ตามคำสั่ง'})).status,
+      303,
+    )
+  }
+  return {
+    ...desk,
+    ...{id, admin, second, decide},
+    moveIn: () =>
+      desk.inForce(
+        {kind: 'move-in', number: '78', effectiveOn: '1/10/2570'},
+        {officialId: id, toUnitId: treasury, toPositionNumber: '55'},
+      ),
+    async grant(role: Role) {
+      t.is(
+        (await admin.post(`/accounts/${accountId}/grants`, {role, unitId, fromDay: '1/10/2570', reason: 'ตามคำสั่ง'}))
+          .status,
+        303,
+      )
+      await decide('confirmation')
+    },
+    mandate: async (fromDay: string) =>
+      transact(deps, await consoleCaller(deps), (tx) =>
+        giveByOrder(tx, {
+          ...{id: newId(), kind: 'acting-for', office: 'governor', accountId, position: 'รองผู้ว่าราชการจังหวัด'},
+          ...{matters: null, amountLimit: null, unitId, agencies: '[]', awaitsSecond: 0, orderId: newId()},
+          ...{fromDay, toDay: null, orderNumber: '1/2570', orderedOn: '2027-01-01'},
+        }),
+      ),
+    async night(day: string) {
+      Object.assign(deps.clock, {today: clockOn(day).today})
+      for (const kind of ['personnel.take-effect', 'personnel.apply-orders']) {
+        await planJob(deps.db, {kind})
+        await runJobs(deps)
+      }
+    },
+    async powers() {
+      const actor = (await actorOfAccount(deps.db, accountId, deps.clock.today()))!
+      return [...actor.grants.map(({role}) => role), ...actor.mandates.map(({kind}) => kind)]
+    },
+  }
+}
+
+for (const who of ['newcomer', 'returner'])
+  test(`a ${who} keeps what he was given for his coming post`, async (t) => {
+    const o = await (who === 'newcomer' ? office(t, elsewhere) : office(t, {}, ['auditor']))
+    if (who === 'returner') await o.inForce({kind: 'move-out'}, {officialId: o.id, otherOffice: 'จังหวัดนครพนม'})
+    await o.grant('governor')
+    await o.mandate(october)
+    await o.night('2027-09-01')
+    await o.moveIn()
+    t.is((await correct(o.hr, o.id, {phone: '042-611-111'})).status, 303)
+    await o.night(october)
+    t.deepEqual(await o.powers(), ['governor', 'acting-for'])
+    t.notRegex((await o.second.get('/alerts')).text, /สิ้นสุด/)
+  })
+
+test('without an order the role ends on its first day, and returns with the late order', async (t) => {
+  const o = await office(t, elsewhere)
+  await o.grant('governor')
+  await o.night(october)
+  t.deepEqual(await o.powers(), [])
+  await o.moveIn()
+  t.deepEqual(await o.powers(), ['governor'])
+})
+
+const extensions: Record<string, Fields | null> = {
+  'a corrected birth date': {birthDate: '5/3/2511'},
+  'a later leaving': {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '1/10/2571', orderNumber: '5/2570'},
+  'an order': null,
+}
+for (const [name, fields] of Object.entries(extensions))
+  test(`roles and mandates end by age, and return with ${name}`, async (t) => {
+    const o = await office(t, sixty, ['head-of-office'])
+    const isAsked = async () => (await o.hr.get('/')).text.includes('ผู้ที่ถึงวันเกษียณแล้ว')
+    const inOffice = [['head-of-office', 'acting-for'], false]
+    await o.mandate('2027-01-01')
+    await o.night('2027-09-30')
+    t.deepEqual([await o.powers(), await isAsked()], inOffice)
+    await o.night(october)
+    t.is((await correct(o.hr, o.id, {phone: '042-611-111'})).status, 303)
+    t.deepEqual([await o.powers(), await isAsked()], [[], true])
+    t.regex((await o.second.get('/alerts')).text, /ถึงวันเกษียณอายุ/)
+    t.regex((await o.hr.get('/personnel/officials/retirements')).text, /มานะ/)
+    if (fields) t.is((await correct(o.hr, o.id, fields)).status, 303)
+    else await o.inForce({kind: 'retire', effectiveOn: '1/10/2571'}, {officialId: o.id})
+    await o.night('2027-10-02')
+    t.deepEqual([await o.powers(), await isAsked()], inOffice)
+  })
+
+test('a role that is given anew after the retirement day stays', async (t) => {
+  const o = await office(t, sixty)
+  await o.mandate('2027-01-01')
+  await o.night(october)
+  t.deepEqual(await o.powers(), [])
+  await o.grant('head-of-office')
+  await o.night('2027-10-02')
+  t.deepEqual(await o.powers(), ['head-of-office'])
+})
+
+test('an overseer retires earlier only with an order and an alert', async (t) => {
+  const o = await office(t, {}, ['head-of-office'])
+  for (const fields of [sixty, {retiresOn: '1/10/2570'}] as Fields[])
+    t.regex((await correct(o.hr, o.id, {...fields, orderNumber: ''})).text, /โปรดระบุเลขที่และวันที่ของคำสั่ง/)
+  t.is((await correct(o.hr, o.official.id, {...sixty, orderNumber: ''})).status, 303)
+  t.is((await correct(o.hr, o.id, {...sixty, orderNumber: '9/2570'})).status, 303)
+  t.regex((await o.second.get('/alerts')).text, /9\/2570/)
+})
+
+test('a workbook brings no retirement of an overseer forward', async (t) => {
+  const {deps, province: unitId} = await hrDesk(t)
+  const send = async (birthDate: string) =>
+    importOfficials(deps, await consoleCaller(deps), await fileOf([7, 8].map((at) => row(at, {birthDate}))))
+  const unchanged = () => deps.db.selectFrom('official').select('id').where('birthDate', '=', '1977-03-05').execute()
+  await send('5/3/2520')
+  const {id} = (await unchanged())[1]!
+  await person(deps, {officialId: id, roles: ['governor'], unitId})
+  await send('5/3/2510')
+  t.deepEqual(await unchanged(), [{id}])
+})
+
+test('page and paper of a handover follow the role of the successor', async (t) => {
+  const o = await office(t)
+  await o.as({roles: ['auditor'], officialId: o.official.id})
+  const path = `/personnel/officials/${o.official.id}/handover`
+  const form = asShown((await o.admin.getJson(path)).json().form)
+  t.is((await o.admin.post(path, {...form, successor: 'มานะ ใจดี', fromDay: '1/10/2570'})).status, 303)
+  async function says(words: RegExp) {
+    for (const each of [path, `${path}/print`]) t.regex((await o.hr.getJson(each)).text, words)
+  }
+  await says(/รอผู้ยืนยันบทบาท/)
+  await o.decide('refusal')
+  await says(/บทบาทของผู้รับมอบไม่ได้รับการยืนยัน/)
+  await o.grant('auditor')
+  await says(/ยืนยันแล้ว จะส่งมอบ/)
+  await o.decide('revocation', o.admin)
+  await says(/ถูกยกเลิกในภายหลัง/)
+})
