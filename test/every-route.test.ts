@@ -137,8 +137,10 @@ once("another's official answers exactly as one that does not exist", async (t) 
     const seen = rows.find((row) => can(reader.ability, 'read', 'Official', row))
     if (seen) t.is((await reader.client.get(`/personnel/officials/${seen.id}`)).status, 200, reader.who)
     if (!hidden) continue
+    // a handover also opens for those who may pass on what he holds, such as a role
+    const idle = rows.findLast((row) => !can(reader.ability, 'read', 'Official', row))
     for (const [address] of Object.entries(addresses).filter(([each]) => each.includes('/personnel/officials/:id')))
-      await sameAsAbsent(t, reader, address, hidden.id)
+      await sameAsAbsent(t, reader, address, address.includes('/handover') ? (idle ?? hidden).id : hidden.id)
   }
 })
 

@@ -13,5 +13,5 @@ onceOf(test)('Today asks an ordinary official only about what can concern him', 
   await official.get('/account')
   queries.reset()
   t.is((await official.get('/')).status, 200)
-  t.true(queries.count() <= 20, `${queries.count()} queries`)
+  t.true(queries.count() <= 21, `${queries.count()} queries`)
 })

@@ -80,6 +80,7 @@ const kinds = [
   '/personnel/certificates/:id/print',
   '/personnel/establishment/print',
   '/personnel/leave/:id/print',
+  '/personnel/officials/:id/handover/print',
   '/personnel/officials/:id/record',
   '/personnel/officials/retirements/notice',
   '/personnel/officials/retirements/print',

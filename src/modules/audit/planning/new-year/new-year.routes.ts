@@ -1,4 +1,5 @@
 // The two forms that begin a year's plan, in either order: unfinished audits, and the draft.
+
 import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
@@ -7,8 +8,9 @@ import {anyTicked, optionalText} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {byRow, inSections, jointVersion, numberedRows, recordOf, requireSeen} from '../../fieldwork/stage/stage-form.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
-import {requireAuditors, toItems, toUniverse} from '../../set-up.ts'
+import {requireAuditors, toItems} from '../../set-up.ts'
 import {carryOverPath, planDraftPath, planPath, plansPath, yearPlanned} from '../plan/annual-audit-plan.ts'
+import {universeOf} from '../universe/auditable.ts'
 import {checkDecision, decideUnfinished, decisionFields, draftPlan, twinOf} from './new-year.actions.ts'
 import {daysLeftOf, type NewYearRead, readNewYear} from './new-year.store.ts'
 import {monthsLeft, sourceOf, suggestedItems} from './suggestions.ts'
@@ -133,14 +135,14 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
   form('planDraft', {
     path: planDraftPath,
     load: (ctx: Ctx) => loadYear(ctx, deps),
-    requireOpen(read, ctx) {
+    elsewhere(read) {
       const {edition, things, year} = read
       if (edition && edition.state !== 'draft')
-        throw conflict('audit.problem.notADraft', toItems(planPath(edition.planId)))
-      if (things.length + suggestedItems(read).length === 0)
-        throw conflict('planDraft.problem.nothing', toUniverse(year))
-      return requireAuditors(deps)(read, ctx)
+        return {location: planPath(edition.planId), flash: {key: 'audit.problem.notADraft'}}
+      const isEmpty = things.length + suggestedItems(read).length === 0
+      return isEmpty ? {location: universeOf(year), flash: {key: 'planDraft.problem.nothing'}} : null
     },
+    requireOpen: requireAuditors(deps),
     fields: {
       year: yearField,
       scoresReason: reason,
