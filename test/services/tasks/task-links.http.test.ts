@@ -33,7 +33,7 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
   const part = anchor ? main.slice(main.indexOf(`id="${anchor}"`)) : main
   // the page of a year has links to records even when its list is empty
   const row = yearShown ? /class="(row-link|awaits-note)"/g : /(href|action|value)="[^"]*[0-9A-Z]{26}/g
-  const rows = part.match(row)?.length ?? 0
+  const rows = part.match(href === '/new-year' ? /class="row-mark">\d/g : row)?.length ?? 0
   return rows < Math.min(count, firstPage) ? `${rows} rows for ${count}` : null
 }
 
