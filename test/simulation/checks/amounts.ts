@@ -1,0 +1,53 @@
+// Salaries, leave, money owed and deadlines equal the model's.
+import {pageText} from '../../support/audit/audit-figures.ts'
+import {addDays, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
+import {firstYear, type Office} from '../office.ts'
+import {type Compare, defineCheck, type Result, readerOf} from './check.ts'
+
+const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].replaceAll(',', '') ?? 0)
+
+async function salaries(office: Office, compare: Compare<'salaries'>) {
+  for (const person of office.model.people.filter(({stays}) => stays.length > 0)) {
+    const {values} = await office.read('hr', `/personnel/officials/${person.officialId}`)
+    compare('salaries', `${person.name} (${person.post})`, values.salary / 100, salaryOn(person, office.today))
+  }
+}
+
+async function leave(office: Office, compare: Compare<'leave figures'>) {
+  const year = fiscalYearOf(office.today)
+  if (year < firstYear) return
+  const rows = await office.items<{id: string; figures: Record<string, number | null>}>('hr', '/personnel/leave/officials')
+  for (const [post, person] of office.model.holders) {
+    const figures = rows.find(({id}) => id === person.officialId)?.figures ?? {}
+    // without a form of its kind, a running year says 'not recorded'
+    for (const kind of ['vacation', 'sick', 'personal'] as const)
+      compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, leaveInYear(person, kind, year))
+    compare('leave figures', `days carried by the ${post}`, figures.carried, vacationCarried(person, year))
+    const booked = {...person, leaves: person.leaves.concat(person.leaveAsked ?? [])}
+    if (leaveInYear(booked, 'vacation', year) > 0) compare('leave figures', `days left to the ${post}`, figures.left, vacationLeft(booked, year))
+  }
+}
+
+async function money(office: Office, compare: Compare<'sums owed'>) {
+  const period = `from=${typed(dayIn(fiscalYearOf(office.today), '10-01'))}&to=${office.typedToday}`
+  const text = await pageText(await office.client('chiefAuditor'), `/audit/findings/report?${period}`)
+  const owed = office.model.debts.values().reduce((sum, baht) => sum + baht, 0)
+  compare('sums owed', 'the follow-up report', amountOf(/รวมเงินค้างส่งคืน \S+/.exec(text)), owed)
+}
+
+async function deadlines(office: Office, compare: Compare<'deadlines'>) {
+  const near = office.model.duties.filter(({doneOn, dueOn}) => !doneOn && dueOn <= addDays(office.today, 60))
+  for (const {rule, dueOn} of near) {
+    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map((it) => it.dueOn)
+    compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
+  }
+}
+
+export const amounts = defineCheck({
+  name: '4 amounts',
+  compares: ['salaries', 'leave figures', 'sums owed', 'deadlines'],
+  begin: (office, compare) => async () => {
+    for (const part of [salaries, leave, money, deadlines]) await part(office, compare)
+  },
+})

@@ -1,0 +1,40 @@
+// Every open matter is on the Today or the list of somebody in office, and its link opens it.
+import {meant} from '../../support/html.ts'
+import type {Post} from '../model/records.ts'
+import {type Office, plainText} from '../office.ts'
+import {defineCheck} from './check.ts'
+
+/** From the page as people see it: its JSON may hold what no template shows. */
+async function linksOn(office: Office, post: Post, path: string): Promise<string[]> {
+  const {text} = await (await office.client(post)).get(path)
+  const main = text.slice(text.indexOf('<main'), text.indexOf('</main>'))
+  return [...main.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, href = '']) => meant(href))
+}
+
+export const openMatters = defineCheck({
+  name: '2 open matters',
+  compares: ['matters in sight', 'matters opened', 'links of Today'],
+  begin(office, compare) {
+    const followed = new Set<string>()
+    return async () => {
+      const {holders, matters} = office.model
+      // a link is followed when it is new to its reader, and again in each new year
+      if (office.today.endsWith('10-01')) followed.clear()
+      const pages = new Map<string, Promise<string[]>>()
+      const links = (post: Post, path: string) => pages.getOrInsertComputed(`${post} ${path}`, () => linksOn(office, post, path))
+      for (const [post, {name}] of holders)
+        for (const href of await links(post, '/')) {
+          if (followed.has(name + href)) continue
+          followed.add(name + href)
+          compare('links of Today', `${post} ${href}`, (await (await office.client(post)).get(href)).status, 200)
+        }
+      for (const [href, {title, list = '/', owners}] of matters)
+        for (const post of owners()) {
+          const linkOn = async (path: string) => (await links(post, path)).find((each) => each.startsWith(href))
+          const link = (await linkOn('/')) ?? (await linkOn(list))
+          compare('matters in sight', `${href} for ${post} at ${list}`, link !== undefined, true)
+          if (link) compare('matters opened', `${link} shows ${title}`, (await office.text(post, link)).includes(plainText(title)), true)
+        }
+    }
+  },
+})

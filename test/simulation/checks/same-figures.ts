@@ -1,0 +1,39 @@
+// A figure is the same wherever it is shown, and a past day 'as known then' never changes.
+import {auditFigures} from '../../support/audit/audit-figures.ts'
+import {complianceFigures} from '../../support/compliance/compliance-figures.ts'
+import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
+import {firstDay, type Office} from '../office.ts'
+import {defineCheck} from './check.ts'
+
+async function knownOn(office: Office, day: Day): Promise<string> {
+  const {tallies} = await office.read('chiefAuditor', `/compliance/look-back?day=${day}&view=known-then`)
+  return tallies[0].counts.map(({count}: {count: number}) => count).join(' ')
+}
+
+export const sameFigures = defineCheck({
+  name: '5 same figures',
+  compares: ['figures', 'figures of zero', 'scores', 'past days'],
+  begin(office, compare) {
+    const pastDays = new Map<Day, string>()
+    return async () => {
+      const {today, model} = office
+      const chiefAuditor = await office.client('chiefAuditor')
+      const ofAudit = await auditFigures(chiefAuditor, await office.client('governor'), today)
+      // reading those begins the year's report
+      await office.program.jobs()
+      for (const [name, places] of Object.entries({...ofAudit, ...(await complianceFigures(chiefAuditor, today))})) {
+        const values = Object.values(places)
+        compare(values.some(Boolean) ? 'figures' : 'figures of zero', `${name} ${JSON.stringify(places)}`, new Set(values).size, 1)
+      }
+      for (const [agreement, {year, score}] of model.scores) {
+        if (year < fiscalYearOf(today) - 1) continue
+        for (const path of [`${agreement}/reports/12`, `/agreements/dashboard?year=${year}`])
+          compare('scores', `${path} shows ${score}`, (await office.text('governor', path)).includes(score.toFixed(4)), true)
+      }
+      // each past day comes round every third month, the latest in every month
+      for (const [age, [day, known]] of [...pastDays].reverse().entries())
+        if (age % 3 === 0) compare('past days', day, await knownOn(office, day), known)
+      if (today > firstDay) pastDays.set(addDays(today, -1), await knownOn(office, addDays(today, -1)))
+    }
+  },
+})

@@ -1,0 +1,83 @@
+// The program as its operator knows it: started, stopped, restored, and at work by night.
+import {randomBytes} from 'node:crypto'
+import {Agent, createServer} from 'node:http'
+import type {AddressInfo} from 'node:net'
+import {join} from 'node:path'
+import {pino} from 'pino'
+import {createApp} from '#app/app.ts'
+import {createDeps} from '#app/deps.ts'
+import {modules} from '#app/modules.ts'
+import {prepare} from '#app/prepare.ts'
+import {allRecorded, type Deps, openDatabase, readConfig} from '#core'
+import {makeBackup, restoreBackup} from '#services/backup'
+import {planNightNow, runJobs} from '#services/jobs'
+import {type Client, clientOf} from '../support/client.ts'
+import {emptyDatabaseUrl, freshDatabaseUrl} from '../support/database.ts'
+import {tempFolder} from '../support/folder.ts'
+import {passSeconds} from './clock.ts'
+
+/** Shared, so that each template is compiled once. */
+let render: Deps['render'] | undefined
+
+export class Installation {
+  deps!: Deps
+  nobody!: Client
+  /** Answers of 500 and above, and errors in the log. */
+  errors: string[] = []
+  requests = 0
+  stop = async () => {}
+  #url: string | undefined
+  #folder = tempFolder()
+  #keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
+
+  async start(): Promise<void> {
+    this.#url ??= await freshDatabaseUrl()
+    const config = readConfig({DATA_DIR: this.#folder, LIBREOFFICE: 'off'}, {demo: false})
+    const log = pino({level: 'error'}, {write: (line) => void this.errors.push(line)})
+    const deps = createDeps(config, modules, {db: openDatabase(this.#url), keys: this.#keys, log})
+    render ??= deps.render
+    deps.render = render
+    await prepare(deps)
+    for (const module of modules) await module.start?.(deps)
+    const server = createServer({keepAliveTimeout: 0}, createApp(deps, {countsTasks: false}).callback())
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+    const agent = new Agent({keepAlive: true})
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    this.deps = deps
+    this.nobody = clientOf(url, agent, null, async (request, cookie, send) => {
+      this.requests += 1
+      passSeconds(2)
+      const answer = await send(cookie)
+      if (answer.status >= 500) this.errors.push(`${request}: ${answer.status}`)
+      return answer
+    })
+    this.stop = async () => {
+      agent.destroy()
+      server.close().closeAllConnections()
+      await allRecorded()
+      for (const module of modules) await module.stop?.(deps)
+      await deps.db.destroy()
+    }
+  }
+
+  /** Goes on in another database, filled from a backup of this one. */
+  async restore(): Promise<void> {
+    await allRecorded()
+    const {file} = await makeBackup(this.deps, join(this.#folder, 'office.backup'))
+    await this.stop()
+    this.#url = await emptyDatabaseUrl()
+    const db = openDatabase(this.#url)
+    await restoreBackup(db, this.#keys, file).finally(() => db.destroy())
+    await this.start()
+  }
+
+  async jobs(): Promise<void> {
+    passSeconds(60)
+    await runJobs(this.deps)
+  }
+
+  async night(): Promise<void> {
+    await planNightNow(this.deps)
+    await this.jobs()
+  }
+}

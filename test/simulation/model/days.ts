@@ -1,0 +1,48 @@
+// Nothing in this folder may import from `src`: a fault there would be repeated here, and go unseen.
+
+/** As 2027-10-01. */
+export type Day = string
+
+const dayAt = (ms: number): Day => new Date(ms).toISOString().slice(0, 10)
+const partsOf = (day: Day) => day.split('-').map(Number) as [number, number, number]
+
+export const addDays = (day: Day, days: number): Day => dayAt(Date.parse(day) + days * 86_400_000)
+
+/** The same day of the month, or the last of a shorter one. */
+export function addMonths(day: Day, months: number): Day {
+  const [year, month, date] = partsOf(day)
+  return dayAt(Math.min(Date.UTC(year, month - 1 + months, date), Date.UTC(year, month + months, 0)))
+}
+
+export const fiscalYearOf = (day: Day): number => partsOf(addMonths(day, 3))[0] + 543
+
+/** `dayIn(2571, '10-01')` is the first day of that fiscal year. */
+export const dayIn = (fiscalYear: number, date: string): Day => `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
+
+/** As people type it. */
+export function typed(day: Day): string {
+  const [year, month, date] = partsOf(day)
+  return `${date}/${month}/${year + 543}`
+}
+
+const thaiDate = new Intl.DateTimeFormat('th-TH', {dateStyle: 'long', timeZone: 'UTC'})
+
+/** As a paper prints it. */
+export const printed = (day: Day): string => thaiDate.format(Date.parse(day))
+
+const everyYear = '01-01 04-06 04-13 04-14 04-15 05-04 06-03 07-28 08-12 10-13 10-23 12-05 12-10 12-31'
+const movable: Record<number, string> = {
+  2026: '01-02 03-03 05-13 06-01 07-29 07-30 12-07',
+  2027: '02-22 05-20 07-19 07-20 10-25 12-06',
+}
+
+/** Of later years only the fixed ones, which the administrator types in. */
+export const holidaysOf = (year: number): Day[] =>
+  [...everyYear.split(' '), ...(movable[year]?.split(' ') ?? [])].map((date) => `${year}-${date}`)
+
+export function workingDays(from: Day, to: Day): Day[] {
+  const days = []
+  for (let day = from; day <= to; day = addDays(day, 1))
+    if (new Date(day).getUTCDay() % 6 !== 0 && !holidaysOf(partsOf(day)[0]).includes(day)) days.push(day)
+  return days
+}

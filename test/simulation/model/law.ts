@@ -1,0 +1,65 @@
+// The law's arithmetic, written a second time.
+import {addDays, addMonths, type Day, dayIn, workingDays} from './days.ts'
+import {type Duty, type Leave, type Person, posts} from './records.ts'
+
+/** Working days, of which a morning is half. */
+export function leaveDays({leaves}: Person, kinds: Leave['kind'][], from: Day, to: Day): number {
+  let sum = 0
+  for (const leave of leaves.filter(({kind}) => kinds.includes(kind)))
+    for (const day of workingDays(leave.from, leave.to))
+      if (from <= day && day <= to) sum += leave.endsAtNoon && day === leave.to ? 0.5 : 1
+  return sum
+}
+
+export const leaveInYear = (person: Person, kind: Leave['kind'], year: number): number =>
+  leaveDays(person, [kind], dayIn(year, '10-01'), dayIn(year, '09-30'))
+
+/** With the ten new days at most 20, or 30 after ten unbroken years. */
+export function vacationCarried(person: Person, year: number): number {
+  const maxDays = addMonths(person.enteredOn, 120) <= dayIn(year, '10-01') ? 30 : 20
+  return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? vacationLeft(person, year - 1))
+}
+
+export const vacationLeft = (person: Person, year: number): number =>
+  10 + vacationCarried(person, year) - leaveInYear(person, 'vacation', year)
+
+/** The Civil Service Commission's table of 2560, with the extended ceilings. */
+const bases: Record<string, {split: number; lower: number; upper: number; ceiling: number}> = {
+  ปฏิบัติการ: {split: 20_955, lower: 17_980, upper: 23_930, ceiling: 43_600},
+  ชำนาญการ: {split: 29_335, lower: 24_410, upper: 36_470, ceiling: 58_390},
+  ชำนาญการพิเศษ: {split: 40_275, lower: 37_200, upper: 49_330, ceiling: 69_040},
+}
+
+/** The governor and the heads are raised by their departments. */
+export const isRaisedHere = ({post}: Person): boolean => posts[post].level in bases
+
+function raise(person: Person, salary: number, {from, rate}: {from: Day; rate: number}): number {
+  const row = bases[posts[person.post].level]
+  if (!row || leaveDays(person, ['sick', 'personal'], addMonths(from, -6), addDays(from, -1)) > 23) return salary
+  const satang = Math.round(((salary < row.split ? row.lower : row.upper) * rate) / 100)
+  return Math.min(row.ceiling, salary + Math.ceil(satang / 1000) * 10)
+}
+
+/** Worked out from the beginning each time, so a late paper changes all that follows it. */
+export const salaryOn = (person: Person, day: Day): number =>
+  person.pay
+    .filter(({from}) => from <= day)
+    .sort((one, other) => one.from.localeCompare(other.from))
+    .reduce((salary, step) => ('baht' in step ? step.baht : raise(person, salary, step)), 0)
+
+const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
+
+/** An office's last day holds on a holiday too. The 30, 60 and 90 days are no law, but the settings as they are shipped. */
+export const duties = {
+  plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayIn(year - 1, '09-30')),
+  report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
+  response: (issuedOn: Day) => duty('comptroller-general/finding-responded', addDays(issuedOn, 30)),
+  action: (dueOn: Day) => duty('internal-auditors/agreed-action-on-time', dueOn),
+  annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayIn(year, '09-30'), 90)),
+  increase: (from: Day) => duty('civil-service/pay-rise-ordered', addDays(from, 90)),
+  appraisal: (endsOn: Day) => duty('civil-service/appraisal-round-held', addDays(endsOn, 60)),
+  agreement: (year: number) => duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
+  complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
+}
+
+export const isBreached = ({dueOn, doneOn}: Duty, today: Day): boolean => (doneOn ?? today) > dueOn

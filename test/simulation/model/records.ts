@@ -1,0 +1,107 @@
+// What the office knows without the program. Stories write it, and checks compare the pages with it.
+import type {Day} from './days.ts'
+
+export const units = {
+  province: 'จังหวัดมุกดาหาร',
+  office: 'สำนักงานจังหวัดมุกดาหาร',
+  audit: 'หน่วยงานตรวจสอบภายใน',
+  treasury: 'สำนักงานคลังจังหวัดมุกดาหาร',
+  energy: 'สำนักงานพลังงานจังหวัดมุกดาหาร',
+}
+export type Unit = keyof typeof units
+export type Agency = 'treasury' | 'energy'
+
+const post = (role: string | null, unit: Unit, title: string, level = 'ชำนาญการ', type = 'วิชาการ') => ({role, unit, title, level, type})
+
+export const posts = {
+  hr: post('hr-head', 'office', 'นักทรัพยากรบุคคล', 'ชำนาญการพิเศษ'),
+  chiefAuditor: post('chief-auditor', 'audit', 'นักวิชาการตรวจสอบภายใน', 'ชำนาญการพิเศษ'),
+  officer: post('hr-officer', 'office', 'นักทรัพยากรบุคคล'),
+  governor: post('governor', 'province', 'ผู้ว่าราชการจังหวัด', 'สูง', 'บริหาร'),
+  chief: post('head-of-office', 'office', 'หัวหน้าสำนักงานจังหวัด', 'สูง', 'อำนวยการ'),
+  auditor: post('auditor', 'audit', 'นักวิชาการตรวจสอบภายใน'),
+  secretary: post('committee-secretary', 'office', 'นักจัดการงานทั่วไป'),
+  treasuryHead: post('unit-head', 'treasury', 'คลังจังหวัด', 'สูง', 'อำนวยการ'),
+  energyHead: post('unit-head', 'energy', 'พลังงานจังหวัด', 'ต้น', 'อำนวยการ'),
+  accountant: post(null, 'treasury', 'นักวิชาการเงินและบัญชี'),
+  senior: post(null, 'treasury', 'นักวิชาการคลัง', 'ชำนาญการพิเศษ'),
+  engineer: post(null, 'energy', 'วิศวกร', 'ปฏิบัติการ'),
+}
+export type Post = keyof typeof posts
+
+export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
+
+/** An amount in baht from an order, or a round's percentage in hundredths. */
+export type PayStep = {from: Day} & ({baht: number} | {rate: number})
+
+export type Person = {
+  post: Post
+  /** Without his title. */
+  name: string
+  officialId: string
+  accountId: string
+  enteredOn: Day
+  /** `leftOn` is the first day on which he is gone. */
+  stays: {from: Day; leftOn?: Day}[]
+  isRetired?: true
+  pay: PayStep[]
+  leaves: Leave[]
+  /** A request that waits. It is not taken yet, but its days are no longer left. */
+  leaveAsked?: Leave | null
+  /** Days of vacation that he brought from elsewhere, by the fiscal year into which he brought them. */
+  vacationBrought: Map<number, number>
+}
+
+export const isHereOn = ({stays}: Person, day: Day): boolean =>
+  stays.some(({from, leftOn}) => from <= day && !(leftOn && leftOn <= day))
+
+export type Paper = {
+  href: string
+  reader: Post
+  says: string[]
+  /** Who had gone when it was issued, apart from those of whose past it tells. */
+  mustNotName: Person[]
+  /** As first read. */
+  text: string
+}
+
+/** Work that is not finished. Without a `list` it must be on Today. */
+export type Matter = {title: string; list?: string; owners(): Post[]}
+
+export type Duty = {rule: string; dueOn: Day; doneOn?: Day; wasForecast?: true}
+
+export class Model {
+  people: Person[] = []
+  holders = new Map<Post, Person>()
+  isMerged = false
+  papers: Paper[] = []
+  /** By address. */
+  matters = new Map<string, Matter>()
+  duties: Duty[] = []
+  /** Baht still to be returned, by the finding's address. */
+  debts = new Map<string, number>()
+  /** By the address of an agreement's report. */
+  scores = new Map<string, {year: number; score: number}>()
+  /** Addresses that only a post opens. */
+  pagesOfPost: {post: Post; href: string}[] = []
+
+  holder(post: Post): Person {
+    const person = this.holders.get(post)
+    if (!person) throw new Error(`nobody is ${post}`)
+    return person
+  }
+
+  get gone(): Person[] {
+    return this.people.filter((person) => person.stays.length > 0 && this.holders.get(person.post) !== person)
+  }
+
+  /** The agency that has its work now. */
+  successorOf = (agency: Agency): Agency => (this.isMerged ? 'treasury' : agency)
+
+  headOf = (agency: Agency): Post => `${this.successorOf(agency)}Head`
+
+  owe(duty: Duty): Duty {
+    this.duties.push(duty)
+    return duty
+  }
+}

@@ -1,0 +1,166 @@
+// What stories and checks work with: the people at their screens, the day, and the model.
+import assert from 'node:assert/strict'
+import {problemsOf} from '../support/audit/audit-plans.ts'
+import type {Client} from '../support/client.ts'
+import {problemsIn} from '../support/committee/meetings.ts'
+import {clientOf} from '../support/people.ts'
+import {awaitsComparison} from '../support/personnel/comparison.ts'
+import {asShown} from '../support/personnel/official-form.ts'
+import {setClock} from './clock.ts'
+import type {Dice} from './dice.ts'
+import {Installation} from './installation.ts'
+import {addMonths, type Day, typed} from './model/days.ts'
+import {Model, type Person, type Post, type Unit} from './model/records.ts'
+
+/** A post stands for whoever holds it today. */
+export type Who = Post | 'admin' | Person
+export type Fields = Record<string, string | string[]>
+export type Link = {href: string; name: string}
+type Files = Parameters<Client['upload']>[2]
+type Field = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
+
+/** Yields each day for which it waits. */
+export type Steps<Result = void> = AsyncGenerator<Day, Result>
+export type Story = (office: Office, dice: Dice, fiscalYear: number) => Steps
+
+export const firstDay: Day = '2026-09-01'
+export const firstYear = 2570
+
+export const tableFile = (rows: string[]) => ({field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(rows.join('\n'))})
+
+export const optionsOf = ({options}: Field): string[] => options.map(({value}) => value)
+
+/** Without tags and spaces, and with Arabic digits. */
+export const plainText = (html: string): string =>
+  (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? html)
+    .replace(/<[^>]*>|[\s\p{Cf}]/gu, '')
+    .replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - 0xe50))
+
+export class Office {
+  program = new Installation()
+  model = new Model()
+  today = firstDay
+  adminId = ''
+  unitIds = {} as Record<Unit, string>
+  /** The story or check that is at work. */
+  story = ''
+  steps: {day: Day; story: string; text: string}[] = []
+  events = new Map<string, number>()
+  #cookies = new Map<string, string | null>()
+  #lastNumber = 100
+
+  /** For finding ids, and for what no page shows. */
+  get db() {
+    return this.program.deps.db
+  }
+
+  get typedToday(): string {
+    return typed(this.today)
+  }
+
+  nextNumber = (): string => String(++this.#lastNumber)
+  nextLetter = (): string => `มห 0017/${this.nextNumber()}`
+
+  async wake(day: Day): Promise<void> {
+    this.today = day
+    this.#cookies.clear()
+    setClock(day, '01:00')
+    await this.program.night()
+    this.note('night')
+    setClock(day, '09:00')
+  }
+
+  /** Counts something that happened, for the summary. */
+  note(event: string): void {
+    this.events.set(event, (this.events.get(event) ?? 0) + 1)
+    this.steps.push({day: this.today, story: this.story, text: `(${event})`})
+  }
+
+  /** Signs in without a password, whose hash would take longer than the day's work. */
+  async client(who: Who): Promise<Client> {
+    const {deps, nobody} = this.program
+    const id = who === 'admin' ? this.adminId : (typeof who === 'string' ? this.model.holder(who) : who).accountId
+    if (!this.#cookies.has(id)) {
+      this.#cookies.set(id, (await clientOf(deps, nobody, id)).cookie)
+      await this.db.updateTable('account').set({lastSignInAt: deps.clock.now()}).where('id', '=', id).execute()
+    }
+    return nobody.as(this.#cookies.get(id) ?? null)
+  }
+
+  async read(who: Who, path: string) {
+    const {status, text, json} = await (await this.client(who)).getJson(path)
+    assert(status === 200, `${nameOf(who)} gets ${status} at ${path}: ${text.slice(0, 400)}`)
+    return json()
+  }
+
+  /** Of all pages of a list. */
+  async items<Item = Link>(who: Who, path: string): Promise<Item[]> {
+    const {items, next} = await this.read(who, path)
+    return [...items, ...(next ? await this.items<Item>(who, next) : [])]
+  }
+
+  async text(who: Who, path: string): Promise<string> {
+    const {status, text} = await (await this.client(who)).get(path)
+    assert(status === 200, `${nameOf(who)} gets ${status} at ${path}`)
+    return plainText(text)
+  }
+
+  /** Sends what must be accepted, and has it compared if it waits for a second person. @returns where it leads */
+  async post(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
+    this.steps.push({day: this.today, story: this.story, text: `${nameOf(who)} ${path} ${JSON.stringify(fields)}`})
+    const client = await this.client(who)
+    const answer = await (files ? client.upload(path, fields, files) : client.post(path, fields))
+    if (answer.status !== 303)
+      assert.fail(`${path} answers ${answer.status}: ${problemsOf(answer.text)} ${problemsIn(answer.text)}`)
+    const location = answer.location?.replace(/[?#].*/, '') ?? ''
+    if (awaitsComparison(answer) && location !== path) await this.post('governor', location, {outcome: 'confirmed'})
+    return location
+  }
+
+  /** Opens a form and sends it as it is shown, with some fields typed over. */
+  async fill(who: Who, path: string, fields: Fields = {}, files?: Files): Promise<string> {
+    const {action, form, hidden = []} = await this.read(who, path)
+    const shown: Fields = asShown(form)
+    for (const {name, value} of hidden as Field[]) shown[name] = value
+    for (const {name, kind, options} of form.list as Field[]) {
+      if (kind === 'checkboxes') shown[name] = options.filter(({selected}) => selected).map(({value}) => value)
+      if (kind.startsWith('file')) delete shown[name]
+    }
+    return this.post(who, typeof action === 'string' ? action : path, {...shown, ...fields}, files)
+  }
+
+  press(who: Who, {action, form}: {action: string; form: {version: number | null}}): Promise<string> {
+    return this.post(who, action, {version: String(form.version ?? 0)})
+  }
+
+  async versionOf(request: string): Promise<string> {
+    const row = this.db.selectFrom('decision').select('version').where('id', '=', request.slice(-26))
+    return String((await row.executeTakeFirstOrThrow()).version)
+  }
+
+  /** Sends a record up to the governor. @returns the request, which is an open matter until he signs */
+  async propose(who: Who, record: string, fields: Fields = {}): Promise<string> {
+    const request = await this.fill(who, `${record}/proposal`, {route: 'governor', ...fields})
+    this.model.matters.set(request, {title: '', list: '/decisions', owners: () => ['governor']})
+    return request
+  }
+
+  async sign(who: Who, request: string, outcome = 'approve'): Promise<void> {
+    await this.post(who, `${request}/signature`, {outcome, version: await this.versionOf(request)})
+    this.model.matters.delete(request)
+  }
+
+  /** Keeps a copy of a paper that has just gone out. `tellsOf`: people whose past it may name. */
+  async file(reader: Post, href: string, says: string[], tellsOf: Iterable<Person> = []): Promise<void> {
+    const mustNotName = [...new Set(this.model.gone).difference(new Set(tellsOf))]
+    this.model.papers.push({href, reader, says, mustNotName, text: await this.text(reader, href)})
+  }
+}
+
+const nameOf = (who: Who) => (typeof who === 'string' ? who : `${who.name} (${who.post})`)
+
+/** The office works on the 1st, 10th and 20th, because each day of work costs a night of jobs. */
+export function workDayAfter(day: Day, count = 1): Day {
+  const at = Math.min(2, Math.floor(Number(day.slice(8)) / 10)) + count
+  return addMonths(`${day.slice(0, 8)}${['01', '10', '20'][at % 3]}`, Math.floor(at / 3))
+}

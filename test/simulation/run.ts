@@ -1,0 +1,66 @@
+// `npm run simulate`: see docs/developing/tests.md.
+import '../../src/lib/polyfills.ts'
+import {parseArgs} from 'node:util'
+import type {Outcome} from './simulate.ts'
+
+const usage = 'npm run simulate -- [--seed N | --seed FIRST-LAST] [--years 1..9] [--mariadb] [--every-night] [--keep-going] [--steps]'
+const maxSteps = 25
+
+const print = (line: string) => void process.stdout.write(`${line}\n`)
+
+function readOptions() {
+  const flag = {type: 'boolean', default: false} as const
+  try {
+    const {values} = parseArgs({
+      options: {seed: {type: 'string', default: '1'}, years: {type: 'string', default: '3'}, mariadb: flag, 'every-night': flag, 'keep-going': flag, steps: flag},
+    })
+    const [, first, last = first] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(values.seed) ?? []
+    if (!(Number(first) <= Number(last))) throw new Error(`not a seed or a range of seeds: ${values.seed}`)
+    if (!/^[1-9]$/.test(values.years)) throw new Error(`not a number of years from 1 to 9: ${values.years}`)
+    return {...values, first: Number(first), last: Number(last), years: Number(values.years)}
+  } catch (error) {
+    process.stderr.write(`${(error as Error).message}\n${usage}\n`)
+    return process.exit(2)
+  }
+}
+
+const options = readOptions()
+
+const countsText = (counts: Map<string, number>) => [...counts].map(([what, count]) => `${what} ${count}`).join(', ')
+
+/** Those of the story that failed, or of the stories that wrote the record which a check names; else the last of all. */
+function stepsBehind({steps, failures: [failure]}: Outcome) {
+  if (!failure) return []
+  const [id] = /[0-9A-Z]{26}/.exec(failure.message) ?? []
+  const before = steps.filter(({day}) => day <= failure.day)
+  const own = before.filter(({story, text}) => story === failure.story || (id && text.includes(id)))
+  return (own.length > 0 ? own : before).slice(-maxSteps)
+}
+
+function report(seed: number, outcome: Outcome, seconds: number) {
+  const {failures, events, checks, requests} = outcome
+  print(`seed ${seed} ${failures.length > 0 ? 'FAILED' : 'passed'}: ${requests} requests, ${seconds} s of processor time`)
+  print(`  events: ${countsText(events)}`)
+  for (const {name, counts} of checks) print(`  ${name}: ${countsText(counts)}`)
+  for (const {day, story, text} of options.steps ? outcome.steps : stepsBehind(outcome)) print(`    ${day} ${story}: ${text}`)
+  for (const [message, [first]] of Map.groupBy(failures, ({message}) => message)) print(`  ✘ seed ${seed}, ${first?.day}, ${first?.story}: ${message}`)
+  const flags = (['mariadb', 'every-night'] as const).flatMap((name) => (options[name] ? ` --${name}` : [])).join('')
+  if (failures.length > 0) print(`  again, with all steps: npm run simulate -- --seed ${seed} --years ${options.years}${flags} --steps`)
+}
+
+const server = options.mariadb ? await (await import('../support/servers/mariadb.ts')).privateServer([], false) : null
+// read when the tests' databases are first imported
+process.env.TEST_DATABASE_SERVER = server?.address ?? ''
+process.env.TEST_DATABASE_SOCKET = server?.socket ?? ''
+try {
+  const {simulate} = await import('./simulate.ts')
+  for (let seed = options.first; seed <= options.last; seed++) {
+    const before = process.cpuUsage()
+    const outcome = await simulate({seed, years: options.years, everyNight: options['every-night'], keepsGoing: options['keep-going']})
+    const {user, system} = process.cpuUsage(before)
+    report(seed, outcome, Math.round((user + system) / 1e6))
+    if (outcome.failures.length > 0) process.exitCode = 1
+  }
+} finally {
+  await server?.stop()
+}

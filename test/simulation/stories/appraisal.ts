@@ -1,0 +1,84 @@
+// A half-year's appraisal: everybody gets a form, one is scored on screen, and the others come from paper.
+import {scan} from '../../support/audit/audit-paper.ts'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {indicators, levels} from '../../support/performance/appraisals.ts'
+import type {Dice} from '../dice.ts'
+import {addDays, addMonths, type Day, fiscalYearOf} from '../model/days.ts'
+import {duties, isRaisedHere} from '../model/law.ts'
+import {isHereOn, type Person} from '../model/records.ts'
+import {type Office, optionsOf, type Steps, tableFile, workDayAfter} from '../office.ts'
+import {clerkFor} from './staff.ts'
+
+export type Scores = Map<Person, number>
+
+/** For those who were here on 1 March or 1 September. */
+export function drawScores({model}: Office, dice: Dice, increaseFrom: Day): Scores {
+  const people = model.people.filter((person) => isRaisedHere(person) && isHereOn(person, addMonths(increaseFrom, -1)))
+  return new Map(people.map((person) => [person, dice.pick([59, 60, 69, 70, 79, 80, 85, 89, 90, 97])]))
+}
+
+export const scoreTables = (scores: Scores) =>
+  [...Map.groupBy(scores, ([person]) => clerkFor(person))].map(([clerk, rows]) => ({
+    clerk,
+    file: tableFile(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
+  }))
+
+async function announce(office: Office, startsOn: Day): Promise<string> {
+  const fiscalYear = String(fiscalYearOf(startsOn))
+  const isFirst = startsOn.endsWith('10-01')
+  if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
+  const round = (await office.read('hr', `/appraisal?year=${fiscalYear}`)).items[isFirst ? 0 : 1].href
+  await office.sign('governor', await office.propose('hr', round))
+  await office.fill('hr', `${round}/announcement`, {announcedOn: office.typedToday})
+  await office.file('hr', `${round}/print`, [fiscalYear, office.model.holder('governor').name])
+  await office.post('hr', `${round}/forms`)
+  await office.program.jobs()
+  return round
+}
+
+async function formOf({db}: Office, round: string, {officialId}: Person) {
+  const {id, appraisalId} = await db
+    .selectFrom('appraisalShare')
+    .innerJoin('appraisal', 'appraisal.id', 'appraisalId')
+    .select(['appraisalShare.id', 'appraisalId'])
+    .where('appraisal.roundId', '=', idIn(round))
+    .where('appraisal.officialId', '=', officialId)
+    .executeTakeFirstOrThrow()
+  return {form: `/appraisals/${appraisalId}`, share: `/appraisals/${appraisalId}/shares/${id}`}
+}
+
+export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): Steps<Scores> {
+  const {model} = office
+  const startsOn = addMonths(increaseFrom, -6)
+  yield workDayAfter(startsOn)
+  const duty = model.owe(duties.appraisal(addDays(increaseFrom, -1)))
+  const round = await announce(office, startsOn)
+  const accountant = model.holder('accountant')
+  const {form, share} = await formOf(office, round, accountant)
+  const ofOfficer = (await formOf(office, round, model.holder('officer'))).form
+  const list = '/appraisals/to-assess'
+  model.matters.set(round, {title: '', list: '/appraisal', owners: () => ['hr']})
+  model.matters.set(ofOfficer, {title: model.holder('officer').name, list, owners: () => ['chief']})
+  model.matters.set(form, {title: accountant.name, list, owners: () => ['treasuryHead']})
+  await office.fill('treasuryHead', `${share}/indicators`, {...indicators, agreed: 'yes'})
+  model.pagesOfPost.push({post: 'treasuryHead', href: form}, {post: 'chief', href: ofOfficer})
+
+  yield workDayAfter(increaseFrom, dice.chance(0.15) ? 7 : 2)
+  const level = dice.between(3, 5)
+  await office.fill('treasuryHead', `${share}/scores`, levels(String(level)))
+  await office.fill('governor', `${form}/review`, {agrees: 'yes'})
+  const scores = drawScores(office, dice, increaseFrom)
+  scores.delete(accountant)
+  for (const {clerk, file} of scoreTables(scores)) {
+    const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)
+    await office.fill(clerk, preview, {doneOn: office.typedToday, signer: `นาย${model.holder('governor').name}`}, scan)
+  }
+  const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(Boolean)
+  await office.fill('hr', `${round}/screening`, {committeeId})
+  await office.fill('hr', `${round}/results`)
+  await office.program.jobs()
+  duty.doneOn = office.today
+  for (const href of [round, form, ofOfficer]) model.matters.delete(href)
+  office.note('appraisal round')
+  return scores.set(accountant, level * 20)
+}

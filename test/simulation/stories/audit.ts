@@ -1,0 +1,158 @@
+// An audit from its notice to the last baht returned, by whoever holds the posts at each step.
+import assert from 'node:assert/strict'
+import {sentFile} from '../../support/answers.ts'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {finding as findingFields} from '../../support/audit/findings.ts'
+import {answer} from '../../support/audit/follow-up.ts'
+import {meeting, procedure} from '../../support/audit/programmes.ts'
+import {written} from '../../support/audit/working-papers.ts'
+import type {Dice} from '../dice.ts'
+import {addDays, addMonths, type Day, dayIn, typed} from '../model/days.ts'
+import {duties} from '../model/law.ts'
+import type {Agency, Person} from '../model/records.ts'
+import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
+import {topics} from './plan.ts'
+
+type Audit = {path: string; title: string; agency: Agency; team: Set<Person>}
+type Finding = {id: string; baht: number; dueOn: Day}
+
+/** Takes the step that the engagement's page offers. */
+async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
+  const {gate} = await office.read('chiefAuditor', path)
+  assert(gate.go && gate.blocks.length === 0, `${gate.title}: ${JSON.stringify(gate.blocks)}`)
+  await office.fill('chiefAuditor', gate.go.href, {onDay: office.typedToday, ...fields})
+}
+
+/** Adds today's auditors, unless a handover has. Nobody takes out those who left. */
+async function staff(office: Office, {path, team}: Audit) {
+  for (const [post, role] of [['chiefAuditor', 'lead'], ['auditor', 'member']] as const) {
+    const person = office.model.holder(post)
+    if (team.has(person)) continue
+    team.add(person)
+    const {officialId} = person
+    const members = office.db.selectFrom('engagementMember').select('id').where('engagementId', '=', idIn(path))
+    if (await members.where('officialId', '=', officialId).executeTakeFirst()) continue
+    await office.fill('chiefAuditor', `${path}/team/members/new`, {officialId, role, fromDay: office.typedToday})
+  }
+}
+
+async function* wait(office: Office, audit: Audit, workDays: number): Steps {
+  yield workDayAfter(office.today, workDays)
+  await staff(office, audit)
+}
+
+async function prepare(office: Office, audit: Audit) {
+  const {path, title} = audit
+  const {officialId, name} = office.model.holder('auditor')
+  await office.fill('auditor', `${path}/plan`, {scope: 'ทุกรายการ', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
+  await office.fill('auditor', `${path}/objectives/new`, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
+  const letter = office.nextLetter()
+  await advance(office, audit, {letter})
+  await office.file('chiefAuditor', `${path}/notice/print`, [title, letter, name])
+  await office.fill('auditor', `${path}/programme/procedures/new`, procedure({officialId}))
+  await office.press('auditor', (await office.read('auditor', `${path}/programme`)).submit)
+  await office.fill('chiefAuditor', `${path}/programme/review`, {note: 'เห็นชอบ'})
+  await advance(office, audit)
+  await office.fill('auditor', `${path}/meetings/new`, meeting({heldOn: office.typedToday}))
+}
+
+async function examine(office: Office, dice: Dice, audit: Audit): Promise<Finding> {
+  const {path} = audit
+  const {items} = await office.read('auditor', `${path}/programme`)
+  const paper = await office.fill('auditor', `${path}/papers/new`, {...written, reference: 'A-1', procedureId: items[0].id})
+  const version = async () => ({version: String((await office.read('auditor', paper)).version)})
+  await office.post('auditor', `${paper}/signature`, await version())
+  await office.post('chiefAuditor', `${paper}/review`, await version())
+  const baht = dice.between(4000, 90_000) + 0.25
+  const dueOn = addDays(addMonths(office.today, 6), 3)
+  const fields = findingFields(office.unitIds[office.model.successorOf(audit.agency)], {
+    ...{title: `เบิกเกินสิทธิใน${audit.title}`, papers: [idIn(paper)], dueOn: typed(dueOn)},
+    ...{wronglyPaid: String(baht), toReturn: String(baht)},
+  })
+  const id = idIn(await office.fill('auditor', `${path}/findings/new`, fields))
+  await office.fill('auditor', `${path}/meetings/new`, meeting({kind: 'closing', heldOn: office.typedToday}))
+  await advance(office, audit)
+  return {id, baht, dueOn}
+}
+
+async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}: Finding): Steps {
+  const {model} = office
+  const {path, title, agency} = audit
+  const duty = model.owe(duties.response(office.today))
+  const letter = office.nextLetter()
+  await advance(office, audit, {letter, responseDueOn: typed(duty.dueOn)})
+  await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.team)
+  model.debts.set(`/audit/findings/${id}`, baht)
+  model.matters.set(`/audit/findings/${id}`, {title, list: '/audit/findings', owners: () => ['chiefAuditor']})
+  model.matters.set(`/audits/findings/${id}`, {title, list: '/audits', owners: () => [model.headOf(agency)]})
+  model.pagesOfPost.push({post: model.headOf(agency), href: `/audits/findings/${id}`})
+  yield* wait(office, audit, dice.chance(0.25) ? 4 : 2)
+  await office.fill(model.headOf(agency), `/audits/findings/${id}/response`, answer({actionDueOn: typed(dueOn), confirm: 'yes'}))
+  duty.doneOn = office.today
+}
+
+async function submitReport(office: Office, {path}: Audit): Promise<string> {
+  const page = await office.read('auditor', path)
+  for (const {conclude} of page.objectives) await office.fill('auditor', conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
+  await office.fill('auditor', page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
+  await office.fill('auditor', `${path}/report/edit`, {summary: 'พบการเบิกเกินสิทธิ', rating: 'ควรปรับปรุง'})
+  return office.propose('chiefAuditor', `${path}/report`)
+}
+
+async function distribute(office: Office, {path, title, team}: Audit, {baht}: Finding) {
+  await office.file('chiefAuditor', `${path}/report/print`, [title, baht.toLocaleString('en')], team)
+  const form = `${path}/distribution/report/new`
+  const recipients = optionsOf((await office.read('auditor', form)).form.fields.recipients)
+  const letter = office.nextLetter()
+  await office.fill('auditor', form, {recipients, letter, sentOn: office.typedToday, way: 'letter'})
+  await office.file('chiefAuditor', `${path}/report/letter`, [title, letter])
+}
+
+/** @param returned in all, so far */
+async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, returned: number) {
+  const head = office.model.headOf(agency)
+  const {progress} = await office.read(head, `/audits/findings/${id}`)
+  await office.fill(head, progress, {words: 'นำเงินส่งคลังแล้ว', percent: '100'})
+  const outcome = returned === baht ? 'verified' : 'not-verified'
+  const fields = {outcome, onDay: office.typedToday, words: 'ตรวจใบนำส่งแล้ว', returned: String(returned)}
+  await office.fill('auditor', `/audit/findings/${id}/verification`, fields, sentFile(`ใบนำส่ง ${returned}.txt`))
+  office.model.debts.set(`/audit/findings/${id}`, baht - returned)
+}
+
+/** @param dates on one of which the first unopened audit of the plan is opened */
+export const audit = (...dates: string[]): Story =>
+  async function* (office, dice, year) {
+    const {model} = office
+    yield dayIn(year, dice.pick(dates))
+    const [next] = (await office.read('chiefAuditor', '/audit/engagements')).unopened
+    if (!next) return
+    const topic = topics.find(({title}) => JSON.stringify(next).includes(title))
+    assert(topic, 'the plan has an item that nobody asked for')
+    const path = await office.post('chiefAuditor', next.open.action)
+    const audit: Audit = {...topic, path, team: new Set()}
+    model.matters.set(path, {title: topic.title, list: '/audit/engagements', owners: () => ['chiefAuditor', 'auditor']})
+    model.pagesOfPost.push({post: 'auditor', href: path}, {post: 'chiefAuditor', href: path})
+    await staff(office, audit)
+    yield* wait(office, audit, dice.between(1, 4))
+    await prepare(office, audit)
+    yield* wait(office, audit, dice.between(1, 3))
+    const finding = await examine(office, dice, audit)
+    const report = model.owe(duties.report(office.today))
+    const action = model.owe(duties.action(finding.dueOn))
+    yield* hear(office, dice, audit, finding)
+    yield* wait(office, audit, dice.pick([1, 2, 4, 5]))
+    const request = await submitReport(office, audit)
+    report.doneOn = office.today
+    yield* wait(office, audit, dice.between(1, 2))
+    await office.sign('governor', request, 'order')
+    await distribute(office, audit, finding)
+    yield workDayAfter(office.today, 2)
+    await repay(office, audit, finding, dice.between(500, 3000))
+    yield workDayAfter(office.today, dice.pick([3, 4, 16]))
+    await repay(office, audit, finding, finding.baht)
+    action.doneOn = office.today
+    await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {words: 'แก้ไขครบถ้วน'})
+    await advance(office, audit)
+    for (const href of [path, `/audit/findings/${finding.id}`, `/audits/findings/${finding.id}`]) model.matters.delete(href)
+    office.note('closed audit')
+  }

@@ -1,0 +1,39 @@
+// A complaint against an official comes in summer, and is still open when its keepers may change.
+import {ours} from '../../support/audit/triage.ts'
+import {letter, writer} from '../../support/integrity/complaints.ts'
+import {dayIn} from '../model/days.ts'
+import {duties} from '../model/law.ts'
+import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
+
+/** Takes a step, and has it signed if it needs that. */
+async function take(office: Office, docket: string, kind: string, fields: Fields) {
+  await office.fill('hr', `${docket}/steps/new/${kind}`, {onDay: office.typedToday, ...fields})
+  const step = await office.db.selectFrom('docketStep').select(['id', 'decisionId']).where('state', '=', 'proposed').executeTakeFirst()
+  if (!step) return
+  await office.sign('chief', `/decisions/${step.decisionId}`, 'agree')
+  await office.sign('governor', `/decisions/${step.decisionId}`)
+  await office.file('hr', `${docket}/steps/${step.id}/paper`, [office.model.holder('governor').name])
+}
+
+export const complaint: Story = async function* (office, dice, year) {
+  const {model} = office
+  yield dayIn(year, dice.pick(['07-20', '08-20', '09-20']))
+  const title = `${letter.title}ในปี ${year}`
+  const accused = model.holder(dice.pick(['accountant', 'engineer'])).name
+  const entry = {...letter, ...writer, title, what: title, accused, channel: 'letter', receivedOn: office.typedToday}
+  const docket = await office.post('hr', '/integrity/complaints/new', entry)
+  const duty = model.owe(duties.complaint(office.today))
+  model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
+  model.pagesOfPost.push({post: 'hr', href: docket}, {post: 'governor', href: docket})
+  yield workDayAfter(office.today, dice.chance(0.3) ? 2 : 1)
+  await take(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
+  duty.doneOn = office.today
+  yield workDayAfter(office.today)
+  await take(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
+  await take(office, docket, 'screened', ours)
+  yield dayIn(year + 1, '11-10')
+  await take(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
+  await take(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
+  model.matters.delete(docket)
+  office.note('closed case')
+}

@@ -1,0 +1,54 @@
+// The first day: from an empty database to an office with units, people and roles.
+import {accountIdOf, firstRunCode} from '#services/accounts'
+import {yasothon} from '../../support/new-office.ts'
+import {roundsPath} from '../../support/salary/salary.ts'
+import type {Dice} from '../dice.ts'
+import {type Post, posts, type Unit, units} from '../model/records.ts'
+import {firstDay, type Office, tableFile} from '../office.ts'
+import {addAccount, addFile, confirmRoles, grantRole, newPerson} from './staff.ts'
+
+const unitTable = [
+  'name,abbreviation,parent,reports_to,ministry,kind',
+  `${units.province},จ.มห,,,กระทรวงมหาดไทย,province`,
+  `${units.office},สนจ.มห,${units.province},,กระทรวงมหาดไทย,provincial-office`,
+  `${units.audit},ตภจ.มห,${units.office},${units.province},กระทรวงมหาดไทย,audit-unit`,
+  `${units.treasury},คลจ.มห,${units.province},,กระทรวงการคลัง,agency`,
+  `${units.energy},พนจ.มห,${units.province},,กระทรวงพลังงาน,agency`,
+]
+
+async function setUp(office: Office) {
+  const {deps, nobody} = office.program
+  const password = 'three years by the Mekong'
+  const code = (await firstRunCode(deps)) ?? ''
+  await nobody.post('/setup', {code, accountName: 'admin', name: 'ผู้ดูแลระบบ', password, passwordAgain: password})
+  office.adminId = (await accountIdOf(deps.db, 'admin')) ?? ''
+  await office.post('admin', '/personnel/units/import', {}, tableFile(unitTable))
+  const letterhead = {province: 'มุกดาหาร', address: 'ศาลากลางจังหวัด', letterPrefix: 'มห 0017/', places: ''}
+  await office.fill('admin', '/start', {...yasothon, ...letterhead, recordsBegin: office.typedToday})
+  const rows = await deps.db.selectFrom('unit').select(['id', 'name']).execute()
+  for (const [unit, name] of Object.entries(units))
+    office.unitIds[unit as Unit] = rows.find((row) => row.name === name)?.id ?? ''
+}
+
+export async function found(office: Office, dice: Dice): Promise<void> {
+  const {model} = office
+  await setUp(office)
+  for (const post of Object.keys(posts) as Post[]) {
+    const person = newPerson(office, dice, post)
+    person.stays.push({from: person.enteredOn})
+    model.holders.set(post, person)
+    await addAccount(office, person)
+    await grantRole(office, person, firstDay)
+    // from her first sign-in on, roles wait for a second person
+    if (post === 'chiefAuditor') await office.client('hr')
+  }
+  await confirmRoles(office, 'hr')
+  for (const person of model.people) {
+    // the Chief turns sixty in the first year
+    await addFile(office, person, person.post === 'chief' ? {birthDate: '5/3/2510'} : {})
+    await office.post('admin', `/accounts/${person.accountId}/person`, {officialId: person.officialId})
+  }
+  await office.fill('hr', `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน ก.พ.'})
+  const file = `/personnel/officials/${model.holder('accountant').officialId}`
+  for (const post of ['hr', 'governor', 'chief', 'treasuryHead'] as const) model.pagesOfPost.push({post, href: file})
+}

@@ -1,0 +1,81 @@
+// Leave is asked for on screen, or comes on paper: late, and now and then mistyped.
+import type {Dice} from '../dice.ts'
+import {addDays, addMonths, type Day, dayIn, fiscalYearOf, printed, typed, workingDays} from '../model/days.ts'
+import {vacationLeft} from '../model/law.ts'
+import {isHereOn, type Leave, type Person} from '../model/records.ts'
+import {firstYear, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
+import {bringVacation} from './staff.ts'
+
+const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({kind, from: typed(from), to: typed(to), reason: 'มีเหตุจำเป็น', ...(endsAtNoon && {endsAtNoon: 'yes'})})
+
+/** So many working days from a day on. */
+export function span(first: Day, count: number) {
+  const days = workingDays(first, addDays(first, 60))
+  return {from: days[0] ?? first, to: days[count - 1] ?? first}
+}
+
+export async function recordLeave(office: Office, person: Person, leave: Leave): Promise<string> {
+  const governor = office.model.people.find((each) => each.post === 'governor' && isHereOn(each, leave.from))
+  const signature = {decidedOn: typed(leave.from), decidedByName: `นาย${governor?.name}`, signedAs: 'governor'}
+  const form = `/personnel/leave/officials/${person.officialId}/paper`
+  await office.post('hr', form, {...fieldsOf(leave), ...signature, hasCertificate: 'yes'})
+  person.leaves.push(leave)
+  const {id} = await office.db.selectFrom('officialLeave').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+  return `/personnel/leave/${id}`
+}
+
+async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' | 'auditor', first: Day): Steps {
+  const {model} = office
+  const person = model.holder(post)
+  const count = dice.between(2, 5)
+  const kind = vacationLeft(person, fiscalYearOf(first)) >= count && dice.chance(0.8) ? 'vacation' : 'personal'
+  const leave: Leave = {kind, ...span(first, count), endsAtNoon: dice.chance(0.3)}
+  const request = await office.post(person, '/personnel/leave/new', fieldsOf(leave))
+  const approver = () => (post === 'auditor' ? 'governor' : model.headOf(post === 'engineer' ? 'energy' : 'treasury'))
+  model.matters.set(request, {title: person.name, list: '/personnel/leave', owners: () => [approver()]})
+  person.leaveAsked = leave
+  yield workDayAfter(office.today, 2)
+  await office.fill(approver(), `${request}/decision`, {outcome: 'approve'})
+  model.matters.delete(request)
+  person.leaves.push(leave)
+  person.leaveAsked = null
+  await office.file('hr', `${request}/print`, [person.name, printed(leave.from), model.holder(approver()).name])
+  office.note('leave')
+}
+
+export const leave: Story = async function* (office, dice, year) {
+  for (const date of ['11-20', '01-20', '03-20', '06-20', '09-20']) {
+    yield dayIn(year, date)
+    // the auditor may be gone by February or October
+    const isSettled = date !== '01-20' && date !== '09-20'
+ const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
+    yield* ask(office, dice, post, addDays(workDayAfter(office.today, 2), dice.between(1, 9)))
+  }
+}
+
+/** An illness around the end of each half-year, which is split between the two. */
+export const sickLeave: Story = async function* (office, dice, year) {
+  for (const end of [dayIn(year, '04-01'), dayIn(year + 1, '10-01')]) {
+    yield workDayAfter(end, 2)
+    const first = addDays(end, -dice.between(1, 6))
+    const leave: Leave = {kind: 'sick', ...span(first, dice.between(3, 7))}
+    const entry = await recordLeave(office, office.model.holder('senior'), leave)
+    if (!dice.chance(0.5)) continue
+    yield workDayAfter(office.today, dice.between(2, 6))
+    leave.to = span(first, 2).to
+    await office.fill('hr', `${entry}/correction`, {to: typed(leave.to), why: 'พิมพ์วันที่ผิด'})
+    office.note('corrected leave')
+  }
+}
+
+/** HR states each half-year complete. A statement covers its maker only when a colleague repeats it. */
+export const leaveStatements: Story = async function* (office, dice, year) {
+  for (const day of [dayIn(year, '10-01'), dayIn(year, '04-01')]) {
+    yield day
+    const path = `/personnel/leave/totals/${addMonths(day, -6)}/statement`
+    const [unitId = ''] = optionsOf((await office.read('hr', path)).form.fields.unitId).filter(Boolean)
+    for (const who of ['hr', 'officer'] as const) await office.post(who, path, {unitId})
+    if (day === dayIn(firstYear, '10-01'))
+      for (const person of office.model.people) await bringVacation(office, person, dice.between(0, 24))
+  }
+}

@@ -1,0 +1,92 @@
+// The screening committee meets twice a year, confirms its last minutes, and gives an agency a task.
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {matter} from '../../support/committee/meetings.ts'
+import type {Dice} from '../dice.ts'
+import {addMonths, dayIn, printed, typed} from '../model/days.ts'
+import type {Person, Post} from '../model/records.ts'
+import {firstYear, type Office, type Steps, workDayAfter} from '../office.ts'
+
+/** The governor and the Chief sit by their posts, these by name. */
+const namedSeats = [['treasuryHead', 'member'], ['hr', 'member'], ['secretary', 'secretary']] as const
+
+type Committee = {path: string; lastMinutes: {href: string; present: Person[]} | null}
+
+async function establish(office: Office): Promise<Committee> {
+  const fromDay = office.typedToday
+  const fields = {kind: 'screening', name: 'คณะกรรมการกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
+  const path = await office.post('secretary', '/committees', {...fields, unitId: office.unitIds.province})
+  await office.post('secretary', `${path}/members`, {way: 'post', capacity: 'chair', positionId: 'governor', fromDay})
+  await office.post('secretary', `${path}/members`, {way: 'post', capacity: 'member', positionId: 'head-of-office', fromDay})
+  return {path, lastMinutes: null}
+}
+
+const seatsOf = ({db}: Office) => db.selectFrom('committeeMember').selectAll().orderBy('id').execute()
+
+/** Seats the successors, unless a handover has. Nobody ends the seats of those who left. */
+async function fillSeats(office: Office, {path}: Committee) {
+  const seats = await seatsOf(office)
+  for (const [post, capacity] of namedSeats) {
+    const {officialId, stays} = office.model.holder(post)
+    if (seats.some((seat) => seat.officialId === officialId && seat.fromDay >= (stays.at(-1)?.from ?? ''))) continue
+    await office.post('secretary', `${path}/members`, {way: 'official', capacity, officialId, fromDay: office.typedToday})
+  }
+}
+
+async function resolve(office: Office, item: string, text: string) {
+  await office.post('secretary', `${item}/opening`)
+  await office.post('secretary', `${item}/resolution`, {way: 'assent', text})
+}
+
+async function* meet(office: Office, committee: Committee): Steps<string> {
+  const {model} = office
+  await fillSeats(office, committee)
+  const day = workDayAfter(office.today)
+  const place = 'ห้องประชุมแก้วมุกดา'
+  const meeting = await office.post('secretary', '/meetings', {committeeId: idIn(committee.path), heldOn: typed(day), startsAt: '09:00', place})
+  const item = await office.post('secretary', `${meeting}/items`, matter({kind: ''}))
+  await office.fill('secretary', `${meeting}/notice`, {letter: office.nextLetter(), sentOn: office.typedToday})
+  for (const paper of ['print', 'invitation']) await office.file('secretary', `${meeting}/${paper}`, [place])
+  model.pagesOfPost.push({post: 'secretary', href: meeting}, {post: 'treasuryHead', href: meeting})
+  yield day
+  for (const {id} of (await office.read('secretary', meeting)).members) await office.post('secretary', `${meeting}/arrivals`, {memberId: id})
+  await office.post('secretary', `${meeting}/opening`)
+  const {agenda} = await office.read('secretary', meeting)
+  for (const {items} of agenda) for (const {href} of items) await resolve(office, href, href === item ? 'ให้สำรวจครุภัณฑ์' : 'รับรอง')
+  await office.post('secretary', `${meeting}/ending`)
+  if (committee.lastMinutes) {
+    const {href, present} = committee.lastMinutes
+    await office.file('secretary', `${href}/print`, ['ให้สำรวจครุภัณฑ์', ...present.map(({name}) => name)], present)
+  }
+  const present = (['governor', 'chief', 'treasuryHead', 'hr', 'secretary'] as const).map((post) => model.holder(post))
+  committee.lastMinutes = {href: `${meeting}/minutes`, present}
+  office.note('meeting')
+  return item
+}
+
+async function* followUp(office: Office, dice: Dice, item: string): Steps {
+  const {model} = office
+  const agency = model.successorOf(dice.pick(['treasury', 'energy']))
+  const {name} = await office.db.selectFrom('unit').select('name').where('id', '=', office.unitIds[agency]).executeTakeFirstOrThrow()
+  const title = 'สำรวจครุภัณฑ์ที่ชำรุด'
+  await office.post('secretary', `${item}/tasks`, {what: title, who: name, dueOn: typed(addMonths(office.today, 2))})
+  const task = (await office.read('secretary', item)).decision.tasks.at(-1).href
+  model.matters.set(task, {title, owners: () => [model.headOf(agency)]})
+  const meeting = item.replace(/\/items.*/, '')
+  model.matters.set(meeting, {title: '', list: '/meetings', owners: () => ['secretary']})
+  yield workDayAfter(office.today, 2)
+  await office.post('secretary', `${await office.post('secretary', `${meeting}/minutes`)}/sending`)
+  model.matters.delete(meeting)
+  yield workDayAfter(office.today, dice.pick([3, 15]))
+  await office.fill(model.headOf(agency), `${task}/answer`, {state: 'done', outcome: 'สำรวจครบแล้ว'})
+  model.matters.delete(task)
+}
+
+/** One story for all years, since each meeting confirms the one before. */
+export async function* meetings(office: Office, dice: Dice): Steps {
+  const committee = await establish(office)
+  await fillSeats(office, committee)
+  for (let day = dayIn(firstYear, '10-10'); ; day = addMonths(day, 6)) {
+    yield day
+    yield* followUp(office, dice, yield* meet(office, committee))
+  }
+}

@@ -1,0 +1,19 @@
+// The administrator's year: next year's holidays, a restart, perhaps a restore.
+import {dayIn, holidaysOf, typed} from '../model/days.ts'
+import {type Story, workDayAfter} from '../office.ts'
+
+export const operating: Story = async function* (office, dice, year) {
+  const {program} = office
+  yield dayIn(year, '12-01')
+  const days = holidaysOf(year - 542).map((day) => `${typed(day)} วันหยุดราชการ`)
+  await office.post('admin', '/settings/holidays/years', {year: String(year + 1), days: days.join('\n'), reason: 'มติคณะรัฐมนตรี'})
+  yield workDayAfter(office.today, dice.between(1, 29))
+  await program.stop()
+  await program.start()
+  office.note('restart')
+  if (!dice.chance(0.35)) return
+  // on 20 September orders and handovers wait for their day
+  yield dice.pick([workDayAfter(office.today), dayIn(year, '09-20')])
+  await program.restore()
+  office.note('restore')
+}

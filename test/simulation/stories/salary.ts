@@ -1,0 +1,107 @@
+// The rounds of salary increases, and the papers that come after their orders.
+import assert from 'node:assert/strict'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {amendments} from '../../support/late-papers.ts'
+import {roundsPath} from '../../support/salary/salary.ts'
+import type {Dice} from '../dice.ts'
+import {addDays, addMonths, type Day, dayIn} from '../model/days.ts'
+import {duties, salaryOn} from '../model/law.ts'
+import type {Person} from '../model/records.ts'
+import {firstYear, type Link, type Office, optionsOf, plainText, type Steps, type Story, workDayAfter} from '../office.ts'
+import {appraise, drawScores, type Scores, scoreTables} from './appraisal.ts'
+import {recordLeave, span} from './leave.ts'
+import {recordOrder} from './staff.ts'
+
+/** Each with its lowest score. */
+const grades = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
+
+const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleString('en')
+
+/** With all others of its folder. */
+async function issue(office: Office, order: string) {
+  await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
+  await office.fill('hr', `${order}/issue`)
+  await office.program.jobs()
+}
+
+async function* increase(office: Office, dice: Dice, from: Day, appraised: Scores | null): Steps {
+  const {model} = office
+  const scores = appraised ?? drawScores(office, dice, from)
+  const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-officials`})
+  model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
+  model.pagesOfPost.push({post: 'hr', href: round}, {post: 'governor', href: round})
+  if (!appraised) for (const {clerk, file} of scoreTables(scores)) await office.post(clerk, `${round}/scores`, {}, file)
+  yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
+  await office.fill('hr', `${round}/changes`)
+  await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+  // low enough for the budget, even if everybody in a pool has the upper base and the best grade
+  const best = dice.between(180, 230)
+  const rates = Object.entries(grades).map(([grade, minScore], at) => ({grade, minScore, rate: best - 27 * at}))
+  const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-วิชาการ-${grade}`, String(rate / 100)]))
+  for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
+  await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})
+  await office.fill('hr', `${round}/orders`, {cites: 'กฎ ก.พ.'})
+  const {orders} = await office.read('hr', round)
+  await issue(office, orders[0].href)
+  for (const [person, score] of scores) person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
+  const unnamed = new Set(scores.keys())
+  for (const {href} of orders as Link[]) {
+    const text = await office.text('hr', `${href}/print`)
+    const named = [...unnamed].filter(({name}) => text.includes(plainText(name)))
+    for (const person of named) unnamed.delete(person)
+    const says = [model.holder('governor').name, ...named.map((person) => bahtOn(person, from))]
+    await office.file('hr', `${href}/print`, says, scores.keys())
+  }
+  assert.deepEqual([...unnamed].map(({name}) => name), [], 'they are in no order of the round')
+  model.matters.delete(round)
+  office.note('salary round')
+}
+
+
+/** Whether there is anything to amend is the program's to say; the salaries are compared all the same. */
+async function amend(office: Office, person: Person, from: Day) {
+  await office.program.jobs()
+  const {canDraft, form} = await office.read('hr', amendments)
+  if (!canDraft) return
+  const order = await office.fill('hr', amendments, {people: optionsOf(form.fields.people)})
+  await issue(office, order)
+  await office.file('hr', `${order}/print`, [person.name, bahtOn(person, from)])
+  office.note('amending order')
+}
+
+async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
+  yield workDayAfter(office.today, dice.between(1, 4))
+  if (dice.chance(0.4)) {
+    const person = office.model.holder('senior')
+    await recordLeave(office, person, {kind: 'sick', ...span(addMonths(from, -4), dice.between(19, 24))})
+    office.note('late sick leave')
+    return amend(office, person, from)
+  }
+  const person = office.model.holder(dice.pick(['accountant', 'engineer']))
+  const day = addMonths(from, -2)
+  const step = {from: day, baht: salaryOn(person, day) + 10 * dice.between(30, 90)}
+  const order = await recordOrder(office, person, 'salary', day, {toSalary: String(step.baht)})
+  person.pay.push(step)
+  office.note('late salary order')
+  await amend(office, person, from)
+  if (!dice.chance(0.5)) return
+  yield workDayAfter(office.today, 2)
+  const {id} = await office.db.selectFrom('personnelOrderLine').select('id').where('orderId', '=', idIn(order)).executeTakeFirstOrThrow()
+  step.baht -= 100
+  await office.fill('officer', `${order}/correction/lines/${id}/change`, {toSalary: String(step.baht), reason: 'พิมพ์ผิด'})
+  office.note('corrected order')
+  await amend(office, person, from)
+}
+
+/** @param date of the increase */
+export const round = (date: '10-01' | '04-01'): Story =>
+  async function* (office, dice, year) {
+    const from = dayIn(year, date)
+    const duty = office.model.owe(duties.increase(from))
+    // that half-year was appraised before the office had the program
+    const isFirst = from === dayIn(firstYear, '10-01')
+    if (isFirst) yield workDayAfter(from, 2)
+    yield* increase(office, dice, from, isFirst ? null : yield* appraise(office, dice, from))
+    duty.doneOn = office.today
+    if (!isFirst && dice.chance(0.6)) yield* latePaper(office, dice, from)
+  }

@@ -1,0 +1,84 @@
+// Files, accounts, roles and orders from paper, as several stories need them.
+import assert from 'node:assert/strict'
+import {accountIdOf} from '#services/accounts'
+import {salaryOn} from '../model/law.ts'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {recordedPaper} from '../../support/personnel/hr-desk.ts'
+import {filledForm} from '../../support/personnel/official-form.ts'
+import type {Dice} from '../dice.ts'
+import {addMonths, type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {type Person, type Post, posts} from '../model/records.ts'
+import type {Fields, Office} from '../office.ts'
+
+const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
+const surnames = 'แก้วใส ทองแท้ บุญมาก ศรีสุข วงศ์งาม พรหมมา จันทร์เพ็ญ อินทร์แปลง สายชล ภูผา นาคทอง'.split(' ')
+
+/** Shortly below the split of the level's bases, so that the rounds carry people across it. */
+const salaries: Record<string, number> = {ปฏิบัติการ: 19_500, ชำนาญการ: 27_800, ชำนาญการพิเศษ: 38_500}
+const nearCeiling = 66_500
+
+export function newPerson({model}: Office, dice: Dice, post: Post): Person {
+  const at = model.people.length
+  const baht = (post === 'senior' ? nearCeiling : (salaries[posts[post].level] ?? 57_000)) + 10 * dice.between(0, 200)
+  const enteredOn = `${posts[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
+  const name = `${firstNames[at % firstNames.length]} ${surnames[at % surnames.length]}`
+  const person = {post, name, officialId: '', accountId: '', enteredOn, stays: [], pay: [{from: enteredOn, baht}], leaves: [], vacationBrought: new Map()}
+  model.people.push(person)
+  return person
+}
+
+/** Nobody keeps his own file. */
+export const clerkFor = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
+
+export async function addFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
+  const {unit, title, type, level} = posts[person.post]
+  const [firstName = '', surname = ''] = person.name.split(' ')
+  const form = filledForm(Number(office.nextNumber()), office.unitIds[unit], {
+    ...{firstName, surname, birthDate: '5/3/2523', enteredOn: typed(person.enteredOn)},
+    ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
+  })
+  person.officialId = idIn(await office.post(clerkFor(person), '/personnel/officials', {...form, ...fields}))
+}
+
+export async function addAccount(office: Office, person: Person): Promise<void> {
+  const accountName = `user${office.nextNumber()}`
+  const admin = await office.client('admin')
+  const {status, text} = await admin.postJson('/accounts', {accountName, name: `นาย${person.name}`, officialId: person.officialId})
+  assert.equal(status, 201, text)
+  person.accountId = (await accountIdOf(office.db, accountName)) ?? ''
+}
+
+export async function grantRole(office: Office, {post, accountId}: Person, from: Day): Promise<void> {
+  const {role, unit} = posts[post]
+  if (!role) return
+  const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
+  await office.post('admin', `/accounts/${accountId}/grants`, {role, unitId, fromDay: typed(from), reason: 'ตามคำสั่ง'})
+}
+
+export async function confirmRoles(office: Office, second: Post): Promise<void> {
+  const grants = office.db.selectFrom('roleGrant').select(['id', 'version']).where('awaitsSecond', '=', 1)
+  for (const {id, version} of await grants.where('confirmedAt', 'is', null).where('revokedAt', 'is', null).execute())
+    await office.post(second, `/accounts/grants/${id}/confirmation`, {version: String(version)})
+}
+
+/** Records an order of his department, and puts it in force. @returns its address */
+export async function recordOrder(office: Office, person: Person, kind: string, from: Day, line: Fields = {}) {
+  const orderedOn = from < office.today ? from : office.today
+  const order = await office.post('officer', '/personnel/orders/recorded', {
+    ...recordedPaper,
+    ...{kind, subject: 'คำสั่งของต้นสังกัด', effectiveOn: typed(from), orderedOn: typed(orderedOn)},
+    ...{number: office.nextNumber(), numberYear: typed(orderedOn).slice(-4)},
+  })
+  await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
+  await office.post('officer', `${order}/enforcement`, {version: '1'})
+  await office.program.jobs()
+  return order
+}
+
+/** Types the days of vacation that he had left on the last 30 September. */
+export async function bringVacation(office: Office, person: Person, days: number): Promise<void> {
+  const year = fiscalYearOf(office.today)
+  const totals = `/personnel/leave/totals/${dayIn(year - 1, '04-01')}/officials/${person.officialId}`
+  await office.fill(clerkFor(person), totals, {vacationLeft: String(days)})
+  person.vacationBrought.set(year, days)
+}

@@ -1,0 +1,101 @@
+// People retire, move out, move in and come back: with a handover, without one, or by an order that comes late.
+import assert from 'node:assert/strict'
+import type {Dice} from '../dice.ts'
+import {addMonths, type Day, dayIn, typed} from '../model/days.ts'
+import {salaryOn} from '../model/law.ts'
+import {isHereOn, type Person, type Post, posts} from '../model/records.ts'
+import {type Fields, firstYear, type Office, optionsOf, plainText, type Steps, type Story, workDayAfter} from '../office.ts'
+import {addAccount, addFile, bringVacation, confirmRoles, grantRole, newPerson, recordOrder} from './staff.ts'
+
+const otherOffice = 'จังหวัดนครพนม'
+const overseers = ['governor', 'chiefAuditor', 'hr'] as const
+
+type Change = {leaver: Person; successor: Person; way: 'with a handover' | 'without a handover' | 'recorded late'}
+
+export const moveOut = (office: Office, leaver: Person, day: Day) => recordOrder(office, leaver, 'move-out', day, {otherOffice})
+
+export function vacate({model}: Office, leaver: Person, day: Day): void {
+  for (const stay of leaver.stays) stay.leftOn ??= day
+  model.holders.delete(leaver.post)
+}
+
+async function recordOrders(office: Office, {leaver, successor}: Change, day: Day) {
+  await (leaver.isRetired ? recordOrder(office, leaver, 'retire', day) : moveOut(office, leaver, day))
+  if (successor.officialId) office.note('return')
+  else {
+    await addFile(office, successor, {status: 'รับราชการที่อื่น'})
+    await addAccount(office, successor)
+  }
+  const baht = salaryOn(successor, day) + 500
+  const post = {toUnitId: office.unitIds[posts[successor.post].unit], toPositionNumber: office.nextNumber()}
+  await recordOrder(office, successor, 'move-in', day, {...post, otherOffice, toSalary: String(baht)})
+  successor.pay.push({from: day, baht})
+}
+
+/** HR proposes one successor for everything, and each keeper confirms his part. */
+async function handOver(office: Office, {leaver, successor}: Change, second: Post) {
+  const path = `/personnel/officials/${leaver.officialId}/handover`
+  for (const who of ['hr', 'admin', 'chiefAuditor', 'secretary'] as const) {
+    const page = await (await office.client(who)).getJson(path)
+    if (who !== 'hr' && (page.status === 404 || !page.json().hasChoices)) continue
+    const fields: Fields = {successor: successor.name}
+    for (const field of page.json().form.list) if (optionsOf(field).includes('pass')) fields[field.name] = 'pass'
+    await office.fill(who, path, fields)
+    await confirmRoles(office, second)
+  }
+  const paper = await office.text(leaver, `${path}/print`)
+  assert(paper.includes(plainText(successor.name)), 'the memorandum does not name the successor')
+}
+
+async function takeOffice(office: Office, {leaver, successor, way}: Change, day: Day) {
+  vacate(office, leaver, day)
+  successor.stays.push({from: day})
+  office.model.holders.set(successor.post, successor)
+  if (way !== 'with a handover') await grantRole(office, successor, day)
+  office.note(`${leaver.isRetired ? 'retirement' : 'transfer'} ${way}`)
+}
+
+async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): Steps {
+  const {model} = office
+  yield workDayAfter(addMonths(day, -1))
+  const second = overseers.find((post) => !leaving.includes(post)) ?? 'chief'
+  const changes = leaving.map((post): Change => {
+    const leaver = model.holder(post)
+    if (post === 'chief') leaver.isRetired = true
+    const former = model.gone.find((each) => each.post === post && !isHereOn(each, addMonths(day, -12)))
+    const successor = former && dice.chance(0.7) ? former : newPerson(office, dice, post)
+    const isLate = !leaver.isRetired && dice.chance(0.15)
+    return {leaver, successor, way: isLate ? 'recorded late' : dice.pick(['with a handover', 'without a handover'])}
+  })
+  async function arrive(some: Change[]) {
+    for (const change of some) await takeOffice(office, change, day)
+    await confirmRoles(office, second)
+    for (const {successor} of some) {
+      await bringVacation(office, successor, dice.between(0, 24))
+      if (day.endsWith('10-01')) continue
+      // what he took elsewhere in this half-year
+      const totals = `/personnel/leave/totals/${addMonths(day, -4)}/officials/${successor.officialId}`
+      await office.fill('officer', totals, noLeave)
+    }
+    await office.program.jobs()
+  }
+  const late = changes.filter(({way}) => way === 'recorded late')
+  const timely = changes.filter((change) => !late.includes(change))
+  for (const change of timely) await recordOrders(office, change, day)
+  yield workDayAfter(office.today)
+  for (const change of timely) if (change.way === 'with a handover') await handOver(office, change, second)
+  yield day
+  await arrive(timely)
+  yield workDayAfter(day)
+  for (const change of late) await recordOrders(office, change, day)
+  await arrive(late)
+}
+
+const noLeave = {leaveDays: '0', leaveTimes: '0', lateTimes: '0', unexcusedDays: '0', daysAway: '0', vacationDays: '0'}
+
+export const transfers: Story = async function* (office, dice, year) {
+  const others = ['auditor', 'secretary', 'treasuryHead'] as const
+  if (dice.chance(0.4)) yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayIn(year, '02-01'))
+  const leaving: Post[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
+  yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayIn(year + 1, '10-01'))
+}
