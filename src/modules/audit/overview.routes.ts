@@ -1,7 +1,7 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {certain, deadlines} from '#modules/compliance'
-import {type Day, daysBetween, fiscalYearStart, formatDay} from '#thai'
+import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, type PageReader, type Routes, readerOf, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {auditYearOf, auditYears} from './audit-year.store.ts'
