@@ -76,8 +76,10 @@ export class Installation {
     await runJobs(this.deps)
   }
 
-  async night(): Promise<void> {
+  /** The forecast takes longer than all other jobs together, and only the monthly checks read it. */
+  async night({withForecast = true} = {}): Promise<void> {
     await planNightNow(this.deps)
+    if (!withForecast) await this.deps.db.deleteFrom('job').where('kind', '=', 'compliance.forecast').execute()
     await this.jobs()
   }
 }

@@ -65,7 +65,7 @@ export class Office {
     this.today = day
     this.#cookies.clear()
     setClock(day, '01:00')
-    await this.program.night()
+    await this.program.night({withForecast: day.endsWith('-01')})
     this.note('night')
     setClock(day, '09:00')
   }

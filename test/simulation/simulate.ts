@@ -91,7 +91,7 @@ export async function simulate(options: Options) {
   const lastDay = failures.length > 0 ? '' : dayIn(firstYear + options.years, '12-01')
   for (let day = firstDay; day <= lastDay && (options.keepsGoing || failures.length === 0); day = addDays(day, 1)) {
     const due = turns.filter((turn) => turn.day === day)
-    const isChecked = day.endsWith('-01') && day > firstDay
+    const isChecked = day.endsWith('-01')
     if (due.length === 0 && !isChecked && !options.everyNight) continue
     if (day > firstDay) await attempt('night', () => office.wake(day))
     for (const turn of due) await attempt(turn.name, () => takeTurn(turn, day))

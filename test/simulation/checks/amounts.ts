@@ -39,7 +39,7 @@ async function money(office: Office, compare: Compare<'sums owed'>) {
 async function deadlines(office: Office, compare: Compare<'deadlines'>) {
   const near = office.model.duties.filter(({doneOn, dueOn}) => !doneOn && dueOn <= addDays(office.today, 60))
   for (const {rule, dueOn} of near) {
-    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map((it) => it.dueOn)
+    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map((it) => it.dueOn ?? it.nextOn)
     compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
   }
 }

@@ -13,7 +13,7 @@ export type Check<What extends string = string> = {
 
 export const defineCheck = <What extends string>(check: Check<What>): Check => check
 
-export type Result = {id: string; outcome: string; dueOn: string | null; sentence: string; rule: {id: string}; record: {id: string; label: string}}
+export type Result = {id: string; outcome: string; dueOn: string | null; nextOn: string | null; sentence: string; rule: {id: string}; record: {id: string; label: string}}
 
 /** No one reader knows of all: HR has those of cases and salaries, the chief auditor those of audits. */
 export const readerOf = (rule: string) => (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')

@@ -1,5 +1,5 @@
 // Neglected duties were forecast and are breaches, the others are not; the trail verifies; nothing failed.
-import {sealTrail, verifyTrail} from '#services/seals'
+import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {isBreached} from '../model/law.ts'
 import type {Office} from '../office.ts'
@@ -8,7 +8,10 @@ import {type Compare, defineCheck, type Result, readerOf} from './check.ts'
 const readers = ['hr', 'chiefAuditor'] as const
 
 /** Duties that no story does. A breach of any rule that is neither here nor in the model is a fault. */
-const neverDone: string[] = []
+const neverDone = [
+'anti-corruption/disclosure-items-published','anti-corruption/gift-policy-yearly','anti-corruption/post-change-notified','civil-service/ethics-report-in-october',
+// one of three audits is always left
+'comptroller-general/annual-plan-carried-out','comptroller-general/charter-reviewed-yearly','comptroller-general/code-of-ethics-acknowledged','comptroller-general/internal-control-report-in-90-days','comptroller-general/risk-plan-yearly','internal-auditors/assessment-results-reported','internal-auditors/independence-confirmed-yearly','internal-auditors/internal-assessment-yearly','public-sector-development/pmqa-submitted']
 
 async function forecasts(office: Office, compare: Compare<'forecasts'>) {
   const {today, model} = office
@@ -45,14 +48,14 @@ export const duties = defineCheck({
   name: '6 duties',
   compares: ['forecasts', 'rules', 'other breaches', 'trails', 'logs'],
   begin(office, compare) {
-    let lastSeal: Awaited<ReturnType<typeof sealTrail>> | undefined
+    let lastSeal: ReturnType<typeof readSeal> = null
     return async () => {
       const {deps, errors} = office.program
       await forecasts(office, compare)
       await breaches(office, compare)
       const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
       compare('trails', 'against last month’s seal', {ok, problems}, {ok: true, problems: []})
-      lastSeal = await sealTrail(deps)
+      lastSeal = readSeal(sealText(await sealTrail(deps)))
       const failedJobs = await deps.db.selectFrom('job').select(['kind', 'error']).where('state', '=', 'failed').execute()
       compare('logs', 'errors, answers of 5xx and failed jobs', [...errors.splice(0), ...failedJobs], [])
     }

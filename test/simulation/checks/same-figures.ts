@@ -6,7 +6,7 @@ import {firstDay, type Office} from '../office.ts'
 import {defineCheck} from './check.ts'
 
 async function knownOn(office: Office, day: Day): Promise<string> {
-  const {tallies} = await office.read('chiefAuditor', `/compliance/look-back?day=${day}&view=known-then`)
+  const {tallies} = await office.read('governor', `/compliance/look-back?day=${day}&view=known-then`)
   return tallies[0].counts.map(({count}: {count: number}) => count).join(' ')
 }
 
@@ -28,7 +28,7 @@ export const sameFigures = defineCheck({
       for (const [agreement, {year, score}] of model.scores) {
         if (year < fiscalYearOf(today) - 1) continue
         for (const path of [`${agreement}/reports/12`, `/agreements/dashboard?year=${year}`])
-          compare('scores', `${path} shows ${score}`, (await office.text('governor', path)).includes(score.toFixed(4)), true)
+          compare('scores', `${path} shows ${score}`, (await office.text('governor', path)).includes(score.toFixed(2)), true)
       }
       // each past day comes round every third month, the latest in every month
       for (const [age, [day, known]] of [...pastDays].reverse().entries())

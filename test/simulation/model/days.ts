@@ -28,7 +28,7 @@ export function typed(day: Day): string {
 const thaiDate = new Intl.DateTimeFormat('th-TH', {dateStyle: 'long', timeZone: 'UTC'})
 
 /** As a paper prints it. */
-export const printed = (day: Day): string => thaiDate.format(Date.parse(day))
+export const printed = (day: Day): string => thaiDate.format(Date.parse(day)).replace(/\d{4}/, 'พ.ศ. $&')
 
 const everyYear = '01-01 04-06 04-13 04-14 04-15 05-04 06-03 07-28 08-12 10-13 10-23 12-05 12-10 12-31'
 const movable: Record<number, string> = {

@@ -55,6 +55,8 @@ export type Person = {
 export const isHereOn = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !(leftOn && leftOn <= day))
 
+export const isHereSince = ({stays}: Person, day: Day): boolean => stays.some(({from, leftOn}) => from <= day && !leftOn)
+
 export type Paper = {
   href: string
   reader: Post
@@ -74,6 +76,7 @@ export class Model {
   people: Person[] = []
   holders = new Map<Post, Person>()
   isMerged = false
+  auditsBegun = new Set<string>()
   papers: Paper[] = []
   /** By address. */
   matters = new Map<string, Matter>()
@@ -99,6 +102,11 @@ export class Model {
   successorOf = (agency: Agency): Agency => (this.isMerged ? 'treasury' : agency)
 
   headOf = (agency: Agency): Post => `${this.successorOf(agency)}Head`
+
+  /** For a duty that leaves no result behind. */
+  release(duty: Duty | undefined): void {
+    this.duties = this.duties.filter((each) => each !== duty)
+  }
 
   owe(duty: Duty): Duty {
     this.duties.push(duty)

@@ -41,21 +41,24 @@ async function report(office: Office, dice: Dice, agency: Agency, path: string):
   await office.fill(sender, `${path}/edit`, {achievements: 'เป็นไปตามแผน'})
   const {version} = (await office.read(sender, `${path}/edit`)).form
   await office.post(sender, `${path}/sending`, {version: String(version)})
-  return (40 * (1 + (percent - 70) / 5) + 35.5 * (6 - days) + 24.5 * 5) / 100
+  return Math.round((40 * (percent - 65)) / 5 + 35.5 * (6 - days) + 24.5 * 5) / 100
 }
 
 export const agreements: Story = async function* (office, dice, year) {
   const {model} = office
   const duty = model.owe(duties.agreement(year))
-  yield dice.pick([dayIn(year - 1, '09-20'), dayIn(year, '10-10')])
+  yield dayIn(year - 1, '09-20')
   const paths = await draft(office, year)
+  const signings = new Map([...paths.values()].map((path) => [path, model.owe(duties.signing(year))]))
   for (const path of paths.values()) model.matters.set(path, {title: String(year), list: '/agreements', owners: () => ['hr']})
-  yield dayIn(year, dice.chance(0.25) ? '11-10' : '10-20')
+  yield dayIn(year, dice.pick(['10-01', '10-20', '10-20', '11-10']))
+  for (const signing of signings.values()) signing.doneOn = office.today
   for (const [agency, path] of paths)
     if (model.successorOf(agency) === agency) await sign(office, agency, path)
     else {
       await office.fill('hr', `${path}/cancellation`, {reason: 'ยุบรวมหน่วยงานแล้ว'})
       model.matters.delete(path)
+      model.release(signings.get(path))
       paths.delete(agency)
     }
   duty.doneOn = office.today

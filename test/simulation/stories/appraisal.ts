@@ -29,7 +29,7 @@ async function announce(office: Office, startsOn: Day): Promise<string> {
   if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
   const round = (await office.read('hr', `/appraisal?year=${fiscalYear}`)).items[isFirst ? 0 : 1].href
   await office.sign('governor', await office.propose('hr', round))
-  await office.fill('hr', `${round}/announcement`, {announcedOn: office.typedToday})
+  await office.fill('hr', `${round}/announcement`, {announcedOn: office.typedToday, announcementNumber: `${office.nextNumber()}/${office.typedToday.slice(-4)}`})
   await office.file('hr', `${round}/print`, [fiscalYear, office.model.holder('governor').name])
   await office.post('hr', `${round}/forms`)
   await office.program.jobs()
@@ -75,7 +75,7 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   }
   const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(Boolean)
   await office.fill('hr', `${round}/screening`, {committeeId})
-  await office.fill('hr', `${round}/results`)
+  await office.post('hr', `${round}/results`)
   await office.program.jobs()
   duty.doneOn = office.today
   for (const href of [round, form, ofOfficer]) model.matters.delete(href)

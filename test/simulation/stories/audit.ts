@@ -9,9 +9,9 @@ import {written} from '../../support/audit/working-papers.ts'
 import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, dayIn, typed} from '../model/days.ts'
 import {duties} from '../model/law.ts'
-import type {Agency, Person} from '../model/records.ts'
+import {type Agency, isHereSince, type Person} from '../model/records.ts'
 import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
-import {topics} from './plan.ts'
+import {idleAudits, topics} from './plan.ts'
 
 type Audit = {path: string; title: string; agency: Agency; team: Set<Person>}
 type Finding = {id: string; baht: number; dueOn: Day}
@@ -25,13 +25,16 @@ async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
 
 /** Adds today's auditors, unless a handover has. Nobody takes out those who left. */
 async function staff(office: Office, {path, team}: Audit) {
-  for (const [post, role] of [['chiefAuditor', 'lead'], ['auditor', 'member']] as const) {
+  for (const post of ['chiefAuditor', 'auditor'] as const) {
     const person = office.model.holder(post)
     if (team.has(person)) continue
     team.add(person)
     const {officialId} = person
-    const members = office.db.selectFrom('engagementMember').select('id').where('engagementId', '=', idIn(path))
-    if (await members.where('officialId', '=', officialId).executeTakeFirst()) continue
+    const members = office.db.selectFrom('engagementMember').select(['officialId', 'role', 'fromDay']).where('engagementId', '=', idIn(path))
+    const rows = await members.where('toDay', 'is', null).execute()
+    const present = rows.filter((row) => office.model.people.some((each) => each.officialId === row.officialId && isHereSince(each, row.fromDay)))
+    if (present.some((member) => member.officialId === officialId)) continue
+    const role = present.some((member) => member.role === 'lead') ? 'member' : 'lead'
     await office.fill('chiefAuditor', `${path}/team/members/new`, {officialId, role, fromDay: office.typedToday})
   }
 }
@@ -91,11 +94,13 @@ async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}
   duty.doneOn = office.today
 }
 
-async function submitReport(office: Office, {path}: Audit): Promise<string> {
+async function submitReport(office: Office, {path, agency}: Audit): Promise<string> {
   const page = await office.read('auditor', path)
   for (const {conclude} of page.objectives) await office.fill('auditor', conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   await office.fill('auditor', page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   await office.fill('auditor', `${path}/report/edit`, {summary: 'พบการเบิกเกินสิทธิ', rating: 'ควรปรับปรุง'})
+  const agencyId = office.unitIds[office.model.successorOf(agency)]
+  await office.fill('auditor', `${path}/report/orders/new`, {agencyId, what: 'ให้เรียกเงินคืน'})
   return office.propose('chiefAuditor', `${path}/report`)
 }
 
@@ -119,18 +124,18 @@ async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, retur
   office.model.debts.set(`/audit/findings/${id}`, baht - returned)
 }
 
-/** @param dates on one of which the first unopened audit of the plan is opened */
+/** @param dates on one of which the next audit of the plan is taken up */
 export const audit = (...dates: string[]): Story =>
   async function* (office, dice, year) {
     const {model} = office
     yield dayIn(year, dice.pick(dates))
-    const [next] = (await office.read('chiefAuditor', '/audit/engagements')).unopened
+    const [next] = await idleAudits(office)
     if (!next) return
-    const topic = topics.find(({title}) => JSON.stringify(next).includes(title))
+    const topic = topics.find(({title}) => next.title.includes(title))
     assert(topic, 'the plan has an item that nobody asked for')
-    const path = await office.post('chiefAuditor', next.open.action)
+    const path = `/audit/engagements/${next.id}`
     const audit: Audit = {...topic, path, team: new Set()}
-    model.matters.set(path, {title: topic.title, list: '/audit/engagements', owners: () => ['chiefAuditor', 'auditor']})
+    model.auditsBegun.add(next.id)
     model.pagesOfPost.push({post: 'auditor', href: path}, {post: 'chiefAuditor', href: path})
     await staff(office, audit)
     yield* wait(office, audit, dice.between(1, 4))
@@ -139,6 +144,7 @@ export const audit = (...dates: string[]): Story =>
     const finding = await examine(office, dice, audit)
     const report = model.owe(duties.report(office.today))
     const action = model.owe(duties.action(finding.dueOn))
+    const firstFollowUp = model.owe(duties.followUp(office.today))
     yield* hear(office, dice, audit, finding)
     yield* wait(office, audit, dice.pick([1, 2, 4, 5]))
     const request = await submitReport(office, audit)
@@ -148,8 +154,11 @@ export const audit = (...dates: string[]): Story =>
     await distribute(office, audit, finding)
     yield workDayAfter(office.today, 2)
     await repay(office, audit, finding, dice.between(500, 3000))
+    model.release(firstFollowUp)
+    const nextFollowUp = model.owe(duties.followUp(office.today))
     yield workDayAfter(office.today, dice.pick([3, 4, 16]))
     await repay(office, audit, finding, finding.baht)
+    model.release(nextFollowUp)
     action.doneOn = office.today
     await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {words: 'แก้ไขครบถ้วน'})
     await advance(office, audit)

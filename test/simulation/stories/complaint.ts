@@ -31,9 +31,11 @@ export const complaint: Story = async function* (office, dice, year) {
   yield workDayAfter(office.today)
   await take(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
   await take(office, docket, 'screened', ours)
-  yield dayIn(year + 1, '11-10')
+  const factFinding = model.owe(duties.factFinding(office.today))
+  yield workDayAfter(office.today, dice.pick([4, 8]))
   await take(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
   await take(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
+  factFinding.doneOn = office.today
   model.matters.delete(docket)
   office.note('closed case')
 }

@@ -49,6 +49,7 @@ export async function found(office: Office, dice: Dice): Promise<void> {
     await office.post('admin', `/accounts/${person.accountId}/person`, {officialId: person.officialId})
   }
   await office.fill('hr', `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน ก.พ.'})
+  await office.program.night()
   const file = `/personnel/officials/${model.holder('accountant').officialId}`
   for (const post of ['hr', 'governor', 'chief', 'treasuryHead'] as const) model.pagesOfPost.push({post, href: file})
 }

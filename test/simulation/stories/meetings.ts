@@ -48,7 +48,8 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
   for (const paper of ['print', 'invitation']) await office.file('secretary', `${meeting}/${paper}`, [place])
   model.pagesOfPost.push({post: 'secretary', href: meeting}, {post: 'treasuryHead', href: meeting})
   yield day
-  for (const {id} of (await office.read('secretary', meeting)).members) await office.post('secretary', `${meeting}/arrivals`, {memberId: id})
+  for (const {answer} of (await office.read('secretary', meeting)).members)
+    if (answer) await office.post('secretary', `${meeting}/arrivals`, {memberId: answer.href.split('/').at(-2)})
   await office.post('secretary', `${meeting}/opening`)
   const {agenda} = await office.read('secretary', meeting)
   for (const {items} of agenda) for (const {href} of items) await resolve(office, href, href === item ? 'ให้สำรวจครุภัณฑ์' : 'รับรอง')

@@ -1,5 +1,6 @@
 // The audit unit's year. The first plan is typed; later ones are drafted, with what was left carried over or dropped.
-import {scan} from '../../support/audit/audit-paper.ts'
+import {isHereOn, posts} from '../model/records.ts'
+import assert from 'node:assert/strict'
 import {idIn, item} from '../../support/audit/audit-plans.ts'
 import {scores, thing} from '../../support/audit/auditables.ts'
 import {accepting} from '../../support/audit/schedule.ts'
@@ -31,16 +32,25 @@ async function typePlan(office: Office, year: string): Promise<string> {
   return plan
 }
 
+/** Opened by the schedule, and taken up by no story yet. */
+export async function idleAudits({db, model}: Office) {
+  const rows = await db.selectFrom('engagement').innerJoin('planItem', 'planItem.id', 'planItemId').select(['engagement.id', 'title', 'lineageId']).where('state', '=', 'planned').orderBy('engagement.id').execute()
+  return rows.filter(({id}) => !model.auditsBegun.has(id))
+}
+
 async function draftPlan(office: Office, dice: Dice, year: string): Promise<string> {
   const carryOver = `/audit/plans/carry-over?year=${year}`
   const fields: Fields = {reason: 'ผู้ตรวจสอบไม่พอ'}
-  for (const {open} of (await office.read('chiefAuditor', '/audit/engagements')).unopened) {
-    const outcome = dice.pick(['carried', 'dropped'])
-    fields[`outcome-${idIn(open.action)}`] = outcome
-    office.note(`unopened audit ${outcome}`)
+  const {form} = await office.read('chiefAuditor', carryOver)
+  for (const {id, lineageId} of await idleAudits(office)) {
+    const field = [id, lineageId].map((key) => `outcome-${key}`).find((name) => name in form.fields)
+    assert(field, `the unfinished audit ${id} is not offered`)
+    fields[field] = dice.pick(['carried', 'dropped'])
+    if (fields[field] === 'dropped') office.model.matters.delete(`/audit/engagements/${id}`)
+    office.note(`audit ${fields[field]}`)
   }
   await office.fill('chiefAuditor', carryOver, fields)
-  const plan = await office.fill('chiefAuditor', `/audit/plans/draft?year=${year}`, {reason: 'ความเสี่ยงไม่เปลี่ยน'})
+  const plan = await office.fill('chiefAuditor', `/audit/plans/draft?year=${year}`, {scoresReason: 'ความเสี่ยงไม่เปลี่ยน', omissionReason: 'ผู้ตรวจสอบไม่พอ'})
   await conclude(office, year)
   return plan
 }
@@ -56,11 +66,14 @@ export const plan: Story = async function* (office, dice, year) {
   yield dice.chance(0.3) ? dayIn(year, '10-10') : dayIn(year - 1, '09-20')
   await office.sign('governor', request)
   duty.doneOn = office.today
-  await office.file('chiefAuditor', `${path}/print`, [String(year), model.holder('governor').name], authors)
+  await office.file('chiefAuditor', `${path}/print`, [String(year), ...authors.slice(0, 1).map(({name}) => name)], authors)
+  await office.file('chiefAuditor', `${request}/print`, [model.holder('governor').name], authors)
   office.note('plan')
   yield dayIn(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
   await office.post('chiefAuditor', proposal, accepting(await office.read('chiefAuditor', proposal)))
+  for (const {id, title} of await idleAudits(office))
+    model.matters.set(`/audit/engagements/${id}`, {title, list: '/audit/engagements', owners: () => ['chiefAuditor', 'auditor']})
 }
 
 /** On the year before. */
@@ -70,9 +83,12 @@ export const annualReport: Story = async function* (office, dice, year) {
   yield dayIn(year, dice.chance(0.25) ? '01-10' : '11-20')
   const begun = (await office.items('chiefAuditor', '/audit/annual-reports')).find(({name}) => name.includes(String(year - 1)))
   const report = begun?.href ?? (await office.post('chiefAuditor', '/audit/annual-reports', {year: String(year - 1)}))
-  await office.fill('chiefAuditor', `${report}/edit`, {summary: 'ตรวจสอบได้ตามแผนเป็นส่วนใหญ่'})
+  const parts = Object.keys((await office.read('chiefAuditor', `${report}/edit`)).form.fields)
+  await office.fill('chiefAuditor', `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่พบข้อบกพร่องสำคัญ'])))
   await office.sign('governor', await office.propose('chiefAuditor', report), 'note')
   duty.doneOn = office.today
-  await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name])
+  // it lists the training of that year's auditors
+  const auditors = model.people.filter((person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')))
+  await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
   office.note('annual report')
 }

@@ -53,6 +53,8 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
     await office.file('hr', `${href}/print`, says, scores.keys())
   }
   assert.deepEqual([...unnamed].map(({name}) => name), [], 'they are in no order of the round')
+  for (const step of ['publication', 'letters', 'payer']) await office.fill('hr', `${round}/${step}`)
+  await office.file('hr', `${round}/publication/print`, [], scores.keys())
   model.matters.delete(round)
   office.note('salary round')
 }
@@ -66,6 +68,8 @@ async function amend(office: Office, person: Person, from: Day) {
   const order = await office.fill('hr', amendments, {people: optionsOf(form.fields.people)})
   await issue(office, order)
   await office.file('hr', `${order}/print`, [person.name, bahtOn(person, from)])
+  for (const {href} of await office.items('hr', roundsPath))
+    if (JSON.stringify((await office.read('hr', href)).next).includes(`${href}/letters`)) await office.fill('hr', `${href}/letters`)
   office.note('amending order')
 }
 
