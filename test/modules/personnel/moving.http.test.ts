@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {postsHeldOn} from '#modules/personnel'
 import {readOfficialStatus} from '#modules/personnel/official/official-status.ts'
-import {runJobs} from '#services/jobs'
+import {planJob, runJobs} from '#services/jobs'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {leaveIn} from '../../support/personnel/leave.ts'
 import {correct, officialIn} from '../../support/personnel/official-form.ts'
@@ -159,4 +159,21 @@ test('a workbook that says โอนออก of somebody who had left keeps the
     null,
     null,
   ])
+})
+
+test('a role given for the day of a move in outlasts the nights before it, and an earlier one does not', async (t) => {
+  const {deps, inForce, post, official, treasury, as} = await desk(t)
+  await inForce(out, {otherOffice})
+  await inForce({...back, effectiveOn: '1/2/2570'}, post)
+  const {accountId} = await person(deps, {officialId: official.id})
+  const admin = await as({roles: ['administrator'], unitId: null})
+  for (const [role, fromDay] of Object.entries({'unit-head': '1/2/2570', 'agency-hr-clerk': '31/1/2570'}))
+    t.is(
+      (await admin.post(`/accounts/${accountId}/grants`, {role, unitId: treasury, fromDay, reason: 'ย้ายมา'})).status,
+      303,
+    )
+  await planJob(deps.db, {kind: 'personnel.take-effect'})
+  await runJobs(deps)
+  const grants = deps.db.selectFrom('roleGrant').select('role').where('accountId', '=', accountId)
+  t.deepEqual(await grants.where('revokedAt', 'is', null).execute(), [{role: 'unit-head'}])
 })

@@ -3,7 +3,7 @@
 import {historyOf, type Reader, type Recorded, readInBatches, type Tx} from '#core'
 import {endSessionsOf, endWithDuty, invalidateAbility} from '#services/accounts'
 import {endOfOfficials} from '#services/mandates'
-import {timelines} from '../../departure/departure.store.ts'
+import {comingLines, timelines} from '../../departure/departure.store.ts'
 import {movingDays, withoutDutySince} from '../../departure/departure.ts'
 import {withoutDuty} from '../official-status.ts'
 import {orderTypist} from '../overseer.actions.ts'
@@ -36,8 +36,10 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
   for (const {accountId, officialId, status, isElsewhere} of gone) {
     const reason = isElsewhere ? movedAway : status
     const on = withoutDutySince(timelineOf(officialId)) ?? tx.today
-    await endOfOfficials(tx, [officialId], on)
-    await endWithDuty(tx, accountId, {on, before: null, reason, ...causeIn(tx.db, officialId)})
+    // what he was given for the post to which an order brings him stays
+    const before = await orderedArrival(tx.db, officialId)
+    await endOfOfficials(tx, [officialId], on, before ?? undefined)
+    await endWithDuty(tx, accountId, {on, before, reason, ...causeIn(tx.db, officialId)})
     await endSessionsOf(tx.db, accountId)
   }
   for (const {accountId, officialId} of holders.filter(({status}) => !withoutDuty.includes(status))) {
@@ -47,6 +49,16 @@ export async function endDuties(tx: Tx, officialIds: readonly string[]): Promise
     await endWithDuty(tx, accountId, {on: before, before, reason: movedAway, ...causeIn(tx.db, officialId)})
   }
   await tx.flush()
+}
+
+async function orderedArrival(db: Reader, officialId: string): Promise<Day | null> {
+  const line = await comingLines(db)
+    .where('line.officialId', '=', officialId)
+    .where('line.action', 'in', ['move-in', 'instate'])
+    .where('head.heldUp', 'is', null)
+    .orderBy('head.effectiveOn')
+    .executeTakeFirst()
+  return line?.effectiveOn ?? null
 }
 
 /** The file, and who last changed it: by hand, or by an order that he entered. */
