@@ -15,7 +15,9 @@ import {
   treasury,
 } from '../../support/performance/appraisals.ts'
 import {departures, holder} from '../../support/personnel/departures.ts'
+import {ordered} from '../../support/personnel/leaving.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
+import {typeOver} from '../../support/salary/salary.ts'
 import {sign} from '../../support/services/paper-office.ts'
 
 /** On 5 April 2570, after the end of the round. */
@@ -177,4 +179,16 @@ test('a submitted agreement is not concluded in the name of a head who left befo
   await retire()
   await sign(office, head, paper, {outcome: 'sign'})
   t.regex((await sign(office, governor, paper, {outcome: 'sign'})).text, /พ้นจากตำแหน่งก่อนวันที่ลงนาม/)
+})
+
+test('a head who moves in after the end of a round can be named to score it', async (t) => {
+  const {deps, hr, id, official, otherHead, form} = await endedRound(t)
+  const officialId = otherHead.id
+  await ordered(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, {officialId, otherOffice: 'นครพนม'})
+  const path = `${(await form(official)).share()}/assessor`
+  const assign = async () => (await typeOver(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
+  t.is(await assign(), 422)
+  const post = {officialId, toUnitId: id(culture), toPositionNumber: '55'}
+  await ordered(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
+  t.is(await assign(), 303)
 })

@@ -50,11 +50,11 @@ async function officialMeant(db: Reader, unitId: string, typed: string): Promise
   return only.id
 }
 
-/** @throws Refusal invalid at `assessor`: unknown, or out of service on that day */
-async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, day: string): Promise<string> {
+/** @throws Refusal invalid at `assessor`: unknown, or out of service on each of these days */
+async function servingAssessor(db: Reader, unitId: string, assessor: Assessor, ...days: string[]): Promise<string> {
   const id = typeof assessor === 'string' ? await officialMeant(db, unitId, assessor) : assessor.officialId
-  if ((await departedAmong(db, [id], day)).size > 0) throw invalidField('assessor', 'appraisal.problem.departed')
-  return id
+  for (const day of days) if ((await departedAmong(db, [id], day)).size === 0) return id
+  throw invalidField('assessor', 'appraisal.problem.departed')
 }
 
 /**
@@ -69,8 +69,14 @@ export async function assignAssessor(tx: Tx, {appraisalId, shareId}: Place, inpu
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  // whoever served to its end may have scored it on paper before he left
-  const officialId = await servingAssessor(tx.db, form.unitId, input.assessor, share.endsOn)
+  // whoever served to its end may have scored it on paper before he left, and whoever came since can score it now
+  const officialId = await servingAssessor(
+    tx.db,
+    form.unitId,
+    input.assessor,
+    share.endsOn,
+    tx.today > share.endsOn ? tx.today : share.endsOn,
+  )
   if (officialId === form.officialId) throw invalidField('assessor', 'appraisal.problem.himself')
   const isLast = all.at(-1)?.id === shareId
   if (isLast) await refuseCircle(tx.db, form.roundId, form.officialId, officialId)
