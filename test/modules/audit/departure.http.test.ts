@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
+import {checkAll} from '#modules/compliance'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {approvedItem, blocksOf} from '../../support/audit/engagements.ts'
@@ -177,4 +178,14 @@ test('a review note on the paper of somebody who has left waits for the rest of 
   t.notRegex(await textOf(third, '/'), /#note-/)
   await retires(deps, auditor, '2027-01-15')
   t.regex(await textOf(third, '/'), /#note-/)
+})
+
+test('the results about an auditor stay in past days when he has left the unit', async (t) => {
+  const {deps, chief, transfer} = await office(t)
+  await checkAll(deps, {full: true})
+  deps.clock.today = () => '2027-01-20'
+  const knownThen = async () => (await read(chief, '/compliance/look-back?day=2027-01-15')).tallies
+  const before = await knownThen()
+  await transfer('18/1/2570')
+  t.deepEqual(await knownThen(), before)
 })

@@ -81,11 +81,19 @@ export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promis
     .where(visible(ability, 'read', 'Auditor', 'official'))
     .executeTakeFirst()
 
-/** The ids of the auditors the reader may read, as a subquery. */
-export const visibleAuditorIds = (db: Reader, ability: Ability) =>
-  postedAuditors(db)
-    .select('official.id')
-    .where(visible(ability, 'read', 'Auditor', 'official'))
+/** As a subquery. Former auditors too, or their results would vanish from past days and years when they leave. */
+export function visibleAuditorIds(db: Reader, ability: Ability) {
+  const postings = db
+    .selectFrom('officialPosting')
+    .innerJoin('unit', 'unit.id', 'officialPosting.unitId')
+    .select(['officialPosting.officialId as id', 'officialPosting.unitId'])
+    .where('unit.kind', '=', 'audit-unit')
+    .where('officialPosting.supersededAt', 'is', null)
+  return db
+    .selectFrom(postings.as('auditor'))
+    .select('auditor.id')
+    .where(visible(ability, 'read', 'Auditor', 'auditor'))
+}
 
 /** For a check: the auditors with these ids, or the next ones after an id. */
 export async function auditorsToJudge(db: Reader, which: Batch): Promise<AuditorRow[]> {
