@@ -11,7 +11,8 @@ export const auditables = entity('auditable', {
   subject: 'Auditable',
   event: 'audit.auditable',
   name: 'name',
-  page: {label: 'audit.record.auditable', table: 'auditable', href: auditablePath},
+  // no `table`: rows that are copied or imported share one event of their unit
+  page: {label: 'audit.record.auditable', href: auditablePath},
   as: {name: 'auditableName', kind: 'auditableKind'},
   // these follow from others; the event of an opinion, or of a score carried on, tells its risk and reason
   unlogged: [
