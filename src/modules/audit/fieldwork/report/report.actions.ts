@@ -68,14 +68,17 @@ export async function putOrder(
   const {engagement, report} = await writtenDraft(tx, engagementId)
   const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
-  if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
+  const found = await findingsOf(tx.db, engagementId)
+  // a finding stays with its agency after a merger, and the successor answers for both finding and order
+  if (agency.closedOn !== null && !found.some(({agencyId}) => agencyId === agency.id))
+    throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
   const before = orderId === null ? null : await orders.locked(tx, orderId, null, {reportId})
   // rewording an overdue order must not force a new deadline
   const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
   if (input.byWhen !== null && input.byWhen < tx.today && !isKept) throw invalidField('byWhen', 'report.problem.past')
   const ticked = {...input, findingIds: findings.length > 0 ? JSON.stringify(findings) : null}
-  const about = (await findingsOf(tx.db, engagementId)).filter((finding) => isAbout(ticked, finding))
+  const about = found.filter((finding) => isAbout(ticked, finding))
   if (about.length < findings.length) throw invalidField('findings', 'report.problem.otherAgency')
   const order = {...input, findingIds: JSON.stringify(idsOf(about))}
   const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}

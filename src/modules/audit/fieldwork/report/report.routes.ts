@@ -100,9 +100,11 @@ export function reportRoutes(router: Routes, deps: Deps): void {
           throw conflict('report.problem.notWritten', {remedy: {label: 'report.one', href: reportPath(engagement.id)}})
       },
       fields: orderFields,
-      widgets: async ({id, order}, t, ctx) => ({
+      widgets: async ({id, order, agencyId}, t, ctx) => ({
         findings: await findingChoices(deps, id, t),
-        agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? null)},
+        agencyId: {
+          options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? agencyId),
+        },
       }),
       values: ({order, agencyId}) => order ?? {agencyId},
       suggest: ({id, report, order}) => (report && !order ? nextOrder(deps, id, report.id) : null),
