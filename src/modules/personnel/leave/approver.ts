@@ -54,10 +54,10 @@ export const officeOver = ({kind}: DirectoryUnit): Office =>
 export async function approverTitle(
   deps: LawDeps,
   db: Reader,
-  leave: {approver: Approver; unitId: string},
+  leave: {approver: Approver; unitId: string; decidedOn?: string | null},
   directory: Directory,
 ): Promise<string | null> {
   const unit = directory.get(approvingUnit(leave, directory) ?? '')
   if (!unit) return null
-  return postOf(officeOver(unit), await officeNames(deps, db, unit.id))
+  return postOf(officeOver(unit), await officeNames(deps, db, unit.id, leave.decidedOn))
 }

@@ -4,7 +4,7 @@ import type {Deps, Reader} from '#core'
 import {likelySigner, officeNames, penHolders, signatureLines} from '#services/approvals'
 import {type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {officeOver} from './approver.ts'
+import {approverTitle, officeOver} from './approver.ts'
 import {isRecorded, limitOf, taken, vacationOf} from './balance.ts'
 import {daysCounted, firstHalf, type Leave, withGaps} from './days.ts'
 import {type LawDeps, type LeaveLaw, leaveLaw} from './law.ts'
@@ -60,7 +60,10 @@ async function actingSigner(deps: FormDeps, person: Person, {approver, decidedOn
 
 async function contentOf(deps: FormDeps, person: Person, form: Form) {
   const law = await leaveLaw(deps, deps.db)
+  const unitId = unitAtDecision(person, form.decidedOn)
   return {
+    /** Missing in forms that earlier releases froze. */
+    addressee: await approverTitle(deps, deps.db, {...form, unitId}, await directoryOn(deps.db)),
     statistics: statisticsOf(person, form, law),
     acting: await actingSigner(deps, person, form),
     span: spanOnPaper(form, law.calendar),

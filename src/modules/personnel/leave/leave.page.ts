@@ -165,7 +165,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const asOf = row.decidedOn ?? today
   const names = (await nameEntriesOf(deps.db, [person.id])).get(person.id) ?? []
   const own = isIllness(row.kind) ? 'sick' : row.kind
-  const {statistics, acting, span, days} = await printedForm(deps, person, row)
+  const {addressee, statistics, acting, span, days} = await printedForm(deps, person, row)
   const {fresh, carried, last, rows} = statistics
   const over = directory.get(approvingUnit(row, directory) ?? '')
   const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, asOf))
@@ -179,7 +179,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     office: office?.name ?? '',
     askedOn: longDay(row.askedOn),
     kind,
-    to: approver,
+    to: addressee ?? approver,
     approverName: row.decidedByName ?? acting?.name ?? holder?.name ?? null,
     actingLines: acting?.lines ?? [],
     name: fullName(nameShown(names, {asOf, knownOn: null}, today, row)),

@@ -352,3 +352,16 @@ test('the checks judge leave that is not over', async (t) => {
     {subjectId: long, ruleId: 'prime-minister/sick-leave-certificate'},
   ])
 })
+
+test('a decided form keeps its addressee when the head’s post falls vacant', async (t) => {
+  const {deps, treasury, self, head} = await leaveOffice(t)
+  const director = await officialIn(deps, treasury, {
+    positionTitle: 'ผู้อำนวยการ',
+    positionType: 'อำนวยการ',
+    positionLevel: 'สูง',
+  })
+  const {location} = await self.post('/personnel/leave/new', {kind: 'vacation', from: '26/1/2570'})
+  t.is((await head.post(`${location}/decision`, {outcome: 'approve', version: '1'})).status, 303)
+  await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', director).execute()
+  t.regex((await self.getJson(`${location}/print`)).json().to, /^ผู้อำนวยการ/)
+})
