@@ -4,7 +4,7 @@ import {fiscalYearOf, formatNumber} from '#thai'
 import type {PageReader} from '#web'
 import {bars} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
-import {countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
+import {carriedInto, countByState, unopenedItems} from './fieldwork/engagement/engagement-list.store.ts'
 import {earlierAudits} from './fieldwork/engagement/still-open.ts'
 import {findingsCard} from './follow-up/finding/board/board.cards.ts'
 import {unitsInspected} from './follow-up/finding/board/board.store.ts'
@@ -20,12 +20,20 @@ export const overview: NonNullable<Module['overview']> = async ({db}, reader) =>
   ])
 }
 
-/** Counts what the year's list shows: its engagements, and the items of the plan that have not been opened. */
+/** Counts what the year's list shows: its own and carried engagements, and the items of the plan that have not been opened. */
 async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<Card> {
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
-  const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
+  const [own, carried, unopened] = await Promise.all([
+    countByState(db, ability, year),
+    carriedInto(db, unitId, year),
+    unopenedItems(db, unitId, year),
+  ])
+  // as in the annual report, one that was reported in its own year after all is not this year's work
+  const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
+  const reportedBefore = carried.length - continued.length
+  const counts = [...own, ...continued.map(({state}) => ({state, count: 1}))]
   const among = (...states: string[]) =>
     counts.reduce((sum, {state, count}) => (states.includes(state) ? sum + Number(count) : sum), 0)
   const reported = among('final-report', 'follow-up', 'closed')
@@ -36,6 +44,7 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
     {stage: 'underWay', count: underWay, shade: 'mid'},
     {stage: 'prepared', count: among('planned', 'notified', 'programme-approved'), shade: 'pale'},
     {stage: 'unopened', count: unopened.length, shade: 'hollow'},
+    ...(reportedBefore > 0 ? [{stage: 'reportedBefore', count: reportedBefore, shade: 'rest'} as const] : []),
     ...(cancelled > 0 ? [{stage: 'cancelled', count: cancelled, shade: 'rest'} as const] : []),
   ] as const
   const all = stages.reduce((sum, {count}) => sum + count, 0)

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newYearProgress} from '#modules/audit/planning/new-year/new-year.store.ts'
 import {planFacts} from '#modules/audit/planning/plan/annual-audit-plan-facts.store.ts'
+import {auditFigures} from '../../support/audit/audit-figures.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {approval, idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {audited, finding, past} from '../../support/audit/findings.ts'
@@ -242,4 +243,22 @@ test('a repeat audit shows the open findings, and marks one of the same agency a
   const amendment = /href="([^"]*amendment[^"]*)"/.exec(await textOf(chief, repeated))?.[1] ?? ''
   await submit(t, chief, amendment, {reason, repeatOf: 'อื่น'}, 422)
   t.regex(await textOf(chief, await submit(t, chief, amendment, {reason, repeatOf: ''})), /เป็นข้อตรวจพบซ้ำกับ/)
+})
+
+test('carried audits count in the new year’s list and overview as in its annual report', async (t) => {
+  const {deps, chief, governor, approve, reportRoads} = await yearEnding(t)
+  await approve(await submit(t, chief, carryOver, {reason}))
+  for (const [reportedOn, count] of [
+    ['2028-09-30', 0],
+    ['2028-10-02', 1],
+  ] as const) {
+    deps.clock.today = () => reportedOn
+    await reportRoads()
+    deps.clock.today = () => '2028-10-05'
+    t.like(await auditFigures(chief.client, governor.client, '2028-10-05'), {
+      audits: {overview: 3, list: 3, annualPage: 3},
+      auditsReported: {overview: count, annualPage: count},
+    })
+  }
+  t.regex((await read(chief, '/audit/engagements')).items[0].numbered, /2571/)
 })

@@ -12,7 +12,8 @@ import {
   textsQuery,
   visible,
 } from '#core'
-import {cacheFor} from '#lib'
+import {cacheFor, idsOf} from '#lib'
+import {fiscalYearStart} from '#thai'
 import {maxOpenItems} from '#web'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
@@ -40,6 +41,7 @@ const shown = {
   id: 'id',
   title: 'title',
   number: 'number',
+  fiscalYear: 'fiscal_year',
   kind: 'kind',
   state: 'state',
   agencyId: 'agency_id',
@@ -48,7 +50,10 @@ const shown = {
 } as const
 
 /** `step`: the latest step, with its day. */
-export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
+export type ListedEngagement = Pick<
+  EngagementTable,
+  'id' | 'title' | 'number' | 'fiscalYear' | 'kind' | 'state' | 'agencyId'
+> &
   ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
 /** `officialId`: a member of the present team. */
@@ -131,7 +136,7 @@ type Stretch = {before: string | null; limit: number}
 
 /**
  * The engagements of a year that the reader may read, the latest first, continued after a place. `units`: the audit
- * units the reader belongs to or oversees; `planning`: the unit whose unopened items are counted.
+ * units the reader belongs to or oversees; `planning`: the unit whose plan adds carried and unopened audits.
  */
 export async function listEngagements(
   db: Reader,
@@ -142,7 +147,9 @@ export async function listEngagements(
 ): Promise<(ListedEngagement & Beside)[]> {
   const reached = reachedBy(db, ability, units)
   const {condition, index} = reached
-  const conditions: Condition[] = [condition, ['fiscal_year = ?', year]]
+  const carried = planning ? idsOf(await carriedInto(db, planning, year)) : []
+  const ofYear = carried.length > 0 ? `(fiscal_year = ? or id in (${marks(carried)}))` : 'fiscal_year = ?'
+  const conditions: Condition[] = [condition, [ofYear, year, ...carried]]
   if (state !== undefined) conditions.push(['state = ?', state])
   if (officialId !== undefined) conditions.push([onTeam, officialId])
   if (before !== null) conditions.push(['id < ?', before])
@@ -156,13 +163,33 @@ export async function listEngagements(
     }
     return textsQuery<ListedEngagement & Beside>(
       db,
-      {columns, order: ['id'], numbers: ['number', 'unopened']},
+      {columns, order: ['id'], numbers: ['number', 'fiscalYear', 'unopened']},
       (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
     )
   })
   const bindings = conditions.flatMap(([, ...values]) => values)
   return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
 }
+
+/** Engagements of earlier years that stand in this year's plan in force. */
+export const carriedInto = (db: Reader, unitId: string, year: number) =>
+  db
+    .selectFrom('annualAuditPlan as plan')
+    .innerJoin('planEdition', 'planEdition.planId', 'plan.id')
+    .innerJoin('planItem', 'planItem.editionId', 'planEdition.id')
+    .innerJoin('engagement', (join) =>
+      join.on(({eb, ref}) =>
+        eb('engagement.planItemId', '=', ref('planItem.lineageId')).or('engagement.id', '=', ref('planItem.lineageId')),
+      ),
+    )
+    .select(['engagement.id', 'engagement.state', 'engagement.reportSubmittedOn'])
+    .where('plan.unitId', '=', unitId)
+    .where('plan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .where('planItem.carriedFromYear', 'is not', null)
+    .where('engagement.fiscalYear', '<', year)
+    .where((eb) => eb('engagement.cancelledOn', 'is', null).or('engagement.cancelledOn', '>=', fiscalYearStart(year)))
+    .execute()
 
 export const countByState = (db: Reader, ability: Ability, year: number) =>
   db

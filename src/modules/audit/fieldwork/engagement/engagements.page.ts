@@ -116,13 +116,13 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
   }
 }
 
-function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageData, {lang, t}: PageReader) {
+function itemsOf(rows: ListedEngagement[], {agencies}: EngagementsPageData, {lang, t}: PageReader) {
   const {badges, kinds, steps} = rowLabels(t)
   return rows.map((row) => ({
     id: row.id,
     href: engagementPath(row.id),
     title: row.title,
-    numbered: nameOf({number: row.number, fiscalYear: filter.year}, t),
+    numbered: nameOf(row, t),
     kind: kinds[row.kind],
     agency: agencies.get(row.agencyId)?.name ?? '',
     badge: badges[row.state],
