@@ -13,7 +13,7 @@ import {addMonths, type Day, typed} from './model/days.ts'
 import {Model, type Person, type Post, type Unit} from './model/records.ts'
 
 /** A post stands for whoever holds it today. */
-export type Who = Post | 'admin' | Person
+export type Who = Post | 'admin' | 'observer' | Person
 export type Fields = Record<string, string | string[]>
 export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
@@ -40,7 +40,8 @@ export class Office {
   program = new Installation()
   model = new Model()
   today = firstDay
-  adminId = ''
+  /** Of the two without a file. The observer has no part in anything, so what he may read never changes. */
+  accountIds = {admin: '', observer: ''}
   unitIds = {} as Record<Unit, string>
   /** The story or check that is at work. */
   story = ''
@@ -79,7 +80,10 @@ export class Office {
   /** Signs in without a password, whose hash would take longer than the day's work. */
   async client(who: Who): Promise<Client> {
     const {deps, nobody} = this.program
-    const id = who === 'admin' ? this.adminId : (typeof who === 'string' ? this.model.holder(who) : who).accountId
+    const id =
+      who === 'admin' || who === 'observer'
+        ? this.accountIds[who]
+        : (typeof who === 'string' ? this.model.holder(who) : who).accountId
     if (!this.#cookies.has(id)) {
       this.#cookies.set(id, (await clientOf(deps, nobody, id)).cookie)
       await this.db.updateTable('account').set({lastSignInAt: deps.clock.now()}).where('id', '=', id).execute()

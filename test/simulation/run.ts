@@ -3,7 +3,8 @@ import '../../src/lib/polyfills.ts'
 import {parseArgs} from 'node:util'
 import type {Outcome} from './simulate.ts'
 
-const usage = 'npm run simulate -- [--seed N | --seed FIRST-LAST] [--years 1..9] [--mariadb] [--every-night] [--keep-going] [--steps]'
+const usage =
+  'npm run simulate -- [--seed N | --seed FIRST-LAST] [--years 1..9] [--mariadb] [--every-night] [--keep-going] [--steps]'
 const maxSteps = 25
 
 const print = (line: string) => void process.stdout.write(`${line}\n`)
@@ -12,7 +13,14 @@ function readOptions() {
   const flag = {type: 'boolean', default: false} as const
   try {
     const {values} = parseArgs({
-      options: {seed: {type: 'string', default: '1'}, years: {type: 'string', default: '3'}, mariadb: flag, 'every-night': flag, 'keep-going': flag, steps: flag},
+      options: {
+        seed: {type: 'string', default: '1'},
+        years: {type: 'string', default: '3'},
+        mariadb: flag,
+        'every-night': flag,
+        'keep-going': flag,
+        steps: flag,
+      },
     })
     const [, first, last = first] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(values.seed) ?? []
     if (!(Number(first) <= Number(last))) throw new Error(`not a seed or a range of seeds: ${values.seed}`)
@@ -39,13 +47,18 @@ function stepsBehind({steps, failures: [failure]}: Outcome) {
 
 function report(seed: number, outcome: Outcome, seconds: number) {
   const {failures, events, checks, requests} = outcome
-  print(`seed ${seed} ${failures.length > 0 ? 'FAILED' : 'passed'}: ${requests} requests, ${seconds} s of processor time`)
+  print(
+    `seed ${seed} ${failures.length > 0 ? 'FAILED' : 'passed'}: ${requests} requests, ${seconds} s of processor time`,
+  )
   print(`  events: ${countsText(events)}`)
   for (const {name, counts} of checks) print(`  ${name}: ${countsText(counts)}`)
-  for (const {day, story, text} of options.steps ? outcome.steps : stepsBehind(outcome)) print(`    ${day} ${story}: ${text}`)
-  for (const [message, [first]] of Map.groupBy(failures, ({message}) => message)) print(`  ✘ seed ${seed}, ${first?.day}, ${first?.story}: ${message}`)
+  for (const {day, story, text} of options.steps ? outcome.steps : stepsBehind(outcome))
+    print(`    ${day} ${story}: ${text}`)
+  for (const [message, [first]] of Map.groupBy(failures, ({message}) => message))
+    print(`  ✘ seed ${seed}, ${first?.day}, ${first?.story}: ${message}`)
   const flags = (['mariadb', 'every-night'] as const).flatMap((name) => (options[name] ? ` --${name}` : [])).join('')
-  if (failures.length > 0) print(`  again, with all steps: npm run simulate -- --seed ${seed} --years ${options.years}${flags} --steps`)
+  if (failures.length > 0)
+    print(`  again, with all steps: npm run simulate -- --seed ${seed} --years ${options.years}${flags} --steps`)
 }
 
 const server = options.mariadb ? await (await import('../support/servers/mariadb.ts')).privateServer([], false) : null
@@ -56,7 +69,12 @@ try {
   const {simulate} = await import('./simulate.ts')
   for (let seed = options.first; seed <= options.last; seed++) {
     const before = process.cpuUsage()
-    const outcome = await simulate({seed, years: options.years, everyNight: options['every-night'], keepsGoing: options['keep-going']})
+    const outcome = await simulate({
+      seed,
+      years: options.years,
+      everyNight: options['every-night'],
+      keepsGoing: options['keep-going'],
+    })
     const {user, system} = process.cpuUsage(before)
     report(seed, outcome, Math.round((user + system) / 1e6))
     if (outcome.failures.length > 0) process.exitCode = 1

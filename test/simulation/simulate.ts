@@ -79,7 +79,8 @@ export async function simulate(options: Options) {
     const counts = new Map(compares.map((what) => [what, 0]))
     const run = begin(office, (what, where, found, expected) => {
       counts.set(what, (counts.get(what) ?? 0) + 1)
-      if (!isDeepStrictEqual(found, expected)) fail(`${what}: ${where}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`)
+      if (!isDeepStrictEqual(found, expected))
+        fail(`${what}: ${where}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`)
     })
     return {name, counts, run}
   })
@@ -88,8 +89,10 @@ export async function simulate(options: Options) {
   await office.program.start()
   await attempt('founding', () => found(office, diceFor(options.seed, 'founding')))
   const turns = firstTurns(office, options)
-  const lastDay = failures.length > 0 ? '' : dayIn(firstYear + options.years, '12-01')
-  for (let day = firstDay; day <= lastDay && (options.keepsGoing || failures.length === 0); day = addDays(day, 1)) {
+  // after a story has failed, the model no longer knows the office
+  const goesOn = () => failures.every(({story}) => options.keepsGoing && checks.some(({name}) => name === story))
+  const lastDay = dayIn(firstYear + options.years, '12-01')
+  for (let day = firstDay; day <= lastDay && goesOn(); day = addDays(day, 1)) {
     const due = turns.filter((turn) => turn.day === day)
     const isChecked = day.endsWith('-01')
     if (due.length === 0 && !isChecked && !options.everyNight) continue
@@ -104,7 +107,8 @@ export async function simulate(options: Options) {
     if (isBreached(duty, office.today)) office.note('neglected duty')
     else if (duty.doneOn) office.note('duty done in time')
   if (failures.length === 0)
-    for (const {name, counts} of monthly) for (const [what, count] of counts) if (count === 0) fail(`${name} compared no ${what}`)
+    for (const {name, counts} of monthly)
+      for (const [what, count] of counts) if (count === 0) fail(`${name} compared no ${what}`)
   return {failures, steps: office.steps, events: office.events, checks: monthly, requests: office.program.requests}
 }
 

@@ -17,7 +17,10 @@ async function salaries(office: Office, compare: Compare<'salaries'>) {
 async function leave(office: Office, compare: Compare<'leave figures'>) {
   const year = fiscalYearOf(office.today)
   if (year < firstYear) return
-  const rows = await office.items<{id: string; figures: Record<string, number | null>}>('hr', '/personnel/leave/officials')
+  const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
+    'hr',
+    '/personnel/leave/officials',
+  )
   for (const [post, person] of office.model.holders) {
     const figures = rows.find(({id}) => id === person.officialId)?.figures ?? {}
     // without a form of its kind, a running year says 'not recorded'
@@ -25,7 +28,8 @@ async function leave(office: Office, compare: Compare<'leave figures'>) {
       compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, leaveInYear(person, kind, year))
     compare('leave figures', `days carried by the ${post}`, figures.carried, vacationCarried(person, year))
     const booked = {...person, leaves: person.leaves.concat(person.leaveAsked ?? [])}
-    if (leaveInYear(booked, 'vacation', year) > 0) compare('leave figures', `days left to the ${post}`, figures.left, vacationLeft(booked, year))
+    if (leaveInYear(booked, 'vacation', year) > 0)
+      compare('leave figures', `days left to the ${post}`, figures.left, vacationLeft(booked, year))
   }
 }
 
@@ -39,7 +43,9 @@ async function money(office: Office, compare: Compare<'sums owed'>) {
 async function deadlines(office: Office, compare: Compare<'deadlines'>) {
   const near = office.model.duties.filter(({doneOn, dueOn}) => !doneOn && dueOn <= addDays(office.today, 60))
   for (const {rule, dueOn} of near) {
-    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map((it) => it.dueOn ?? it.nextOn)
+    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map(
+      (it) => it.dueOn ?? it.nextOn,
+    )
     compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
   }
 }

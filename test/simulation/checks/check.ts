@@ -1,7 +1,12 @@
 import type {Office} from '../office.ts'
 
 /** Counts a comparison under `what`, and reports a difference with `where`. */
-export type Compare<What extends string = string> = (what: What, where: string, found: unknown, expected: unknown) => void
+export type Compare<What extends string = string> = (
+  what: What,
+  where: string,
+  found: unknown,
+  expected: unknown,
+) => void
 
 export type Check<What extends string = string> = {
   name: string
@@ -13,7 +18,16 @@ export type Check<What extends string = string> = {
 
 export const defineCheck = <What extends string>(check: Check<What>): Check => check
 
-export type Result = {id: string; outcome: string; dueOn: string | null; nextOn: string | null; sentence: string; rule: {id: string}; record: {id: string; label: string}}
+export type Result = {
+  id: string
+  outcome: string
+  dueOn: string | null
+  nextOn: string | null
+  sentence: string
+  rule: {id: string}
+  record: {id: string; label: string}
+}
 
 /** No one reader knows of all: HR has those of cases and salaries, the chief auditor those of audits. */
-export const readerOf = (rule: string) => (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
+export const readerOf = (rule: string) =>
+  /^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr'

@@ -12,7 +12,11 @@ export const formerPosts = defineCheck({
     const tried = new Set<string>()
     let checked = 0
     return async () => {
-      const waiting = await office.db.selectFrom('decision').select(['id', 'version']).where('state', '=', 'open').execute()
+      const waiting = await office.db
+        .selectFrom('decision')
+        .select(['id', 'version'])
+        .where('state', '=', 'open')
+        .execute()
       for (const person of model.gone) {
         const {post, name, stays} = person
         const client = await office.client(person)
@@ -22,17 +26,34 @@ export const formerPosts = defineCheck({
           const key = `${name} ${stays.length} ${href}`
           const isCurrent = at === 0 || model.matters.has(href)
           if (tried.has(key) && !isCurrent) continue
-          compare('pages refused', `${href} to the former ${post}`, isRefusal((await client.getJson(href)).status), true)
+          compare(
+            'pages refused',
+            `${href} to the former ${post}`,
+            isRefusal((await client.getJson(href)).status),
+            true,
+          )
           if (!tried.has(key) && isCurrent && model.holders.has(post))
-            compare('pages of successors', `${href} to the ${post}`, (await (await office.client(post)).getJson(href)).status, 200)
+            compare(
+              'pages of successors',
+              `${href} to the ${post}`,
+              (await (await office.client(post)).getJson(href)).status,
+              200,
+            )
           tried.add(key)
         }
         const forms = [
           ...waiting.map(({id, version}) => ({path: `/decisions/${id}/signature`, outcome: 'approve', version})),
-          ...[...model.matters.keys()].filter((href) => href.startsWith('/personnel/leave/')).map((href) => ({path: `${href}/decision`, outcome: 'approve', version: 1})),
+          ...[...model.matters.keys()]
+            .filter((href) => href.startsWith('/personnel/leave/'))
+            .map((href) => ({path: `${href}/decision`, outcome: 'approve', version: 1})),
         ]
         for (const {path, ...fields} of forms)
-          compare('signatures refused', `${path} by the former ${post}`, isRefusal((await client.postJson(path, fields)).status), true)
+          compare(
+            'signatures refused',
+            `${path} by the former ${post}`,
+            isRefusal((await client.postJson(path, fields)).status),
+            true,
+          )
       }
       for (const {href, text, mustNotName} of model.papers.slice(checked))
         for (const {name, post} of mustNotName) {

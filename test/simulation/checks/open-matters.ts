@@ -21,7 +21,8 @@ export const openMatters = defineCheck({
       // a link is followed when it is new to its reader, and again in each new year
       if (office.today.endsWith('10-01')) followed.clear()
       const pages = new Map<string, Promise<string[]>>()
-      const links = (post: Post, path: string) => pages.getOrInsertComputed(`${post} ${path}`, () => linksOn(office, post, path))
+      const links = (post: Post, path: string) =>
+        pages.getOrInsertComputed(`${post} ${path}`, () => linksOn(office, post, path))
       for (const [post, {name}] of holders)
         for (const href of await links(post, '/')) {
           if (followed.has(name + href)) continue
@@ -33,7 +34,13 @@ export const openMatters = defineCheck({
           const linkOn = async (path: string) => (await links(post, path)).find((each) => each.startsWith(href))
           const link = (await linkOn('/')) ?? (await linkOn(list))
           compare('matters in sight', `${href} for ${post} at ${list}`, link !== undefined, true)
-          if (link) compare('matters opened', `${link} shows ${title}`, (await office.text(post, link)).includes(plainText(title)), true)
+          if (link)
+            compare(
+              'matters opened',
+              `${link} shows ${title}`,
+              (await office.text(post, link)).includes(plainText(title)),
+              true,
+            )
         }
     }
   },

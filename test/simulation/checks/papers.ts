@@ -22,7 +22,8 @@ export const papers = defineCheck({
       for (const {href, text, says} of papers.slice(checked))
         for (const words of says) compare('statements', `${href} says ${words}`, text.includes(plainText(words)), true)
       checked = papers.length
-      for (const {href, reader, text} of papers) compare('papers read again', href, ...difference(await office.text(reader, href), text))
+      for (const {href, reader, text} of papers)
+        compare('papers read again', href, ...difference(await office.text(reader, href), text))
       const rows = await office.db.selectFrom('issuedPaper').select(['id', 'kind', 'sheet', 'model']).execute()
       const now = new Map(rows.map(({id, kind, sheet, model}) => [`${kind} ${id}`, hash('sha1', sheet + model)]))
       for (const [paper, digest] of archive) compare('archived papers', paper, now.get(paper), digest)

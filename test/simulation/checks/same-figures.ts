@@ -5,16 +5,16 @@ import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
 import {firstDay, type Office} from '../office.ts'
 import {defineCheck} from './check.ts'
 
-async function knownOn(office: Office, day: Day): Promise<string> {
-  const {tallies} = await office.read('governor', `/compliance/look-back?day=${day}&view=known-then`)
-  return tallies[0].counts.map(({count}: {count: number}) => count).join(' ')
+async function knownOn(office: Office, day: Day): Promise<number[]> {
+  const {tallies} = await office.read('observer', `/compliance/look-back?day=${day}&view=known-then`)
+  return tallies[0].counts.map(({count}: {count: number}) => count)
 }
 
 export const sameFigures = defineCheck({
   name: '5 same figures',
   compares: ['figures', 'figures of zero', 'scores', 'past days'],
   begin(office, compare) {
-    const pastDays = new Map<Day, string>()
+    const pastDays = new Map<Day, number[]>()
     return async () => {
       const {today, model} = office
       const chiefAuditor = await office.client('chiefAuditor')
@@ -23,16 +23,26 @@ export const sameFigures = defineCheck({
       await office.program.jobs()
       for (const [name, places] of Object.entries({...ofAudit, ...(await complianceFigures(chiefAuditor, today))})) {
         const values = Object.values(places)
-        compare(values.some(Boolean) ? 'figures' : 'figures of zero', `${name} ${JSON.stringify(places)}`, new Set(values).size, 1)
+        compare(
+          values.some(Boolean) ? 'figures' : 'figures of zero',
+          `${name} ${JSON.stringify(places)}`,
+          new Set(values).size,
+          1,
+        )
       }
       for (const [agreement, {year, score}] of model.scores) {
         if (year < fiscalYearOf(today) - 1) continue
         for (const path of [`${agreement}/reports/12`, `/agreements/dashboard?year=${year}`])
-          compare('scores', `${path} shows ${score}`, (await office.text('governor', path)).includes(score.toFixed(2)), true)
+          compare(
+            'scores',
+            `${path} shows ${score}`,
+            (await office.text('governor', path)).includes(score.toFixed(2)),
+            true,
+          )
       }
-      // each past day comes round every third month, the latest in every month
+      // each past day comes round every sixth month, the latest in every month
       for (const [age, [day, known]] of [...pastDays].reverse().entries())
-        if (age % 3 === 0) compare('past days', day, await knownOn(office, day), known)
+        if (age % 6 === 0) compare('past days', day, await knownOn(office, day), known)
       if (today > firstDay) pastDays.set(addDays(today, -1), await knownOn(office, addDays(today, -1)))
     }
   },

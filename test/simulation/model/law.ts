@@ -59,7 +59,8 @@ export const duties = {
   annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayIn(year, '09-30'), 90)),
   increase: (from: Day) => duty('civil-service/pay-rise-ordered', addDays(from, 90)),
   appraisal: (endsOn: Day) => duty('civil-service/appraisal-round-held', addDays(endsOn, 60)),
-  agreement: (year: number) => duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
+  agreement: (year: number) =>
+    duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
   signing: (year: number) => duty('public-sector-development/agreement-complete', dayIn(year, '10-01')),
   factFinding: (takenUpOn: Day) => duty('civil-service/fact-finding-time', addDays(takenUpOn, 45)),
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),

@@ -11,7 +11,13 @@ export const units = {
 export type Unit = keyof typeof units
 export type Agency = 'treasury' | 'energy'
 
-const post = (role: string | null, unit: Unit, title: string, level = 'ชำนาญการ', type = 'วิชาการ') => ({role, unit, title, level, type})
+const post = (role: string | null, unit: Unit, title: string, level = 'ชำนาญการ', type = 'วิชาการ') => ({
+  role,
+  unit,
+  title,
+  level,
+  type,
+})
 
 export const posts = {
   hr: post('hr-head', 'office', 'นักทรัพยากรบุคคล', 'ชำนาญการพิเศษ'),
@@ -55,7 +61,8 @@ export type Person = {
 export const isHereOn = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !(leftOn && leftOn <= day))
 
-export const isHereSince = ({stays}: Person, day: Day): boolean => stays.some(({from, leftOn}) => from <= day && !leftOn)
+export const isHereSince = ({stays}: Person, day: Day): boolean =>
+  stays.some(({from, leftOn}) => from <= day && !leftOn)
 
 export type Paper = {
   href: string

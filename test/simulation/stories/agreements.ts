@@ -50,7 +50,8 @@ export const agreements: Story = async function* (office, dice, year) {
   yield dayIn(year - 1, '09-20')
   const paths = await draft(office, year)
   const signings = new Map([...paths.values()].map((path) => [path, model.owe(duties.signing(year))]))
-  for (const path of paths.values()) model.matters.set(path, {title: String(year), list: '/agreements', owners: () => ['hr']})
+  for (const path of paths.values())
+    model.matters.set(path, {title: String(year), list: '/agreements', owners: () => ['hr']})
   yield dayIn(year, dice.pick(['10-01', '10-20', '10-20', '11-10']))
   for (const signing of signings.values()) signing.doneOn = office.today
   for (const [agency, path] of paths)

@@ -23,13 +23,18 @@ export const scoreTables = (scores: Scores) =>
     file: tableFile(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
   }))
 
+const announcementNumber = (office: Office) => `${office.nextNumber()}/${office.typedToday.slice(-4)}`
+
 async function announce(office: Office, startsOn: Day): Promise<string> {
   const fiscalYear = String(fiscalYearOf(startsOn))
   const isFirst = startsOn.endsWith('10-01')
   if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
   const round = (await office.read('hr', `/appraisal?year=${fiscalYear}`)).items[isFirst ? 0 : 1].href
   await office.sign('governor', await office.propose('hr', round))
-  await office.fill('hr', `${round}/announcement`, {announcedOn: office.typedToday, announcementNumber: `${office.nextNumber()}/${office.typedToday.slice(-4)}`})
+  await office.fill('hr', `${round}/announcement`, {
+    announcedOn: office.typedToday,
+    announcementNumber: announcementNumber(office),
+  })
   await office.file('hr', `${round}/print`, [fiscalYear, office.model.holder('governor').name])
   await office.post('hr', `${round}/forms`)
   await office.program.jobs()
@@ -73,10 +78,13 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
     const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)
     await office.fill(clerk, preview, {doneOn: office.typedToday, signer: `นาย${model.holder('governor').name}`}, scan)
   }
-  const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(Boolean)
+  const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(
+    Boolean,
+  )
   await office.fill('hr', `${round}/screening`, {committeeId})
   await office.post('hr', `${round}/results`)
   await office.program.jobs()
+  await office.fill('hr', `${round}/honours`, {publishedOn: office.typedToday, number: announcementNumber(office)})
   duty.doneOn = office.today
   for (const href of [round, form, ofOfficer]) model.matters.delete(href)
   office.note('appraisal round')

@@ -13,7 +13,8 @@ import {type Agency, isHereSince, type Person} from '../model/records.ts'
 import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
 import {idleAudits, topics} from './plan.ts'
 
-type Audit = {path: string; title: string; agency: Agency; team: Set<Person>}
+/** `people`: who has had a part in it, and may therefore be named in its report. */
+type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
 type Finding = {id: string; baht: number; dueOn: Day}
 
 /** Takes the step that the engagement's page offers. */
@@ -24,15 +25,19 @@ async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
 }
 
 /** Adds today's auditors, unless a handover has. Nobody takes out those who left. */
-async function staff(office: Office, {path, team}: Audit) {
+async function staff(office: Office, {path, people}: Audit) {
   for (const post of ['chiefAuditor', 'auditor'] as const) {
     const person = office.model.holder(post)
-    if (team.has(person)) continue
-    team.add(person)
+    people.add(person)
     const {officialId} = person
-    const members = office.db.selectFrom('engagementMember').select(['officialId', 'role', 'fromDay']).where('engagementId', '=', idIn(path))
+    const members = office.db
+      .selectFrom('engagementMember')
+      .select(['officialId', 'role', 'fromDay'])
+      .where('engagementId', '=', idIn(path))
     const rows = await members.where('toDay', 'is', null).execute()
-    const present = rows.filter((row) => office.model.people.some((each) => each.officialId === row.officialId && isHereSince(each, row.fromDay)))
+    const present = rows.filter((row) =>
+      office.model.people.some((each) => each.officialId === row.officialId && isHereSince(each, row.fromDay)),
+    )
     if (present.some((member) => member.officialId === officialId)) continue
     const role = present.some((member) => member.role === 'lead') ? 'member' : 'lead'
     await office.fill('chiefAuditor', `${path}/team/members/new`, {officialId, role, fromDay: office.typedToday})
@@ -62,7 +67,11 @@ async function prepare(office: Office, audit: Audit) {
 async function examine(office: Office, dice: Dice, audit: Audit): Promise<Finding> {
   const {path} = audit
   const {items} = await office.read('auditor', `${path}/programme`)
-  const paper = await office.fill('auditor', `${path}/papers/new`, {...written, reference: 'A-1', procedureId: items[0].id})
+  const paper = await office.fill('auditor', `${path}/papers/new`, {
+    ...written,
+    reference: 'A-1',
+    procedureId: items[0].id,
+  })
   const version = async () => ({version: String((await office.read('auditor', paper)).version)})
   await office.post('auditor', `${paper}/signature`, await version())
   await office.post('chiefAuditor', `${paper}/review`, await version())
@@ -84,28 +93,32 @@ async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}
   const duty = model.owe(duties.response(office.today))
   const letter = office.nextLetter()
   await advance(office, audit, {letter, responseDueOn: typed(duty.dueOn)})
-  await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.team)
+  await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.people)
   model.debts.set(`/audit/findings/${id}`, baht)
   model.matters.set(`/audit/findings/${id}`, {title, list: '/audit/findings', owners: () => ['chiefAuditor']})
   model.matters.set(`/audits/findings/${id}`, {title, list: '/audits', owners: () => [model.headOf(agency)]})
   model.pagesOfPost.push({post: model.headOf(agency), href: `/audits/findings/${id}`})
   yield* wait(office, audit, dice.chance(0.25) ? 4 : 2)
-  await office.fill(model.headOf(agency), `/audits/findings/${id}/response`, answer({actionDueOn: typed(dueOn), confirm: 'yes'}))
+  await office.fill(
+    model.headOf(agency),
+    `/audits/findings/${id}/response`,
+    answer({actionDueOn: typed(dueOn), confirm: 'yes'}),
+  )
+  audit.people.add(model.holder(model.headOf(agency)))
   duty.doneOn = office.today
 }
 
-async function submitReport(office: Office, {path, agency}: Audit): Promise<string> {
+async function submitReport(office: Office, {path}: Audit): Promise<string> {
   const page = await office.read('auditor', path)
   for (const {conclude} of page.objectives) await office.fill('auditor', conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   await office.fill('auditor', page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
   await office.fill('auditor', `${path}/report/edit`, {summary: 'พบการเบิกเกินสิทธิ', rating: 'ควรปรับปรุง'})
-  const agencyId = office.unitIds[office.model.successorOf(agency)]
-  await office.fill('auditor', `${path}/report/orders/new`, {agencyId, what: 'ให้เรียกเงินคืน'})
+  await office.fill('auditor', `${path}/report/orders/new`, {what: 'ให้เรียกเงินคืน'})
   return office.propose('chiefAuditor', `${path}/report`)
 }
 
-async function distribute(office: Office, {path, title, team}: Audit, {baht}: Finding) {
-  await office.file('chiefAuditor', `${path}/report/print`, [title, baht.toLocaleString('en')], team)
+async function distribute(office: Office, {path, title, people}: Audit, {baht}: Finding) {
+  await office.file('chiefAuditor', `${path}/report/print`, [title, baht.toLocaleString('en')], people)
   const form = `${path}/distribution/report/new`
   const recipients = optionsOf((await office.read('auditor', form)).form.fields.recipients)
   const letter = office.nextLetter()
@@ -134,7 +147,7 @@ export const audit = (...dates: string[]): Story =>
     const topic = topics.find(({title}) => next.title.includes(title))
     assert(topic, 'the plan has an item that nobody asked for')
     const path = `/audit/engagements/${next.id}`
-    const audit: Audit = {...topic, path, team: new Set()}
+    const audit: Audit = {...topic, path, people: new Set()}
     model.auditsBegun.add(next.id)
     model.pagesOfPost.push({post: 'auditor', href: path}, {post: 'chiefAuditor', href: path})
     await staff(office, audit)
@@ -162,6 +175,7 @@ export const audit = (...dates: string[]): Story =>
     action.doneOn = office.today
     await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {words: 'แก้ไขครบถ้วน'})
     await advance(office, audit)
-    for (const href of [path, `/audit/findings/${finding.id}`, `/audits/findings/${finding.id}`]) model.matters.delete(href)
+    for (const href of [path, `/audit/findings/${finding.id}`, `/audits/findings/${finding.id}`])
+      model.matters.delete(href)
     office.note('closed audit')
   }

@@ -8,7 +8,11 @@ import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 /** Takes a step, and has it signed if it needs that. */
 async function take(office: Office, docket: string, kind: string, fields: Fields) {
   await office.fill('hr', `${docket}/steps/new/${kind}`, {onDay: office.typedToday, ...fields})
-  const step = await office.db.selectFrom('docketStep').select(['id', 'decisionId']).where('state', '=', 'proposed').executeTakeFirst()
+  const step = await office.db
+    .selectFrom('docketStep')
+    .select(['id', 'decisionId'])
+    .where('state', '=', 'proposed')
+    .executeTakeFirst()
   if (!step) return
   await office.sign('chief', `/decisions/${step.decisionId}`, 'agree')
   await office.sign('governor', `/decisions/${step.decisionId}`)

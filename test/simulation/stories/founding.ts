@@ -21,7 +21,7 @@ async function setUp(office: Office) {
   const password = 'three years by the Mekong'
   const code = (await firstRunCode(deps)) ?? ''
   await nobody.post('/setup', {code, accountName: 'admin', name: 'ผู้ดูแลระบบ', password, passwordAgain: password})
-  office.adminId = (await accountIdOf(deps.db, 'admin')) ?? ''
+  office.accountIds.admin = (await accountIdOf(deps.db, 'admin')) ?? ''
   await office.post('admin', '/personnel/units/import', {}, tableFile(unitTable))
   const letterhead = {province: 'มุกดาหาร', address: 'ศาลากลางจังหวัด', letterPrefix: 'มห 0017/', places: ''}
   await office.fill('admin', '/start', {...yasothon, ...letterhead, recordsBegin: office.typedToday})
@@ -42,6 +42,10 @@ export async function found(office: Office, dice: Dice): Promise<void> {
     // from her first sign-in on, roles wait for a second person
     if (post === 'chiefAuditor') await office.client('hr')
   }
+  const observer = {...model.holder('auditor'), name: 'สังเกต ห่างไกล'}
+  await addAccount(office, observer)
+  for (const post of ['auditor', 'officer'] as const) await grantRole(office, {...observer, post}, firstDay)
+  office.accountIds.observer = observer.accountId
   await confirmRoles(office, 'hr')
   for (const person of model.people) {
     // the Chief turns sixty in the first year

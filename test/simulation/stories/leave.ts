@@ -6,7 +6,13 @@ import {isHereOn, type Leave, type Person} from '../model/records.ts'
 import {firstYear, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
 import {bringVacation} from './staff.ts'
 
-const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({kind, from: typed(from), to: typed(to), reason: 'มีเหตุจำเป็น', ...(endsAtNoon && {endsAtNoon: 'yes'})})
+const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
+  kind,
+  from: typed(from),
+  to: typed(to),
+  reason: 'มีเหตุจำเป็น',
+  ...(endsAtNoon && {endsAtNoon: 'yes'}),
+})
 
 /** So many working days from a day on. */
 export function span(first: Day, count: number) {
@@ -48,7 +54,7 @@ export const leave: Story = async function* (office, dice, year) {
     yield dayIn(year, date)
     // the auditor may be gone by February or October
     const isSettled = date !== '01-20' && date !== '09-20'
- const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
+    const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
     yield* ask(office, dice, post, addDays(workDayAfter(office.today, 2), dice.between(1, 9)))
   }
 }

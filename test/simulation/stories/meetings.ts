@@ -2,12 +2,16 @@
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {matter} from '../../support/committee/meetings.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, dayIn, printed, typed} from '../model/days.ts'
-import type {Person, Post} from '../model/records.ts'
+import {addMonths, dayIn, typed} from '../model/days.ts'
+import type {Person} from '../model/records.ts'
 import {firstYear, type Office, type Steps, workDayAfter} from '../office.ts'
 
 /** The governor and the Chief sit by their posts, these by name. */
-const namedSeats = [['treasuryHead', 'member'], ['hr', 'member'], ['secretary', 'secretary']] as const
+const namedSeats = [
+  ['treasuryHead', 'member'],
+  ['hr', 'member'],
+  ['secretary', 'secretary'],
+] as const
 
 type Committee = {path: string; lastMinutes: {href: string; present: Person[]} | null}
 
@@ -16,7 +20,12 @@ async function establish(office: Office): Promise<Committee> {
   const fields = {kind: 'screening', name: 'คณะกรรมการกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
   const path = await office.post('secretary', '/committees', {...fields, unitId: office.unitIds.province})
   await office.post('secretary', `${path}/members`, {way: 'post', capacity: 'chair', positionId: 'governor', fromDay})
-  await office.post('secretary', `${path}/members`, {way: 'post', capacity: 'member', positionId: 'head-of-office', fromDay})
+  await office.post('secretary', `${path}/members`, {
+    way: 'post',
+    capacity: 'member',
+    positionId: 'head-of-office',
+    fromDay,
+  })
   return {path, lastMinutes: null}
 }
 
@@ -28,7 +37,12 @@ async function fillSeats(office: Office, {path}: Committee) {
   for (const [post, capacity] of namedSeats) {
     const {officialId, stays} = office.model.holder(post)
     if (seats.some((seat) => seat.officialId === officialId && seat.fromDay >= (stays.at(-1)?.from ?? ''))) continue
-    await office.post('secretary', `${path}/members`, {way: 'official', capacity, officialId, fromDay: office.typedToday})
+    await office.post('secretary', `${path}/members`, {
+      way: 'official',
+      capacity,
+      officialId,
+      fromDay: office.typedToday,
+    })
   }
 }
 
@@ -42,7 +56,12 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
   await fillSeats(office, committee)
   const day = workDayAfter(office.today)
   const place = 'ห้องประชุมแก้วมุกดา'
-  const meeting = await office.post('secretary', '/meetings', {committeeId: idIn(committee.path), heldOn: typed(day), startsAt: '09:00', place})
+  const meeting = await office.post('secretary', '/meetings', {
+    committeeId: idIn(committee.path),
+    heldOn: typed(day),
+    startsAt: '09:00',
+    place,
+  })
   const item = await office.post('secretary', `${meeting}/items`, matter({kind: ''}))
   await office.fill('secretary', `${meeting}/notice`, {letter: office.nextLetter(), sentOn: office.typedToday})
   for (const paper of ['print', 'invitation']) await office.file('secretary', `${meeting}/${paper}`, [place])
@@ -52,7 +71,8 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
     if (answer) await office.post('secretary', `${meeting}/arrivals`, {memberId: answer.href.split('/').at(-2)})
   await office.post('secretary', `${meeting}/opening`)
   const {agenda} = await office.read('secretary', meeting)
-  for (const {items} of agenda) for (const {href} of items) await resolve(office, href, href === item ? 'ให้สำรวจครุภัณฑ์' : 'รับรอง')
+  for (const {items} of agenda)
+    for (const {href} of items) await resolve(office, href, href === item ? 'ให้สำรวจครุภัณฑ์' : 'รับรอง')
   await office.post('secretary', `${meeting}/ending`)
   if (committee.lastMinutes) {
     const {href, present} = committee.lastMinutes
@@ -67,7 +87,11 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
 async function* followUp(office: Office, dice: Dice, item: string): Steps {
   const {model} = office
   const agency = model.successorOf(dice.pick(['treasury', 'energy']))
-  const {name} = await office.db.selectFrom('unit').select('name').where('id', '=', office.unitIds[agency]).executeTakeFirstOrThrow()
+  const {name} = await office.db
+    .selectFrom('unit')
+    .select('name')
+    .where('id', '=', office.unitIds[agency])
+    .executeTakeFirstOrThrow()
   const title = 'สำรวจครุภัณฑ์ที่ชำรุด'
   await office.post('secretary', `${item}/tasks`, {what: title, who: name, dueOn: typed(addMonths(office.today, 2))})
   const task = (await office.read('secretary', item)).decision.tasks.at(-1).href

@@ -6,7 +6,11 @@ export const operating: Story = async function* (office, dice, year) {
   const {program} = office
   yield dayIn(year, '12-01')
   const days = holidaysOf(year - 542).map((day) => `${typed(day)} วันหยุดราชการ`)
-  await office.post('admin', '/settings/holidays/years', {year: String(year + 1), days: days.join('\n'), reason: 'มติคณะรัฐมนตรี'})
+  await office.post('admin', '/settings/holidays/years', {
+    year: String(year + 1),
+    days: days.join('\n'),
+    reason: 'มติคณะรัฐมนตรี',
+  })
   yield workDayAfter(office.today, dice.between(1, 29))
   await program.stop()
   await program.start()

@@ -1,5 +1,5 @@
 // The audit unit's year. The first plan is typed; later ones are drafted, with what was left carried over or dropped.
-import {isHereOn, posts} from '../model/records.ts'
+
 import assert from 'node:assert/strict'
 import {idIn, item} from '../../support/audit/audit-plans.ts'
 import {scores, thing} from '../../support/audit/auditables.ts'
@@ -7,7 +7,8 @@ import {accepting} from '../../support/audit/schedule.ts'
 import type {Dice} from '../dice.ts'
 import {dayIn} from '../model/days.ts'
 import {duties} from '../model/law.ts'
-import {type Fields, firstYear, type Office, optionsOf, type Story} from '../office.ts'
+import {isHereOn, posts} from '../model/records.ts'
+import {type Fields, firstYear, type Office, type Story} from '../office.ts'
 
 export const topics = [
   {title: 'โครงการโซลาร์เซลล์', agency: 'energy', months: ['12', '1']},
@@ -15,7 +16,8 @@ export const topics = [
   {title: 'การควบคุมพัสดุ', agency: 'treasury', months: ['5', '6']},
 ] as const
 
-const conclude = (office: Office, year: string) => office.post('chiefAuditor', '/audit/risk/conclusion', {year, summary: 'เสี่ยงสูงทุกเรื่อง'})
+const conclude = (office: Office, year: string) =>
+  office.post('chiefAuditor', '/audit/risk/conclusion', {year, summary: 'เสี่ยงสูงทุกเรื่อง'})
 
 async function typePlan(office: Office, year: string): Promise<string> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
@@ -34,7 +36,13 @@ async function typePlan(office: Office, year: string): Promise<string> {
 
 /** Opened by the schedule, and taken up by no story yet. */
 export async function idleAudits({db, model}: Office) {
-  const rows = await db.selectFrom('engagement').innerJoin('planItem', 'planItem.id', 'planItemId').select(['engagement.id', 'title', 'lineageId']).where('state', '=', 'planned').orderBy('engagement.id').execute()
+  const rows = await db
+    .selectFrom('engagement')
+    .innerJoin('planItem', 'planItem.id', 'planItemId')
+    .select(['engagement.id', 'title', 'lineageId'])
+    .where('state', '=', 'planned')
+    .orderBy('engagement.id')
+    .execute()
   return rows.filter(({id}) => !model.auditsBegun.has(id))
 }
 
@@ -50,8 +58,22 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<stri
     office.note(`audit ${fields[field]}`)
   }
   await office.fill('chiefAuditor', carryOver, fields)
-  const plan = await office.fill('chiefAuditor', `/audit/plans/draft?year=${year}`, {scoresReason: 'ความเสี่ยงไม่เปลี่ยน', omissionReason: 'ผู้ตรวจสอบไม่พอ'})
+  const plan = await office.fill('chiefAuditor', `/audit/plans/draft?year=${year}`, {
+    scoresReason: 'ความเสี่ยงไม่เปลี่ยน',
+    omissionReason: 'ผู้ตรวจสอบไม่พอ',
+  })
   await conclude(office, year)
+  // a plan cannot go up with an agency that no longer exists
+  const items = office.db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'editionId')
+    .select('planItem.id')
+  if (office.model.isMerged)
+    for (const {id} of await items
+      .where('planId', '=', idIn(plan))
+      .where('agencyId', '=', office.unitIds.energy)
+      .execute())
+      await office.fill('chiefAuditor', `${plan}/items/${id}/edit`, {agencyId: office.unitIds.treasury})
   return plan
 }
 
@@ -66,14 +88,23 @@ export const plan: Story = async function* (office, dice, year) {
   yield dice.chance(0.3) ? dayIn(year, '10-10') : dayIn(year - 1, '09-20')
   await office.sign('governor', request)
   duty.doneOn = office.today
-  await office.file('chiefAuditor', `${path}/print`, [String(year), ...authors.slice(0, 1).map(({name}) => name)], authors)
+  await office.file(
+    'chiefAuditor',
+    `${path}/print`,
+    [String(year), ...authors.slice(0, 1).map(({name}) => name)],
+    authors,
+  )
   await office.file('chiefAuditor', `${request}/print`, [model.holder('governor').name], authors)
   office.note('plan')
   yield dayIn(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
   await office.post('chiefAuditor', proposal, accepting(await office.read('chiefAuditor', proposal)))
   for (const {id, title} of await idleAudits(office))
-    model.matters.set(`/audit/engagements/${id}`, {title, list: '/audit/engagements', owners: () => ['chiefAuditor', 'auditor']})
+    model.matters.set(`/audit/engagements/${id}`, {
+      title,
+      list: '/audit/engagements',
+      owners: () => ['chiefAuditor', 'auditor'],
+    })
 }
 
 /** On the year before. */
@@ -81,14 +112,22 @@ export const annualReport: Story = async function* (office, dice, year) {
   const {model} = office
   const duty = model.owe(duties.annualReport(year - 1))
   yield dayIn(year, dice.chance(0.25) ? '01-10' : '11-20')
-  const begun = (await office.items('chiefAuditor', '/audit/annual-reports')).find(({name}) => name.includes(String(year - 1)))
+  const begun = (await office.items('chiefAuditor', '/audit/annual-reports')).find(({name}) =>
+    name.includes(String(year - 1)),
+  )
   const report = begun?.href ?? (await office.post('chiefAuditor', '/audit/annual-reports', {year: String(year - 1)}))
   const parts = Object.keys((await office.read('chiefAuditor', `${report}/edit`)).form.fields)
-  await office.fill('chiefAuditor', `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่พบข้อบกพร่องสำคัญ'])))
+  await office.fill(
+    'chiefAuditor',
+    `${report}/edit`,
+    Object.fromEntries(parts.map((part) => [part, 'ไม่พบข้อบกพร่องสำคัญ'])),
+  )
   await office.sign('governor', await office.propose('chiefAuditor', report), 'note')
   duty.doneOn = office.today
   // it lists the training of that year's auditors
-  const auditors = model.people.filter((person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')))
+  const auditors = model.people.filter(
+    (person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')),
+  )
   await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
   office.note('annual report')
 }

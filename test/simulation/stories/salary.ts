@@ -4,10 +4,19 @@ import {idIn} from '../../support/audit/audit-plans.ts'
 import {amendments} from '../../support/late-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
-import {addDays, addMonths, type Day, dayIn} from '../model/days.ts'
+import {addMonths, type Day, dayIn} from '../model/days.ts'
 import {duties, salaryOn} from '../model/law.ts'
 import type {Person} from '../model/records.ts'
-import {firstYear, type Link, type Office, optionsOf, plainText, type Steps, type Story, workDayAfter} from '../office.ts'
+import {
+  firstYear,
+  type Link,
+  type Office,
+  optionsOf,
+  plainText,
+  type Steps,
+  type Story,
+  workDayAfter,
+} from '../office.ts'
 import {appraise, drawScores, type Scores, scoreTables} from './appraisal.ts'
 import {recordLeave, span} from './leave.ts'
 import {recordOrder} from './staff.ts'
@@ -43,7 +52,8 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   await office.fill('hr', `${round}/orders`, {cites: 'กฎ ก.พ.'})
   const {orders} = await office.read('hr', round)
   await issue(office, orders[0].href)
-  for (const [person, score] of scores) person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
+  for (const [person, score] of scores)
+    person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
   const unnamed = new Set(scores.keys())
   for (const {href} of orders as Link[]) {
     const text = await office.text('hr', `${href}/print`)
@@ -52,13 +62,16 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
     const says = [model.holder('governor').name, ...named.map((person) => bahtOn(person, from))]
     await office.file('hr', `${href}/print`, says, scores.keys())
   }
-  assert.deepEqual([...unnamed].map(({name}) => name), [], 'they are in no order of the round')
+  assert.deepEqual(
+    [...unnamed].map(({name}) => name),
+    [],
+    'they are in no order of the round',
+  )
   for (const step of ['publication', 'letters', 'payer']) await office.fill('hr', `${round}/${step}`)
   await office.file('hr', `${round}/publication/print`, [], scores.keys())
   model.matters.delete(round)
   office.note('salary round')
 }
-
 
 /** Whether there is anything to amend is the program's to say; the salaries are compared all the same. */
 async function amend(office: Office, person: Person, from: Day) {
@@ -69,7 +82,8 @@ async function amend(office: Office, person: Person, from: Day) {
   await issue(office, order)
   await office.file('hr', `${order}/print`, [person.name, bahtOn(person, from)])
   for (const {href} of await office.items('hr', roundsPath))
-    if (JSON.stringify((await office.read('hr', href)).next).includes(`${href}/letters`)) await office.fill('hr', `${href}/letters`)
+    if (JSON.stringify((await office.read('hr', href)).next).includes(`${href}/letters`))
+      await office.fill('hr', `${href}/letters`)
   office.note('amending order')
 }
 
@@ -90,7 +104,11 @@ async function* latePaper(office: Office, dice: Dice, from: Day): Steps {
   await amend(office, person, from)
   if (!dice.chance(0.5)) return
   yield workDayAfter(office.today, 2)
-  const {id} = await office.db.selectFrom('personnelOrderLine').select('id').where('orderId', '=', idIn(order)).executeTakeFirstOrThrow()
+  const {id} = await office.db
+    .selectFrom('personnelOrderLine')
+    .select('id')
+    .where('orderId', '=', idIn(order))
+    .executeTakeFirstOrThrow()
   step.baht -= 100
   await office.fill('officer', `${order}/correction/lines/${id}/change`, {toSalary: String(step.baht), reason: 'พิมพ์ผิด'})
   office.note('corrected order')

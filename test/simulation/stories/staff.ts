@@ -1,12 +1,12 @@
 // Files, accounts, roles and orders from paper, as several stories need them.
 import assert from 'node:assert/strict'
 import {accountIdOf} from '#services/accounts'
-import {salaryOn} from '../model/law.ts'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {recordedPaper} from '../../support/personnel/hr-desk.ts'
 import {filledForm} from '../../support/personnel/official-form.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
+import {salaryOn} from '../model/law.ts'
 import {type Person, type Post, posts} from '../model/records.ts'
 import type {Fields, Office} from '../office.ts'
 
@@ -22,7 +22,17 @@ export function newPerson({model}: Office, dice: Dice, post: Post): Person {
   const baht = (post === 'senior' ? nearCeiling : (salaries[posts[post].level] ?? 57_000)) + 10 * dice.between(0, 200)
   const enteredOn = `${posts[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
   const name = `${firstNames[at % firstNames.length]} ${surnames[at % surnames.length]}`
-  const person = {post, name, officialId: '', accountId: '', enteredOn, stays: [], pay: [{from: enteredOn, baht}], leaves: [], vacationBrought: new Map()}
+  const person = {
+    post,
+    name,
+    officialId: '',
+    accountId: '',
+    enteredOn,
+    stays: [],
+    pay: [{from: enteredOn, baht}],
+    leaves: [],
+    vacationBrought: new Map(),
+  }
   model.people.push(person)
   return person
 }
@@ -43,7 +53,11 @@ export async function addFile(office: Office, person: Person, fields: Fields = {
 export async function addAccount(office: Office, person: Person): Promise<void> {
   const accountName = `user${office.nextNumber()}`
   const admin = await office.client('admin')
-  const {status, text} = await admin.postJson('/accounts', {accountName, name: `นาย${person.name}`, officialId: person.officialId})
+  const {status, text} = await admin.postJson('/accounts', {
+    accountName,
+    name: `นาย${person.name}`,
+    officialId: person.officialId,
+  })
   assert.equal(status, 201, text)
   person.accountId = (await accountIdOf(office.db, accountName)) ?? ''
 }

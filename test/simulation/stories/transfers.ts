@@ -1,10 +1,19 @@
 // People retire, move out, move in and come back: with a handover, without one, or by an order that comes late.
 import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
-import {addMonths, type Day, dayIn, typed} from '../model/days.ts'
+import {addMonths, type Day, dayIn} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
 import {isHereOn, type Person, type Post, posts} from '../model/records.ts'
-import {type Fields, firstYear, type Office, optionsOf, plainText, type Steps, type Story, workDayAfter} from '../office.ts'
+import {
+  type Fields,
+  firstYear,
+  type Office,
+  optionsOf,
+  plainText,
+  type Steps,
+  type Story,
+  workDayAfter,
+} from '../office.ts'
 import {addAccount, addFile, bringVacation, confirmRoles, grantRole, newPerson, recordOrder} from './staff.ts'
 
 const otherOffice = 'จังหวัดนครพนม'
@@ -12,7 +21,8 @@ const overseers = ['governor', 'chiefAuditor', 'hr'] as const
 
 type Change = {leaver: Person; successor: Person; way: 'with a handover' | 'without a handover' | 'recorded late'}
 
-export const moveOut = (office: Office, leaver: Person, day: Day) => recordOrder(office, leaver, 'move-out', day, {otherOffice})
+export const moveOut = (office: Office, leaver: Person, day: Day) =>
+  recordOrder(office, leaver, 'move-out', day, {otherOffice})
 
 export function vacate({model}: Office, leaver: Person, day: Day): void {
   for (const stay of leaver.stays) stay.leftOn ??= day
