@@ -28,13 +28,15 @@ export const complaint: Story = async function* (office, dice, year) {
   const docket = await office.post('hr', '/integrity/complaints/new', entry)
   const duty = model.owe(duties.complaint(office.today))
   model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
-  model.pagesOfPost.push({post: 'hr', href: docket}, {post: 'governor', href: docket})
+  model.pagesOfPost.push({post: 'hr', href: docket})
   yield workDayAfter(office.today, dice.chance(0.3) ? 2 : 1)
   await take(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
   duty.doneOn = office.today
   yield workDayAfter(office.today)
   await take(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
   await take(office, docket, 'screened', ours)
+  // he reads a case only once it has been submitted
+  model.pagesOfPost.push({post: 'governor', href: docket})
   const factFinding = model.owe(duties.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))
   await take(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
