@@ -20,20 +20,17 @@ export const overview: NonNullable<Module['overview']> = async ({db}, reader) =>
   ])
 }
 
-/** Counts what the year's list shows: its own and carried engagements, and the items of the plan that have not been opened. */
+/** Counts what the year's list shows: its engagements, and the items of the plan that have not been opened. */
 async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<Card> {
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
-  const [own, carried, unopened] = await Promise.all([
-    countByState(db, ability, year),
-    carriedInto(db, unitId, year),
-    unopenedItems(db, unitId, year),
-  ])
+  const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
+  const carried = await carriedInto(db, ability, {year})
   // as in the annual report, one that was reported in its own year after all is not this year's work
   const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
   const reportedBefore = carried.length - continued.length
-  const counts = [...own, ...continued.map(({state}) => ({state, count: 1}))]
+  for (const {state} of continued) counts.push({state, count: 1})
   const among = (...states: string[]) =>
     counts.reduce((sum, {state, count}) => (states.includes(state) ? sum + Number(count) : sum), 0)
   const reported = among('final-report', 'follow-up', 'closed')

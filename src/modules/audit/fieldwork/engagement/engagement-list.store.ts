@@ -1,5 +1,6 @@
 // The list of engagements, with its years and the items of the plan for which none has been opened.
 
+import {sql} from 'kysely'
 import {
   type Ability,
   askTexts,
@@ -12,8 +13,7 @@ import {
   textsQuery,
   visible,
 } from '#core'
-import {cacheFor, idsOf} from '#lib'
-import {fiscalYearStart} from '#thai'
+import {cacheFor} from '#lib'
 import {maxOpenItems} from '#web'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
@@ -41,7 +41,6 @@ const shown = {
   id: 'id',
   title: 'title',
   number: 'number',
-  fiscalYear: 'fiscal_year',
   kind: 'kind',
   state: 'state',
   agencyId: 'agency_id',
@@ -50,11 +49,9 @@ const shown = {
 } as const
 
 /** `step`: the latest step, with its day. */
-export type ListedEngagement = Pick<
-  EngagementTable,
-  'id' | 'title' | 'number' | 'fiscalYear' | 'kind' | 'state' | 'agencyId'
-> &
-  ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
+export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> & {
+  carriedFrom?: number
+} & ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
 /** `officialId`: a member of the present team. */
 export type EngagementFilter = {year: number; state?: string; officialId?: string}
@@ -118,8 +115,7 @@ const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_i
 /** Not carried work from outside the plan, which is open under its own id, nor what a later plan carries or drops. */
 const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
   and plan_edition.state = 'approved' and opened.id is null
-  and not exists (select 1 from engagement as special
-    where special.id = plan_item.lineage_id and special.state <> 'cancelled')
+  and not exists (select 1 from engagement as special where special.id = plan_item.lineage_id)
   and not exists (select 1 from plan_item as later join plan_edition as its on its.id = later.edition_id
     where later.lineage_id = plan_item.lineage_id and its.state = 'approved'
     and later.carried_from_year > coalesce(plan_item.carried_from_year, 0))
@@ -136,7 +132,7 @@ type Stretch = {before: string | null; limit: number}
 
 /**
  * The engagements of a year that the reader may read, the latest first, continued after a place. `units`: the audit
- * units the reader belongs to or oversees; `planning`: the unit whose plan adds carried and unopened audits.
+ * units the reader belongs to or oversees; `planning`: the unit whose unopened items are counted.
  */
 export async function listEngagements(
   db: Reader,
@@ -147,9 +143,7 @@ export async function listEngagements(
 ): Promise<(ListedEngagement & Beside)[]> {
   const reached = reachedBy(db, ability, units)
   const {condition, index} = reached
-  const carried = planning ? idsOf(await carriedInto(db, planning, year)) : []
-  const ofYear = carried.length > 0 ? `(fiscal_year = ? or id in (${marks(carried)}))` : 'fiscal_year = ?'
-  const conditions: Condition[] = [condition, [ofYear, year, ...carried]]
+  const conditions: Condition[] = [condition, ['fiscal_year = ?', year]]
   if (state !== undefined) conditions.push(['state = ?', state])
   if (officialId !== undefined) conditions.push([onTeam, officialId])
   if (before !== null) conditions.push(['id < ?', before])
@@ -163,33 +157,13 @@ export async function listEngagements(
     }
     return textsQuery<ListedEngagement & Beside>(
       db,
-      {columns, order: ['id'], numbers: ['number', 'fiscalYear', 'unopened']},
+      {columns, order: ['id'], numbers: ['number', 'unopened']},
       (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
     )
   })
   const bindings = conditions.flatMap(([, ...values]) => values)
   return askTexts(db, query, [...ofYears, planning ?? '', year, ...bindings])
 }
-
-/** Engagements of earlier years that stand in this year's plan in force. */
-export const carriedInto = (db: Reader, unitId: string, year: number) =>
-  db
-    .selectFrom('annualAuditPlan as plan')
-    .innerJoin('planEdition', 'planEdition.planId', 'plan.id')
-    .innerJoin('planItem', 'planItem.editionId', 'planEdition.id')
-    .innerJoin('engagement', (join) =>
-      join.on(({eb, ref}) =>
-        eb('engagement.planItemId', '=', ref('planItem.lineageId')).or('engagement.id', '=', ref('planItem.lineageId')),
-      ),
-    )
-    .select(['engagement.id', 'engagement.state', 'engagement.reportSubmittedOn'])
-    .where('plan.unitId', '=', unitId)
-    .where('plan.fiscalYear', '=', year)
-    .where('planEdition.state', '=', 'approved')
-    .where('planItem.carriedFromYear', 'is not', null)
-    .where('engagement.fiscalYear', '<', year)
-    .where((eb) => eb('engagement.cancelledOn', 'is', null).or('engagement.cancelledOn', '>=', fiscalYearStart(year)))
-    .execute()
 
 export const countByState = (db: Reader, ability: Ability, year: number) =>
   db
@@ -200,23 +174,52 @@ export const countByState = (db: Reader, ability: Ability, year: number) =>
     .groupBy('state')
     .execute()
 
-/** The engagements of years before `year` that are not over, the oldest first. */
-export async function openBefore(db: Reader, ability: Ability, {year, state, officialId}: EngagementFilter) {
-  const states = assurancePath.filter((each) => each !== 'closed' && each === (state ?? each))
-  if (states.length === 0) return []
+/** The engagements of years before `year` that are, or are not, carried into its plan in force. */
+function engagementsBefore(
+  db: Reader,
+  ability: Ability,
+  {year, state, officialId}: EngagementFilter,
+  isCarried: boolean,
+) {
   const teams = db.selectFrom('engagementMember').select('engagementId').where('toDay', 'is', null)
-  const rows = await db
+  const carried = db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
+    .select('planItem.lineageId')
+    .where('annualAuditPlan.fiscalYear', '=', year)
+    .where('planEdition.state', '=', 'approved')
+    .where('planItem.carriedFromYear', 'is not', null)
+  return db
     .selectFrom('engagement')
+    .where(visible(ability, 'read', 'Engagement', 'engagement'))
+    .where('engagement.fiscalYear', '<', year)
+    .where(sql<string>`coalesce(engagement.plan_item_id, engagement.id)`, isCarried ? 'in' : 'not in', carried)
+    .$if(state !== undefined, (query) => query.where('engagement.state', '=', state as EngagementTable['state']))
+    .$if(officialId !== undefined, (query) =>
+      query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
+    )
+}
+
+/** They count among the year's own. A cancelled engagement of a plan's item does not, as the item is unopened again. */
+export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter) =>
+  engagementsBefore(db, ability, filter, true)
+    .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'reportSubmittedOn', 'fiscalYear as carriedFrom'])
+    .select([sql.raw(shown.step).as('step'), sql.raw(shown.steppedOn).as('steppedOn')])
+    .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
+    .orderBy('id', 'desc')
+    .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'>>()
+    .execute()
+
+/** The engagements of years before `year` that are neither over nor carried into it, the oldest first. */
+export async function openBefore(db: Reader, ability: Ability, filter: EngagementFilter) {
+  const states = assurancePath.filter((each) => each !== 'closed')
+  const rows = await engagementsBefore(db, ability, filter, false)
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['engagement.id', 'engagement.title', 'engagement.number', 'engagement.state', ...agencyColumns])
     .select(['engagement.fiscalYear', 'engagement.reportSubmittedOn'])
-    .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagement.state', 'in', states)
-    .where('engagement.fiscalYear', '<', year)
-    .$if(officialId !== undefined, (query) =>
-      query.where('engagement.id', 'in', teams.where('officialId', '=', officialId ?? '')),
-    )
     .orderBy('engagement.fiscalYear')
     .orderBy('engagement.number')
     .limit(maxOpenItems)

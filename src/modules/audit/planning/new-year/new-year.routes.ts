@@ -1,4 +1,5 @@
 // The two forms that begin a year's plan, in either order: unfinished audits, and the draft.
+
 import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound} from '#lib'
 import {fiscalYearOf} from '#thai'
@@ -7,8 +8,9 @@ import {anyTicked, optionalText} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {byRow, inSections, jointVersion, numberedRows, recordOf, requireSeen} from '../../fieldwork/stage/stage-form.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
-import {requireAuditors, toItems, toUniverse} from '../../set-up.ts'
+import {requireAuditors, toItems} from '../../set-up.ts'
 import {carryOverPath, planDraftPath, planPath, plansPath, yearPlanned} from '../plan/annual-audit-plan.ts'
+import {universeOf} from '../universe/auditable.ts'
 import {checkDecision, decideUnfinished, decisionFields, draftPlan, twinOf} from './new-year.actions.ts'
 import {daysLeftOf, type NewYearRead, readNewYear} from './new-year.store.ts'
 import {monthsLeft, sourceOf, suggestedItems} from './suggestions.ts'
@@ -52,7 +54,7 @@ function sectionsOf({audits}: Unfinished, t: Translate) {
   if (audits.length === 0) return [{title: t('carryOver.all'), fields: [], note: t('carryOver.none')}]
   return [
     {title: t('carryOver.all'), fields: ['reason']},
-    ...audits.map(({id, number, what, agencyName, fromYear, engagement, twin, isOutdated}) => ({
+    ...audits.map(({id, number, what, agencyName, fromYear, engagement, twin, outdatedOn}) => ({
       title: `${number}. ${what}`,
       fields: [id],
       note: [
@@ -60,7 +62,7 @@ function sectionsOf({audits}: Unfinished, t: Translate) {
         t('audit.year', {year: fromYear}),
         t(engagement ? `engagement.state.${engagement.state}` : 'annualReport.outcome.notBegun'),
         ...(twin ? [t('carryOver.twin')] : []),
-        ...(isOutdated ? [t('carryOver.outdated')] : []),
+        ...(outdatedOn ? [t('carryOver.outdated')] : []),
       ].join(' · '),
       links: engagement ? [{label: t('engagement.one'), href: engagementPath(engagement.id)}] : [],
     })),
@@ -86,13 +88,14 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     adapt: ({audits}) => ({decisions: numberedRows(decisionFields, audits)}),
     values: (read) => ({
       year: read.year,
-      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft}) => {
+      ...byRow<Unfinished['audits'][number], unknown>(read.audits, ({carried, drop, twin, daysLeft, ...audit}) => {
         const item = carried ?? twin
         // what was left open at an earlier saving stays so
-        const isOpen = !carried && read.audits.some(({isDecided}) => isDecided)
+        const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
         return {
           outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
           personDays: item?.personDays ?? daysLeft,
+          budget: (item ?? audit.item)?.budget ?? 0,
           months: item ? JSON.parse(item.months) : monthsLeft(read).slice(0, 3),
           reason: carried?.why ?? drop?.reason,
         }
@@ -132,14 +135,14 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
   form('planDraft', {
     path: planDraftPath,
     load: (ctx: Ctx) => loadYear(ctx, deps),
-    requireOpen(read, ctx) {
+    elsewhere(read) {
       const {edition, things, year} = read
       if (edition && edition.state !== 'draft')
-        throw conflict('audit.problem.notADraft', toItems(planPath(edition.planId)))
-      if (things.length + suggestedItems(read).length === 0)
-        throw conflict('planDraft.problem.nothing', toUniverse(year))
-      return requireAuditors(deps)(read, ctx)
+        return {location: planPath(edition.planId), flash: {key: 'audit.problem.notADraft'}}
+      const isEmpty = things.length + suggestedItems(read).length === 0
+      return isEmpty ? {location: universeOf(year), flash: {key: 'planDraft.problem.nothing'}} : null
     },
+    requireOpen: requireAuditors(deps),
     fields: {
       year: yearField,
       scoresReason: reason,
