@@ -5,6 +5,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {cases, dashboard, download, html, postGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {retires} from '../../support/personnel/leaving.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
 const renewal = '/agreements/renewal?year=2571'
@@ -218,4 +219,16 @@ test('somebody who leaves after the drafting is removed as owner, and his own dr
   await renew()
   t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, null)
   t.regex((await post(own, 'proposal', {signedOn: '16/8/2570'})).text, /ผู้ทำคำรับรองไม่อยู่แล้ว/)
+})
+
+test('the draft of an agency whose head retires names nobody, and not the Chief of the Provincial Office', async (t) => {
+  const {deps, head, staff, renew, draftOf} = await august(t)
+  await staff('head-of-office', 'หัวหน้าสำนักงาน')
+  await retires(deps, head, '2027-10-01')
+  await renew()
+  const draft = deps.db
+    .selectFrom('agreement')
+    .select('makerName')
+    .where('id', '=', idIn(await draftOf(treasury)))
+  t.deepEqual(await draft.execute(), [{makerName: ''}])
 })

@@ -46,10 +46,10 @@ export function partyFinder(deps: Deps, db: Reader) {
     return holders.filter(({officialId}) => !gone.has(officialId)).map(({name}) => ({name, post}))
   }
 
-  async function holdersOn(side: Side, party: Party, days: Day[]) {
+  async function holdersOn(side: Side, party: Party, days: Day[], offices = officesOf(side, party)) {
     const all = []
     for (const day of days)
-      for (const office of officesOf(side, party)) {
+      for (const office of offices) {
         const key = `${side.unitId} ${office} ${day}`
         const holders = cache.get(key) ?? (await readHolders(side.unitId, office, day))
         cache.set(key, holders)
@@ -60,7 +60,15 @@ export function partyFinder(deps: Deps, db: Reader) {
 
   /** The name is empty if nobody is known. */
   async function of(side: Side, party: Party) {
-    const [holder] = await holdersOn(side, party, [namingDay(side.fiscalYear, today)])
+    const offices = officesOf(side, party)
+    // the Chief's role may reach every agency, but he does not follow a head who is about to leave
+    const hasOwnHead = offices === heads && (await holdersOn(side, party, [today], ['unit-head'])).length > 0
+    const [holder] = await holdersOn(
+      side,
+      party,
+      [namingDay(side.fiscalYear, today)],
+      hasOwnHead ? ['unit-head'] : offices,
+    )
     return (
       holder ?? {name: '', post: party === 'maker' ? '' : frameworkOf(side.framework, side.fiscalYear).receiver.post}
     )
