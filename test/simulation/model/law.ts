@@ -61,7 +61,7 @@ export const duties = {
   appraisal: (endsOn: Day) => duty('civil-service/appraisal-round-held', addDays(endsOn, 60)),
   agreement: (year: number) =>
     duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
-  signing: (year: number) => duty('public-sector-development/agreement-complete', dayIn(year, '10-01')),
+  signing: (year: number) => duty('public-sector-development/agreement-complete', addDays(dayIn(year, '10-01'), 30)),
   factFinding: (takenUpOn: Day) => duty('civil-service/fact-finding-time', addDays(takenUpOn, 45)),
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
