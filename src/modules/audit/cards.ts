@@ -26,7 +26,11 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}
   const [counts, unopened] = await Promise.all([countByState(db, ability, year), unopenedItems(db, unitId, year)])
-  for (const {state} of await carriedInto(db, ability, {year})) counts.push({state, count: 1})
+  const carried = await carriedInto(db, ability, {year})
+  // as in the annual report, one that was reported in its own year after all is not this year's work
+  const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
+  const reportedBefore = carried.length - continued.length
+  for (const {state} of continued) counts.push({state, count: 1})
   const among = (...states: string[]) =>
     counts.reduce((sum, {state, count}) => (states.includes(state) ? sum + Number(count) : sum), 0)
   const reported = among('final-report', 'follow-up', 'closed')
@@ -37,6 +41,7 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageReader): 
     {stage: 'underWay', count: underWay, shade: 'mid'},
     {stage: 'prepared', count: among('planned', 'notified', 'programme-approved'), shade: 'pale'},
     {stage: 'unopened', count: unopened.length, shade: 'hollow'},
+    ...(reportedBefore > 0 ? [{stage: 'reportedBefore', count: reportedBefore, shade: 'rest'} as const] : []),
     ...(cancelled > 0 ? [{stage: 'cancelled', count: cancelled, shade: 'rest'} as const] : []),
   ] as const
   const all = stages.reduce((sum, {count}) => sum + count, 0)

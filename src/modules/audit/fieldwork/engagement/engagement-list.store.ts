@@ -202,13 +202,13 @@ function engagementsBefore(
 }
 
 /** They count among the year's own. A cancelled engagement of a plan's item does not, as the item is unopened again. */
-export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter): Promise<ListedEngagement[]> =>
+export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilter) =>
   engagementsBefore(db, ability, filter, true)
-    .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'fiscalYear as carriedFrom'])
+    .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'reportSubmittedOn', 'fiscalYear as carriedFrom'])
     .select([sql.raw(shown.step).as('step'), sql.raw(shown.steppedOn).as('steppedOn')])
     .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
     .orderBy('id', 'desc')
-    .$castTo<ListedEngagement>()
+    .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'>>()
     .execute()
 
 /** The engagements of years before `year` that are neither over nor carried into it, the oldest first. */
