@@ -1,5 +1,5 @@
 import test from 'ava'
-import type {FieldModel} from '#web'
+import type {FormModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
 import {auditOffice} from '../support/audit/audit-office.ts'
 import {past} from '../support/audit/findings.ts'
@@ -62,7 +62,7 @@ test('three forms draft the plan and all agreements, and every step opens before
     const {href, state} = before[name]!
     t.is(state, 'open', name)
     const {form} = (await client.getJson(href)).json()
-    const ticks = (form.list as FieldModel[])
+    const ticks = (form as FormModel).list
       .filter(({kind}) => kind === 'checkboxes')
       .map(({name, options}) => [name, options.flatMap(({selected, value}) => (selected ? value : []))])
     t.is((await client.post(href, {...asShown(form), ...Object.fromEntries(ticks), ...typed})).status, 303, name)

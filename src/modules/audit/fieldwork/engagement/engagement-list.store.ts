@@ -49,9 +49,8 @@ const shown = {
 } as const
 
 /** `step`: the latest step, with its day. */
-export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> & {
-  carriedFrom?: number
-} & ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
+export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
+  ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
 /** `officialId`: a member of the present team. */
 export type EngagementFilter = {year: number; state?: string; officialId?: string}
@@ -208,7 +207,7 @@ export const carriedInto = (db: Reader, ability: Ability, filter: EngagementFilt
     .select([sql.raw(shown.step).as('step'), sql.raw(shown.steppedOn).as('steppedOn')])
     .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
     .orderBy('id', 'desc')
-    .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'>>()
+    .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'> & {carriedFrom: number}>()
     .execute()
 
 /** The engagements of years before `year` that are neither over nor carried into it, the oldest first. */

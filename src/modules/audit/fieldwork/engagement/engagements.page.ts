@@ -51,7 +51,7 @@ type Named = {filter: EngagementFilter; auditors: readonly AuditorRow[]; ownId: 
 type EngagementsPageData = Named & {
   before: string | null
   rows: ListedEngagement[]
-  carried: ListedEngagement[]
+  carried: (ListedEngagement & {carriedFrom: number})[]
   agencies: ReadonlyMap<string, Agency>
   years: number[]
   /** The reader is a peer from outside the unit. */
@@ -117,7 +117,11 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
   }
 }
 
-function itemsOf(rows: ListedEngagement[], {agencies, filter}: EngagementsPageData, {lang, t}: PageReader) {
+function itemsOf(
+  rows: (ListedEngagement & {carriedFrom?: number})[],
+  {agencies, filter}: EngagementsPageData,
+  {lang, t}: PageReader,
+) {
   const {badges, kinds, steps} = rowLabels(t)
   return rows.map((row) => ({
     id: row.id,
