@@ -3,7 +3,7 @@ import {addDays, addMonths, type Day, dayIn, workingDays} from './days.ts'
 import {type Duty, type Leave, type Person, posts} from './records.ts'
 
 /** Working days, of which a morning is half. */
-export function leaveDays({leaves}: Person, kinds: Leave['kind'][], from: Day, to: Day): number {
+function leaveDays({leaves}: Person, kinds: Leave['kind'][], from: Day, to: Day): number {
   let sum = 0
   for (const leave of leaves.filter(({kind}) => kinds.includes(kind)))
     for (const day of workingDays(leave.from, leave.to))

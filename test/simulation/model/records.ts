@@ -38,7 +38,7 @@ export type Post = keyof typeof posts
 export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
 
 /** An amount in baht from an order, or a round's percentage in hundredths. */
-export type PayStep = {from: Day} & ({baht: number} | {rate: number})
+type PayStep = {from: Day} & ({baht: number} | {rate: number})
 
 export type Person = {
   post: Post
