@@ -15,10 +15,13 @@ import {fiscalPeriod, leaveOfPath} from './leave.ts'
 import {peopleFound, peopleOf} from './person.store.ts'
 import {daysWithoutForms, isYearComplete, leavesInYear, type Person, withLeaves} from './person.ts'
 
-/** The agencies of which the reader may do this with anybody, as choices. */
-export const officeOptions = (directory: Directory, allows: (unit: {unitId: string}) => boolean) =>
+/** The agencies of which the reader may do this with anybody, as choices. `since`: also those closed after that day. */
+export const officeOptions = (directory: Directory, allows: (unit: {unitId: string}) => boolean, since?: string) =>
   [...directory.values()]
-    .filter(({id, officeId, closedOn}) => id === officeId && closedOn === null && allows({unitId: id}))
+    .filter(
+      ({id, officeId, closedOn}) =>
+        id === officeId && (closedOn === null || closedOn > (since ?? closedOn)) && allows({unitId: id}),
+    )
     .map(({id, name}) => ({value: id, label: name}))
 
 export const filterOf = (ctx: Ctx) => {

@@ -264,7 +264,10 @@ export const everyOffice = 'all'
 export async function stateComplete(tx: Tx, halfYearFrom: Day, input: {unitId: string; withdraw: boolean}) {
   const directory = await directoryOn(tx.db)
   const offices = [...directory.values()]
-    .filter(({id, closedOn}) => id === input.unitId || (input.unitId === everyOffice && closedOn === null))
+    .filter(
+      ({id, closedOn}) =>
+        id === input.unitId || (input.unitId === everyOffice && (closedOn === null || closedOn > halfYearFrom)),
+    )
     .filter(({id, officeId}) => id === officeId && can(tx.ability, 'record', 'OfficialLeave', {unitId: id}))
     .map(({id}) => id)
   if (!offices[0]) throw invalidField('unitId', 'form.choiceUnknown')

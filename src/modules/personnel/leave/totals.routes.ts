@@ -47,9 +47,11 @@ function halfToRecord(ctx: Ctx): Period {
   return half
 }
 
-async function officesFor({db}: Deps, {state}: Ctx, action: 'read' | 'record') {
-  const {ability} = state.caller
-  return officeOptions(await directoryFor(db, ability), (unit) => can(ability, action, 'OfficialLeave', unit))
+async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
+  const {ability} = ctx.state.caller
+  // the leave of a merged agency's last half-year stays its own, though its people are listed under the successor
+  const since = action === 'record' ? halfOf(ctx).from : undefined
+  return officeOptions(await directoryFor(db, ability), (unit) => can(ability, action, 'OfficialLeave', unit), since)
 }
 
 async function totalsPage(deps: Deps, ctx: Ctx) {

@@ -101,3 +101,19 @@ test('one statement covers all agencies within reach, and no others', async (t) 
   await clerk.post(`${winter}/statement`, {unitId: 'all', withdraw: 'yes'})
   t.is((await stated()).length, all.length - 1)
 })
+
+test('the last half-year of a closed agency can be stated complete, but no later one', async (t) => {
+  const {deps, as, treasury, province} = await leaveOffice(t)
+  const hr = await as({roles: ['hr-head'], unitId: province})
+  await deps.db.updateTable('unit').set({closedOn: '2026-10-01'}).where('id', '=', treasury).execute()
+  for (const path of [leaveTotalsPath('2026-04-01'), winter]) {
+    t.is((await hr.get(`${path}/statement`)).text.includes(`<option value="${treasury}"`), path !== winter)
+    t.is((await hr.post(`${path}/statement`, {unitId: 'all'})).status, 303)
+  }
+  const stated = await deps.db
+    .selectFrom('leaveStatement')
+    .select('halfYearFrom')
+    .where('unitId', '=', treasury)
+    .execute()
+  t.deepEqual(stated, [{halfYearFrom: '2026-04-01'}])
+})
