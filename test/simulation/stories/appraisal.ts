@@ -42,14 +42,15 @@ async function announce(office: Office, startsOn: Day): Promise<string> {
 }
 
 async function formOf({db}: Office, round: string, {officialId}: Person) {
-  const {id, appraisalId} = await db
+  const rows = await db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalId')
-    .select(['appraisalShare.id', 'appraisalId'])
+    .select(['appraisalShare.id', 'appraisalShare.state', 'appraisalId'])
     .where('appraisal.roundId', '=', idIn(round))
     .where('appraisal.officialId', '=', officialId)
-    .executeTakeFirstOrThrow()
-  return {form: `/appraisals/${appraisalId}`, share: `/appraisals/${appraisalId}/shares/${id}`}
+    .execute()
+  const form = `/appraisals/${rows[0]?.appraisalId}`
+  return {form, shares: rows.map(({id, state}) => ({href: `${form}/shares/${id}`, isAgreed: state === 'agreed'}))}
 }
 
 export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): Steps<Scores> {
@@ -59,18 +60,23 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   const duty = model.owe(duties.appraisal(addDays(increaseFrom, -1)))
   const round = await announce(office, startsOn)
   const accountant = model.holder('accountant')
-  const {form, share} = await formOf(office, round, accountant)
+  const {form, shares} = await formOf(office, round, accountant)
   const ofOfficer = (await formOf(office, round, model.holder('officer'))).form
   const list = '/appraisals/to-assess'
   model.matters.set(round, {title: '', list: '/appraisal', owners: () => ['hr']})
   model.matters.set(ofOfficer, {title: model.holder('officer').name, list, owners: () => ['chief']})
   model.matters.set(form, {title: accountant.name, list, owners: () => ['treasuryHead']})
-  await office.fill('treasuryHead', `${share}/indicators`, {...indicators, agreed: 'yes'})
+  const agree = (share: string) => office.fill('treasuryHead', `${share}/indicators`, {...indicators, agreed: 'yes'})
+  for (const {href} of shares) await agree(href)
   model.pagesOfPost.push({post: 'treasuryHead', href: form}, {post: 'chief', href: ofOfficer})
 
   yield workDayAfter(increaseFrom, dice.chance(0.15) ? 7 : 2)
   const level = dice.between(3, 5)
-  await office.fill('treasuryHead', `${share}/scores`, levels(String(level)))
+  // a change of head during the round has split the form
+  for (const {href, isAgreed} of (await formOf(office, round, accountant)).shares) {
+    if (!isAgreed) await agree(href)
+    await office.fill('treasuryHead', `${href}/scores`, levels(String(level)))
+  }
   await office.fill('governor', `${form}/review`, {agrees: 'yes'})
   const scores = drawScores(office, dice, increaseFrom)
   scores.delete(accountant)
