@@ -91,12 +91,11 @@ test('the secret task of somebody who has left returns to the secretary, who pas
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: true, who: to.name}])
 })
 
-test('the rule counts neither a secretary who has left nor a post without a holder', async (t) => {
+test('the rule does not count a secretary who has left', async (t) => {
   const {deps, from, path, committeeId, secretary, seat, leave} = await officeWithLeaver(t)
   await deps.db.updateTable('committee').set({kind: 'ocsc-subcommittee'}).execute()
   await deps.db.updateTable('committeeMember').set({endedOn: '2027-01-01'}).execute()
   await memberOf(deps, committeeId, {capacity: 'chair', office: 'governor'})
-  await memberOf(deps, committeeId, {capacity: 'secretary', office: 'head-of-office'})
   await seat('secretary')
   await doJobs(t, deps)
   t.regex((await secretary.get(path)).text, /เลขานุการ 1 คน \(ต้องมี 1 คน/)

@@ -6,8 +6,8 @@ import {type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
 import {committeePath, standsOn} from './committee.ts'
-import {seatedOn, seatsOf} from './member.store.ts'
-import {seatingOf, sitsOn} from './member.ts'
+import {seatsOf} from './member.store.ts'
+import {sitsOn} from './member.ts'
 import {civilServantsAmong} from './member-record.store.ts'
 import {lastTerm, termsInRow, termYears, vacanciesOn} from './standing.ts'
 
@@ -115,9 +115,8 @@ export function factsOf(
   seats: readonly CommitteeMemberTable[],
   civilServants: ReadonlySet<string>,
   day: Day,
-  unfilledIds: readonly string[] = [],
 ) {
-  const sitting = seats.filter((seat) => sitsOn(seat, day) && !unfilledIds.includes(seat.id))
+  const sitting = seats.filter((seat) => sitsOn(seat, day))
   const as = (capacity: string) => sitting.filter((seat) => seat.capacity === capacity)
   const [chair] = as('chair')
   const experts = as('expert')
@@ -173,11 +172,6 @@ export const committeeRuleSubject: RuleSubject = {
         ? standing.filter(({id}) => which.ids.includes(id))
         : standing.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
     const seats = await seatsOf(db, idsOf(rows))
-    // as in the committee's table, a post without a holder fills no seat; of the chair the law asks only his office
-    const byPost = seats.filter(
-      (seat) => seatingOf(seat).way === 'post' && seat.capacity !== 'chair' && sitsOn(seat, day),
-    )
-    const unfilled = byPost.length > 0 ? (await seatedOn(db, byPost, day)).filter(({name}) => name === null) : []
     const byCommittee = Map.groupBy(seats, ({committeeId}) => committeeId)
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
     const civilServants = await civilServantsAmong(db, experts)
@@ -185,7 +179,7 @@ export const committeeRuleSubject: RuleSubject = {
       id: row.id,
       label: row.name,
       unitId: row.unitId,
-      facts: factsOf(row, byCommittee.get(row.id) ?? [], civilServants, day, idsOf(unfilled)),
+      facts: factsOf(row, byCommittee.get(row.id) ?? [], civilServants, day),
     }))
   },
   // a seat ends when its holder goes
