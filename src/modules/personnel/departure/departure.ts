@@ -74,7 +74,9 @@ export function departureDay(timeline: Timeline, naming: Naming): Day | null {
 
 /** His last day in this very unit, or with null in the province. Times from which he returns do not count. */
 export function lastDayIn(timeline: Timeline, unitId: string | null): Day | null {
-  const away = absences(timeline.postings, (posting) => unitId !== null && posting.unitId !== unitId)
+  // a file that no longer shows him there at all tells only when it was overwritten
+  const postings = timeline.postings.map((posting, at) => (at === 0 ? {...posting, day: null} : posting))
+  const away = absences(postings, (posting) => unitId !== null && posting.unitId !== unitId)
   const day = earliest(lasting(exitsOf(timeline))?.day, lasting(away)?.day)
   return day && addDays(day, -1)
 }
