@@ -189,3 +189,10 @@ test('the results about an auditor stay in past days when he has left the unit',
   await transfer('18/1/2570')
   t.deepEqual(await knownThen(), before)
 })
+
+test('a unit whose auditors all leave can still propose its plan, which names their successors by post', async (t) => {
+  const {deps, chief, auditor, agency, auditors, plan, propose} = await planned(t)
+  await send(t, chief, `${plan}/items`, item({agency, auditors}))
+  for (const each of [chief, auditor]) await retires(deps, each, '2027-10-01')
+  t.regex(await textOf(chief, await propose()), /ผู้มาดำรงตำแหน่งแทนนายสอง/)
+})

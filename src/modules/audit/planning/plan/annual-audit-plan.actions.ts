@@ -18,7 +18,7 @@ import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
 import {drops, dropsOf, unfinishedAudits} from './carry-over.store.ts'
 import {deleteOmission, insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
 import {isSameAudit} from './plan-matching.ts'
-import {listsOf, staffProblems} from './plan-staff.store.ts'
+import {hasStayingAuditor, listsOf, staffProblems} from './plan-staff.store.ts'
 
 /**
  * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
@@ -100,8 +100,8 @@ export async function proposePlan(
     throw conflict('carryOver.problem.outdated', {remedy})
   }
   // a plan that was approved earlier is recorded as it was
-  if (!edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0)
-    throw conflict('auditHandover.items')
+  const namesLeaver = !edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0
+  if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeAssessment(tx, plan)
   await editions.update(tx, edition, {state: 'proposed'})
   const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})

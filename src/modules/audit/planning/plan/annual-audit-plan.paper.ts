@@ -30,6 +30,7 @@ import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
 import {type DropRow, dropsOf, nameInPlan, type UnfinishedAudit, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
+import {leaversOf, listsOf} from './plan-staff.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import {workingDaysOf} from './working-days.ts'
 
@@ -137,7 +138,7 @@ async function drawPlan(
     document: {
       opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
       blocks: [
-        ...(await blocksOf(db, plan, edition, items, {say, tellsGap: !frozen || gapKey in frozen})),
+        ...(await blocksOf(db, plan, edition, items, {say, isCopy, tellsGap: !frozen || gapKey in frozen})),
         ...(undecided ? [heading('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), text(undecided)] : []),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
@@ -151,7 +152,7 @@ async function blocksOf(
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   items: PlanItemRow[],
-  {say, tellsGap}: {say: ReturnType<typeof nameFreezer>['say']; tellsGap: boolean},
+  {say, isCopy, tellsGap}: {say: ReturnType<typeof nameFreezer>['say']; isCopy: boolean; tellsGap: boolean},
 ): Promise<DocumentBlock[]> {
   const {unitId, fiscalYear: year} = plan
   const assessment = await assessmentOf(db, unitId, year)
@@ -161,6 +162,9 @@ async function blocksOf(
   const capacity = capacityOf(edition, items, days)
   const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
   const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
+  const leavers = isCopy || edition.earlierOn ? [] : await leaversOf(db, plan, items.map(listsOf))
+  for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))
+    called.set(id, lastDay < fiscalYearStart(year) ? `ผู้มาดำรงตำแหน่งแทน${name}` : `${name} หรือผู้มาดำรงตำแหน่งแทน`)
   const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
   const left = await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom})
   const dropped = await dropsOf(db, edition.id)

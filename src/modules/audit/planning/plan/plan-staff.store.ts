@@ -1,11 +1,13 @@
 // Whether the auditors that a plan names will still be there.
+
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
-import {lastDays} from '#modules/personnel'
+import {idsOf} from '#lib'
+import {isGoneOn, lastDays} from '#modules/personnel'
 import {fiscalYearEnd} from '#thai'
 import {problemAt} from '#web/fields'
 import type {AnnualAuditPlanTable, PlanItemTable} from '../../tables.ts'
-import {auditorNames} from '../auditor/auditor.store.ts'
+import {auditorNames, postedAuditors} from '../auditor/auditor.store.ts'
 import {monthsOfYear} from '../schedule/working-time.ts'
 
 type Plan = Pick<AnnualAuditPlanTable, 'unitId' | 'fiscalYear'>
@@ -29,6 +31,7 @@ export async function leaversOf<I extends Staffed>(db: Reader, {unitId, fiscalYe
   })
   const names = leavers.length > 0 ? await auditorNames(db, ids) : null
   return leavers.map(({id, lastDay}) => ({
+    id,
     name: names?.get(id) ?? '',
     lastDay,
     items: items.filter(
@@ -41,3 +44,10 @@ export const staffProblems = async (db: Reader, plan: Plan, items: readonly Staf
   (await leaversOf(db, plan, items)).flatMap(({items: later, ...who}) =>
     later.length > 0 ? [problemAt('auditors', 'official.leavesBefore', who)] : [],
   )
+
+/** Whether an auditor stays for the whole year. Otherwise nobody can be named in place of those who leave. */
+export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
+  const ids = idsOf(await postedAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
+  const lastDayOf = await lastDays(db, ids)
+  return ids.some((id) => !isGoneOn(lastDayOf(id, unitId), fiscalYearEnd(fiscalYear)))
+}
