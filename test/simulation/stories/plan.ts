@@ -77,15 +77,34 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<stri
   return plan
 }
 
+/** A carried audit that was reported in its own year after all is taken out, and the plan goes up again. */
+async function renewIfOvertaken(office: Office, path: string, request: string, year: number): Promise<string> {
+  const reported = await office.db
+    .selectFrom('planItem')
+    .innerJoin('engagement', 'engagement.planItemId', 'planItem.lineageId')
+    .select('planItem.lineageId')
+    .where('planItem.carriedFromYear', '=', year - 1)
+    .where('engagement.reportSubmittedOn', '<', dayIn(year, '10-01'))
+    .execute()
+  if (reported.length === 0) return request
+  await office.post('chiefAuditor', `${request}/recall`, {version: await office.versionOf(request)})
+  office.model.matters.delete(request)
+  const outcomes = reported.map(({lineageId}) => [`outcome-${lineageId}`, 'open'])
+  await office.fill('chiefAuditor', `/audit/plans/carry-over?year=${year}`, Object.fromEntries(outcomes))
+  office.note('plan overtaken')
+  return office.propose('chiefAuditor', path)
+}
+
 export const plan: Story = async function* (office, dice, year) {
   const {model} = office
   const duty = model.owe(duties.plan(year))
   yield dayIn(year - 1, '09-10')
   const path = await (year === firstYear ? typePlan(office, String(year)) : draftPlan(office, dice, String(year)))
   const authors = [model.holder('chiefAuditor'), model.holder('auditor')]
-  const request = await office.propose('chiefAuditor', path)
+  let request = await office.propose('chiefAuditor', path)
   model.pagesOfPost.push({post: 'chiefAuditor', href: path}, {post: 'auditor', href: path})
   yield dice.chance(0.3) ? dayIn(year, '10-10') : dayIn(year - 1, '09-20')
+  request = await renewIfOvertaken(office, path, request, year)
   await office.sign('governor', request)
   duty.doneOn = office.today
   await office.file(
