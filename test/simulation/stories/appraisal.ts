@@ -50,7 +50,7 @@ async function formOf({db}: Office, round: string, {officialId}: Person) {
     .where('appraisal.officialId', '=', officialId)
     .execute()
   const form = `/appraisals/${rows[0]?.appraisalId}`
-  return {form, shares: rows.map(({id, state}) => ({href: `${form}/shares/${id}`, isAgreed: state === 'agreed'}))}
+  return {form, shares: rows.map(({id, state}) => ({href: `${form}/shares/${id}`, isAgreed: state !== 'agreeing'}))}
 }
 
 export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): Steps<Scores> {
