@@ -150,7 +150,7 @@ export function versionOf(rows: readonly Row[], entries: readonly Succession[]):
 }
 
 /** Null for somebody who may not open it. */
-export function seenBy(handover: Handover, person: Person) {
+export function seenBy(handover: Handover, person: Person, hasTask = false) {
   const {ability, actor} = person
   const {from, today, departure, departures} = handover
   const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
@@ -160,7 +160,7 @@ export function seenBy(handover: Handover, person: Person) {
     all.some(({item, mayPass}) => mayPass && !item.secret) ||
     handover.done.some((entry) => entry.recordedBy === actor.accountId && readsLabel(entry, person))
   const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
-  if (!seesWhole && rows.length === 0) return null
+  if (!seesWhole && !hasTask && rows.length === 0) return null
   const planned = rows.filter(({state}) => state === 'proposed' || state === 'agreed')
   const first = planned.find(({mayPass, state}) => mayPass && state === 'proposed') ?? planned[0]
   const readsService = can(ability, 'read', 'Official', {id: from.officialId, unitId: from.unitId}, 'retiresOn')

@@ -8,11 +8,15 @@ import {handoverFields, readChoices, rowFields, storedValues} from './handover.f
 import {announce} from './handover.jobs.ts'
 import {handoverPage, handoverPaper} from './handover.page.ts'
 import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
+import {noticeOf} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 
 export const handoverRoutes: DefinePages = (router, deps) => {
   async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
-    return orNotFound(seenBy(orNotFound(await readHandover(deps, caller, String(params.id), lang)), caller))
+    const handover = orNotFound(await readHandover(deps, caller, String(params.id), lang))
+    // Today is renewed at night, so its link may lead here when nothing is left for him
+    const notice = await noticeOf(deps.db, handover.from.officialId)
+    return orNotFound(seenBy(handover, caller, notice?.steps.includes(`"${caller.actor.accountId}"`)))
   }
   const form = formGroup<HandoverView>(router, deps, {
     messages: 'succession',
