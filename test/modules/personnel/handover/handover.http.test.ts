@@ -272,3 +272,13 @@ test('the reason of a failure is cleared after a year, that of a secret unseen',
   const history = await historyOf(o.deps.db, 'Succession', o.desk.official.id)
   t.is(history.filter(({type}) => type.endsWith('label-cleared')).length, 1)
 })
+
+test('a task that is out of date until the night opens a page that shows nothing', async (t) => {
+  const o = await handoverOffice(t)
+  await o.order(resigns)
+  t.regex((await o.chief.get(o.path)).text, /thing-task/)
+  await endRoles(o.deps, o.chief.accountId)
+  t.like(await o.page(o.chief), {groups: [], done: [], print: null})
+  await o.night('2027-01-16')
+  t.is((await o.chief.get(o.path)).status, 404)
+})
