@@ -293,8 +293,16 @@ onceOf(test)(
       .where('id', 'not in', own)
       .execute()
     t.true(rows.length > 10)
-    for (const {id, unitId, firstName, surname, status, personnelType, enteredOn} of rows) {
-      const kept = await namedOfficial(deps, unitId, {firstName, surname, status, personnelType, enteredOn} as object)
+    for (const {id, unitId, firstName, surname, status, personnelType, enteredOn, birthDate, retiresOn} of rows) {
+      const kept = await namedOfficial(deps, unitId, {
+        firstName,
+        surname,
+        status,
+        personnelType,
+        enteredOn,
+        birthDate,
+        retiresOn,
+      } as object)
       t.is((await confirm(hr, merger(kept, id))).status, 303, firstName)
       t.deepEqual(await naming(deps, id), [])
       t.is((await hr.get(`${officials}/${kept}`)).status, 200)
