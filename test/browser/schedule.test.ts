@@ -37,6 +37,9 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   const before = await slots()
 
   deps.clock.today = () => '2027-11-10'
+  // otherwise the days before the illness would have passed unused
+  const begun = before.flatMap(({engagementId, fromDay}) => (fromDay < '2027-11-10' ? engagementId : []))
+  await deps.db.updateTable('engagement').set({startedOn: '2027-10-01'}).where('id', 'in', begun).execute()
   await page.getByText('เพิ่มเติม').click()
   await follow(page, 'บันทึกวันลาหรืองานอื่น')
   await page.locator('[name=officialId]').selectOption(auditors[0] ?? '')
