@@ -43,10 +43,10 @@ async function answersIn(file: string | undefined): Promise<Answers> {
   }
 }
 
-const mostChoices = 6
+const maxChoices = 6
 
 function questionLine({choices, ...question}: QuestionView): string {
-  const some = choices.length > mostChoices ? [...choices.slice(0, mostChoices), '…'] : choices
+  const some = choices.length > maxChoices ? [...choices.slice(0, maxChoices), '…'] : choices
   return t('import.told.question', {...question, choices: some.join(' | ')})
 }
 

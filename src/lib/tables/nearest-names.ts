@@ -1,7 +1,7 @@
 // Finds the names most similar to a text that matches none. They are only suggested to a person, never used.
 
 const longestText = 255
-const mostOffered = 3
+const maxOffered = 3
 /** Two texts are similar if at most this share of the longer one's letters differs. */
 const alike = 0.35
 
@@ -12,7 +12,7 @@ export function nearestNames(text: string, names: readonly string[]): string[] {
     .map((name) => ({name, difference: difference(text, name)}))
     .filter(({difference}) => difference <= alike)
     .sort((one, other) => one.difference - other.difference)
-    .slice(0, mostOffered)
+    .slice(0, maxOffered)
     .map(({name}) => name)
 }
 

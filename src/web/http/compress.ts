@@ -7,7 +7,7 @@ import type {Middleware} from 'koa'
 const leastBytes = 1024
 
 /** A larger answer is compressed in another thread; for a smaller one, handing it over costs more than the work. */
-const mostAtOnce = 256 * 1024
+const maxAtOnce = 256 * 1024
 
 /** Setting up zlib's usual tables takes a fifth of the time, and gains nothing for a page. */
 const options = {level: 2, memLevel: 6, windowBits: 14}
@@ -41,7 +41,7 @@ export const compress = (): Middleware =>
     if (!ctx.acceptsEncodings('gzip')) return
     const bytes = Buffer.from(isJson ? JSON.stringify(body) : String(body))
     if (bytes.length < leastBytes) return
-    const zipped = bytes.length > mostAtOnce ? await promisify(gzip)(bytes, options) : gzipSync(bytes, options)
+    const zipped = bytes.length > maxAtOnce ? await promisify(gzip)(bytes, options) : gzipSync(bytes, options)
     ctx.set('Content-Encoding', 'gzip')
     ctx.body = padded(zipped)
   }

@@ -20,10 +20,10 @@ export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
   prepared.all(...(values as never[])) as unknown as unknown[][]
 
 /** A prepared statement takes about fifteen bytes for each character of its text. */
-const mostCharacters = 800_000
+const maxCharacters = 800_000
 
 /** Returns the statement for a text. Use it at once: the one that was not used for longest is closed to make room. */
-export function statementCache(db: DatabaseSync, most = mostCharacters): (text: string) => Statement {
+export function statementCache(db: DatabaseSync, most = maxCharacters): (text: string) => Statement {
   const statements = new Map<string, Statement & {usedAt: number}>()
   let characters = 0
   let uses = 0

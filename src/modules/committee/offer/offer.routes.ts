@@ -98,7 +98,7 @@ function offeringHead({subject, kinds, offers, committees}: Offering, t: Transla
 }
 
 const one = offerPath(':offer')
-const mostOffered = 50
+const maxOffered = 50
 const mostMeetings = 50
 
 const keyOf = (name: string) => `offer.${name}`
@@ -236,9 +236,9 @@ async function readOffering(ctx: Ctx, deps: Deps, kinds: Offering['kinds']): Pro
   const named = id === null ? [] : await kind.offers(deps, ability, {ids: [id]})
   if (id !== null && named.length === 0) throw notFound()
   // what was ticked stays in a refused form, also if it is not among those offered unasked
-  const ids = [sent.ids ?? []].flat().map(String).slice(0, mostOffered)
+  const ids = [sent.ids ?? []].flat().map(String).slice(0, maxOffered)
   const ticked = ids.length === 0 ? [] : await kind.offers(deps, ability, {ids})
-  const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: mostOffered}))]
+  const all = [...named, ...ticked, ...(await kind.offers(deps, ability, {most: maxOffered}))]
   const offers = [...new Map(all.map((each) => [each.id, each])).values()]
   const [first] = offers
   return {subject, kind, kinds, offers, id, committees: first ? await committeesOfProvince(deps.db, first.unitId) : []}

@@ -22,7 +22,7 @@ const cache = new Map<string, Promise<BoundBook>>()
 const cachedMs = 5 * 60_000
 
 /** Members who are recused from different items have different books. */
-const mostCached = 3
+const maxCached = 3
 
 let last: Promise<unknown> = Promise.resolve()
 
@@ -39,7 +39,7 @@ async function makePack(deps: Deps, order: PackOrder, progress = (_done: number)
 
 /** One at a time, so that only one pack's files are in memory. */
 async function bind(deps: Deps, pack: Pack, key: string, progress: (done: number) => void): Promise<BoundBook> {
-  for (const oldest of cache.keys()) if (cache.size >= mostCached) cache.delete(oldest)
+  for (const oldest of cache.keys()) if (cache.size >= maxCached) cache.delete(oldest)
   const mine = last.then(async () => {
     const {book, files} = await withFiles(deps, pack)
     return bindBook(book, files, progress)

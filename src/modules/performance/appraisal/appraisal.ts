@@ -35,13 +35,13 @@ export const stateTones = {
 } as const satisfies Record<AppraisalState, string>
 
 /** The most forms that can be agreed to at once: one page of the list. */
-const mostAtOnce = 50
+const maxAtOnce = 50
 
 /** Reads the forms that a list showed, each as `id.version`. */
 export const seenForms = (text: string): {id: string; version: number}[] =>
   text
     .split(',')
-    .slice(0, mostAtOnce)
+    .slice(0, maxAtOnce)
     .flatMap((each) => {
       const [id = '', version] = each.split('.')
       return idPattern.test(id) ? [{id, version: Number(version)}] : []

@@ -17,14 +17,14 @@ function keyOf(text: string): number {
 type Value = string | number | null
 type Row = Record<'office' | 'project' | 'place' | 'description' | 'method' | 'status', Value>
 
-const mostCached = 5000
+const maxCached = 5000
 
 /** The same few words stand in thousands of rows. */
 function cached(read: (text: string) => number) {
   const known = new Map<Value, number>()
   const compute = (value: Value) => read(String(value ?? ''))
   return (value: Value): number => {
-    if (known.size >= mostCached) known.clear()
+    if (known.size >= maxCached) known.clear()
     return known.getOrInsertComputed(value, compute)
   }
 }

@@ -152,7 +152,7 @@ async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
   await sendSheet(ctx, deps, sheet)
 }
 
-const mostAtOnce = 500
+const maxAtOnce = 500
 
 type Origin = Awaited<ReturnType<typeof loadOrigin>>
 
@@ -181,7 +181,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     async widgets({ledger, hits, isCut}, _, ctx) {
       const described = await describedHits(deps.db, ledger, hits, readerOf(ctx, deps))
       const options = hits.map(({id}, at) => ({value: id, ...described[at]!}))
-      return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: mostAtOnce}}}
+      return {hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxAtOnce}}}
     },
     values: ({hits}) => ({hits: idsOf(hits)}),
     page,
@@ -230,7 +230,7 @@ async function loadTicked(ctx: Ctx, deps: Deps) {
           .map((lines) => ({lines, kind: each.kind, id: hitId(each, {lines})}))
           .toArray(),
       )
-  return {...data, hits: hits.slice(0, mostAtOnce), isCut: hits.length > mostAtOnce}
+  return {...data, hits: hits.slice(0, maxAtOnce), isCut: hits.length > maxAtOnce}
 }
 
 /** `others`: how many that were recorded with it still stand. @throws Refusal not-found */

@@ -78,14 +78,14 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, f
 }
 
 /** The rest are offered once these are done. */
-const mostOffered = 500
+const maxOffered = 500
 
 /** The things without a score that had one in an earlier year, and how many never had. */
 async function readUnscored({db}: Deps, unitId: string, year: number) {
   const unscored = (await auditablesOfYear(db, unitId, year)).filter(({risk}) => risk === null)
   const lastOf = await lastScores(db, unitId, year)
   const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
-  return {offered: scoredOnce.slice(0, mostOffered), never: unscored.length - scoredOnce.length}
+  return {offered: scoredOnce.slice(0, maxOffered), never: unscored.length - scoredOnce.length}
 }
 
 export function riskCarryRoutes(router: Routes, deps: Deps): void {

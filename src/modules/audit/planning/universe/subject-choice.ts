@@ -9,7 +9,7 @@ import {formatRisk} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 
 /** The most things a form offers. Any other can be added from its own page. */
-const mostOffered = 300
+const maxOffered = 300
 
 /** The field, with the highest risks first. `wanted`: what is selected already. */
 export function subjectField(
@@ -21,7 +21,7 @@ export function subjectField(
   const offered = things
     .filter(({withinRemit}) => withinRemit === 1)
     .sort((a, b) => (b.risk ?? 0) - (a.risk ?? 0))
-    .filter(({id}, at) => at < mostOffered || wanted.includes(id))
+    .filter(({id}, at) => at < maxOffered || wanted.includes(id))
   return {
     name: 'auditableId',
     kind: 'select' as const,

@@ -41,14 +41,14 @@ import {withTheirs} from './draft.page.ts'
 type Breach = Awaited<ReturnType<typeof breachesForFinding>>[number]
 
 /** Below the 8,000 characters that the finding's own form takes, with room to write on. */
-const mostCharacters = 7000
+const maxCharacters = 7000
 
 function listOf(texts: readonly string[]): string {
   const lines = texts.length > 1 ? texts.map((text, at) => `${at + 1}. ${text}`) : texts
   let length = 0
   const fitting = lines.filter((line) => {
     length += line.length + 2
-    return length <= mostCharacters
+    return length <= maxCharacters
   })
   const left = lines.length - fitting.length
   return [...fitting, ...(left > 0 ? [`และอีก ${left} รายการ`] : [])].join('\n')
