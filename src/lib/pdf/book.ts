@@ -43,7 +43,10 @@ export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: OpenEnd; blanks: Bl
 /** The text of each stamp by its name. */
 export type Stamps = Record<string, string>
 
-export type Examined = {outcome: 'pages'; pages: number; text: string} | {outcome: 'encrypted' | 'broken'}
+/** A form feed ends each page of `text`. `unfaithful`: it opens, but its pages in a book would not show what a viewer does. */
+export type Examined =
+  | {outcome: 'pages'; pages: number; text: string}
+  | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 
 /** Sizes are in points. */
 export const a4 = {width: 595.28, height: 841.89}

@@ -7,3 +7,8 @@ export const packFilePath = (meetingId: string): string => `${packPath(meetingId
 
 /** A pack is made in memory. Enclosures that would take it past this size are only listed. */
 export const packMegabytes = 100
+
+/** "42" or "42–44ก"; null while the pages have no numbers. */
+export function pageRange(labels: readonly string[] = []): string | null {
+  return labels.length > 1 ? `${labels[0]}–${labels.at(-1)}` : (labels[0] ?? null)
+}

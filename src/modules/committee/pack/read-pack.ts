@@ -67,7 +67,7 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
 /** An attached file could not bear its reader's name, so secret ones are only listed; so are recordings, for their size. */
 function wayOf(item: AgendaItemTable, file: FileTable, {outcome}: Rendition): PackEnclosure['way'] {
   if (outcome === 'encrypted' || outcome === 'broken') return outcome
-  if (outcome !== 'other') return 'joined'
+  if (outcome === 'pdf' || outcome === 'picture' || outcome === 'converted') return 'joined'
   return item.secrecy === 'open' && !/^(audio|video)\//.test(file.mediaType) ? 'attached' : 'other'
 }
 
