@@ -117,7 +117,9 @@ export const plan: Story = async function* (office, dice, year) {
   office.note('plan')
   yield dayIn(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
-  await office.post('chiefAuditor', proposal, accepting(await office.read('chiefAuditor', proposal)))
+  const proposed = await office.read('chiefAuditor', proposal)
+  if (proposed.items.length > 0) await office.post('chiefAuditor', proposal, accepting(proposed))
+  else assert.deepEqual([...proposed.unfit, ...(await idleAudits(office))], [], 'audits wait, but no days are proposed')
   for (const {id, title} of await idleAudits(office))
     model.matters.set(`/audit/engagements/${id}`, {
       title,

@@ -20,7 +20,8 @@ const partOfIncrease = (part: keyof Increase, words: Term['words'] & object): Te
   words,
   compute({base, percent, salary, ceiling, step}) {
     const pay = {base: hundredths(base), salary: hundredths(salary), ceiling: hundredths(ceiling)}
-    return increaseOf(pay, Number(percent) * 100, hundredths(step))[part] / 100
+    // 2.05 * 100 is just under 205, which would round half a satang down
+    return increaseOf(pay, Number((Number(percent) * 100).toFixed(6)), hundredths(step))[part] / 100
   },
 })
 
