@@ -374,3 +374,20 @@ test('carried audits count in the new year’s list and overview as in its annua
   }
   t.regex((await read(chief, '/audit/engagements')).items[0].numbered, /2571/)
 })
+
+test('the draft offers no twin of an audit from two years back that still owes its report', async (t) => {
+  const {deps, chief, road, roads} = await yearEnding(t)
+  const thing = deps.db.selectFrom('auditable').select('name').where('id', '=', idIn(road))
+  const {name: title} = await thing.executeTakeFirstOrThrow()
+  const ended = {title, state: 'fieldwork', startedOn: '2028-07-03', fieldworkEndedOn: '2028-08-01'} as const
+  await past(deps, (db) => db.updateTable('engagement').set(ended).where('id', '=', idIn(roads)).execute())
+  await submit(t, chief, draft, {scoresReason: reason})
+  deps.clock.today = () => '2029-08-15'
+  await submit(t, chief, carryOver, {reason})
+  const {items} = await read(chief, await submit(t, chief, draft))
+  const names = items.map(({what}: {what: string}) => what).filter((what: string) => what.startsWith(title))
+  t.deepEqual(
+    names.map((name: string) => name.includes('2573')),
+    [false, true],
+  )
+})

@@ -74,11 +74,11 @@ export function suggestedItems(read: NewYearRead) {
   return candidatesOf(read).flatMap((candidate) => {
     const {id, source, thing, agencyId} = candidate
     const isIt = (item: Subject | undefined) => item !== undefined && covers(read, item, candidate)
-    const leftover = unfinished.find(({item}) => isIt(item))
+    const leftover = unfinished.find((audit) => isIt(audit.item ?? audit.carried) || isSameAudit(audit, candidate))
     const what = leftover?.isFieldworkOver
       ? thai('planDraft.ofYear', {what: candidate.what.slice(0, 210), year})
       : candidate.what
-    if (toCome.some((item) => isIt(item) || isSameAudit(item, {what, agencyId}))) return []
+    if (toCome.some(isIt) || planned.some((item) => isSameAudit(item, {what, agencyId}))) return []
     const last = lastItems.find((item) => item.id === id) ?? lastItems.find(isIt)
     const asLast = open.filter((month) => JSON.parse(last?.months ?? '[]').includes(month))
     const months =
