@@ -2,7 +2,10 @@
 
 export type Style = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
 
-/** `pageOf`: the id of a section, whose first page is printed at the right margin and linked. */
+/**
+ * `pageOf`: the id of a section, whose first page is printed at the right margin and linked.
+ * In the style `text`, rows with tabs between their cells are set as a table.
+ */
 export type Block = {style: Style; text: string; pageOf?: string}
 
 /** `file` is the place of the bytes among the book's files. */

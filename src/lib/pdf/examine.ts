@@ -1,30 +1,34 @@
 // Does to each file what binding will do to it, so that a file which passes here cannot spoil a book.
 import {PDFContext} from '@cantoo/pdf-lib'
 import {type Examined, pdfLimits} from './book.ts'
-import {drawingsOf, openPdf} from './foreign-page.ts'
+import {drawingsOf, openAsViewed} from './foreign-page.ts'
+import {hasLayers} from './layers.ts'
 import {textOf} from './read-text.ts'
 import {addPicture, bytesOf, newSheet} from './typeset.ts'
 
 export type Foreign = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
 async function examinePdf(bytes: Uint8Array): Promise<Examined> {
-  const source = await openPdf(bytes)
+  const {pdf: source, isFaithful} = await openAsViewed(bytes)
   const pages = source.getPageCount()
   if (pages === 0 || pages > pdfLimits.pages) return {outcome: 'broken'}
   const trial = PDFContext.create()
   for (const {formIn} of drawingsOf(source)) formIn(trial)
-  return {outcome: 'pages', pages, text: await textOf(bytes, source)}
+  if (!isFaithful) return {outcome: 'unfaithful'}
+  // PDF.js would read the text of hidden layers too
+  const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
+  return {outcome: 'pages', pages, text: await textOf(shown, source)}
 }
 
 async function examinePicture(bytes: Uint8Array): Promise<Examined> {
   const sheet = newSheet()
   addPicture(sheet, bytes)
   await bytesOf(sheet)
-  return {outcome: 'pages', pages: 1, text: ''}
+  return {outcome: 'pages', pages: 1, text: '\f'}
 }
 
 const failed = (error: unknown): Examined => ({
-  outcome: /encrypted|password/i.test(String(error)) ? 'encrypted' : 'broken',
+  outcome: /encrypt|password/i.test(String(error)) ? 'encrypted' : 'broken',
 })
 
 export const examineFile = ({kind, bytes}: Foreign): Promise<Examined> =>

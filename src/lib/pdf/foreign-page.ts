@@ -1,39 +1,70 @@
 // Takes a page of somebody else's PDF as a drawing alone, so that its links, scripts, actions and attachments stay behind.
 import {deflateSync} from 'node:zlib'
 import {
-  decodePDFRawStream,
-  PDFArray,
   type PDFContext,
-  PDFDict,
-  PDFDocument,
-  PDFName,
-  PDFNumber,
+  type PDFDocument,
   type PDFObject,
   PDFObjectCopier,
   type PDFPage,
-  PDFRawStream,
+  type PDFRawStream,
 } from '@cantoo/pdf-lib'
+import {addLook, chooseState, kindOf, needsLook} from './annotations.ts'
+import {removeHiddenLayers} from './layers.ts'
+import {loadPdf} from './load.ts'
+import {
+  type Box,
+  boxOf,
+  entryOf,
+  lookOf,
+  name,
+  numbersOf,
+  pageBox,
+  streamsOf,
+  unpackedContent,
+  visibleAnnotations,
+} from './objects.ts'
+import {bytesOf, newSheet} from './typeset.ts'
 
 /** `formIn` copies it into another PDF, upright and with its lower left corner at the origin. It throws if it is unreadable. */
 export type Drawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
 
-type Box = [left: number, bottom: number, right: number, top: number]
-
-const name = PDFName.of
-
-export const openPdf = (bytes: Uint8Array) =>
-  PDFDocument.load(bytes, {updateMetadata: false, parseSpeed: Number.POSITIVE_INFINITY})
-
-function numbersOf(array: PDFObject | undefined, count: number): number[] | null {
-  if (!(array instanceof PDFArray) || array.size() !== count) return null
-  const numbers = array.asArray().map((_, at) => array.lookup(at))
-  return numbers.every((each) => each instanceof PDFNumber) ? numbers.map((each) => each.asNumber()) : null
+/** The file as a viewer shows it, as far as that can be drawn. */
+export async function openAsViewed(bytes: Uint8Array): Promise<{pdf: PDFDocument; isFaithful: boolean}> {
+  const pdf = await loadPdf(bytes)
+  try {
+    const results = [removeHiddenLayers(pdf), await addMissingLooks(pdf)]
+    // the pages of an XFA form or of a portfolio only stand in for its content
+    const standsIn = entryOf(pdf.catalog, 'AcroForm', 'XFA') ?? entryOf(pdf.catalog, 'Collection')
+    return {pdf, isFaithful: results.every(Boolean) && !standsIn}
+  } catch {
+    // a file that an earlier version passed must not stop its book
+    return {pdf, isFaithful: false}
+  }
 }
 
-function boxOf(array: PDFObject | undefined): Box | null {
-  const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = numbersOf(array, 4) ?? []
-  if (x1 === x2 || y1 === y2) return null
-  return [Math.min(x1, x2), Math.min(y1, y2), Math.max(x1, x2), Math.max(y1, y2)]
+export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openAsViewed(bytes)).pdf
+
+/** False if an annotation cannot be drawn truly. */
+async function addMissingLooks(pdf: PDFDocument): Promise<boolean> {
+  const {context} = pdf
+  const form = entryOf(pdf.catalog, 'AcroForm')
+  const all = pdf.getPages().flatMap((page) => {
+    const box = pageBox(page)
+    return box ? visibleAnnotations(page).map((annotation) => ({annotation, box})) : []
+  })
+  // what is only marked for redaction still stands on the page
+  if (all.some(({annotation}) => kindOf(annotation) === 'Redact')) return false
+  for (const {annotation} of all) chooseState(annotation, form)
+  const missing = all.filter(({annotation}) => needsLook(annotation, form))
+  if (missing.length === 0) return true
+  const sheet = newSheet({compress: false})
+  const results = missing.map(({annotation, box}) => addLook(sheet, annotation, form, box))
+  const looks = drawingsOf(await loadPdf(await bytesOf(sheet))).map(({formIn}) => context.register(formIn(context)))
+  for (const [at, {annotation, box}] of missing.entries()) {
+    annotation.set(name('AP'), context.obj({N: looks[at]}))
+    annotation.set(name('Rect'), context.obj(box))
+  }
+  return results.every(Boolean)
 }
 
 /** By the page's rotation, the matrix that turns it upright. */
@@ -49,7 +80,7 @@ export function drawingsOf(source: PDFDocument): Drawing[] {
   // one copier for all pages, so that they go on sharing their fonts
   let copier: PDFObjectCopier | undefined
   return source.getPages().map((page) => {
-    const box = boxOf(page.node.CropBox()) ?? boxOf(page.node.MediaBox())
+    const box = pageBox(page)
     if (!box) throw new Error('A page has no size')
     const turn = ((page.getRotation().angle % 360) + 360) % 360
     const across = box[2] - box[0]
@@ -85,19 +116,10 @@ function formOf(page: PDFPage, context: PDFContext, copier: PDFObjectCopier, fra
     copy.dict.set(name('Subtype'), name('Form'))
     return [`Mark${at}`, context.register(copy)]
   })
-  const drawn = ['/Page Do', ...marks.map(({place}, at) => `q ${place} cm /Mark${at} Do Q`)].join('\n')
+  const drawn = ['/Page Do', ...marks.map(({place}, at) => `q ${place} /Mark${at} Do Q`)].join('\n')
   const XObject = {Page: context.register(content), ...Object.fromEntries(looks)}
-  return context.stream(drawn, {...form, ...frame, Resources: {XObject}})
+  return context.stream(drawn, {...form, ...frame, Resources: {XObject, ExtGState: {Marker: {BM: 'Multiply'}}}})
 }
-
-function streamsOf({node}: PDFPage): PDFRawStream[] {
-  const contents = node.lookup(name('Contents'))
-  const parts = contents instanceof PDFArray ? contents.asArray().map((_, at) => contents.lookup(at)) : [contents]
-  return parts.filter((part) => part instanceof PDFRawStream)
-}
-
-export const unpackedContent = (page: PDFPage): Buffer =>
-  Buffer.concat(streamsOf(page).flatMap((stream) => [decodePDFRawStream(stream).decode(), Buffer.from('\n')]))
 
 /** A single stream is taken as it is packed; several must be unpacked to be joined. */
 function contentOf(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObject][]} {
@@ -112,17 +134,9 @@ function contentOf(page: PDFPage): {bytes: Uint8Array; coding: [string, PDFObjec
   return {bytes: deflateSync(unpackedContent(page)), coding: [['Filter', name('FlateDecode')]]}
 }
 
-const hiddenFlags = 0b100010
-
 /** How the page's annotations look, and where: signatures, stamps and filled-in fields are annotations. */
-function marksOf({node}: PDFPage): {look: PDFRawStream; place: string}[] {
-  const annotations = node.lookup(name('Annots'))
-  if (!(annotations instanceof PDFArray)) return []
-  return annotations.asArray().flatMap((_, at) => {
-    const annotation = annotations.lookup(at)
-    if (!(annotation instanceof PDFDict)) return []
-    const flags = annotation.lookup(name('F'))
-    if (flags instanceof PDFNumber && flags.asNumber() & hiddenFlags) return []
+function marksOf(page: PDFPage): {look: PDFRawStream; place: string}[] {
+  return visibleAnnotations(page).flatMap((annotation) => {
     const look = lookOf(annotation)
     const to = boxOf(annotation.lookup(name('Rect')))
     const from = look && extentOf(look)
@@ -130,24 +144,18 @@ function marksOf({node}: PDFPage): {look: PDFRawStream; place: string}[] {
     const x = (to[2] - to[0]) / (from[2] - from[0])
     const y = (to[3] - to[1]) / (from[3] - from[1])
     const place = [x, 0, 0, y, to[0] - from[0] * x, to[1] - from[1] * y]
-    return place.every(Number.isFinite) ? {look, place: place.map((each) => each.toFixed(4)).join(' ')} : []
+    if (!place.every(Number.isFinite)) return []
+    // the text under a highlight shines through
+    const blend = kindOf(annotation) === 'Highlight' ? ' /Marker gs' : ''
+    return {look, place: `${place.map((each) => each.toFixed(4)).join(' ')} cm${blend}`}
   })
-}
-
-function lookOf(annotation: PDFDict): PDFRawStream | null {
-  const looks = annotation.lookup(name('AP'))
-  const normal = looks instanceof PDFDict ? looks.lookup(name('N')) : null
-  const state = annotation.lookup(name('AS'))
-  // a tick box has a look for each of its states
-  const look = normal instanceof PDFDict && state instanceof PDFName ? normal.lookup(state) : normal
-  return look instanceof PDFRawStream ? look : null
 }
 
 /** The box that a form covers once its own matrix is applied. */
 function extentOf({dict}: PDFRawStream): Box | null {
   const box = boxOf(dict.lookup(name('BBox')))
   if (!box) return null
-  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = numbersOf(dict.lookup(name('Matrix')), 6) ?? []
+  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = numbersOf(dict.lookup(name('Matrix')))
   const corners = [box[0], box[2]].flatMap((x) =>
     [box[1], box[3]].map((y) => ({x: a * x + c * y + e, y: b * x + d * y + f})),
   )

@@ -1,9 +1,9 @@
 // Reads a PDF's text for the search. Thai comes out of PDFs with flaws that depend on the program which wrote them.
 import type {PDFDocument, PDFPage} from '@cantoo/pdf-lib'
 import {getDocumentProxy} from 'unpdf'
-import {cleanText} from '#thai'
+import {cleanText, withoutPrivateUse} from '#thai'
 import {pdfLimits} from './book.ts'
-import {unpackedContent} from './foreign-page.ts'
+import {unpackedContent} from './objects.ts'
 
 type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
 
@@ -14,10 +14,10 @@ export async function textOf(bytes: Uint8Array, source: PDFDocument): Promise<st
   for (const [at, page] of source.getPages().slice(0, pdf.numPages).entries()) {
     if (text.length >= pdfLimits.characters) break
     const {items} = await (await pdf.getPage(at + 1)).getTextContent({includeMarkedContent: true})
-    text += `${pageText(items, page)} `
+    text += `${asTyped(pageText(items, page).slice(0, pdfLimits.characters - text.length - 1))}\f`
   }
   await pdf.loadingTask.destroy()
-  return asTyped(text.slice(0, pdfLimits.characters))
+  return text
 }
 
 const isSpan = (item: Item) => 'type' in item && item.type === 'beginMarkedContentProps' && item.tag === 'Span'
@@ -53,14 +53,9 @@ function pageText(items: readonly Item[], page: PDFPage): string {
   return text
 }
 
-/** Older Thai fonts have their raised and shifted marks as private characters, in this order from U+F700 on. */
-const shiftedMarks =
-  '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
-
 const asTyped = (text: string) =>
   cleanText(
-    text
-      .replace(/[\uf700-\uf71a]/g, (mark) => shiftedMarks[mark.charCodeAt(0) - 0xf700] ?? '')
+    withoutPrivateUse(text)
       .replace(/\p{Cc}/gu, ' ')
       // no word begins with a mark or with these vowels
       .replace(/ +(?=[\u0e30-\u0e3a\u0e47-\u0e4e])/g, '')

@@ -1,20 +1,16 @@
 // Sets Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put between words.
-import {readFileSync} from 'node:fs'
 import {buffer} from 'node:stream/consumers'
-import {create} from 'fontkit'
 import PdfKit from 'pdfkit'
+import {pastedBlocks, type TableBlock} from '#thai'
 import {a4, type Block, band, type Style, sizeFor} from './book.ts'
+import {fonts, runsOf} from './fonts.ts'
 
 export type Sheet = PDFKit.PDFDocument
 
-/** Opened once for all sheets, since reading a font's tables takes longer than setting a page. */
-const fontFile = (name: string) =>
-  create(readFileSync(new URL(import.meta.resolve(`@expo-google-fonts/sarabun/${name}`)))) as unknown as Buffer
-const fonts = {regular: fontFile('400Regular/Sarabun_400Regular.ttf'), bold: fontFile('700Bold/Sarabun_700Bold.ttf')}
-
 export function newSheet(options: PDFKit.PDFDocumentOptions = {}): Sheet {
   const sheet = new PdfKit({autoFirstPage: false, lang: 'th', pdfVersion: '1.7', ...options})
-  return sheet.registerFont('regular', fonts.regular).registerFont('bold', fonts.bold)
+  for (const [name, font] of Object.entries(fonts)) sheet.registerFont(name, font as unknown as Buffer)
+  return sheet
 }
 
 export function bytesOf(sheet: Sheet): Promise<Buffer> {
@@ -54,17 +50,20 @@ const leading = 1.6
 const shaped = (text: string) => text.replace(/([\u0e48-\u0e4b]?)\u0e33/g, '\u0e4d$1\u0e32')
 
 export const widthOf = (sheet: Sheet, text: string, {font, size}: Type): number =>
-  sheet.font(font).fontSize(size).widthOfString(shaped(text))
+  runsOf(text, font).reduce((sum, run) => sum + sheet.font(run.font).fontSize(size).widthOfString(shaped(run.text)), 0)
 
 /** Draws one line. Thai is also given as it was typed, for searching and copying. */
 export function write(sheet: Sheet, text: string, type: Type, x: number, y: number): void {
-  sheet
-    .font(type.font)
-    .fontSize(type.size)
-    .fillColor(type.colour ?? 'black')
+  sheet.fontSize(type.size).fillColor(type.colour ?? 'black')
+  const runs = runsOf(text, type.font)
+  const base = y + (type.size * fonts.regular.ascent) / fonts.regular.unitsPerEm
   const isThai = /\p{Script=Thai}/u.test(text)
-  if (isThai) sheet.markContent('Span', {actual: text})
-  sheet.text(shaped(text), x, y, {lineBreak: false})
+  if (isThai) sheet.markContent('Span', {actual: runs.map((run) => run.text).join('')})
+  let left = x
+  for (const run of runs) {
+    sheet.font(run.font).text(shaped(run.text), left, base, {lineBreak: false, baseline: 'alphabetic'})
+    if (run !== runs.at(-1)) left += sheet.widthOfString(shaped(run.text))
+  }
   if (isThai) sheet.endMarkedContent()
 }
 
@@ -102,33 +101,126 @@ export function shortened(sheet: Sheet, text: string, type: Type, most: number):
   return second === undefined ? first : `${first}…`
 }
 
-export type Line = {text: string; look: Look; y: number; pageOf: string | undefined}
+/** One line of a table's row; `opens` and `closes` if it is the row's first and last. */
+type RowLine = {cells: {text: string; width: number; number: boolean}[]; opens: boolean; closes: boolean}
+
+export type Line = {text: string; look: Look; y: number; pageOf?: string | undefined; row?: RowLine}
+
+/** A line that has no place yet. It `needs` room for so many lines, and `head` stands above it on a new page. */
+type LooseLine = Omit<Line, 'y'> & {before?: number; needs?: number; head?: Omit<Line, 'y'>[]}
 
 /** The lines of each page. */
 export function paginate(sheet: Sheet, blocks: readonly Block[]): Line[][] {
-  const pages: Line[][] = []
+  const pages: Line[][] = blocks.length > 0 ? [[]] : []
   let y = margin.top
-  for (const {style, text, pageOf} of blocks) {
-    const look = looks[style]
-    const height = look.size * leading
-    const lines = linesOf(sheet, text, look, width - (look.indent ?? 0) - (pageOf ? numberWidth : 0))
-    y += look.before
-    if (pages.length === 0) pages.push([])
-    for (const [at, line] of lines.entries()) {
-      if (y + height * (look.keepsNext ? 3 : 1) > a4.height - margin.bottom) {
-        pages.push([])
-        y = margin.top
-      }
-      pages.at(-1)?.push({text: line, look, y, pageOf: at === lines.length - 1 ? pageOf : undefined})
+  for (const {before = 0, needs = 1, head = [], ...line} of blocks.flatMap((block) => blockLines(sheet, block))) {
+    const height = line.look.size * leading
+    y += before
+    const isFull = y + height * needs > a4.height - margin.bottom
+    if (isFull) {
+      pages.push([])
+      y = margin.top
+    }
+    for (const each of isFull ? [...head, line] : [line]) {
+      pages.at(-1)?.push({...each, y})
       y += height
     }
   }
   return pages
 }
 
-/** `pageOf` gives the number of a section's first page. */
-export function drawLines(sheet: Sheet, lines: readonly Line[], pageOf: (id: string) => number): void {
-  for (const {text, look, y, pageOf: target} of lines) {
+function blockLines(sheet: Sheet, {style, text, pageOf}: Block): LooseLine[] {
+  const look = looks[style]
+  if (style !== 'text' || pageOf) return textLines(sheet, text, look, pageOf)
+  return pastedBlocks(text).flatMap((block) => {
+    if (block.kind === 'table') return tableLines(sheet, block)
+    if (block.kind === 'text') return textLines(sheet, block.text, look)
+    return block.items.flatMap((item) =>
+      textLines(sheet, `${item.marker} ${item.text}`, {...look, indent: 14 * item.depth}),
+    )
+  })
+}
+
+const textLines = (sheet: Sheet, text: string, look: Look, pageOf?: string): LooseLine[] =>
+  linesOf(sheet, text, look, width - (look.indent ?? 0) - (pageOf ? numberWidth : 0)).map((line, at, all) => ({
+    text: line,
+    look,
+    pageOf: at === all.length - 1 ? pageOf : undefined,
+    before: at === 0 ? look.before : 0,
+    needs: look.keepsNext ? 3 : 1,
+  }))
+
+/** `padding` and `maxWord` are multiples of the size. A row of more than `maxLines` may run over two pages. */
+const table = {size: 11, minSize: 5, padding: 0.4, maxWord: 12, maxLines: 8}
+
+const total = (numbers: readonly number[]) => numbers.reduce((sum, each) => sum + each, 0)
+
+/** Each column gets room for its longest word, in smaller type if need be, and of the rest by how much more it wants. */
+function columnsOf(sheet: Sheet, {head, rows}: TableBlock): {size: number; widths: number[]} {
+  const columns = (rows[0] ?? []).map((_, at) => [head, ...rows].flatMap((row) => row[at]?.text.split('\n') ?? []))
+  const widest = (texts: string[]) =>
+    Math.max(...texts.map((text) => widthOf(sheet, text, {font: 'bold', size: 1}))) + 2.5 * table.padding
+  // a figure keeps its sign, and a date its year
+  const wordsOf = (text: string) => (/\p{L}/u.test(text) ? segments(words, text) : text)
+  const least = columns.map((texts) => Math.min(table.maxWord, widest(texts.flatMap(wordsOf))))
+  const more = columns.map((texts, at) => Math.max(0.1, widest(texts) - (least[at] ?? 0)))
+  const scale = Math.min(table.size, width / total(least))
+  const share = Math.min(scale, (width - scale * total(least)) / total(more))
+  return {size: Math.max(table.minSize, scale), widths: least.map((each, at) => each * scale + (more[at] ?? 0) * share)}
+}
+
+function tableLines(sheet: Sheet, block: TableBlock): LooseLine[] {
+  const {size, widths} = columnsOf(sheet, block)
+  function rowLines(row: TableBlock['head'], font: Type['font']): LooseLine[] {
+    const look = {font, size, before: 0}
+    const texts = row.map(({text}, column) =>
+      linesOf(sheet, text, look, (widths[column] ?? 0) - 2 * table.padding * size),
+    )
+    const length = Math.max(0, ...texts.map((lines) => lines.length))
+    return Array.from({length}, (_, at) => {
+      const cells = row.map(({number}, column) => ({
+        text: texts[column]?.[at] ?? '',
+        width: widths[column] ?? 0,
+        number,
+      }))
+      return {text: '', look, row: {cells, opens: at === 0, closes: at === length - 1}}
+    })
+  }
+  const head = rowLines(block.head, 'bold')
+  const repeated = head.length > table.maxLines ? [] : head
+  const body = block.rows.flatMap((row) =>
+    rowLines(row, 'regular').map((line, at, {length}) => ({
+      ...line,
+      head: repeated,
+      needs: at === 0 ? Math.min(length, table.maxLines) : 1,
+    })),
+  )
+  const start = {before: 6, needs: repeated.length + (body[0]?.needs ?? 0)}
+  return [...head, ...body].map((line, at) => (at === 0 ? {...line, ...start} : line))
+}
+
+function drawRow(sheet: Sheet, {cells, opens, closes}: RowLine, type: Type, top: number): void {
+  const bottom = top + type.size * leading
+  const padding = table.padding * type.size
+  const edges = [margin.left]
+  let left = margin.left
+  for (const {text, width, number} of cells) {
+    const indent = number ? width - padding - widthOf(sheet, text, type) : padding
+    if (text !== '') write(sheet, text, type, left + indent, top + type.size * 0.15)
+    left += width
+    edges.push(left)
+  }
+  sheet.lineWidth(0.5).undash().strokeColor('#888888')
+  for (const x of edges) sheet.moveTo(x, top).lineTo(x, bottom)
+  if (opens) sheet.moveTo(margin.left, top).lineTo(left, top)
+  if (closes) sheet.moveTo(margin.left, bottom).lineTo(left, bottom)
+  sheet.stroke()
+}
+
+/** `pageOf` gives the number of a section's first page, such as 5 or 5ก. */
+export function drawLines(sheet: Sheet, lines: readonly Line[], pageOf: (id: string) => number | string): void {
+  for (const {text, look, y, pageOf: target, row} of lines) {
+    if (row) drawRow(sheet, row, look, y)
     const left = look.centred ? (a4.width - widthOf(sheet, text, look)) / 2 : margin.left + (look.indent ?? 0)
     if (text !== '') write(sheet, text, look, left, y)
     if (target === undefined) continue

@@ -2,7 +2,7 @@
 
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
-export {cleanLines, cleanProse, cleanText, isClean, sameText} from './clean-text.ts'
+export {cleanLines, cleanProse, cleanText, isClean, sameText, withoutPrivateUse} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
   addDays,
@@ -53,5 +53,5 @@ export {bareName, isCalled, isSameName, mentionsName, nameLetters, nameMatcher, 
 export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {readTitle, splitTitle, titles} from './title.ts'
-export {type ListBlock, typedBlocks} from './typed-blocks.ts'
+export {afterLabel, type ListBlock, pastedBlocks, type TableBlock, typedBlocks} from './typed-blocks.ts'
 export {segmenter, splitWords} from './word-breaks.ts'

@@ -7,7 +7,8 @@ type Item = {marker: string; text: string; depth: number}
 type Cell = {text: string; number: boolean; column: string}
 
 export type ListBlock = {kind: 'list'; items: Item[]}
-type TypedBlock = {kind: 'text'; text: string} | ListBlock | {kind: 'table'; head: Cell[]; rows: Cell[][]}
+export type TableBlock = {kind: 'table'; head: Cell[]; rows: Cell[][]}
+type TypedBlock = {kind: 'text'; text: string} | ListBlock | TableBlock
 
 export function typedBlocks(typed: string | null): TypedBlock[] {
   const lines = cellsByLine(typed ?? '')
@@ -20,6 +21,13 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
   }
   return blocks
 }
+
+/** A text without tabs stays whole, so that papers from before tables were kept look as they did. */
+export const pastedBlocks = (text: string): TypedBlock[] =>
+  text.includes('\t') ? typedBlocks(text) : [{kind: 'text', text}]
+
+/** On the line of a table's first row, a label would become part of a cell. */
+export const afterLabel = (label: string, text: string): string => `${label}${text.includes('\t') ? '\n' : ' '}${text}`
 
 /** Excel puts a cell of several lines in quotes. */
 const quotedCell = /(?<=\t)"(?:[^"\t]|"")*"(?=\t|$)|^"(?:[^"\t]|"")*"(?=\t)/gm
@@ -36,9 +44,9 @@ const cellsByLine = (typed: string): string[][] =>
 
 const filled = (cells: readonly string[]): string[] => cells.filter(Boolean)
 
-const bullet = /^[•·●○◦▪■]/
+const bullet = /^[•·●○◦▪■➢❖]/
 /** Typists often leave out the space after these: `1.ข้อความ`. */
-const closeMarker = /^(?:[-–*•·●○◦▪■]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
+const closeMarker = /^(?:[-–*•·●○◦▪■➢❖✓✗☐☑☒]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
 /** Without a space these begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
 const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2}){1,2}[.)]?)(?= )/
 /** `1.5 ล้านบาท` and `10.30 น.` begin no list. */

@@ -33,7 +33,7 @@ test('a file is read with its Thai as it was typed; one with a password or a fla
   t.deepEqual(await examine([...files, {kind: 'picture', bytes: new Uint8Array(plain)}]), [
     {outcome: 'encrypted'},
     {outcome: 'broken'},
-    {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม หน้าสอง'},
+    {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม\fหน้าสอง\f'},
     {outcome: 'broken'},
   ])
 })

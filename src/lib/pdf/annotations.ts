@@ -1,0 +1,233 @@
+// Draws the filled-in fields and the comments whose look a PDF leaves to the viewer. Each function that draws does so in
+// the coordinates of their page, and gives false if it cannot do it truly.
+import {PDFBool, PDFDict, PDFName} from '@cantoo/pdf-lib'
+import {canSet} from './fonts.ts'
+import {type Box, boxOf, type Entry, entryOf, listOf, lookOf, name, numberOf, numbersOf, stringOf} from './objects.ts'
+import {linesOf, type Sheet, widthOf, write} from './typeset.ts'
+
+export const kindOf = (annotation: PDFDict): string => stringOf(entryOf(annotation, 'Subtype'))
+
+const maxParents = 30
+const fieldFlags = {multiline: 1 << 12, password: 1 << 13, radio: 1 << 15, button: 1 << 16, comb: 1 << 24}
+
+/** A field takes what it lacks from its parents, and at last from the `form`. */
+function inherited(field: Entry, key: string, form?: Entry): Entry {
+  let owner = field
+  for (let up = 0; up < maxParents && owner && !entryOf(owner, key); up += 1) owner = entryOf(owner, 'Parent')
+  return entryOf(owner ?? form, key)
+}
+
+const hasFlag = (field: PDFDict, flag: keyof typeof fieldFlags) =>
+  ((numberOf(inherited(field, 'Ff')) ?? 0) & fieldFlags[flag]) !== 0
+
+const isInGroup = (field: PDFDict) => !entryOf(field, 'T') && listOf(entryOf(field, 'Parent', 'Kids')).length > 1
+
+/** Programs that fill in a form often change only its values, and say so. */
+const isStale = (form: Entry) => entryOf(form, 'NeedAppearances') === PDFBool.True
+
+/** Lets a tick box show the look of its value. */
+export function chooseState(annotation: PDFDict, form: Entry): void {
+  const value = inherited(annotation, 'V')
+  const looks = entryOf(annotation, 'AP', 'N')
+  if (!value || !(looks instanceof PDFDict) || (entryOf(annotation, 'AS') && !isStale(form))) return
+  const state = value instanceof PDFName ? value : name(stringOf(value))
+  if (looks.has(state) || state === name('Off')) annotation.set(name('AS'), state)
+  // the value is then that of another box of its group
+  else if (isInGroup(annotation)) annotation.set(name('AS'), name('Off'))
+}
+
+export function needsLook(annotation: PDFDict, form: Entry): boolean {
+  const kind = kindOf(annotation)
+  const look = lookOf(annotation)
+  if (kind !== 'Widget') return !look && kind !== 'Link' && kind !== 'Popup'
+  if (!look) return ['V', 'AS', 'MK'].some((key) => inherited(annotation, key))
+  if (!['Tx', 'Ch'].includes(stringOf(inherited(annotation, 'FT'))) || !inherited(annotation, 'V')) return false
+  // a look that shows no text is still that of the blank form
+  return isStale(form) || (fieldText(annotation) !== '' && !/[^(<][)>]\s*Tj|TJ|Do|['"]/.test(stringOf(look)))
+}
+
+/** Adds a page as large as the annotation's own, with nothing but the annotation on it. */
+export function addLook(sheet: Sheet, annotation: PDFDict, form: Entry, [left, bottom, right, top]: Box): boolean {
+  sheet.addPage({size: [right - left, top - bottom], margin: 0}).transform(1, 0, 0, -1, -left, top)
+  sheet.opacity(numberOf(entryOf(annotation, 'CA')) ?? 1).lineWidth(borderOf(annotation))
+  if (entryOf(annotation, 'BS', 'S') === name('D')) sheet.dash(3, {})
+  const kind = kindOf(annotation)
+  if (['Highlight', 'Underline', 'Squiggly', 'StrikeOut'].includes(kind)) return drawMarkup(sheet, annotation)
+  if (['Ink', 'Line', 'PolyLine', 'Polygon'].includes(kind)) return drawStrokes(sheet, annotation)
+  const box = boxOf(entryOf(annotation, 'Rect'))
+  if (!box) return true
+  if (kind === 'Widget') return drawField(sheet, annotation, form, box)
+  if (kind === 'FreeText') return drawFreeText(sheet, annotation, box)
+  const colour = colourAt(annotation, 'C')
+  const fill = colourAt(annotation, 'IC')
+  if (kind === 'Text')
+    drawFrame(sheet, annotation, [box[0], box[3] - 16, box[0] + 16, box[3]], 'gray', colour ?? 'yellow')
+  else if (kind === 'Square' || kind === 'Circle') drawFrame(sheet, annotation, box, colour ?? fill ?? 'black', fill)
+  else return false
+  return true
+}
+
+const borderOf = (annotation: PDFDict): number =>
+  numberOf(entryOf(annotation, 'BS', 'W')) ?? numbersOf(entryOf(annotation, 'Border'))[2] ?? 1
+
+/** Of grey, RGB or CMYK; null is transparent. */
+function colourOf(parts: readonly number[]): string | null {
+  const [first, second = first, third = first, black] = parts
+  if (first === undefined) return null
+  const rgb = [first, second, third].map((part = 0) => (black === undefined ? part : (1 - part) * (1 - black)))
+  return `#${Buffer.from(Uint8ClampedArray.from(rgb, (part) => part * 255)).toString('hex')}`
+}
+
+const colourAt = (annotation: PDFDict, ...path: string[]) => colourOf(numbersOf(entryOf(annotation, ...path)))
+
+type Point = [x: number, y: number]
+
+const pointsOf = (entry: Entry): Point[] =>
+  numbersOf(entry).flatMap((x, at, all): Point[] => (at % 2 === 0 ? [[x, all[at + 1] ?? 0]] : []))
+
+const between = (a: Point, b: Point, part: number): Point => [a[0] + (b[0] - a[0]) * part, a[1] + (b[1] - a[1]) * part]
+
+function trace(sheet: Sheet, points: readonly Point[]): Sheet {
+  if (points[0]) sheet.moveTo(...points[0])
+  for (const point of points) sheet.lineTo(...point)
+  return sheet
+}
+
+function drawFrame(sheet: Sheet, annotation: PDFDict, box: Box, line: string | null, fill: string | null): void {
+  const border = borderOf(annotation)
+  const [x, y] = between([box[0], box[1]], [box[2], box[3]], 0.5)
+  const width = box[2] - box[0] - border
+  const height = box[3] - box[1] - border
+  const outline = () =>
+    kindOf(annotation) === 'Circle' || hasFlag(annotation, 'radio')
+      ? sheet.ellipse(x, y, width / 2, height / 2)
+      : sheet.rect(x - width / 2, y - height / 2, width, height)
+  if (fill) {
+    sheet.fillColor(fill)
+    outline().fill()
+  }
+  if (line && border > 0) {
+    sheet.strokeColor(line)
+    outline().stroke()
+  }
+}
+
+function drawMarkup(sheet: Sheet, annotation: PDFDict): boolean {
+  const kind = kindOf(annotation)
+  const colour = colourAt(annotation, 'C') ?? (kind === 'Highlight' ? 'yellow' : 'black')
+  const corners = pointsOf(entryOf(annotation, 'QuadPoints'))
+  sheet.lineWidth(1).fillColor(colour).strokeColor(colour)
+  for (let at = 0; at + 4 <= corners.length; at += 4) {
+    const [a, b, c, d] = corners.slice(at, at + 4) as [Point, Point, Point, Point]
+    // most programs give the corners in a Z from the top; the standard goes round from the bottom
+    const isZ = (b[0] - a[0]) * (d[0] - c[0]) + (b[1] - a[1]) * (d[1] - c[1]) > 0
+    const [topLeft, topRight, right, left] = isZ ? ([a, b, d, c] as const) : ([d, c, b, a] as const)
+    const height = kind === 'StrikeOut' ? 0.5 : 0.05
+    if (kind === 'Highlight') trace(sheet, [topLeft, topRight, right, left]).fill()
+    else trace(sheet, [between(left, topLeft, height), between(right, topRight, height)]).stroke()
+  }
+  return corners.length >= 4
+}
+
+function drawStrokes(sheet: Sheet, annotation: PDFDict): boolean {
+  const line = pointsOf(entryOf(annotation, 'L') ?? entryOf(annotation, 'Vertices'))
+  const strokes = line.length > 0 ? [line] : listOf(entryOf(annotation, 'InkList')).map(pointsOf)
+  const fill = colourAt(annotation, 'IC')
+  sheet.lineCap('round').lineJoin('round')
+  sheet.strokeColor(colourAt(annotation, 'C') ?? 'black')
+  if (kindOf(annotation) === 'Polygon') {
+    if (fill) trace(sheet.fillColor(fill), line).fill()
+    line.push(...line.slice(0, 1))
+  }
+  for (const points of strokes) if (points.length > 0) trace(sheet, points).stroke()
+  for (const [at, ending] of listOf(entryOf(annotation, 'LE')).map(stringOf).entries()) {
+    if (ending === 'None') continue
+    const [tip, from] = at === 0 ? line : line.toReversed()
+    if (!tip || !from || !['OpenArrow', 'ClosedArrow'].includes(ending)) return false
+    const angle = Math.atan2(from[1] - tip[1], from[0] - tip[0])
+    const barb = (turn: number): Point => [tip[0] + 10 * Math.cos(angle + turn), tip[1] + 10 * Math.sin(angle + turn)]
+    trace(sheet, [barb(0.5), tip, barb(-0.5)]).stroke()
+  }
+  return strokes.length > 0 && entryOf(annotation, 'Cap') !== PDFBool.True
+}
+
+function drawFreeText(sheet: Sheet, annotation: PDFDict, box: Box): boolean {
+  const text = stringOf(entryOf(annotation, 'Contents'))
+  const {colour} = styleOf(annotation)
+  const fill = colourAt(annotation, 'C')
+  // some programs mean the letters by this colour, not their ground
+  drawFrame(sheet, annotation, box, colour, fill === colour ? null : fill)
+  // neither the arrow of a callout is drawn, nor text that is stored only with its formatting
+  const isPlain = !entryOf(annotation, 'CL') && (text !== '' || !entryOf(annotation, 'RC'))
+  return drawText(sheet, text, box, {...styleOf(annotation), wraps: true}) && isPlain
+}
+
+function fieldText(field: PDFDict): string {
+  const options = listOf(inherited(field, 'Opt')).map((option) => listOf(option).map(stringOf))
+  const values = listOf(inherited(field, 'V')).map(stringOf)
+  const text = values.map((value) => options.find(([key]) => key === value)?.[1] ?? value).join('\n')
+  return hasFlag(field, 'password') ? '*'.repeat(text.length) : text
+}
+
+function drawField(sheet: Sheet, field: PDFDict, form: Entry, box: Box): boolean {
+  drawFrame(sheet, field, box, colourAt(field, 'MK', 'BC'), colourAt(field, 'MK', 'BG'))
+  const style = styleOf(field, form)
+  if (inherited(field, 'FT') !== name('Btn')) return drawText(sheet, fieldText(field), box, style)
+  const centred = {...style, align: 0.5}
+  const caption = stringOf(entryOf(field, 'MK', 'CA'))
+  if (hasFlag(field, 'button')) return drawText(sheet, caption, box, centred)
+  const state = stringOf(entryOf(field, 'AS'))
+  const value = stringOf(inherited(field, 'V'))
+  if (['', 'Off'].includes(isInGroup(field) ? state || value : value || state)) return true
+  // the value of a group does not tell which of its boxes is meant
+  if (isInGroup(field) && state === '') return false
+  // the caption is a letter of the font ZapfDingbats
+  return drawText(sheet, caption === '8' ? '✘' : hasFlag(field, 'radio') ? '●' : '✔', box, centred)
+}
+
+/** `align`: the part of the free room that lies left of a line. `cells`: each letter has one of so many boxes. */
+function styleOf(annotation: PDFDict, form?: Entry) {
+  const operators = stringOf(inherited(annotation, 'DA', form))
+  const colour = /((?:[\d.]+\s+){1,4})(?:g|rg|k)\b/.exec(operators)?.[1] ?? '0'
+  return {
+    size: Number(/([\d.]+)\s+Tf/.exec(operators)?.[1]) || 12,
+    colour: colourOf(colour.trim().split(/\s+/).map(Number)) ?? 'black',
+    align: (numberOf(inherited(annotation, 'Q', form)) ?? 0) / 2,
+    turn: numberOf(entryOf(annotation, 'MK', 'R') ?? entryOf(annotation, 'Rotate')) ?? 0,
+    wraps: hasFlag(annotation, 'multiline'),
+    cells: hasFlag(annotation, 'comb') ? (numberOf(inherited(annotation, 'MaxLen')) ?? 0) : 0,
+  }
+}
+
+const minSize = 4
+const leading = 1.3
+
+/** The font is not the file's own, so the text shrinks until all of it fits. */
+function drawText(sheet: Sheet, typed: string, box: Box, style: ReturnType<typeof styleOf>): boolean {
+  const text = typed.replace(/\r\n?/g, '\n').trimEnd()
+  if (text === '') return true
+  const {colour, align, turn, wraps, cells} = style
+  const sides: Point = [box[2] - box[0], box[3] - box[1]]
+  const [width = 0, height = 0] = turn % 180 === 0 ? sides : sides.toReversed()
+  const room = width - 4
+  // text is placed from the top of the page
+  const origin: Point = [(box[0] + box[2]) / 2, sheet.page.height - (box[1] + box[3]) / 2]
+  const left = origin[0] - width / 2
+  sheet.transform(1, 0, 0, -1, 0, sheet.page.height).rotate(-turn, {origin})
+  for (let size = Math.min(style.size, height / leading); size >= minSize; size *= 0.92) {
+    const type = {font: 'regular', size, colour} as const
+    const lines = linesOf(sheet, text, type, wraps ? room : Number.POSITIVE_INFINITY)
+    const free = height - lines.length * size * leading
+    if (free < -1 || lines.some((line) => widthOf(sheet, line, type) > room + 1)) continue
+    const top = origin[1] - height / 2 + (wraps ? 0 : free / 2)
+    const letters = text.match(/.\p{M}*/gu) ?? []
+    if (letters.length <= cells)
+      for (const [at, letter] of letters.entries())
+        write(sheet, letter, type, left + ((at + 0.5) * width) / cells - widthOf(sheet, letter, type) / 2, top)
+    else
+      for (const [at, line] of lines.entries())
+        write(sheet, line, type, left + 2 + (room - widthOf(sheet, line, type)) * align, top + at * size * leading)
+    return lines.every(canSet)
+  }
+  return false
+}

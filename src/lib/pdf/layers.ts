@@ -1,0 +1,137 @@
+// Takes out of a PDF what its hidden layers hold. Switching them off in the book would not do: not every viewer knows layers.
+import {deflateSync} from 'node:zlib'
+import {PDFArray, PDFDict, type PDFDocument, PDFRawStream} from '@cantoo/pdf-lib'
+import {type Entry, entryOf, listOf, name, stringOf, unpacked, unpackedContent, visibleAnnotations} from './objects.ts'
+
+export const hasLayers = (pdf: PDFDocument): boolean => entryOf(pdf.catalog, 'OCProperties') !== undefined
+
+/** Whether a layer, a membership of layers or an expression over them is shown when the file is opened. */
+function isShown(layer: Entry, settings: Entry): boolean {
+  const statesOf = (list: Entry) =>
+    listOf(list).flatMap((each) => (each instanceof PDFDict || each instanceof PDFArray ? isShown(each, settings) : []))
+  if (layer instanceof PDFArray) return holds(stringOf(layer.lookup(0)), statesOf(layer))
+  if (entryOf(layer, 'VE')) return isShown(entryOf(layer, 'VE'), settings)
+  if (entryOf(layer, 'OCGs')) return holds(stringOf(entryOf(layer, 'P')), statesOf(entryOf(layer, 'OCGs')))
+  if (entryOf(layer, 'Type') !== name('OCG')) return true
+  const isIn = (key: string) => listOf(entryOf(settings, key)).some((each) => each === layer)
+  if (isIn('OFF') || entryOf(layer, 'Usage', 'View', 'ViewState') === name('OFF')) return false
+  return isIn('ON') || entryOf(settings, 'BaseState') !== name('OFF')
+}
+
+function holds(rule: string, states: readonly boolean[]): boolean {
+  if (rule === 'And' || rule === 'AllOn') return !states.includes(false)
+  if (rule === 'Not' || rule === 'AllOff') return !states.includes(true)
+  return states.length === 0 || states.includes(rule !== 'AnyOff')
+}
+
+/** False if what is left would not look as it does in a viewer. */
+export function removeHiddenLayers(pdf: PDFDocument): boolean {
+  if (!hasLayers(pdf)) return true
+  const {context} = pdf
+  const settings = entryOf(pdf.catalog, 'OCProperties', 'D')
+  let isFaithful = true
+
+  /** Null if nothing in it is hidden. */
+  function shownPart(resources: Entry, read: () => Buffer): PDFRawStream | null {
+    // a form without resources takes its layers from whichever page draws it
+    if (!resources && read().includes('/OC')) isFaithful = false
+    const properties = entryOf(resources, 'Properties')
+    if (!(properties instanceof PDFDict)) return null
+    const hidden = properties.keys().filter((key) => !isShown(properties.lookup(key), settings))
+    if (hidden.length === 0) return null
+    const {content, movesText} = withoutLayers(read().toString('latin1'), new Set(hidden.map(stringOf)))
+    if (movesText) isFaithful = false
+    return context.stream(deflateSync(Buffer.from(content, 'latin1')), {Filter: 'FlateDecode'})
+  }
+
+  for (const [ref, object] of context.enumerateIndirectObjects()) {
+    if (!(object instanceof PDFRawStream)) continue
+    const {dict} = object
+    const shown = entryOf(dict, 'BBox') && shownPart(entryOf(dict, 'Resources'), () => unpacked(object))
+    if (!isShown(entryOf(dict, 'OC'), settings))
+      context.assign(ref, context.stream('', {Subtype: 'Form', BBox: [0, 0, 1, 1]}))
+    else if (shown) {
+      dict.set(name('Filter'), name('FlateDecode'))
+      dict.delete(name('DecodeParms'))
+      context.assign(ref, PDFRawStream.of(dict, shown.contents))
+    }
+    dict.delete(name('OC'))
+  }
+  for (const page of pdf.getPages()) {
+    const shown = shownPart(page.node.Resources(), () => unpackedContent(page))
+    if (shown) page.node.set(name('Contents'), context.register(shown))
+    const annotations = visibleAnnotations(page).filter((each) => isShown(entryOf(each, 'OC'), settings))
+    page.node.set(name('Annots'), context.obj(annotations))
+  }
+  // in the book all layers are on, which would hide what is shown because one is off
+  for (const [, object] of context.enumerateIndirectObjects())
+    if (object instanceof PDFDict && entryOf(object, 'Type') === name('OCMD'))
+      for (const key of ['P', 'VE']) object.delete(name(key))
+  return isFaithful
+}
+
+/** The operators of a content stream, each with the names among its operands, and with all its text. */
+function* operationsOf(content: string) {
+  const tokens = /%[^\r\n]*|\(|<[\da-fA-F\s]*>|\/[^\0\t-\r ()<>[\]/%]*|[A-Za-z'"][A-Za-z*]*/g
+  let start = 0
+  let names: string[] = []
+  for (let match = tokens.exec(content); match; match = tokens.exec(content)) {
+    const [token] = match
+    if (token === '(') tokens.lastIndex = endOfString(content, tokens.lastIndex)
+    if (token === 'BI') tokens.lastIndex = endOfPicture(content, tokens.lastIndex)
+    if (token.startsWith('/'))
+      names.push(token.slice(1).replace(/#([\da-f]{2})/gi, (_, hex) => Buffer.from(hex, 'hex').toString('latin1')))
+    if (/^(?:[%(</]|true|false|null)/.test(token)) continue
+    yield {operator: token, names, text: content.slice(start, tokens.lastIndex)}
+    start = tokens.lastIndex
+    names = []
+  }
+}
+
+function endOfString(content: string, start: number): number {
+  let at = start
+  for (let depth = 1; depth > 0 && at < content.length; at += 1) {
+    if (content[at] === '\\') at += 1
+    else if (content[at] === '(') depth += 1
+    else if (content[at] === ')') depth -= 1
+  }
+  return at
+}
+
+/** An inline picture does not tell its length, and its bytes may spell EI too. Text follows the real one. */
+function endOfPicture(content: string, start: number): number {
+  const end = /EI(?=[\t-\r ](?:[\t-\r -~]{10}|[\t-\r -~]*(?:\(|$)))/g
+  end.lastIndex = start
+  return end.test(content) ? end.lastIndex : content.length
+}
+
+const showsText = /^(?:Tj|TJ|'|")$/
+const placesText = /^(?:BT|Td|TD|Tm|T\*|'|")$/
+
+/** Hidden content paints nothing, but its colours, clips and moves hold for what follows. */
+function unpainted(operator: string, text: string): string {
+  if (/^(?:[SsF]|[fBb]\*?)$/.test(operator)) return ' n '
+  if (/^(?:Do|sh|BI)$/.test(operator)) return ' '
+  if (operator === 'BDC') return ' /Hidden BMC '
+  return showsText.test(operator) ? text.replace(/[(<].*[)>]/s, '()') : text
+}
+
+/** `movesText`: visible text goes on where hidden text ended, and only the font knows where that is. */
+export function withoutLayers(source: string, hidden: ReadonlySet<string>): {content: string; movesText: boolean} {
+  const open: boolean[] = []
+  let content = ''
+  let followsHidden = false
+  let movesText = false
+  for (const {operator, names, text} of operationsOf(source)) {
+    if (operator === 'BDC' || operator === 'BMC')
+      open.push(open.at(-1) || (names[0] === 'OC' && hidden.has(names[1] ?? '')))
+    const isHidden = open.at(-1) ?? false
+    content += isHidden ? unpainted(operator, text) : text
+    if (operator === 'EMC') open.pop()
+    if (placesText.test(operator)) followsHidden = false
+    if (!showsText.test(operator)) continue
+    if (isHidden) followsHidden = true
+    else if (followsHidden) movesText = true
+  }
+  return {content, movesText}
+}
