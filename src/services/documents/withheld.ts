@@ -7,7 +7,11 @@ const of = '\u0002'
 const end = '\u0003'
 const passage = new RegExp(`${begin}([^${of}]*)${of}([^${end}]*)${end}`, 'g')
 
-export const withheld = (what: string, text: string): string => `${begin}${what}${of}${text}${end}`
+/** Around a pasted table the delimiters get lines of their own. In its cells, they would leave half a table behind. */
+export function withheld(what: string, text: string): string {
+  const gap = text.includes('\t') ? '\n' : ''
+  return `${begin}${what}${of}${gap}${text}${gap}${end}`
+}
 
 /** The text with those passages that this reader may read. */
 export const readBy = (text: string, may: (what: string) => boolean): string =>

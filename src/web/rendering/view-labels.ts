@@ -2,7 +2,7 @@
 // name is reported.
 import type {HelperOptions} from 'handlebars'
 import {termsInEnglish, translator} from '#core'
-import {formatBaht, formatDay, formatInstant, formatNumber, type Lang, typedBlocks} from '#thai'
+import {formatBaht, formatDay, formatInstant, formatNumber, type Lang, pastedBlocks, typedBlocks} from '#thai'
 import {assetUrl} from './assets.ts'
 import {runtime} from './handlebars.ts'
 import {yearChoice} from './year-choice.ts'
@@ -64,6 +64,7 @@ export function viewLabels(lang: Lang) {
     baht: one<number>('baht', (satang) => formatBaht(satang)),
     number: one<number>('number', formatNumber),
     typedBlocks: (text: string | null | undefined) => typedBlocks(present(text, 'typedBlocks')),
+    pastedBlocks: (text: string | null | undefined) => pastedBlocks(present(text, 'pastedBlocks') ?? ''),
     /** For places of a paper that would run the lines of a text together. */
     withBreaks: (text: string | null | undefined) =>
       new runtime.SafeString(runtime.escapeExpression(present(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),

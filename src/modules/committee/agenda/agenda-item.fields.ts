@@ -17,8 +17,8 @@ export const itemFields = {
   part: partField,
   kind: field.select(itemKinds, 'agenda.kind', {help: 'agenda.field.kindHelp', optional: true, blank: 'agenda.noKind'}),
   title: field.text(240),
-  background: field.textarea(20_000, {optional: true, rows: 6}),
-  proposal: field.textarea(20_000, {optional: true}),
+  background: field.prose(20_000, {optional: true, rows: 6}),
+  proposal: field.prose(20_000, {optional: true}),
   parties: field.custom(
     {kind: 'textarea', help: 'agenda.field.partiesHelp', optional: true, rows: 3},
     optionalText(60_000),

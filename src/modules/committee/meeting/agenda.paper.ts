@@ -3,7 +3,7 @@
 import {type Reader, translator} from '#core'
 import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
 import {currentFiles, type FileTable, filesOfRecords} from '#services/files'
-import {formatDay} from '#thai'
+import {afterLabel, formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemPath, itemSubject, parts, secrecies} from '../agenda/agenda-item.ts'
 import type {ItemCopyTable} from '../agenda/tables.ts'
@@ -99,7 +99,7 @@ export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
 
 const factsOf = ({background, proposal}: AgendaItemTable) => ({
   background,
-  proposal: proposal === null ? null : `ข้อเสนอ ${proposal}`,
+  proposal: proposal === null ? null : afterLabel('ข้อเสนอ', proposal),
 })
 
 /** @see factsOf */

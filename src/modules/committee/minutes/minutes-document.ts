@@ -2,7 +2,7 @@
 // records.
 import {createHash} from 'node:crypto'
 import {translator} from '#core'
-import {bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {afterLabel, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {namesTyped, parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
@@ -156,7 +156,7 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
   const resolution = vote ? resolutionOf(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
-    item.proposal && `ข้อเสนอ: ${item.proposal}`,
+    item.proposal && afterLabel('ข้อเสนอ:', item.proposal),
     ...(openedAt ? peopleAt(item, room, recusals, file) : []),
     item.discussion,
     !quorum.holds && `${openedAt ? '' : 'เมื่อเลิกประชุม '}${quorumText(quorum)}`,

@@ -37,7 +37,7 @@ export const minutesFields = {
 }
 type MinutesInput = Versioned<typeof minutesFields>
 
-export const discussionFields = {discussion: field.textarea(60_000, {optional: true, rows: 16})}
+export const discussionFields = {discussion: field.prose(60_000, {optional: true, rows: 16})}
 type DiscussionInput = Versioned<typeof discussionFields>
 
 export const commentFields = {

@@ -103,8 +103,8 @@ const fields = {
   memberId: memberField,
   proposedOn: paperDayField,
   title: field.text(240),
-  background: field.textarea(8000, {optional: true}),
-  proposal: field.textarea(8000, {optional: true}),
+  background: field.prose(8000, {optional: true}),
+  proposal: field.prose(8000, {optional: true}),
   parties: field.parsedBy(field.textarea(2000, {optional: true, help: true, rows: 3}), itemFields.parties.schema),
   secret: field.checkbox({optional: true}),
 }
