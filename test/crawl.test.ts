@@ -28,6 +28,12 @@ async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
   const agenda = `/meetings/${item.meetingId}/items/${item.id}`
   const named = {'/meetings/:id': item.meetingId, '/resolutions/:id': item.resolutionId, ':item': item.id}
 
+  const confirming = await db
+    .selectFrom('agendaItem')
+    .select('meetingId')
+    .where('sourceId', '=', item.meetingId)
+    .executeTakeFirstOrThrow()
+
   const note = 'บันทึกส่วนตัวของกรรมการมาลี'
   await member.post(`${agenda}/note`, {text: note, version: '0'})
 
@@ -66,6 +72,7 @@ async function secretsIn({db}: Deps, member: Client): Promise<Secret[]> {
       page: agenda,
       named: {...named, '/committees/:id': item.committeeId},
     },
+    {what: 'its minutes', words: item.title, page: agenda, named: {'/meetings/:id': confirming.meetingId}},
     {what: 'a member’s own note', words: note, page: `${agenda}/note`, named},
     {
       what: 'an order',
@@ -202,8 +209,6 @@ afterCrawl('nobody finds in any form what he may not read on the page of its rec
       [],
     )
   }
-  t.true(
-    visits.some(({path, found}) => path.endsWith('/pack.pdf') && found.length > 0),
-    'a pack is searched too',
-  )
+  const packs = visits.filter(({path, found}) => path.endsWith('/pack.pdf') && found.length > 0)
+  t.true(new Set(packs.map(({path}) => path)).size > 1, 'the item’s pack is searched too, and that with its minutes')
 })

@@ -156,6 +156,8 @@ export const housekeeping = new Set([
   'file_chunk',
   // the pages and the text that were read from a file
   'file_rendition',
+  // the page numbers of a meeting's pack; what changed its pages is in the trail
+  'pack_section',
   // a document as it was issued; the event that sent it is in the trail
   'issued_paper',
   'submission',

@@ -1,12 +1,12 @@
-// Puts each page of a book together from drawings: a foreign page, the book's own, the digits of its number, and its stamp.
-import {type PDFDocument, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
+// Puts each page of a book together from drawings: a foreign page, the book's own, the signs of its number, and its stamp.
+import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
 import {type Blank, type BoundBook, band, sizeFor} from './book.ts'
 import type {Drawing} from './foreign-page.ts'
 import {writeBody} from './write-pdf.ts'
 
 /** `repeats`: it has no page of its own in the PDF yet, and draws that of the leaf before it. */
 export type Leaf = {
-  number: number
+  label: string
   /** How far from the left its number is printed; null for none. */
   numberAt: number | null
   isWide: boolean
@@ -19,20 +19,20 @@ const name = PDFName.of
 const placed = (key: string, scale: number, x: number, y: number) =>
   `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
 
-/** `pdf` is PDFKit's: a page for each leaf that does not repeat, and then one for each digit. */
-export function assemble(pdf: PDFDocument, leaves: readonly Leaf[]): BoundBook {
+/** `pdf` is PDFKit's: a page for each leaf that does not repeat, and then one for each of the `signs` in their labels. */
+export function assemble(pdf: PDFDocument, leaves: readonly Leaf[], signs: readonly string[]): BoundBook {
   const {context} = pdf
   const pages = [...pdf.getPages()]
-  const digits = pages.splice(-10).map((page) => {
+  const glyphs = pages.splice(-signs.length).map((page) => {
     context.delete(page.ref)
     return {width: page.getWidth(), form: asForm(page)}
   })
   const Parent = pdf.catalog.get(name('Pages'))
   const blanks = new Map<string, Blank & {ref: PDFRef}>()
   const kids: PDFRef[] = []
-  const labels: (number | {S: string; St: number})[] = []
+  const labels: (number | {S: string; St: number} | {P: PDFHexString})[] = []
   let own: PDFRef | undefined
-  for (const [at, {number, numberAt, isWide, repeats, drawing, stamp}] of leaves.entries()) {
+  for (const [at, {label, numberAt, isWide, repeats, drawing, stamp}] of leaves.entries()) {
     const page = repeats ? undefined : pages.shift()
     if (page) own = asForm(page)
     const [width, height] = sizeFor(isWide)
@@ -46,10 +46,11 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[]): BoundBook {
       )
     }
     let left = numberAt ?? 0
-    for (const digit of numberAt === null ? '' : String(number)) {
-      forms[`Digit${digit}`] = digits[Number(digit)]?.form
-      drawn.push(placed(`Digit${digit}`, 1, left, 0))
-      left += digits[Number(digit)]?.width ?? 0
+    for (const sign of numberAt === null ? '' : label) {
+      const index = signs.indexOf(sign)
+      forms[`Sign${index}`] = glyphs[index]?.form
+      drawn.push(placed(`Sign${index}`, 1, left, 0))
+      left += glyphs[index]?.width ?? 0
     }
     if (stamp) {
       forms.Stamp = blanks.getOrInsertComputed(`${stamp} ${isWide}`, () => {
@@ -64,7 +65,8 @@ export function assemble(pdf: PDFDocument, leaves: readonly Leaf[]): BoundBook {
     context.assign(ref, context.obj({...frame, Contents, Resources: {XObject: forms}}))
     kids.push(ref)
     // viewers then count as the printed numbers do, also after pages that were left out
-    if (leaves[at - 1]?.number !== number - 1) labels.push(at, {S: 'D', St: number})
+    if (/\D/.test(label)) labels.push(at, {P: PDFHexString.fromText(label)})
+    else if (leaves[at - 1]?.label !== String(Number(label) - 1)) labels.push(at, {S: 'D', St: Number(label)})
   }
   context.assign(Parent as PDFRef, context.obj({Type: 'Pages', Kids: kids, Count: kids.length}))
   pdf.catalog.set(name('PageLabels'), context.obj({Nums: labels}))

@@ -14,6 +14,10 @@ export type Section = {
   content: Content
   /** Printed in place of the content, on no more pages than that would take; nothing at all if empty. */
   instead?: Block[]
+  /** Its page numbers, if they do not simply count on. `instead` is filled up to them with blank pages. */
+  labels?: string[]
+  /** Stands at the head of each page. */
+  header?: string
   bookmark?: {title: string; nested: boolean}
   /** Stands beside the page number. Without it, as on a cover, no number is printed. */
   footer?: string

@@ -1,6 +1,6 @@
 // Binds text, PDFs and pictures into one book. Foreign files are opened only in a thread, under limits of time and memory.
 import {inWorker} from '#lib/sheets'
-import {type Book, type BoundBook, type Examined, pdfLimits, type Stamps} from './book.ts'
+import {type Book, type BoundBook, type Examined, pdfLimits, type Section, type Stamps} from './book.ts'
 import type {Foreign} from './examine.ts'
 import type {Task} from './pdf.worker.ts'
 
@@ -35,6 +35,10 @@ export async function examine(files: readonly Foreign[], limits: Partial<typeof 
   }
   return found.slice(0, files.length)
 }
+
+/** How many pages each of these takes in a book. */
+export const countPages = (contents: Section['content'][]): Promise<number[]> =>
+  inWorker<Task, never, number[]>(worker, {contents}, undefined, bounds)
 
 /** `files` are handed over, so each needs memory of its own. @throws Refusal too-large */
 export function bindBook(book: Book, files: Uint8Array[], progress = (_done: number) => {}): Promise<BoundBook> {

@@ -1,20 +1,22 @@
 import {answer} from '#lib/sheets'
-import {bind} from './bind.ts'
-import type {Book, BoundBook, Examined, Stamps} from './book.ts'
+import {bind, pageCounts} from './bind.ts'
+import type {Book, BoundBook, Examined, Section, Stamps} from './book.ts'
 import {examineFile, type Foreign} from './examine.ts'
 import {stampedEnd} from './stamp.ts'
 
 export type Task =
   | {foreign: readonly Foreign[]}
   | {book: Book; files: Uint8Array[]}
+  | {contents: Section['content'][]}
   | {bound: Omit<BoundBook, 'body'>; stamps: Stamps}
 
 // pdf-lib reports each flaw that it passes over, with words from the file
 console.warn = () => {}
 
-await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | null>(
+await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | number[] | null>(
   async (task, send) => {
     if ('book' in task) return bind(task.book, task.files, send)
+    if ('contents' in task) return pageCounts(task.contents)
     if ('bound' in task) return stampedEnd(task.bound, task.stamps)
     send('begun')
     for (const file of task.foreign) send(await examineFile(file))

@@ -18,9 +18,11 @@ import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
+import {minutesSubject} from './minutes/minutes.ts'
 import {proposalRecord} from './offer/proposal.store.ts'
 import {oversightRecords, remarkRecord} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
+import {numberPackJob} from './pack/pack.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -115,6 +117,10 @@ export const committee: Module = {
       listen: lazy(async () => (await import('./follow-up/follow-up.listener.ts')).followUpChanges(deps)),
     },
     {
+      hears: [itemSubject, resolutionSubject, meetingSubject, minutesSubject],
+      listen: lazy(async () => (await import('./pack/pack.listener.ts')).planNumbering),
+    },
+    {
       hears: ['Official'],
       listen: lazy(async () => (await import('./committee/member-access.actions.ts')).hearOfficials),
     },
@@ -130,6 +136,7 @@ export const committee: Module = {
     [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
   },
   jobs: {
+    [numberPackJob]: lazy(async () => (await import('./pack/number-pack.ts')).numberChangedPack),
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     [readEnclosuresJob]: lazy(async () => (await import('./agenda/enclosure.ts')).readNewEnclosures),
     'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradeAttachments),

@@ -2,6 +2,7 @@
 import type {Caller, Deps, Reader, Recorded, Tx} from '#core'
 import {currentFiles, type FileTable, filesOfRecord, renderFiles} from '#services/files'
 import {type JobRunner, planJob} from '#services/jobs'
+import {planNumbering} from '../pack/pack.listener.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject, readEnclosuresJob} from './agenda-item.ts'
 import {enclosureSource} from './agenda-search.store.ts'
@@ -25,7 +26,10 @@ export const readEnclosures = (
 ) =>
   renderFiles(deps, caller, files, {
     progress,
-    stored: async (tx, {id}) => enclosureSource.index?.follow(tx, [{subject: 'File', subjectId: id}]),
+    async stored(tx, file) {
+      await enclosureSource.index?.follow(tx, [{subject: 'File', subjectId: file.id}])
+      await planNumbering(tx, [file])
+    },
   })
 
 /** A listener, so that enclosures are read by whichever way they came to an item. */

@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {conflict, idsOf, invalid, newId, type Problem} from '#lib'
 import {problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
-import {seatsOn} from '../meeting/seat.store.ts'
+import {type Seat, seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {agendaOf, editableItem} from './agenda-item.actions.ts'
 import type {CopyCorrection, GivingInput, ReturnInput} from './agenda-item.fields.ts'
@@ -29,7 +29,13 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
     problems.push({field: 'memberIds', message: {key: 'agenda.copy.notToHim'}})
   if (input.givenOn > tx.today) problems.push({field: 'givenOn', message: {key: 'agenda.copy.ahead'}})
   if (problems.length > 0) throw invalid(problems)
-  const last = copies.at(-1)?.number ?? 0
+  await registerPaperCopies(tx, item, members, input.givenOn)
+}
+
+/** The item's meeting must be locked, and the members able to read the item. */
+export async function registerPaperCopies(tx: Tx, item: AgendaItemTable, members: readonly Seat[], givenOn: string) {
+  const {id: itemId, meetingId} = item
+  const last = (await copiesOf(tx.db, itemId)).at(-1)?.number ?? 0
   const rows = members.map(({id, name}, at) => ({
     id: newId(),
     itemId,
@@ -37,14 +43,14 @@ export async function giveCopies(tx: Tx, meetingId: string, itemId: string, inpu
     number: last + at + 1,
     memberId: id,
     memberName: name,
-    givenOn: input.givenOn,
+    givenOn,
     returnedOn: null,
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   }))
   await insertCopies(tx.db, rows)
   items.tell(tx, item, 'copies-given', {
-    after: {day: input.givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
+    after: {day: givenOn, copies: rows.map(({number, memberName}) => `${number} ${memberName}`)},
   })
 }
 

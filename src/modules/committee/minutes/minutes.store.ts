@@ -29,6 +29,12 @@ export const remarks = withEvents('minutesComment', {
 export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>
   allMinutes.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
 
+/** The text of a meeting's minutes whoever asks, once they were sent to the members. */
+export async function sentDocument(db: Reader, meetingId: string): Promise<string | null> {
+  const sent = db.selectFrom('minutes').select('document').where('state', '<>', 'draft')
+  return (await sent.where('meetingId', '=', meetingId).executeTakeFirst())?.document ?? null
+}
+
 /** Unconfirmed minutes that these agenda items are about, if the reader keeps them. */
 export async function minutesToConfirm(
   db: Reader,

@@ -1,17 +1,21 @@
 // What stands in a pack. Every pack of a meeting has the same sections, so its page numbers are the same for all; where the
 // reader may not read a section, something else is printed instead.
 import {translator} from '#core'
-import type {Block, Book, Section} from '#lib/pdf'
+import type {Block, Section} from '#lib/pdf'
 import type {FileTable, Rendition} from '#services/files'
 import {parts} from '../agenda/agenda-item.ts'
 import {afterWord} from '../committee/committee.ts'
 import {documentHead, secrecyMark} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import type {AgendaItemTable} from '../tables.ts'
+import {minutesSectionId} from './pack.ts'
+import {type ItemForReader, minutesParts, type PackMinutes} from './pack-minutes.paper.ts'
 
 /** `way`: its pages are `joined`, the file is `attached`, or it is only listed, for that reason. */
 export type PackEnclosure = {
+  /** That of its section, which takes over the page numbers of the files that it `replaces`. */
+  id: string
+  replaces: string[]
   number: string
   name: string
   file: FileTable
@@ -19,23 +23,21 @@ export type PackEnclosure = {
   way: 'joined' | 'attached' | 'other' | 'encrypted' | 'broken' | 'too-large'
 }
 
-/** `leftOut`: why the item is not in this pack. `apart`: its reader may read it, but gets it by another way. */
-export type PackItem = {
-  item: AgendaItemTable
-  number: string
-  leftOut: 'withheld' | 'apart' | null
-  enclosures: PackEnclosure[]
-}
+export type PackItem = ItemForReader & {enclosures: PackEnclosure[]; minutes: PackMinutes | null}
+
+/** `isAbsent`: at most one page stands in its place, and says why. */
+export type PackSection = Section & {isAbsent?: boolean; rendition?: Rendition}
 
 export type Pack = {row: MeetingRow; edition: number; items: PackItem[]}
 
 const thai = translator('th')
 const t = (key: string, values = {}) => thai(`pack.paper.${key}`, values)
 const note = (text: string): Block => ({style: 'note', text})
-const isSecret = ({item}: PackItem) => item.secrecy !== 'open'
+const isSecret = ({item}: ItemForReader) => item.secrecy !== 'open'
 const isOnAgenda = ({item}: PackItem) => item.state !== 'withdrawn'
 
-const packTitle = (row: MeetingRow): string => `${t('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
+export const packTitle = (row: MeetingRow): string =>
+  `${t('title')}${afterWord(row.committeeName)} ${documentHead(row).nth}`
 
 /** The enclosures whose bytes go into the book, in the order in which it names them. */
 export const enclosuresIn = ({items}: Pack): PackEnclosure[] =>
@@ -43,38 +45,48 @@ export const enclosuresIn = ({items}: Pack): PackEnclosure[] =>
     leftOut ? [] : enclosures.filter(({way}) => way === 'joined' || way === 'attached'),
   )
 
+/** The items that the reader gets, with those in the minutes. */
+export const itemsIn = ({items}: Pack) =>
+  items
+    .flatMap((each): ItemForReader[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))
+    .flatMap(({item, leftOut}) => (leftOut ? [] : item))
+
+/** The pack of somebody who may read everything. */
+export const wholeOf = (pack: Pack): Pack => ({
+  ...pack,
+  items: pack.items.map(({minutes, ...each}) => ({
+    ...each,
+    leftOut: null,
+    minutes: minutes && {...minutes, items: minutes.items.map((earlier) => ({...earlier, leftOut: null}))},
+  })),
+})
+
 /** `lost`: the ids of files that can no longer be read. */
-export function bookOf(pack: Pack, lost: ReadonlySet<string>): Book {
+export function sectionsOf(pack: Pack, lost: ReadonlySet<string>): PackSection[] {
   const included = enclosuresIn(pack)
   const footer = `${pack.row.committeeName} ${documentHead(pack.row).nth}`
-  const whole = {...pack, items: pack.items.map((each) => ({...each, leftOut: null}))}
-  const contents = {content: {blocks: contentsOf(whole)}, instead: contentsOf(pack)}
-  return {
-    title: packTitle(pack.row),
-    pageWord: t('page'),
-    sections: [
-      coverOf(pack),
-      {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},
-      ...pack.items
-        .filter(isOnAgenda)
-        .flatMap((each) => [
-          itemSection(each, footer),
-          ...each.enclosures
-            .filter(({way}) => way === 'joined')
-            .map((enclosure) => enclosureSection(each, enclosure, included.indexOf(enclosure), lost)),
-        ]),
-    ],
-    attachments: included.flatMap(({way, number, name, file: {id, mediaType}}, file) =>
-      way === 'attached' && !lost.has(id) ? {name: `${number} ${name}`, mediaType, file} : [],
-    ),
-  }
+  const contents = {content: {blocks: contentsOf(wholeOf(pack))}, instead: contentsOf(pack)}
+  return [
+    coverOf(pack),
+    {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},
+    ...pack.items
+      .filter(isOnAgenda)
+      .flatMap((each) => [
+        itemSection(each, footer),
+        ...minutesSections(each),
+        ...each.enclosures
+          .filter(({way}) => way === 'joined')
+          .map((enclosure) => enclosureSection(each, enclosure, included.indexOf(enclosure), lost)),
+      ]),
+  ]
 }
 
-function coverOf({row, edition, items}: Pack): Section {
+function coverOf(pack: Pack): Section {
+  const {row, edition} = pack
   const {nth, when, where} = documentHead(row)
   const lines = [row.committeeName, nth, when, where, t(row.state === 'draft' ? 'draft' : 'edition', {edition})]
   if (row.state === 'cancelled') lines.push(thai('meeting.cancelled'))
-  const mark = secrecyMark(items.flatMap(({item, leftOut}) => (leftOut ? [] : item)))
+  const mark = secrecyMark(itemsIn(pack))
   return {
     id: 'cover',
     content: {
@@ -94,8 +106,8 @@ function entryOf(each: PackItem): string {
 function contentsOf({items}: Pack): Block[] {
   const entries = (each: PackItem): Block[] => {
     if (!isOnAgenda(each)) return [{style: 'entry', text: `${each.number} ${thai('agenda.state.withdrawn')}`}]
-    const enclosures = each.leftOut || isSecret(each) ? [] : each.enclosures
-    return [{style: 'entry', text: entryOf(each), pageOf: each.item.id}, ...enclosures.map(enclosureEntry)]
+    const enclosures = each.leftOut || isSecret(each) ? [] : entriesUnder(each)
+    return [{style: 'entry', text: entryOf(each), pageOf: each.item.id}, ...enclosures]
   }
   return [
     {style: 'heading', text: t('contents')},
@@ -108,16 +120,26 @@ function contentsOf({items}: Pack): Block[] {
   ]
 }
 
-const enclosureEntry = ({number, name, file, way}: PackEnclosure): Block =>
+const enclosureEntry = ({id, number, name, way}: PackEnclosure): Block =>
   way === 'joined'
-    ? {style: 'subentry', text: `${number} ${name}`, pageOf: file.id}
+    ? {style: 'subentry', text: `${number} ${name}`, pageOf: id}
     : {style: 'subentry', text: `${number} ${name} (${t(`way.${way}`)})`}
 
-const marksOf = (each: PackItem) =>
+const minutesTitle = ({document}: PackMinutes) => t('minutesOf', {nth: document.number})
+
+function entriesUnder({item, minutes, enclosures}: PackItem): Block[] {
+  const entries = enclosures.map(enclosureEntry)
+  if (!minutes) return entries
+  return [{style: 'subentry', text: minutesTitle(minutes), pageOf: minutesSectionId(item.id, 'head')}, ...entries]
+}
+
+const marksOf = (each: ItemForReader) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}
 
-function itemSection(each: PackItem, footer: string): Section {
-  const {item, number, leftOut, enclosures} = each
+function itemSection(each: PackItem, footer: string): PackSection {
+  const {item, number, leftOut} = each
+  const enclosures = entriesUnder(each)
+  const hasMinutes = each.minutes || each.enclosures.some(({file}) => file.subject === meetingSubject)
   const part = (label: string, text: string | null): Block[] =>
     text
       ? [
@@ -128,15 +150,16 @@ function itemSection(each: PackItem, footer: string): Section {
   const blocks: Block[] = [
     note(t('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
     {style: 'heading', text: `${number} ${item.title}`},
-    ...(item.sourceSubject === meetingSubject ? [note(t('minutes'))] : []),
+    ...(item.sourceSubject === meetingSubject && !hasMinutes ? [note(t('minutes'))] : []),
     ...part('agenda.field.background', item.background),
     ...part('agenda.field.proposal', item.proposal),
     ...(enclosures.length > 0 ? [{style: 'label', text: thai('agenda.papers.many')} as const] : []),
-    ...enclosures.map(enclosureEntry),
+    ...enclosures,
   ]
   return {
     id: item.id,
     content: {blocks},
+    isAbsent: leftOut !== null,
     ...(leftOut && {instead: [{style: 'text', text: t(leftOut, {number})}, note(t('numbersSkip'))]}),
     bookmark: {title: entryOf(each), nested: false},
     footer: `${t('item', {number})} · ${footer}`,
@@ -144,13 +167,35 @@ function itemSection(each: PackItem, footer: string): Section {
   }
 }
 
-function enclosureSection(each: PackItem, enclosure: PackEnclosure, at: number, lost: ReadonlySet<string>): Section {
-  const {number, name, file, rendition} = enclosure
+function minutesSections(each: PackItem): PackSection[] {
+  if (!each.minutes) return []
+  const title = minutesTitle(each.minutes)
+  return minutesParts(each.minutes).map(({key, blocks, shown, restricted}, at) => ({
+    id: minutesSectionId(each.item.id, key),
+    content: {blocks},
+    instead: each.leftOut ? [] : shown,
+    isAbsent: Boolean(each.leftOut ?? restricted?.leftOut),
+    ...(at === 0 && {bookmark: {title, nested: true}}),
+    footer: `${each.number} ${title}`,
+    ...marksOf(each),
+    ...(restricted && marksOf(restricted)),
+  }))
+}
+
+function enclosureSection(
+  each: PackItem,
+  enclosure: PackEnclosure,
+  at: number,
+  lost: ReadonlySet<string>,
+): PackSection {
+  const {id, number, name, file, rendition} = enclosure
   const content = rendition.outcome === 'picture' ? {picture: at} : {pdf: at, pages: rendition.pages}
-  if (each.leftOut) return {id: file.id, content, instead: []}
+  if (each.leftOut) return {id, content, instead: [], isAbsent: true}
   return {
-    id: file.id,
+    id,
     content,
+    rendition,
+    isAbsent: lost.has(file.id),
     ...(lost.has(file.id) && {instead: [note(`${number} ${name} (${t('way.broken')})`)]}),
     bookmark: {title: isSecret(each) ? number : `${number} ${name}`, nested: true},
     footer: `${number} ${name}`,

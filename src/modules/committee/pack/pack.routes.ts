@@ -2,7 +2,7 @@ import {hash} from 'node:crypto'
 import {Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordSeen} from '#core'
-import {forbidden, notFound, Refusal} from '#lib'
+import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {tidyName} from '#lib/file-kinds'
 import {type BoundBook, bindBook, copyOf} from '#lib/pdf'
 import {fileSize, pagesOf} from '#services/files'
@@ -10,10 +10,13 @@ import {type Ctx, field, formGroup, leaveQueue, pageHead, type Routes, readerOf,
 import {isOver} from '../meeting/meeting.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
-import {givePaperPack, recordDownload, stampsOf} from './pack.actions.ts'
-import {bookOf, enclosuresIn, type Pack} from './pack.paper.ts'
+import {type NumberedPack, numberPack} from './number-pack.ts'
+import {givePaperPack, recordDownload, secretItemsIn, stampsOf} from './pack.actions.ts'
+import {enclosuresIn} from './pack.paper.ts'
+import {editionsOf} from './pack.store.ts'
 import {packFilePath, packPath} from './pack.ts'
-import {editionOf, type PackOrder, readAllEnclosures, readPack} from './read-pack.ts'
+import {bookOf} from './pack-edition.paper.ts'
+import {editionOf, type PackOrder, readAllEnclosures} from './read-pack.ts'
 
 // Makes packs. They hold secret pages, so they are never stored: the latest stay in memory for a while, and members who
 // may read the same share the work, apart from their stamps.
@@ -29,19 +32,22 @@ let last: Promise<unknown> = Promise.resolve()
 /** What the reader may read is decided anew each time; only the binding is cached. @returns the PDF in pieces */
 async function makePack(deps: Deps, order: PackOrder, progress = (_done: number) => {}) {
   await readAllEnclosures(deps, order, (done) => progress(done / 2))
-  const pack = await readPack(deps, order)
-  const stamps = await stampsOf(deps, order, pack)
-  const key = hash('sha256', JSON.stringify([bookOf(pack, new Set()), enclosuresIn(pack).map(({file}) => file.id)]))
-  const bound = await cache.getOrInsertComputed(key, () => bind(deps, pack, key, (done) => progress(0.5 + done / 2)))
+  const pack = await numberPack(deps, order)
+  const book = bookOf(pack, order.since, new Set())
+  const secret = secretItemsIn(pack, book)
+  const stamps = await stampsOf(deps, order, secret)
+  const key = hash('sha256', JSON.stringify([book, enclosuresIn(pack).map(({file}) => file.id)]))
+  const read = () => withFiles(deps, pack, order.since)
+  const bound = await cache.getOrInsertComputed(key, () => bind(read, key, (done) => progress(0.5 + done / 2)))
   const pieces = await copyOf(bound, stamps)
-  return {pack, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
+  return {pack, secret, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
 }
 
 /** One at a time, so that only one pack's files are in memory. */
-async function bind(deps: Deps, pack: Pack, key: string, progress: (done: number) => void): Promise<BoundBook> {
+async function bind(read: () => ReturnType<typeof withFiles>, key: string, progress: (done: number) => void) {
   for (const oldest of cache.keys()) if (cache.size >= maxCached) cache.delete(oldest)
   const mine = last.then(async () => {
-    const {book, files} = await withFiles(deps, pack)
+    const {book, files} = await read()
     return bindBook(book, files, progress)
   })
   last = Promise.allSettled([mine]).then(() => {})
@@ -55,7 +61,7 @@ async function bind(deps: Deps, pack: Pack, key: string, progress: (done: number
   }
 }
 
-async function withFiles(deps: Deps, pack: Pack) {
+async function withFiles(deps: Deps, pack: NumberedPack, since: number | undefined) {
   const files: Uint8Array[] = []
   const lost = new Set<string>()
   for (const {file, rendition} of enclosuresIn(pack)) {
@@ -63,7 +69,7 @@ async function withFiles(deps: Deps, pack: Pack) {
     if (!bytes) lost.add(file.id)
     files.push(bytes ?? new Uint8Array())
   }
-  return {book: bookOf(pack, lost), files}
+  return {book: bookOf(pack, since, lost), files}
 }
 
 type Making = {done: number; ended: Promise<unknown>; size: number | null; error: unknown}
@@ -123,11 +129,14 @@ async function orderOf(ctx: Ctx, deps: Deps): Promise<PackOrder> {
 
 async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
+  if (ctx.query.since !== undefined)
+    order.since = orNotFound((await editionsOf(deps.db, order.row.id)).find((it) => String(it) === ctx.query.since))
   leaveQueue(ctx)
-  const {pack, pieces, size} = await makePack(deps, order)
-  await recordSeen(deps, order.caller, (tx) => recordDownload(tx, pack))
+  const {pack, secret, pieces, size} = await makePack(deps, order)
+  await recordSeen(deps, order.caller, (tx) => recordDownload(tx, pack, secret))
   const {committeeName, number, year} = pack.row
-  const name = [`วาระ ${number}-${year} ฉบับจัดทำครั้งที่ ${pack.edition}`, order.member?.name, committeeName]
+  const changes = order.since ? ` หน้าที่เปลี่ยนจากครั้งที่ ${order.since}` : ''
+  const name = [`วาระ ${number}-${year} ฉบับจัดทำครั้งที่ ${pack.edition}${changes}`, order.member?.name, committeeName]
   ctx.attachment(tidyName(`${name.join(' ').replace(/[/\\]/g, '-')}.pdf`), {fallback: 'pack.pdf'})
   ctx.type = 'application/pdf'
   ctx.body = Readable.from(pieces)
@@ -144,6 +153,10 @@ async function showPack(ctx: Ctx, deps: Deps): Promise<void> {
     lead: t(row.state === 'draft' ? 'pack.leadDraft' : 'pack.lead', {edition: await editionOf(deps, row)}),
     href: withQuery(packPath(row.id), {member: member?.id}),
     file: withQuery(packFilePath(row.id), {member: member?.id}),
+    changes: (await editionsOf(deps.db, row.id)).slice(1).map((since) => ({
+      label: t('pack.since', {since}),
+      href: withQuery(packFilePath(row.id), {member: member?.id, since}),
+    })),
     size: size === null ? null : fileSize(size),
     progress:
       size === null ? {id: 'making', label: t('pack.making'), percent: Math.floor(done * 100), note: null} : null,

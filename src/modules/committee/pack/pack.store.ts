@@ -1,4 +1,6 @@
-import type {Reader} from '#core'
+import {insertMany, type Reader, type Writer} from '#core'
+import {newId} from '#lib'
+import {compareLabels, type Revision, sectionsAt} from './page-numbers.ts'
 
 declare module '#core' {
   interface Database {
@@ -6,18 +8,54 @@ declare module '#core' {
   }
 }
 
-/** `labels`: its page numbers, with spaces between them. `edition`: that in which its content last changed. */
-type PackSectionTable = {
-  id: string
-  meetingId: string
-  sectionId: string
-  labels: string
-  fingerprint: string
-  edition: number
+/** A row for each edition in which a section changed; 0 is the draft that was last made. Spaces part the `labels`. */
+type PackSectionTable = Omit<Revision, 'labels'> & {id: string; meetingId: string; labels: string}
+
+export async function revisionsOf(db: Reader, meetingId: string): Promise<Revision[]> {
+  const rows = await db
+    .selectFrom('packSection')
+    .select(['sectionId', 'labels', 'fingerprint', 'edition'])
+    .where('meetingId', '=', meetingId)
+    .orderBy('edition')
+    .orderBy('id')
+    .execute()
+  return rows.map((row) => ({...row, labels: row.labels.split(' ').filter(Boolean)}))
 }
 
-/** The printed page numbers, such as 5 and 5ก, by the id of an item or enclosure. A draft has none yet. */
+export async function setRevisions(db: Writer, meetingId: string, history: readonly Revision[]): Promise<void> {
+  await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()
+  const rows = history.map((each) => ({...each, id: newId(), meetingId, labels: each.labels.join(' ')}))
+  await insertMany(db, 'packSection', rows)
+}
+
+/** The editions that were numbered, the latest first. Nobody can have printed any other. */
+export async function editionsOf(db: Reader, meetingId: string): Promise<number[]> {
+  const own = db.selectFrom('packSection').where('meetingId', '=', meetingId).where('edition', '>', 0)
+  return (await own.select('edition').distinct().orderBy('edition', 'desc').execute()).map(({edition}) => edition)
+}
+
+/** The printed page numbers, such as 5 and 5ก, by the id of an item or enclosure, or `minutes-<item id>`. A draft has none yet. */
 export async function pageLabelsOf(db: Reader, meetingId: string): Promise<Map<string, string[]>> {
-  const rows = await db.selectFrom('packSection').selectAll().where('meetingId', '=', meetingId).execute()
-  return new Map(rows.map(({sectionId, labels}) => [sectionId, labels.split(' ')]))
+  const printed = [...sectionsAt(await revisionsOf(db, meetingId)).values()]
+    .filter(({edition, labels}) => edition > 0 && labels.length > 0)
+    .sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+  const wholes = Map.groupBy(printed, ({sectionId}) => sectionId.replace(/\/.*/, ''))
+  return new Map([...wholes].map(([id, parts]) => [id, parts.flatMap(({labels}) => labels)]))
+}
+
+/** The called and running meetings of the committees that these records belong to. */
+export function meetingsAffectedBy(db: Reader, ids: readonly string[]) {
+  const committees = db
+    .selectFrom('meeting')
+    .select('committeeId')
+    .where('id', 'in', ids)
+    .union(db.selectFrom('agendaItem').select('committeeId').where('id', 'in', ids))
+    .union(db.selectFrom('minutes').select('committeeId').where('id', 'in', ids))
+    .union(db.selectFrom('resolution').select('committeeId').where('id', 'in', ids))
+  return db
+    .selectFrom('meeting')
+    .select('id')
+    .where('state', 'in', ['called', 'open'])
+    .where('committeeId', 'in', committees)
+    .execute()
 }

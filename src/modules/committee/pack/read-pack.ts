@@ -1,27 +1,38 @@
 // Reads what a pack is made from, and decides what of it this reader gets.
 import type {Caller, Deps} from '#core'
+import {idsOf} from '#lib'
 import {lastEdition} from '#services/documents'
-import {currentFiles, type FileTable, fileName, filesOfRecords, type Rendition} from '#services/files'
+import {currentFiles, earlierVersions, type FileTable, fileName, filesOfRecords, type Rendition} from '#services/files'
 import {allItems, changeCount, visibleItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
 import {readEnclosures} from '../agenda/enclosure.ts'
 import {copiesOfMeeting} from '../agenda/item-copy.store.ts'
 import {isCopyOut} from '../agenda/item-copy.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
 import {invitation} from '../meeting/invitation.paper.ts'
-import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {type MeetingRow, meetingById} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {Seat} from '../meeting/seat.store.ts'
+import {sentDocument} from '../minutes/minutes.store.ts'
+import {confirmedMinutes} from '../minutes/minutes-document.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {itemsBarredTo} from '../ties.store.ts'
 import type {Pack, PackEnclosure, PackItem} from './pack.paper.ts'
-import {packMegabytes} from './pack.ts'
+import {editionsOf} from './pack.store.ts'
+import {confirmedBy, minutesSectionId, packMegabytes} from './pack.ts'
+import type {PackMinutes} from './pack-minutes.paper.ts'
 
-/** `member`: the secretary prints it for this member. */
-export type PackOrder = {row: MeetingRow; caller: Caller; member: Seat | null}
+/** `member`: the secretary prints it for this member. `since`: only what changed after this edition. */
+export type PackOrder = {row: MeetingRow; caller: Caller; member: Seat | null; since?: number | undefined}
 
 /** Each change that members are told of makes an edition, and so does each further invitation. */
-export async function editionOf({db}: Pick<Deps, 'db'>, {id}: MeetingRow): Promise<number> {
+async function announcedEdition({db}: Pick<Deps, 'db'>, {id}: MeetingRow): Promise<number> {
   return Math.max(1, await lastEdition(db, invitation.name, id)) + (await changeCount(db, id))
 }
+
+/** Pages also change unannounced, as when minutes are corrected. */
+export const editionOf = async (deps: Pick<Deps, 'db'>, row: MeetingRow): Promise<number> =>
+  Math.max(await announcedEdition(deps, row), ...(await editionsOf(deps.db, row.id)))
 
 /** Reading enclosures can take a minute, in which the agenda may change, so they are read first. */
 export async function readAllEnclosures(deps: Deps, {row, caller}: PackOrder, progress: (done: number) => void) {
@@ -33,18 +44,23 @@ async function agendaOf({db}: Deps, row: MeetingRow) {
   const numbers = itemNumbers(all)
   const items = all.filter(({id, toldOn}) => numbers.has(id) && (row.state === 'draft' || toldOn !== null))
   const ids = items.flatMap(({id, state}) => (state === 'withdrawn' ? [] : id))
-  return {items, numbers, files: currentFiles(await filesOfRecords(db, itemSubject, ids))}
+  const versions = await filesOfRecords(db, itemSubject, ids)
+  const earlier = await Promise.all(items.flatMap((item) => confirmedBy(item) ?? []).map((id) => meetingById(db, id)))
+  // secret matters cannot be taken out of a scan, so no member reads one that has any
+  const onPaper = earlier.flatMap((meeting) => (meeting && isFromPaper(meeting) && !meeting.secret ? meeting.id : []))
+  const scans = (await filesOfRecords(db, meetingSubject, onPaper)).filter(({sealed}) => !sealed)
+  return {items, numbers, versions, files: [...currentFiles(versions), ...scans]}
 }
 
 export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
   const {row, caller} = order
-  const {items, numbers, files} = await agendaOf(deps, row)
+  const {items, numbers, versions, files} = await agendaOf(deps, row)
   const renditions = await readEnclosures(deps, caller, files)
-  const leftOut = await leftOutOf(deps, order, files)
+  const leftOut = await leftOutOf(deps, order, row.id, files)
   let room = packMegabytes * 1024 * 1024
   const enclosuresOf = (item: AgendaItemTable, number: string) =>
     files
-      .filter(({subjectId}) => subjectId === item.id)
+      .filter(({subjectId}) => subjectId === item.id || subjectId === confirmedBy(item))
       .flatMap((file, at): PackEnclosure | [] => {
         const rendition = renditions.get(file.id)
         if (!rendition) return []
@@ -52,14 +68,23 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         const size = wanted === 'joined' || wanted === 'attached' ? file.size : 0
         const way = size > room ? 'too-large' : wanted
         if (way === wanted) room -= size
-        return {number: enclosureNumber(number, at), name: fileName(deps, file), file, rendition, way}
+        const id = file.subjectId === item.id ? file.id : minutesSectionId(item.id, file.id)
+        const replaces = idsOf(earlierVersions(versions, file))
+        return {id, replaces, number: enclosureNumber(number, at), name: fileName(deps, file), file, rendition, way}
       })
+  const minutes = await Promise.all(items.map((item) => minutesOf(deps, order, confirmedBy(item))))
   return {
     row,
-    edition: await editionOf(deps, row),
-    items: items.map((item) => {
+    edition: await announcedEdition(deps, row),
+    items: items.map((item, at) => {
       const number = numbers.get(item.id) ?? ''
-      return {item, number, leftOut: leftOut(item), enclosures: enclosuresOf(item, number)}
+      return {
+        item,
+        number,
+        leftOut: leftOut(item),
+        enclosures: enclosuresOf(item, number),
+        minutes: minutes[at] ?? null,
+      }
     }),
   }
 }
@@ -71,10 +96,28 @@ function wayOf(item: AgendaItemTable, file: FileTable, {outcome}: Rendition): Pa
   return item.secrecy === 'open' && !/^(audio|video)\//.test(file.mediaType) ? 'attached' : 'other'
 }
 
-async function leftOutOf({db}: Deps, {row, caller, member}: PackOrder, files: readonly FileTable[]) {
-  const readable = new Set((await visibleItems(db, caller.ability, row.id)).map(({id}) => id))
+/** A draft is in nobody's pack, since the secretary's has the same pages as the members'. */
+async function minutesOf(deps: Deps, order: PackOrder, meetingId: string | null): Promise<PackMinutes | null> {
+  const document = meetingId && (await sentDocument(deps.db, meetingId))
+  if (!meetingId || !document) return null
+  const all = await allItems(deps.db, meetingId)
+  const numbers = itemNumbers(all)
+  const recusals = await recusalsOf(deps.db, idsOf(all))
+  const leftOut = await leftOutOf(deps, order, meetingId, [])
+  const items = all.map((item) => {
+    const number = numbers.get(item.id) ?? ''
+    // minutes only number a withdrawn item
+    if (item.state === 'withdrawn') return {item, number, leftOut: null, isRestricted: false}
+    const isRestricted = item.secrecy !== 'open' || recusals.some(({itemId}) => itemId === item.id)
+    return {item, number, leftOut: leftOut(item), isRestricted}
+  })
+  return {document: confirmedMinutes(document, new Set(idsOf(all))), items}
+}
+
+async function leftOutOf({db}: Deps, {caller, member}: PackOrder, meetingId: string, files: readonly FileTable[]) {
+  const readable = new Set((await visibleItems(db, caller.ability, meetingId)).map(({id}) => id))
   const barred = member ? await itemsBarredTo(db, member) : []
-  const copies = member ? (await copiesOfMeeting(db, row.id)).filter(isCopyOut) : []
+  const copies = member ? (await copiesOfMeeting(db, meetingId)).filter(isCopyOut) : []
   return ({id, secrecy}: AgendaItemTable): PackItem['leftOut'] => {
     if (barred.includes(id)) return 'withheld'
     if (!readable.has(id)) return member ? 'apart' : 'withheld'

@@ -1,0 +1,77 @@
+// A pack under its page numbers: the whole book, or the pages that bring an earlier edition up to date.
+import {translator} from '#core'
+import type {Block, Book} from '#lib/pdf'
+import type {NumberedPack} from './number-pack.ts'
+import {enclosuresIn, type PackSection, packTitle, sectionsOf} from './pack.paper.ts'
+import {pageRange} from './pack.ts'
+import {compareLabels, reservedIn, sectionsAt} from './page-numbers.ts'
+
+type Numbered = PackSection & {labels: string[]}
+
+const thai = translator('th')
+
+/** A line that names these runs of pages, if there are any. */
+function pagesLine(key: string, runs: string[][], style: Block['style'] = 'text'): Block[] {
+  const ranges = runs.toSorted((a, b) => compareLabels(a[0], b[0])).flatMap((run) => pageRange(run) ?? [])
+  return ranges.length > 0 ? [{style, text: thai(key, {pages: ranges.join(', ')})}] : []
+}
+
+/** `lost`: the ids of files that can no longer be read. */
+export function bookOf(pack: NumberedPack, since: number | undefined, lost: ReadonlySet<string>): Book {
+  const all = numberedSections(pack, lost)
+  return {
+    title: packTitle(pack.row),
+    pageWord: thai('pack.paper.page'),
+    sections: since === undefined ? all : changesSince(pack, all, since),
+    attachments: enclosuresIn(pack).flatMap(({way, number, name, file: {id, mediaType}}, file) =>
+      way === 'attached' && !lost.has(id) ? {name: `${number} ${name}`, mediaType, file} : [],
+    ),
+  }
+}
+
+function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): Numbered[] {
+  const now = sectionsAt(pack.history)
+  const unused = new Map([...reservedIn(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]))
+  const sections = sectionsOf(pack, lost).map((section): Numbered => {
+    const {id, content, isAbsent, instead} = section
+    const {labels = [], edition = 0} = now.get(id) ?? {}
+    if (id === 'cover' && 'blocks' in content) {
+      const gaps = pagesLine('pack.paper.unused', [...unused.values()], 'subtitle')
+      return {...section, labels, content: {blocks: [...content.blocks, ...gaps]}}
+    }
+    if (isAbsent) return {...section, labels: labels.slice(0, instead?.length ? 1 : 0)}
+    if (edition === pack.history[0]?.edition) return {...section, labels}
+    const gap = pagesLine('pack.paper.unused', [unused.get(id) ?? []]).map(({text}) => text)
+    return {...section, labels, header: [thai('pack.paper.changedIn', {edition}), ...gap].join(' · ')}
+  })
+  return sections.sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+}
+
+function changesSince({row, edition, history}: NumberedPack, sections: Numbered[], since: number): Numbered[] {
+  const then = sectionsAt(history, since)
+  const now = sectionsAt(history)
+  const changed = sections.filter(({id}) => id === 'cover' || (now.get(id)?.edition ?? 0) > since)
+  const pagesThen = (id: string) => then.get(id)?.labels.length ?? 0
+  const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
+  const inserted = changed.map(({id, labels}) => labels.slice(pagesThen(id)))
+  const removed = [...then].map(([id, {labels}]) => labels.slice(now.get(id)?.labels.length))
+  // what this reader could read in the earlier edition is not recorded
+  const absent = sections.map(({id, isAbsent}) => (isAbsent && now.get(id)?.labels) || [])
+  const blocks: Block[] = [
+    {style: 'heading', text: thai('pack.paper.sheet.title')},
+    {style: 'text', text: packTitle(row)},
+    {style: 'label', text: thai('pack.paper.sheet.editions', {since, edition})},
+    ...pagesLine('pack.paper.sheet.replace', replaced),
+    ...pagesLine('pack.paper.sheet.insert', inserted),
+    ...pagesLine('pack.paper.sheet.remove', removed),
+    ...pagesLine('pack.paper.sheet.absent', absent),
+    {style: 'note', text: thai('pack.paper.sheet.note')},
+  ]
+  const pages = sections.map((section): Numbered => {
+    const {id, content, labels, bookmark} = section
+    // the contents still name its first page
+    if (!changed.includes(section)) return {id, content, labels, instead: []}
+    return {...section, ...(bookmark && {bookmark: {...bookmark, nested: false}})}
+  })
+  return [{id: 'changes', content: {blocks}, labels: ['i', 'ii', 'iii']}, ...pages]
+}

@@ -1,0 +1,74 @@
+// Page numbers as in a loose-leaf book. Their order is 5, 5/1, 5ก, 5ก/1, 5ข … 5ฮ, 5กก, 6, so there is room between any two.
+
+/** Without ฃ and ฅ, which are out of use. */
+const letters = 'กขคฆงจฉชซฌญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรลวศษสหฬอฮ'
+
+const lettersOf = (count: number): string =>
+  count === 0 ? '' : lettersOf(Math.floor((count - 1) / letters.length)) + letters.charAt((count - 1) % letters.length)
+
+/** 5ข/1 is [5, 2, 1, 0]. */
+const levelsOf = (label: string): number[] =>
+  label.split('/').flatMap((part) => {
+    const places = [...part.replace(/^\d+/, '')].map((letter) => letters.indexOf(letter) + 1)
+    return [Number.parseInt(part, 10), places.reduce((sum, place) => sum * letters.length + place, 0)]
+  })
+
+const labelOf = (levels: number[]): string =>
+  levels
+    .map((level, at) => (at % 2 === 0 ? `/${level}` : lettersOf(level)))
+    .join('')
+    .slice(1)
+
+export function compareLabels(a = '0', b = '0'): number {
+  const left = levelsOf(a)
+  const right = levelsOf(b)
+  return left.map((level, at) => level - (right[at] ?? 0)).find(Boolean) ?? left.length - right.length
+}
+
+function labelBetween(before: string, after: string | undefined): string {
+  const levels = levelsOf(before)
+  for (let depth = 1; depth <= levelsOf(after ?? before).length + levels.length; depth += 1) {
+    const above = Array.from({length: depth}, (_, at) => levels[at] ?? 0)
+    const label = labelOf([...above, (levels[depth] ?? 0) + 1])
+    if (after === undefined || compareLabels(label, after) < 0) return label
+  }
+  throw new Error(`Page ${after} does not follow page ${before}`)
+}
+
+/**
+ * Extends `reserved`, all numbers that each section ever had, so that every section has enough for its `pages`; it prints
+ * the first of them. A new section follows the one before it in `pages`, and none ever leaves its place.
+ */
+export function reserveLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
+  const book = [...reserved].map(([id, labels]) => ({id, labels: [...labels]}))
+  book.sort((a, b) => compareLabels(a.labels[0], b.labels[0]))
+  const isRemovedInsert = (section?: (typeof book)[number]) =>
+    section && !pages.has(section.id) && /\D/.test(section.labels[0] ?? '')
+  let at = -1
+  for (const [id, count] of pages) {
+    const section = book.find((each) => each.id === id) ?? {id, labels: [] as string[]}
+    if (!reserved.has(id)) {
+      // once 5ก was taken out, 5ข is plainer than 5/1
+      while (isRemovedInsert(book[at + 1])) at += 1
+      book.splice(at + 1, 0, section)
+    }
+    at = book.indexOf(section)
+    while (section.labels.length < count) {
+      const last = section.labels.at(-1) ?? book[at - 1]?.labels.at(-1) ?? '0'
+      section.labels.push(reserved.size === 0 ? String(Number(last) + 1) : labelBetween(last, book[at + 1]?.labels[0]))
+    }
+  }
+  return new Map(book.map(({id, labels}) => [id, labels]))
+}
+
+/** A section from this edition on. One that was taken out has no `labels`. */
+export type Revision = {sectionId: string; labels: string[]; fingerprint: string; edition: number}
+
+/** Each section as it stood in an edition, or stands now. `history` has the oldest first. */
+export const sectionsAt = (history: readonly Revision[], edition = Number.POSITIVE_INFINITY) =>
+  new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
+
+export function reservedIn(history: readonly Revision[]): Map<string, string[]> {
+  const longestLast = history.toSorted((a, b) => a.labels.length - b.labels.length)
+  return new Map(longestLast.map(({sectionId, labels}) => [sectionId, labels]))
+}
