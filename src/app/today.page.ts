@@ -38,7 +38,9 @@ const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) -
 
 export function todayPage(found: Found, reader: Reader) {
   const {actor, today, lang, t} = reader
-  const {tasks, toSign, entries, firstSteps, incomplete} = found
+  const {toSign, entries, firstSteps, incomplete} = found
+  const running = found.tasks.filter(({isRunning}) => isRunning)
+  const tasks = found.tasks.filter(({isRunning}) => !isRunning)
   const text = ({key, values}: Message) => t(key, values)
   const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
   const rowOf = ({label, about, href, count}: Task) => {
@@ -90,6 +92,7 @@ export function todayPage(found: Found, reader: Reader) {
       ...(first.length > 0 ? [t('home.summary.first', {count: first.length})] : []),
       ...(waiting > 0 ? [t('home.summary.waiting', {count: waiting})] : []),
     ],
+    running: running.map(rowOf),
     toSign: toSign && {
       count: toSign.count,
       href: toSign.href,
@@ -101,7 +104,7 @@ export function todayPage(found: Found, reader: Reader) {
     first: folded(first, most.first),
     queues: folded(queues, most.queues),
     coming: folded(coming, most.coming),
-    isIdle: first.length + waiting + firstSteps.length === 0,
+    isIdle: running.length + first.length + waiting + firstSteps.length === 0,
     weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
     figures: folded(figures, most.figures),
     notes: [...tasks.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === undefined)].map(

@@ -1,4 +1,5 @@
 import {type Actor, cachedQuery, hasRole, type Reader} from '#core'
+import {idsOf} from '#lib'
 
 type OwnSeat = {id: string; committeeId: string; capacity: string}
 
@@ -56,6 +57,20 @@ export async function itemsBarredTo(
   const recused = await withEarlier(db, new Set(found.flat().map(({itemId}) => itemId)))
   const fromPaper = await secretCopiesOf(db, {committeeIds: [seat.committeeId]})
   return withFollowUps(db, [...recused, ...fromPaper.map((item) => item.id)])
+}
+
+/**
+ * The items of a meeting that may stand on nothing that everybody sees, such as the screen or the printed agenda: they
+ * are secret, or somebody is barred from them.
+ */
+export async function restrictedItems(db: Reader, meeting: {id: string; committeeId: string}): Promise<Set<string>> {
+  const items = db.selectFrom('agendaItem').select('id').where('committeeId', '=', meeting.committeeId)
+  const members = db.selectFrom('recusal').select('itemId').where('kept', '=', 0).where('liftedAt', 'is', null)
+  const keepers = db.selectFrom('keeperRecusal').select('itemId').where('liftedAt', 'is', null)
+  const recused = await items.where((eb) => eb.or([eb('id', 'in', members), eb('id', 'in', keepers)])).execute()
+  const barred = await withFollowUps(db, await withEarlier(db, new Set(idsOf(recused))))
+  const own = await items.select('secrecy').where('meetingId', '=', meeting.id).execute()
+  return new Set(idsOf(own.filter(({id, secrecy}) => secrecy !== 'open' || barred.includes(id))))
 }
 
 /** For the owner of a task, who need not be on the committee: the items that name him or from which he is recused. */

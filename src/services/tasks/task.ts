@@ -32,6 +32,8 @@ export type Task = {
   latest?: string | null
   /** Its module already puts this day into the reader's calendar, as it does for a meeting. */
   hasCalendarEntry?: boolean
+  /** It is going on at this moment, and stands above all else on Today. */
+  isRunning?: boolean
   /** Of a note, in the JSON of Today. */
   icon?: string
 }

@@ -55,6 +55,7 @@ export const own = [
   'quality',
   'assessment',
   'meeting',
+  'projector',
   'agenda-item',
   'appraisal',
   'calibration',

@@ -12,6 +12,7 @@ const wherever = (meeting: string, word: string) => [
   '/meetings',
   meeting,
   `${meeting}/now`,
+  `${meeting}/projector`,
   `${meeting}/print`,
   `${meeting}/print?as=word`,
   `${meeting}/minutes`,
@@ -57,6 +58,53 @@ test('once it is decided and judged, whom an item concerned still finds nothing 
   }
   t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
   t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
+})
+
+test('the projector and the agenda for all show nothing that is secret or barred, whoever is signed in', async (t) => {
+  const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}
+  const {deps, meeting, secretary, members, items} = await heldMeeting(t, {
+    items: [
+      matter({...hidden, secrecy: 'secret'}),
+      matter({...hidden, parties: 'ปิติ ยินดี'}),
+      matter(hidden),
+      matter(hidden),
+      matter({title: 'เรื่องเปิดเผย'}),
+    ],
+  })
+  const [, concerning = '', declared = '', followUp = ''] = items
+  await send(t, secretary, `${declared}/recusals`, {memberId: members[4]?.id ?? '', way: 'declared', ground: 'kin'})
+  const source = {sourceSubject: 'AgendaItem', sourceId: concerning.slice(-26)}
+  await deps.db.updateTable('agendaItem').set(source).where('id', '=', followUp.slice(-26)).execute()
+  async function shows(
+    path: string,
+    words: string,
+    clients = [secretary, ...members.slice(2, 4).map((it) => it.client)],
+  ) {
+    for (const client of clients)
+      for (const {text} of [await client.get(path), await client.getJson(path)]) {
+        t.true(text.includes(words), words)
+        t.notRegex(text, /ห้ามเผย/)
+      }
+  }
+  await shows(`${meeting}/print`, 'เรื่องเปิดเผย', [secretary])
+  await send(t, secretary, `${meeting}/opening`)
+  for (const item of items.slice(0, 4)) {
+    await shows(`${meeting}/projector`, 'ไม่แสดงบนจอ')
+    await send(t, secretary, `${item}/opening`)
+    await shows(`${meeting}/projector`, 'ไม่แสดงบนจอ')
+    await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'ห้ามเผยมติ'})
+  }
+  await shows(`${meeting}/projector`, 'เรื่องเปิดเผย')
+})
+
+test('the room names a secret item only while it is open', async (t) => {
+  const {meeting, secretary, items} = await heldMeeting(t, {items: [matter({title: 'ห้ามเผย', secrecy: 'secret'})]})
+  const named = []
+  for (const step of [`${meeting}/opening`, `${items[0]}/opening`, `${items[0]}/closing`]) {
+    await send(t, secretary, step, {as: 'noted'})
+    named.push((await secretary.get(`${meeting}/room`)).text.includes('ห้ามเผย'))
+  }
+  t.deepEqual(named, [false, true, false])
 })
 
 test('another term gives nobody back the item for which he left the room, now or when it comes up again', async (t) => {

@@ -9,6 +9,7 @@ import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
+import {nowOf} from '../meeting/now.page.ts'
 import {grounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
@@ -19,6 +20,8 @@ import {itemFields} from './agenda-item.fields.ts'
 import {itemPage} from './agenda-item.page.ts'
 import {carriedFrom, partiesOf} from './agenda-item.store.ts'
 import {itemPath, itemSubject, parts} from './agenda-item.ts'
+import {addAttachments} from './agenda-papers.actions.ts'
+import {notJoined} from './agenda-papers.routes.ts'
 import {enclosuresOf} from './enclosures.page.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {isAhead, membersFor, tiedMembers} from './item-members.ts'
@@ -52,16 +55,20 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   meetingForm('new', {
     path: `${items}/new`,
     postTo: items,
-    fields: itemFields,
+    fields: {...itemFields, files: field.files({help: 'agenda.field.filesHelp'})},
     widgets: kindWidget,
     values: (_, {query}) => ({part: parts.find((part) => part === query.part) ?? '4', secrecy: 'open'}),
     page: ({id}, _, {state, query}) =>
       (state.body.from ?? query.from) === 'room' ? {back: roomPath(id), hidden: [{name: 'from', value: 'room'}]} : {},
-    run: async (tx, {id}, input) => ({id: await addItem(tx, id, input), meetingId: id}),
+    async run(tx, {id: meetingId}, {files, ...input}) {
+      const id = await addItem(tx, meetingId, input)
+      return {id, meetingId, fileIds: files.length > 0 ? await addAttachments(tx, deps.keys, meetingId, id, files) : []}
+    },
     redirect: itemPath,
-    respond(item, {id}, ctx) {
+    async respond(item, {id}, ctx) {
+      const flash = (await notJoined(deps, ctx.state.caller, item, item.fileIds)) ?? {key: 'agenda.said.added'}
       const toRoom = ctx.state.body.from === 'room' && {location: roomPath(id)}
-      return leadToSavedItem(ctx, deps, item, {flash: 'agenda.said.added', created: true, ...toRoom})
+      return leadToSavedItem(ctx, deps, item, {flash, created: true, ...toRoom})
     },
   })
   router.get(itemRoute, (ctx) => showItem(ctx, deps))
@@ -85,7 +92,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     version: ({item}) => item.version,
     page: ({row}, t) => ({above: meetingCrumbs(row, t)}),
     run: (tx, {row, item}, input, {version}) => changeItem(tx, row.id, item.id, input, version),
-    respond: (_, {item}, ctx) => leadToSavedItem(ctx, deps, item, {flash: 'agenda.said.changed'}),
+    respond: (_, {item}, ctx) => leadToSavedItem(ctx, deps, item, {flash: {key: 'agenda.said.changed'}}),
   })
   form('withdrawal', {
     path: `${itemRoute}/withdrawal`,
@@ -133,7 +140,8 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     history: await timelineFor(deps, caller, itemSubject, item.id, lang),
   }
   const tied = await tiedMembers(deps, sitting, item, reader)
-  show(ctx, deps, 'committee/agenda/show', {...itemPage(details, reader), tied})
+  const now = row.state === 'open' ? nowOf(sitting, reader) : null
+  show(ctx, deps, 'committee/agenda/show', {...itemPage(details, reader), tied, now})
 }
 
 export function declarationRoutes(router: Routes, deps: Deps): void {

@@ -69,7 +69,7 @@ export const visibleItem = (
  * reader.
  */
 export const itemPlaces = (db: Reader, meetingId: string) =>
-  inOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn']).execute()
+  inOrder(db, meetingId).select(['id', 'part', 'place', 'state', 'toldOn', 'closedAt']).execute()
 
 /** All items whoever asks, for changes that affect the whole meeting. */
 export const allItems = (db: Reader, meetingId: string): Promise<AgendaItemTable[]> =>

@@ -69,7 +69,12 @@ export function paperRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Reads the new PDFs and pictures at once, and names those that cannot go into the pack. Office files are left to a job. */
-async function notJoined(deps: Deps, caller: Caller, item: AgendaItemTable, ids: string[]): Promise<Message | null> {
+export async function notJoined(
+  deps: Deps,
+  caller: Caller,
+  item: {id: string},
+  ids: string[],
+): Promise<Message | null> {
   const all = await filesOfRecord(deps.db, itemSubject, item.id)
   const files = all.filter((file) => ids.includes(file.id) && !isConverted(file))
   const renditions = await readEnclosures(deps, caller, files)

@@ -1,6 +1,6 @@
 // Helpers shared by all pages of an agenda item.
 import type {Deps} from '#core'
-import {orNotFound} from '#lib'
+import {type Message, orNotFound} from '#lib'
 import {type Ctx, done, formGroup, idParam, type Routes} from '#web'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath} from '../meeting/meeting.ts'
@@ -47,10 +47,10 @@ export async function leadToSavedItem(
   ctx: Ctx,
   deps: Deps,
   item: Pick<AgendaItemTable, 'id' | 'meetingId'>,
-  {flash, created, location}: {flash: string; created?: true; location?: string},
+  {flash, created, location}: {flash: Message; created?: true; location?: string},
 ): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   if (await visibleItem(deps.db, ability, item.meetingId, item.id))
-    await done(ctx, location ?? itemPath(item), {key: flash}, created)
+    await done(ctx, location ?? itemPath(item), flash, created)
   else await done(ctx, location ?? meetingPath(item.meetingId), {key: 'agenda.said.concernsYou'}, created)
 }

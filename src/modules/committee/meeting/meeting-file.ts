@@ -10,7 +10,7 @@ import {recusalsOf} from '../agenda/recusal.store.ts'
 import {withheldItems} from '../agenda/withheld-item.ts'
 import {resolutionsOf} from '../resolution/resolution.store.ts'
 import {staysOf} from '../room/attendance.store.ts'
-import {recalledOf} from '../room/sitting.ts'
+import {progressOf, recalledOf} from '../room/sitting.ts'
 import {type MeetingRow, repliesOf} from './meeting.store.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -27,6 +27,7 @@ export async function readSitting({db}: {db: Reader}, row: MeetingRow, {ability}
     row,
     items,
     numbers: itemNumbers(places),
+    ...progressOf(row, places),
     withheld: withheldItems({row, places, ability}, items),
     seats: await seatsOn(db, row.committeeId, row.heldOn, there),
     stays,

@@ -6,13 +6,12 @@ import type {Content, Dispatching, Outgoing} from '#services/dispatch'
 import {drawnEnclosure, issuedEnclosure, lastEdition} from '#services/documents'
 import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
-import {recusalsOf} from '../agenda/recusal.store.ts'
-import {isOut} from '../agenda/recusal.ts'
 import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {sealOfMinutes} from '../minutes/minutes.paper.ts'
 import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
+import {restrictedItems} from '../ties.store.ts'
 import {agendaReading, documentHead, secrecyMark} from './agenda.paper.ts'
 import {mailedEntry, releaseOf} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
@@ -39,11 +38,10 @@ export const meetingMail: Dispatching = {
 type MeetingDocument = Omit<Outgoing, 'unitId' | 'back' | 'recipients'>
 
 /** An address outside may be any member's: it gets what the sender reads, and nobody had to leave the room for. */
-async function openItems(db: Reader, id: string, sender: Ability, reader: Ability | null): Promise<Set<string>> {
-  const items = (await visibleItems(db, reader ?? sender, id)).filter(({secrecy}) => secrecy === 'open')
+async function openItems(db: Reader, row: MeetingRow, sender: Ability, reader: Ability | null): Promise<Set<string>> {
+  const items = (await visibleItems(db, reader ?? sender, row.id)).filter(({secrecy}) => secrecy === 'open')
   const open = new Set(items.map((item) => item.id))
-  if (!reader) for (const recusal of await recusalsOf(db, [...open])) if (isOut(recusal)) open.delete(recusal.itemId)
-  return open
+  return reader ? open : open.difference(await restrictedItems(db, row))
 }
 
 async function invitationOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<MeetingDocument | null> {
@@ -58,7 +56,7 @@ async function invitationOf(deps: Deps, row: MeetingRow, sender: Ability): Promi
   async function contentFor(reader: Ability | null): Promise<Content | null> {
     const entry = await mailedEntry(db, id)
     if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
-    const reading = await agendaReading(db, await openItems(db, id, sender, reader))
+    const reading = await agendaReading(db, await openItems(db, row, sender, reader))
     const {when} = documentHead(row)
     const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
     return {
@@ -84,7 +82,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
   const label = thai(`dispatch.paper.minutes.${state}`)
   async function contentFor(reader: Ability | null): Promise<Content | null> {
     if (reader && !(await visibleMinutes(db, reader, row.id))) return null
-    const open = await openItems(db, row.id, sender, reader)
+    const open = await openItems(db, row, sender, reader)
     const items = await allItems(db, row.id)
     const numbers = itemNumbers(items)
     const confirmed = confirmedMinutes(document, open)

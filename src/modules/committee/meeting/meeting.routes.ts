@@ -4,13 +4,14 @@ import {conflict, forbidden, notFound} from '#lib'
 import {showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionForm, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {changesNotice} from '../agenda/agenda-change.page.ts'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
 import {putOffRest} from '../room/room.actions.ts'
+import {restrictedItems} from '../ties.store.ts'
 import {agenda, agendaReading} from './agenda.paper.ts'
 import {attendanceSheet} from './attendance.paper.ts'
 import {invitation} from './invitation.paper.ts'
@@ -239,13 +240,20 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
 async function showNow(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await meetingOf(ctx, deps)
   const reader = readerOf(ctx, deps)
-  show(ctx, deps, 'committee/meeting/now', nowPage(await readSitting(deps, row, reader), reader))
+  const page = nowPage(await readSitting(deps, row, reader), reader)
+  if (ctx.query.to === 'item' && page.now.current) await done(ctx, page.now.current.href)
+  else show(ctx, deps, 'committee/meeting/now', page)
 }
 
+/** A member prints his own copy. The secretary's is handed to everybody. */
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await meetingOf(ctx, deps)
-  const seen = new Set((await visibleItems(deps.db, ctx.state.caller.ability, row.id)).map(({id}) => id))
-  await showIssued(ctx, deps, agenda, row.id, await agendaReading(deps.db, seen))
+  const reader = readerOf(ctx, deps)
+  const items = await visibleItems(deps.db, reader.ability, row.id)
+  const leftOut = mayEdit(row, reader) ? await restrictedItems(deps.db, row) : new Set<string>()
+  const seen = new Set(items.map(({id}) => id)).difference(leftOut)
+  const since = leftOut.size > 0 ? [{text: reader.t('room.agendaForAll'), href: null}] : []
+  await showIssued(ctx, deps, agenda, row.id, {...(await agendaReading(deps.db, seen)), since})
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {

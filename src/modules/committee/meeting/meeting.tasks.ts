@@ -22,6 +22,7 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
     const about = {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}}
     const keeps = mayEdit(row, {ability})
     const unlisted = isInquiry(row)
+    const isRunning = row.state === 'open' && row.heldOn === today
     if (row.heldOn === today && keeps)
       tasks.push({
         label: {key: 'meeting.tile.today'},
@@ -30,9 +31,10 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
         hasCalendarEntry: true,
         href: roomPath(row.id),
         unlisted,
+        isRunning,
       })
     const own = seats.find(({accountId}) => accountId === actor.accountId)
-    if (!own?.counts && !(keeps && row.heldOn > today)) continue
+    if (!own?.counts && !(keeps ? row.heldOn > today : own && isRunning)) continue
     const reply = replies.find(({memberId}) => memberId === own?.id)
     const asks = own?.counts && row.state === 'called' && !reply
     const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
@@ -43,7 +45,8 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
       about,
       dueOn: row.heldOn,
       hasCalendarEntry: true,
-      href: `${meetingPath(row.id)}${asks ? '#reply' : ''}`,
+      href: `${meetingPath(row.id)}${asks ? '#reply' : isRunning ? '/now?to=item' : ''}`,
+      isRunning,
       ...(asks ? {notice: 'meeting', latest, unlisted} : {tone: 'neutral', icon: 'calendar'}),
     })
   }

@@ -36,6 +36,7 @@ export function confirmationOf(
 export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
+  const current = items.find(({id}) => id === sitting.currentId)
   const quorum = quorumIn(sitting, open ? recusals.filter(({itemId}) => itemId === open.id) : [])
   const last = items
     .filter(({state, closedAt}) => closedAt !== null && (state === 'decided' || state === 'noted'))
@@ -50,7 +51,8 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
     goesOn: row.state === 'open',
     badge: meetingBadge(row, t),
     open: open ? itemRow(open) : null,
-    waits: row.state === 'open' && !open ? t('room.betweenItems') : null,
+    current: current ? itemRow(current) : null,
+    waits: row.state === 'open' && !current ? t('room.betweenItems') : null,
     quorum:
       row.state === 'open' ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)) : null,
     last: last ? {...itemRow(last), outcome: outcomeOf(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,

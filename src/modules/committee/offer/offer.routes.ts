@@ -193,7 +193,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
     values: async (offer, ctx) => ({meetingId: (await meetingsFor(offer, ctx))[0]?.id, part: '4'}),
     run: (tx, _, input, {param, version}) => placeOffer(tx, param('offer'), {...input, version}),
     redirect: itemPath,
-    respond: (item, _, ctx) => leadToSavedItem(ctx, deps, item, {flash: 'offer.said.placed', created: true}),
+    respond: (item, _, ctx) => leadToSavedItem(ctx, deps, item, {flash: {key: 'offer.said.placed'}, created: true}),
   })
   form('refusal', {
     path: `${one}/refusal`,

@@ -10,6 +10,7 @@ import {seatOptions} from '../meeting/meeting-reading.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
 import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
+import {restrictedItems} from '../ties.store.ts'
 import {minorityOf} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
@@ -25,9 +26,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   form('vote', {
     path: `${itemRoute}/resolution`,
     load: (ctx) => itemToVoteOn(ctx, deps),
-    requireOpen({item: {state}}) {
-      if (state !== 'open')
-        throw conflict(state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+    async requireOpen({row, item: {id, state}, isCurrent}) {
+      if (!isCurrent) throw conflict(state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+      if (state === 'waiting' && (await restrictedItems(deps.db, row)).has(id))
+        throw conflict('room.problem.startFirst')
     },
     fields: {
       ...voteFields,
@@ -109,6 +111,7 @@ async function itemToVoteOn(ctx: Ctx, deps: Deps) {
   return {
     row,
     item,
+    isCurrent: item.id === sitting.currentId,
     way: voteMethods.find((method) => method === (ctx.state.body.way ?? ctx.query.way)) ?? 'assent',
     voters: takingPart(sitting, recusals),
     quorum: quorumIn(sitting, recusals),

@@ -12,17 +12,24 @@ import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import type {RecusalTable} from '../tables.ts'
+import {restrictedItems} from '../ties.store.ts'
 import type {RecusalInput} from './room.actions.ts'
 import {refused, roomOf} from './room.actions.ts'
 import {quorumIn, type Room, takingPart} from './sitting.ts'
 
-/** The item being dealt with. @throws Refusal conflict: the meeting is not open, or the item is not the open one */
-export async function openItemOf(tx: Tx, meetingId: string, id: string, version: number | null = null) {
+/**
+ * The item being dealt with. One that waits is opened, unless the room may have to be cleared for it first.
+ * @throws Refusal conflict: the meeting is not open, another item is, or this one was dealt with or is restricted
+ */
+export async function openItemOf(tx: Tx, meetingId: string, id: string) {
   const {row, room} = await roomOf(tx, meetingId)
-  const item = await editableItem(tx, meetingId, id, version)
+  if ((await editableItem(tx, meetingId, id, null)).state === 'waiting') {
+    await openItem(tx, meetingId, id)
+    if ((await restrictedItems(tx.db, row)).has(id)) throw conflict('room.problem.startFirst')
+  }
+  const item = await editableItem(tx, meetingId, id, null)
   if (row.state !== 'open') throw conflict(row.state === 'called' ? 'room.problem.notOpen' : 'meeting.problem.over')
-  if (item.state !== 'open')
-    throw conflict(item.state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+  if (item.state !== 'open') throw conflict('agenda.problem.dealtWith')
   return {row, room, item, recusals: await recusalsOf(tx.db, [id])}
 }
 
@@ -43,6 +50,20 @@ export async function openItem(tx: Tx, meetingId: string, id: string): Promise<v
   await findRecusals(tx, item, room.seats)
   await items.change(tx, item, {state: 'open', openedAt: tx.now}, 'opened')
 }
+
+/** Lets an item that was opened by mistake wait again. One that has notes was discussed. */
+export const openingWithdrawal = items.withdrawal({
+  version: 'none',
+  async lockEntry(tx: Tx, meetingId: string, id: string) {
+    await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+    return editableItem(tx, meetingId, id, null)
+  },
+  guard(_db, {state, discussion}) {
+    if (state !== 'open') throw conflict(state === 'waiting' ? 'room.problem.itemNotOpen' : 'agenda.problem.dealtWith')
+    if (discussion !== null) throw conflict('room.problem.hasNotes')
+  },
+  apply: (tx, item) => items.change(tx, item, {state: 'waiting', openedAt: null}, 'reopened'),
+})
 
 /** Protects confirmed minutes from changes to what they say. @throws Refusal conflict */
 export async function assertUnconfirmed(
@@ -65,13 +86,15 @@ export async function noteDiscussion(
   id: string,
   {discussion, version, was}: Discussion,
 ): Promise<void> {
-  await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   await assertUnconfirmed(tx, meetingId)
   const item = await editableItem(tx, meetingId, id, was === undefined ? version : null)
   if (item.discussion === discussion) return
   if (was !== undefined && !sameText(item.discussion, was)) throw conflict('room.problem.notesChanged')
-  if (item.openedAt === null) throw conflict('room.problem.itemNotOpen')
-  await items.change(tx, item, {discussion}, 'noted')
+  const opens = meeting.state === 'open' && item.state === 'waiting'
+  const opened = opens ? (await openItemOf(tx, meetingId, id)).item : item
+  if (opened.openedAt === null) throw conflict('room.problem.itemNotOpen')
+  await items.change(tx, opened, {discussion}, 'noted')
 }
 
 /**

@@ -12,7 +12,7 @@ import {grounds} from '../meeting/procedure.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {endStays, stays, staysOf} from './attendance.store.ts'
-import {isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
+import {absentFrom, isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
 
 export const recusalFields = {
   memberId: field.reference({label: 'room.recuse.member'}),
@@ -38,7 +38,7 @@ export async function roomOf(tx: Tx, id: string): Promise<{row: MeetingRow; room
 }
 
 /** @throws Refusal conflict: the members were not called, the day has not come, or the meeting is over */
-function assertHeld({state, heldOn}: MeetingRow, today: string): void {
+export function assertHeld({state, heldOn}: MeetingRow, today: string): void {
   if (state === 'draft') throw conflict('meeting.problem.notCalled')
   if (state !== 'called' && state !== 'open') throw conflict('meeting.problem.over')
   if (heldOn > today) throw refused('meeting.problem.notToday', {day: heldOn})
@@ -60,6 +60,14 @@ export async function arrive(tx: Tx, id: string, memberId: string, substitute: s
     throw conflict('meeting.problem.noSubstitutes')
   const payload = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
   await stays.add(tx, {meetingId: id, memberId, arrivedAt: tx.now, substitute}, 'arrived', payload)
+}
+
+/** Records that these members came. Whom a colleague has recorded meanwhile is passed over. */
+export async function arriveAll(tx: Tx, id: string, memberIds: readonly string[]): Promise<void> {
+  const {room} = await roomOf(tx, id)
+  if (!memberIds.every((memberId) => room.seats.some((seat) => seat.id === memberId)))
+    throw invalidField('memberIds', 'form.choiceRequired')
+  for (const seat of absentFrom(room)) if (memberIds.includes(seat.id)) await arrive(tx, id, seat.id, null)
 }
 
 /** @throws Refusal conflict: not in the room */

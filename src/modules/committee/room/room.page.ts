@@ -15,12 +15,21 @@ import {confirmationOf, itemBadge, outcomeOf, quorumValues} from '../meeting/now
 import {press} from '../meeting/press.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from './sitting.ts'
+import {absentFrom, isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from './sitting.ts'
 
 /** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
-type RoomPageData = {sitting: Sitting; replies: readonly MeetingReplyTable[]; unconfirmed: readonly MinutesTable[]}
+type RoomPageData = {
+  sitting: Sitting
+  replies: readonly MeetingReplyTable[]
+  unconfirmed: readonly MinutesTable[]
+  restricted: ReadonlySet<string>
+}
 
-export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: PersonalReader) {
+/** The item whose text and buttons the page shows. A restricted one has to be started first. */
+export const itemAtHand = ({items, currentId}: Sitting, restricted: ReadonlySet<string>) =>
+  items.find(({id, state}) => id === currentId && (state === 'open' || !restricted.has(id)))
+
+export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageData, reader: PersonalReader) {
   const {t} = reader
   const {row, items, recusals} = sitting
   const open = items.find(({state}) => state === 'open') ?? null
@@ -31,6 +40,9 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
   const presider = presiderOf(there, row)
   const running = row.state === 'called' || row.state === 'open'
   const isEarly = row.state === 'called' && row.heldOn > reader.today
+  const current = itemAtHand(sitting, restricted)
+  const mayOpen = (item: AgendaItemTable) =>
+    row.state === 'open' && !open && item.state === 'waiting' && mayEditItem(item, reader)
   return {
     ...pageHead(t('room.title'), ...meetingCrumbs(row, t)),
     address: roomPath(row.id),
@@ -49,21 +61,22 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
     early: isEarly ? callout('info', t('memberActs.early', {day: row.heldOn})) : null,
     begin: row.state === 'called' && !isEarly ? beginOf(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
-    current: open && mayEditItem(open, reader) ? currentOf(sitting, open, reader) : null,
+    projector: running ? `${meetingPath(row.id)}/projector` : null,
+    rollCall: running && !isEarly && absentFrom(sitting).length > 0 ? `${meetingPath(row.id)}/roll-call` : null,
+    current: current && mayEditItem(current, reader) ? currentOf(sitting, current, reader) : null,
     withheld: withheldIn(sitting.withheld, t),
     items: items
       .filter(({state}) => state !== 'withdrawn')
       .map((item) => ({
         href: itemPath(item),
         place: sitting.numbers.get(item.id) ?? '',
-        title: item.title,
+        // others see this screen all through the meeting
+        title: item.secrecy === 'open' ? item.title : t('agenda.enclosed'),
         badge: itemBadge(item.state, t),
         outcome: outcomeOf(sitting, item.id, t),
         confirm: confirmationOf(sitting, item, unconfirmed),
-        open:
-          row.state === 'open' && !open && item.state === 'waiting' && mayEditItem(item, reader)
-            ? press({action: `${itemPath(item)}/opening`, label: t('room.openItem')}, t)
-            : null,
+        noted: mayOpen(item) && item !== current && !restricted.has(item.id) ? closingOf(item, 'noted', t) : null,
+        open: mayOpen(item) ? press({action: `${itemPath(item)}/opening`, label: t('room.openItem')}, t) : null,
       })),
     end: row.state === 'open' ? endOf(sitting, t) : null,
   }
@@ -71,6 +84,12 @@ export function roomPage({sitting, replies, unconfirmed}: RoomPageData, reader: 
 
 /** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
 const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
+
+const closingOf = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PersonalReader['t']) =>
+  press(
+    {action: `${itemPath(item)}/closing`, label: t(as === 'noted' ? 'room.noted' : 'room.deferred'), hidden: {as}},
+    t,
+  )
 
 const chooseOf = (id: string, {id: memberId, name}: Seat, t: PersonalReader['t']) =>
   press({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
@@ -161,13 +180,14 @@ function currentOf(sitting: Sitting, item: AgendaItemTable, {t}: PersonalReader)
     href: path,
     place: sitting.numbers.get(item.id) ?? '',
     title: item.title,
-    since: item.openedAt === null ? '' : t('room.since', {hour: hourOf(item.openedAt)}),
+    since: item.openedAt === null ? t('room.upNext') : t('room.since', {hour: hourOf(item.openedAt)}),
     proposal: item.proposal,
     out,
     recuse: `${path}/recusals`,
     vote: `${path}/resolution`,
-    noted: press({action: `${path}/closing`, label: t('room.noted'), hidden: {as: 'noted'}}, t),
-    deferred: press({action: `${path}/closing`, label: t('room.deferred'), hidden: {as: 'deferred'}}, t),
+    noted: closingOf(item, 'noted', t),
+    deferred: closingOf(item, 'deferred', t),
+    putBack: item.state === 'open' ? press({action: `${path}/opening/removal`, label: t('room.putBack')}, t) : null,
     notes: notesOf(item, t),
   }
 }

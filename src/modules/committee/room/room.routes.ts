@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, type Routes, readerOf, show} from '#web'
-import {choice, optionalText} from '#web/fields'
+import {type Ctx, field, formGroup, type Routes, readerOf, show, withdrawalButton} from '#web'
+import {choice, optionalText, ticked} from '#web/fields'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {tiedMembers} from '../agenda/item-members.ts'
 import {itemForms, itemRoute, type MeetingItem} from '../agenda/item-reading.ts'
@@ -9,19 +9,36 @@ import {isOut} from '../agenda/recusal.ts'
 import {type MeetingRow, repliesOf} from '../meeting/meeting.store.ts'
 import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, seatOptions} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {minutesToConfirm} from '../minutes/minutes.store.ts'
-import {closeItem, liftRecusal, noteDiscussion, openItem, recuse} from './item-in-room.actions.ts'
-import {arrive, choosePresider, depart, endMeeting, failMeeting, openMeeting, recusalFields} from './room.actions.ts'
-import {roomPage} from './room.page.ts'
+import {restrictedItems} from '../ties.store.ts'
+import {closeItem, liftRecusal, noteDiscussion, openItem, openingWithdrawal, recuse} from './item-in-room.actions.ts'
+import {projectorPage} from './projector.page.ts'
+import {
+  arrive,
+  arriveAll,
+  assertHeld,
+  choosePresider,
+  depart,
+  endMeeting,
+  failMeeting,
+  openMeeting,
+  recusalFields,
+} from './room.actions.ts'
+import {itemAtHand, roomPage} from './room.page.ts'
+import {absentFrom} from './sitting.ts'
 
 const one = meetingPath(':id')
 
 const roomUnlessOver = (row: MeetingRow) => (isOver(row) ? meetingPath(row.id) : roomPath(row.id))
-const roomIfOpen = ({row, item}: MeetingItem) => (item.state === 'open' ? roomPath(row.id) : itemPath(item))
+const roomIfOpen = ({row, item}: MeetingItem) => (row.state === 'open' ? roomPath(row.id) : itemPath(item))
 
 export function roomRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/room`, (ctx) => showRoom(ctx, deps))
+  router.get(`${one}/projector`, async (ctx) => {
+    const row = await meetingOf(ctx, deps)
+    show(ctx, deps, 'committee/room/projector', await projectorPage(deps, row, readerOf(ctx, deps)))
+  })
   const form = formGroup(router, deps, {
     messages: 'room',
     keyOf: (name) => `room.${name}`,
@@ -41,6 +58,16 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, {memberId}) => act(tx, id, memberId, null),
       flash: null,
     })
+  form('rollCall', {
+    path: `${one}/roll-call`,
+    requireOpen: (row) => assertHeld(row, deps.clock.today()),
+    fields: {memberIds: field.custom({kind: 'checkboxes', label: 'room.people'}, ticked())},
+    async widgets(row, _, {state}) {
+      return {memberIds: {options: seatOptions(absentFrom(await readSitting(deps, row, state.caller)))}}
+    },
+    run: (tx, {id}, {memberIds}) => arriveAll(tx, id, memberIds),
+    flash: null,
+  })
   form('substitute', {
     path: `${one}/substitutes`,
     fields: {
@@ -71,6 +98,11 @@ export function roomRoutes(router: Routes, deps: Deps): void {
   form('itemOpened', {
     postTo: `${itemRoute}/opening`,
     run: (tx, {id}, _, {param}) => openItem(tx, id, param('item')),
+    flash: null,
+  })
+  form('itemPutBack', {
+    postTo: `${itemRoute}/opening/removal`,
+    ...withdrawalButton(deps, openingWithdrawal, 'item'),
     flash: null,
   })
   form('itemClosed', {
@@ -132,8 +164,9 @@ async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
     sitting,
     replies: await repliesOf(deps.db, row.id),
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, sitting.items),
+    restricted: await restrictedItems(deps.db, row),
   }
-  const open = sitting.items.find(({state}) => state === 'open')
-  const tied = open ? await tiedMembers(deps, sitting, open, reader) : null
+  const current = itemAtHand(sitting, room.restricted)
+  const tied = current ? await tiedMembers(deps, sitting, current, reader) : null
   show(ctx, deps, 'committee/room/show', {...roomPage(room, reader), tied})
 }

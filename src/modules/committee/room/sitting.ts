@@ -12,6 +12,9 @@ export type Room = {seats: readonly Seat[]; stays: readonly AttendanceTable[]; r
 
 export const isThere = ({leftAt}: Pick<AttendanceTable, 'leftAt'>): boolean => leftAt === null
 
+export const absentFrom = ({seats, stays}: Room): Seat[] =>
+  seats.filter(({id}) => !stays.some((stay) => stay.memberId === id && isThere(stay)))
+
 export const recalledOf = (row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>): boolean =>
   isRecalled(row, kindOn(row.committeeKind, row.heldOn))
 
@@ -78,3 +81,19 @@ export function presiderOf(there: readonly Seat[], {presiderId}: Pick<MeetingTab
  */
 export const isUndecided = ({state, part, sourceSubject}: Pick<AgendaItemTable, 'state' | 'part' | 'sourceSubject'>) =>
   state === 'open' || (state === 'waiting' && part !== 1 && sourceSubject !== meetingSubject)
+
+/**
+ * The item that was closed last, and the current one: that which is open, or else the next that waits. That one is
+ * opened only when something is recorded of it, so the minutes never tell of an item that the meeting did not reach.
+ */
+export function progressOf(
+  meeting: Pick<MeetingTable, 'state'>,
+  agenda: readonly Pick<AgendaItemTable, 'id' | 'state' | 'closedAt'>[],
+): {lastId: string | null; currentId: string | null} {
+  if (meeting.state !== 'open') return {lastId: null, currentId: null}
+  const closed = agenda.filter(({closedAt}) => closedAt !== null)
+  const last = closed.sort((a, b) => String(a.closedAt).localeCompare(String(b.closedAt))).at(-1)
+  const ahead = [...agenda.slice(last ? agenda.indexOf(last) : 0), ...agenda]
+  const current = agenda.find(({state}) => state === 'open') ?? ahead.find(({state}) => state === 'waiting')
+  return {lastId: last?.id ?? null, currentId: current?.id ?? null}
+}

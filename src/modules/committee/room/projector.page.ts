@@ -1,0 +1,62 @@
+// The screen on the wall. Guests see it, and so does a recused member until he has left and once he is back. A
+// restricted item is therefore only numbered, whoever is signed in.
+import type {Deps} from '#core'
+import {currentFiles, filesOfRecord} from '#services/files'
+import {type PersonalReader, pageHead} from '#web'
+import {enclosureNumber, itemSubject} from '../agenda/agenda-item.ts'
+import type {MeetingRow} from '../meeting/meeting.store.ts'
+import {isOver, meetingPath} from '../meeting/meeting.ts'
+import {readSitting} from '../meeting/meeting-file.ts'
+import {meetingName} from '../meeting/meeting-reading.ts'
+import {meetingBadge} from '../meeting/meetings.page.ts'
+import {itemBadge, outcomeOf} from '../meeting/now.page.ts'
+import {pageLabelsOf} from '../pack/pack.store.ts'
+import {pageRange} from '../pack/pack.ts'
+import {decidedIn} from '../resolution/decided.ts'
+import {restrictedItems} from '../ties.store.ts'
+
+export async function projectorPage(deps: Deps, row: MeetingRow, reader: PersonalReader) {
+  const {t} = reader
+  const sitting = await readSitting(deps, row, reader)
+  const {currentId, lastId, numbers} = sitting
+  const restricted = await restrictedItems(deps.db, row)
+  const shown = sitting.items.filter(({id}) => !restricted.has(id))
+
+  async function currentOf(id: string) {
+    const item = shown.find((each) => each.id === id)
+    const place = numbers.get(id) ?? ''
+    const labels = await pageLabelsOf(deps.db, row.id)
+    const files = item ? currentFiles(await filesOfRecord(deps.db, itemSubject, id)) : []
+    const pagesOf = (sectionId: string, key: string, number = '') => {
+      const range = pageRange(labels.get(sectionId))
+      return range ? [t(key, {range, number})] : []
+    }
+    return {
+      place,
+      title: item?.title ?? t('room.projector.notShown'),
+      motion: item?.proposal ?? null,
+      pages: [
+        ...pagesOf(id, 'room.projector.pages'),
+        ...pagesOf(`minutes-${id}`, 'room.projector.minutesPages'),
+        ...files.flatMap((file, at) => pagesOf(file.id, 'room.projector.enclosurePages', enclosureNumber(place, at))),
+      ],
+    }
+  }
+
+  const last = shown.find(({id}) => id === lastId)
+  const resolution = sitting.resolutions.find(({itemId}) => itemId === last?.id)
+  return {
+    ...pageHead(meetingName(row, t)),
+    refresh: isOver(row) ? null : `${meetingPath(row.id)}/projector`,
+    state: meetingBadge(row, t).label,
+    current: currentId ? await currentOf(currentId) : null,
+    result: last
+      ? {
+          place: numbers.get(last.id) ?? '',
+          title: last.title,
+          text: resolution ? decidedIn(resolution, t) : null,
+          outcome: outcomeOf(sitting, last.id, t) ?? itemBadge(last.state, t).label,
+        }
+      : null,
+  }
+}

@@ -1,0 +1,85 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {room} from '../../support/committee/meeting-room.ts'
+import {matter} from '../../support/committee/meetings.ts'
+import {enclosure} from '../../support/formats/pdf.ts'
+
+const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => matter({title}))
+
+test('the next item comes up by itself, and is in the minutes as not reached if nothing is recorded of it', async (t) => {
+  const {meeting, items, post, read, end} = await room(t, three)
+  await post(`${meeting}/opening`)
+  await post(`${items[1]}/closing`, {as: 'noted'})
+  t.is((await read(`${meeting}/room`)).current.place, '4.3')
+  await post(`${items[2]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  t.is((await read(`${meeting}/room`)).current.place, '4.1')
+  const [skipped, noted] = (await end()).parts[3].items
+  t.regex(JSON.stringify(skipped), /ไม่ได้นำขึ้นพิจารณา/)
+  t.regex(JSON.stringify(noted), /ที่ประชุมรับทราบ/)
+})
+
+test('a press on the wrong item can be undone without a trace in the minutes', async (t) => {
+  const {meeting, items, post, edit, secretary, end} = await room(t, three)
+  await post(`${meeting}/opening`)
+  await post(`${items[0]}/closing`, {as: 'noted'})
+  t.is((await secretary.post(`${items[0]}/opening/removal`)).status, 409)
+  await edit(`${items[0]}/reopening`, {})
+  await post(`${items[0]}/opening/removal`)
+  t.regex(JSON.stringify((await end()).parts[3].items[0]), /ไม่ได้นำขึ้นพิจารณา/)
+})
+
+test('notes open an item, and no other is closed meanwhile', async (t) => {
+  const {meeting, items, post, secretary, end} = await room(t, three)
+  const notes = {discussion: 'ซักถาม', was: ''}
+  t.is((await secretary.post(`${items[0]}/discussion`, notes)).status, 409)
+  await post(`${meeting}/opening`)
+  await post(`${items[0]}/discussion`, notes)
+  t.is((await secretary.post(`${items[1]}/closing`, {as: 'noted'})).status, 409)
+  t.is((await secretary.post(`${items[0]}/opening/removal`)).status, 409)
+  t.regex(JSON.stringify((await end()).parts[3].items[0]), /ซักถาม.*ไม่ได้มีมติ/)
+})
+
+test('an item for which somebody must leave has to be started, and his phone does not lead to it', async (t) => {
+  const {meeting, items, post, read, secretary, members} = await room(t, [matter({parties: 'ปิติ ยินดี'}), matter()])
+  t.deepEqual((await read('/')).running, [])
+  await post(`${meeting}/opening`)
+  t.is((await read('/')).running[0].href, `${meeting}/room`)
+  t.is((await secretary.get(`${items[0]}/resolution`)).status, 409)
+  t.is((await secretary.post(`${items[0]}/closing`, {as: 'noted'})).status, 409)
+  await post(`${items[0]}/opening`)
+  t.is((await members[0]?.client.get(`${meeting}/now?to=item`))?.location, items[0])
+  t.is((await members[3]?.client.getJson(`${meeting}/now?to=item`))?.json().now.current, null)
+  await post(`${items[0]}/closing`, {as: 'noted'})
+})
+
+test('attendance is taken once for each member, and only of members', async (t) => {
+  const {deps, meeting, post, secretary, members} = await room(t, three, 1)
+  for (const fields of [{}, {memberIds: newId()}])
+    t.is((await secretary.post(`${meeting}/roll-call`, fields)).status, 422)
+  for (const {id} of members.slice(0, 2)) await post(`${meeting}/roll-call`, {memberIds: id})
+  t.is((await deps.db.selectFrom('attendance').select('id').execute()).length, 2)
+})
+
+test('files that come with a secret item are encrypted, also if it concerns the secretary', async (t) => {
+  const {deps, meeting, secretary} = await room(t, [], 0)
+  const fields = matter({secrecy: 'secret', parties: 'เลขา ถนัดจด'})
+  t.is((await secretary.upload(`${meeting}/items`, fields, [await enclosure('สำนวน.pdf', 'พยาน')])).location, meeting)
+  t.truthy((await deps.db.selectFrom('file').select('sealed').executeTakeFirstOrThrow()).sealed)
+})
+
+test('the projector gives the printed pages, and tells a lost motion as lost', async (t) => {
+  const {deps, meeting, post, read, secretary} = await room(t, [])
+  const {location: item} = await secretary.upload(`${meeting}/items`, matter(), [await enclosure('แผน.pdf', 'ตาราง')])
+  await post(`${meeting}/opening`)
+  const file = await deps.db.selectFrom('file').select(['id', 'subjectId']).executeTakeFirstOrThrow()
+  const section = {meetingId: meeting.slice(-26), fingerprint: '0'.repeat(64), edition: 1}
+  await deps.db.deleteFrom('packSection').execute()
+  for (const [sectionId, labels] of Object.entries({[file.subjectId]: '4', [file.id]: '5 5ก'}))
+    await deps.db
+      .insertInto('packSection')
+      .values({...section, id: newId(), sectionId, labels})
+      .execute()
+  t.deepEqual((await read(`${meeting}/projector`)).current.pages, ['หน้า 4', 'เอกสารประกอบ 4.1-1 หน้า 5–5ก'])
+  await secretary.postJson(`${item}/resolution`, {way: 'show', for: '1', against: '5', text: 'เห็นชอบตามที่เสนอ'})
+  t.regex((await read(`${meeting}/projector`)).result.outcome, /ไม่ผ่าน/)
+})
