@@ -45,7 +45,7 @@ document.addEventListener('click', ({target}) => {
   const input = target.closest('[data-unchoose]')?.closest('.field').querySelector('input')
   if (!input) return
   input.value = ''
-  sayAt(input, '')
+  input.dispatchEvent(new Event('change', {bubbles: true}))
   input.focus()
 })
 

@@ -13,8 +13,10 @@ async function library() {
 }
 
 async function open(holder) {
-  const [message] = holder.children
-  message.textContent = opening
+  // where the count of pages is known, each has its place already, so that a link can lead to it
+  const places = holder.querySelectorAll('[data-sheet]')
+  const messages = places.length > 0 ? places : [holder.firstElementChild]
+  for (const message of messages) message.textContent = opening
   try {
     const [{getDocument}, answer] = await Promise.all([library(), fetch(holder.dataset.pdf)])
     const data = await answer.arrayBuffer()
@@ -22,10 +24,13 @@ async function open(holder) {
     const pdf = await getDocument({data, useWasm: false, useSystemFonts: true, verbosity: 0}).promise
     const sheets = []
     for (let number = 1; number <= pdf.numPages; number++) sheets.push(sheetOf(await pdf.getPage(number)))
-    holder.replaceChildren(...sheets)
+    if (places.length !== sheets.length) holder.replaceChildren(...sheets)
+    else
+      for (const [at, place] of places.entries())
+        place.replaceWith(Object.assign(sheets[at], {ariaLabel: place.dataset.sheet}))
     for (const sheet of sheets) drawing.observe(sheet)
   } catch {
-    message.textContent = failed
+    for (const message of messages) message.textContent = failed
   }
 }
 

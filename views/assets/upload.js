@@ -23,12 +23,24 @@ function advance({bar, percent}, {loaded, total, lengthComputable}) {
   percent.textContent = `${done}%`
 }
 
+/** Titles are typed in the order of the files, which a browser does not show. */
+function listChosen(input) {
+  if (!input.files || !input.form?.elements.fileTitles) return
+  const list = input.parentElement.querySelector('ol') ?? input.parentElement.appendChild(document.createElement('ol'))
+  const entryOf = ({name}) => Object.assign(document.createElement('li'), {textContent: name})
+  list.className = 'chosen-files'
+  list.replaceChildren(...Array.from(input.files, entryOf))
+}
+
+document.addEventListener('change', ({target}) => listChosen(target))
+
 /** A browser cannot take one file out of a choice, so those that the errors name are left out here. */
 function chooseAgain(input, chosen, errors) {
   const good = new DataTransfer()
   for (const file of chosen) if (!errors.includes(`“${file.name}”`)) good.items.add(file)
   const isMixed = good.files.length > 0 && good.files.length < chosen.length
   input.files = isMixed ? good.files : chosen
+  listChosen(input)
   if (isMixed) document.getElementById(`${input.id}-error`)?.lastChild.append(` ${input.dataset.othersStay}`)
 }
 

@@ -3,6 +3,7 @@ import {agendaRoutes, declarationRoutes} from './agenda/agenda-item.routes.ts'
 import {paperRoutes} from './agenda/agenda-papers.routes.ts'
 import {copyRoutes} from './agenda/item-copy.routes.ts'
 import {noteRoutes} from './agenda/item-note.routes.ts'
+import {packPageRoutes} from './agenda/pack-page.routes.ts'
 import {assignmentRoutes} from './assignment/assignment.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
@@ -36,6 +37,7 @@ export const routes: DefinePages = (router, deps) => {
   agendaRoutes(router, deps)
   paperRoutes(router, deps)
   packRoutes(router, deps)
+  packPageRoutes(router, deps)
   noteRoutes(router, deps)
   copyRoutes(router, deps)
   questionRoutes(router, deps)

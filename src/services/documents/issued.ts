@@ -88,6 +88,8 @@ type IssuedQuery = {
   latestOnly?: boolean
   /** It carries the seal of the trail out of the office. */
   withSeal?: boolean
+  /** That of `DocumentPage`, also for what was issued without one. */
+  secretTitle?: string
 }
 
 /**
@@ -99,10 +101,20 @@ export async function showIssued(
   deps: Deps,
   form: DocumentTemplate,
   subjectId: string,
-  {may = () => true, fill = {}, drafting = false, since = [], back, latestOnly, withSeal = false}: IssuedQuery = {},
+  {
+    may = () => true,
+    fill = {},
+    drafting = false,
+    since = [],
+    back,
+    latestOnly,
+    withSeal = false,
+    secretTitle,
+  }: IssuedQuery = {},
 ): Promise<void> {
   const editions = (await editionsOf(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
-  const shown = (model: DocumentPage) => modelReadBy(filledIn({...model, ...(back && {back})}, fill), may)
+  const shown = (model: DocumentPage) =>
+    modelReadBy(filledIn({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill), may)
   const requested = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   if (!edition) {

@@ -6,7 +6,7 @@ import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJso
 import {withThaiDigits} from './digits.ts'
 import {type DocumentElement, type DocumentNode, elementsIn, isMarked} from './elements.ts'
 import type {Imprint} from './imprint.ts'
-import {readSheet, withSheet} from './sheet-html.ts'
+import {readSheet, withSheet, written} from './sheet-html.ts'
 
 // On a phone a row of a table becomes a card, in which each cell has to name its column.
 
@@ -32,7 +32,11 @@ function withLabels(node: DocumentElement, above: readonly string[] = []): Docum
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
-export type DocumentPage = Page & {back: string}
+export type DocumentPage = Page & {
+  back: string
+  /** Its title while it bears a mark of secrecy: numbers that tell it from others, and nothing of its matter. */
+  secretTitle?: string
+}
 
 /**
  * Responds with the print page, with a Word file (`?as=word`), either of them in Thai digits (`?digits=thai`), or with
@@ -94,8 +98,8 @@ export async function sendDocument(
   const rendered = deps.render(view, filled, ctx.state.lang)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
   const isSecret = archived.main ? isMarked(archived.main) : rendered.includes('class="secrecy"')
-  const title = isSecret ? secretTitle : model.title
-  const page = isSecret ? rendered.replace(/<title>[^<]* · /, `<title>${title} · `) : rendered
+  const title = isSecret ? (model.secretTitle ?? secretTitle) : model.title
+  const page = isSecret ? rendered.replace(/<title>[^<]* · /, () => `<title>${written(title)} · `) : rendered
   // A document is always Thai, even when the page around it is not.
   const isThai = ctx.state.lang === 'th'
   const drawn = () => archived.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))

@@ -2,7 +2,7 @@
 
 import type {Tx} from '#core'
 import {type Keys, release} from '#lib'
-import {fileEventPayload, fileName, storeFile, unlessUnreadable, wholeFile} from './file.actions.ts'
+import {fileEventPayload, fileName, storeFile, typedTitle, unlessUnreadable, wholeFile} from './file.actions.ts'
 import type {FileOwner} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
@@ -25,7 +25,7 @@ export async function copyFiles(
       continue
     }
     const copy = {name: fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
-    await storeFile(tx, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
+    await storeFile(tx, {...owner, ...copy, title: typedTitle(keys, file), ...(isSealed && {sealWith: keys})})
     release(bytes)
   }
 }

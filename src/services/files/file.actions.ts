@@ -1,4 +1,5 @@
 import {createHash} from 'node:crypto'
+import {parse} from 'node:path'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {
   conflict,
@@ -28,6 +29,7 @@ export type NewFile = {
   id?: string
   /** The sender's name for it; its kind is found from the content. */
   name: string
+  title?: string | null
   bytes: Uint8Array
   /** The record it belongs to: whoever may read that may read the file. */
   subject: string
@@ -56,11 +58,12 @@ export type NewFile = {
 export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   const {name, mediaType} = await accepted(tx, file)
   const id = file.id ?? newId()
-  const {subject, subjectId, unitId = null, sealWith, expiresAt = null, category = null} = file
+  const {subject, subjectId, unitId = null, sealWith, expiresAt = null, category = null, title = null} = file
   const sha256 = createHash('sha256')
   const row: FileTable = {
     id,
     name: sealWith ? sealedName(sealWith, id, name) : name,
+    title: sealWith ? sealedTitle(sealWith, id, title) : title,
     mediaType,
     size: file.bytes.length,
     sha256: '0'.repeat(64),
@@ -105,12 +108,17 @@ const nameOf = (id: string) => `file name ${id}`
 export const sealedName = ({file}: Pick<Keys, 'file'>, id: string, name: string): string =>
   sealBytes(file, nameOf(id), Buffer.from(name)).toString('base64url')
 
+const titleOf = (id: string) => `file title ${id}`
+
+export const sealedTitle = ({file}: Pick<Keys, 'file'>, id: string, title: string | null): string | null =>
+  title && sealBytes(file, titleOf(id), Buffer.from(title)).toString('base64url')
+
 /** The purpose a chunk is encrypted for. It binds the chunk to its place: moved elsewhere, it cannot be opened. */
 export const placeOf = (id: string, position: number) => `file ${id} ${position}`
 
-/** A file's entry in the trail. The name of an encrypted file is left out. */
-export const fileEventPayload = ({name, sealed, mediaType, size}: FileTable) => ({
-  ...(sealed ? {} : {file: name}),
+/** A file's entry in the trail. Name and title of an encrypted file are left out. */
+export const fileEventPayload = ({name, title, sealed, mediaType, size}: FileTable) => ({
+  ...(sealed ? {} : {file: name, ...(title && {fileTitle: title})}),
   mediaType,
   size,
 })
@@ -120,6 +128,19 @@ export const fileName = ({keys}: Pick<Deps, 'keys'>, file: Pick<FileTable, 'id' 
   file.sealed
     ? (opened(keys, nameOf(file.id), Buffer.from(file.name, 'base64url'))?.toString() ?? `${file.id} (?)`)
     : file.name
+
+/** The title that somebody gave a file, decrypted if necessary. */
+export function typedTitle(keys: Pick<Keys, 'file'>, {id, title = null, sealed}: FileTable): string | null {
+  if (!title || !sealed) return title
+  return opened(keys, titleOf(id), Buffer.from(title, 'base64url'))?.toString() ?? null
+}
+
+/** The title of a file that is not encrypted: by default its name, without extension and underscores. */
+export const plainTitle = ({name, title}: Pick<FileTable, 'name' | 'title'>): string =>
+  title || parse(name).name.replace(/[_ ]+/g, ' ').trim() || name
+
+export const fileTitle = (deps: Pick<Deps, 'keys'>, file: FileTable): string =>
+  plainTitle({name: fileName(deps, file), title: typedTitle(deps.keys, file)})
 
 /** Null if its key is lost. */
 export function opened(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {

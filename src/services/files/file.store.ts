@@ -63,6 +63,15 @@ export const filesOfRecords = (db: Reader, subject: string, ids: readonly string
 export const markReplaced = (db: Writer, id: string, replacedBy: string) =>
   db.updateTable('file').set({replacedBy}).where('id', '=', id).execute()
 
+export const setTitle = (db: Writer, id: string, title: string | null) =>
+  db.updateTable('file').set({title}).where('id', '=', id).execute()
+
+export const renditionText = (db: Reader, fileId: string) =>
+  db.selectFrom('fileRendition').select('text').where('fileId', '=', fileId).executeTakeFirst()
+
+export const setSearchText = (db: Writer, fileId: string, searchText: string) =>
+  db.updateTable('fileRendition').set({searchText}).where('fileId', '=', fileId).execute()
+
 export const setCategory = (db: Writer, id: string, category: string | null) =>
   db.updateTable('file').set({category}).where('id', '=', id).execute()
 
@@ -91,7 +100,7 @@ export const lockPlainFiles = (db: Writer, subject: string, subjectId: string): 
 export const replaceChunk = (db: Writer, fileId: string, position: number, bytes: Uint8Array) =>
   db.updateTable('fileChunk').set({bytes}).where('fileId', '=', fileId).where('position', '=', position).execute()
 
-export const markSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'sha256'>) =>
+export const markSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'title' | 'sha256'>) =>
   db
     .updateTable('file')
     .set({...sealed, sealed: 1})

@@ -11,9 +11,12 @@ export {copyFiles} from './copy-files.ts'
 export {
   fileContent,
   fileName,
+  fileTitle,
   type NewFile,
+  plainTitle,
   removeFile,
   storeFile,
+  typedTitle,
   unlessUnreadable,
   wholeFile,
 } from './file.actions.ts'
@@ -31,6 +34,7 @@ export {fileLimitMiddleware} from './file-limit.ts'
 export {completeFile, growFile} from './grow-file.ts'
 export {isConverted, pagesOf, renderFiles, searchKey} from './rendition.ts'
 export {currentFiles, earlierVersions, replaceFile} from './replace-file.ts'
+export {retitleFile} from './retitle-file.ts'
 export {sealFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'
 export type {FileTable} from './tables.ts'

@@ -4,7 +4,7 @@ import {type Caller, type Deps, type Tx, transact} from '#core'
 import {conflict, notFound, sealBytes} from '#lib'
 import type {Examined, Foreign} from '#lib/pdf'
 import {searchText} from '#thai'
-import {chunkSize, fileName, opened, placeOf, unlessUnreadable, wholeFile} from './file.actions.ts'
+import {chunkSize, fileName, opened, placeOf, plainTitle, unlessUnreadable, wholeFile} from './file.actions.ts'
 import {addChunk, addRendition, chunkOf, lockedFile, type Rendition, renditionsOf} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -20,6 +20,9 @@ export const isConverted = ({mediaType}: Pick<FileTable, 'mediaType'>): boolean 
 
 /** Word's PDFs confuse sara am and sara aa, so the search in files does not tell them apart. */
 export const searchKey = (text: string): string => searchText(text).replaceAll('\u0e33', '\u0e32')
+
+export const searchTextOf = (file: FileTable, text: string): string =>
+  [file.name, plainTitle(file), text].map(searchKey).join(' ').trim()
 
 type Rendering = {
   /** Runs in the transaction that stores the file's rendition. */
@@ -109,7 +112,7 @@ async function store({db}: Tx, {keys}: Deps, file: FileTable, foreign?: Foreign,
     pages: read?.pages ?? 0,
     chunks,
     text,
-    searchText: text === null ? null : `${searchKey(file.name)} ${searchKey(text)}`.trim(),
+    searchText: text === null ? null : searchTextOf(file, text),
   })
 }
 

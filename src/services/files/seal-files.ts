@@ -4,7 +4,7 @@ import {createHash} from 'node:crypto'
 import {type Ability, type Module, type Reader, recordKinds, type Tx, transact, yieldToEventLoop} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {type NewFile, placeOf, sealedName} from './file.actions.ts'
+import {type NewFile, placeOf, sealedName, sealedTitle} from './file.actions.ts'
 import {
   chunkOf,
   forgetText,
@@ -32,7 +32,7 @@ declare module '#core' {
 export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
 
 /**
- * Encrypts content and name of a record's plain files, which keep their URLs. After its event, the history hides the
+ * Encrypts content, name and title of a record's plain files, which keep their URLs. After its event, the history hides the
  * names of all files that the record had before. Call it in the transaction that makes the record secret.
  */
 export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
@@ -43,7 +43,8 @@ export async function sealFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwn
   tx.record({type: 'files.file.sealed', subject, subjectId, unitId})
 }
 
-async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, {id, name, chunks, sha256}: FileTable): Promise<void> {
+async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Promise<void> {
+  const {id, name, title = null, chunks, sha256} = file
   const plainHash = createHash('sha256')
   const sealedHash = createHash('sha256')
   for (let position = 0; position < chunks; position += 1) {
@@ -59,7 +60,11 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, {id, name, chunks, s
   await forgetText(db, id)
   // a damaged file keeps its old hash, so that encrypting does not make it pass for whole
   const isWhole = plainHash.digest('hex') === sha256
-  await markSealed(db, id, {name: sealedName(keys, id, name), sha256: isWhole ? sealedHash.digest('hex') : sha256})
+  await markSealed(db, id, {
+    name: sealedName(keys, id, name),
+    title: sealedTitle(keys, id, title),
+    sha256: isWhole ? sealedHash.digest('hex') : sha256,
+  })
 }
 
 /** Encrypts what earlier versions stored plain with secret records, one record in each transaction. */

@@ -25,6 +25,8 @@ export type FileTable = {
   storedByName: string
   storedAt: string
   expiresAt: string | null
+  /** What lists of contents call it, if somebody has said so. Encrypted like `name`. */
+  title?: string | null
   /** The corrected file that has taken its place. */
   replacedBy?: string | null
   /** What kind of document it is, in the words of its record's module. */

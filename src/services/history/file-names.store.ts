@@ -11,11 +11,18 @@ export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
 export const namesSealedFile =
   sql<number>`case when event.type not like 'files.%' then 0 when ${isSealedSince} then 1 else 0 end`.as('isSealed')
 
+function dropNames(payload: Payload | null): void {
+  for (const fields of [payload?.before, payload?.after]) {
+    delete fields?.file
+    delete fields?.fileTitle
+  }
+}
+
 /** The payload of an event as its readers get it. */
 export function payloadOf(body: string | null, isSealed: number): Payload | null {
   if (body === null) return null
   const payload = JSON.parse(body) as Payload
-  if (Number(isSealed) === 1) for (const fields of [payload.before, payload.after]) delete fields?.file
+  if (Number(isSealed) === 1) dropNames(payload)
   return payload
 }
 
@@ -28,5 +35,5 @@ export async function dropWithheldNames(
 ): Promise<void> {
   const ofFile = found.find(({event}) => event.type.startsWith('files.'))
   if (!ofFile || !(await kind.hidesFiles?.(deps, ability, ofFile.event.subjectId))) return
-  for (const {payload} of found) for (const fields of [payload?.before, payload?.after]) delete fields?.file
+  for (const {payload} of found) dropNames(payload)
 }

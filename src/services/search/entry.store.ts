@@ -19,7 +19,7 @@ import {cacheFor} from '#lib'
 import {type Day, type Lang, searchText} from '#thai'
 import {bucketOf, firstDay, loose, lotsOf} from './bucket.ts'
 import {leadingOf, startOf} from './search.ts'
-import type {Hit, Index, Kind, Source} from './source.ts'
+import type {Hit, Index, Kind, Question, Source} from './source.ts'
 
 declare module '#core' {
   interface Database {
@@ -54,6 +54,8 @@ export type Indexed<R> = {
   may(ability: Ability): boolean
   readable(ability: Ability): Expression<SqlBool>
   show(row: R, ability: Ability, lang: Lang): Pick<Hit, 'href' | 'title' | 'under'>
+  /** What is shown instead, where the words can be found within a long record. */
+  locate?(db: Reader, row: R, question: Question): Promise<Partial<Hit>>
 }
 
 type Values = Record<string, string | number>
@@ -97,11 +99,15 @@ export function indexed<R extends {id: string}>(about: Indexed<R>): Source {
         ),
       )
       const byId = new Map((found as R[]).map((row) => [row.id, row]))
-      return first.flatMap(([place, id]) => {
+      const texts = about.passages ?? about.texts
+      const hits: Hit[] = []
+      for (const [place, id] of first) {
         const row = byId.get(id)
-        const texts = about.passages ?? about.texts
-        return row ? {...about.show(row, ability, lang), day: about.day(row), place, texts: texts(row)} : []
-      })
+        if (!row) continue
+        const located = await about.locate?.(db, row, question)
+        hits.push({...about.show(row, ability, lang), day: about.day(row), place, texts: texts(row), ...located})
+      }
+      return hits
     },
   }
 }

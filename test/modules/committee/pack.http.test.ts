@@ -26,7 +26,7 @@ test('each member gets what he may read, under the same page numbers, and secret
   const whole = await pagesAt(member.client, pack)
   t.is(whole.length, 11)
   t.regex(whole[0] ?? '', /ครั้งที่ 1\/2570.*จัดทำครั้งที่ 1/s)
-  t.regex(whole[1] ?? '', /4\.1 กรอบการประเมิน\s+3\s+4\.1-1 เอกสาร\.pdf\s+4\s+4\.2 เรื่องลับ\s+6\s+4\.3 ข้าราชการดีเด่น\s+10/)
+  t.regex(whole[1] ?? '', /4\.1 กรอบการประเมิน\s+3\s+4\.1-1 เอกสาร\s+4\s+4\.2 เรื่องลับ\s+6\s+4\.3 ข้าราชการดีเด่น\s+10/)
   const stamped = (pages: string[], stamp: string) => pages.flatMap((page, at) => (page.includes(stamp) ? at + 1 : []))
   t.deepEqual(stamped(whole, `ฉบับที่ 1 ${member.name}`), [6, 7, 8, 9])
   t.deepEqual(
@@ -103,7 +103,7 @@ test('a PDF with a password or a flaw is named at its upload and only listed; a 
 
   const file = await bytesAt(member.client, pack)
   const pages = await pagesIn(file)
-  t.regex(pages[1] ?? '', /ล็อก\.pdf \(ตั้งรหัสผ่านไว้.*เสีย\.pdf \(เปิดไม่ได้.*ภาพ\.png\s+12.*ร่าง\.docx \(แนบอยู่ในไฟล์นี้/s)
+  t.regex(pages[1] ?? '', /ล็อก \(ตั้งรหัสผ่านไว้.*เสีย \(เปิดไม่ได้.*ภาพ\s+12.*ร่าง\.docx \(แนบอยู่ในไฟล์นี้/s)
   t.is(pages.length, 12)
   const attached = (await (await getDocumentProxy(file)).getAttachments()) ?? {}
   const files = attached instanceof Map ? [...attached.values()] : Object.values(attached)
@@ -120,7 +120,7 @@ test('a PDF with a password or a flaw is named at its upload and only listed; a 
     .execute()
   await send(t, secretary, `${last}/edit`, matter({version: '1'}))
   const damaged = await pagesAt(member.client, pack)
-  t.regex(damaged[10] ?? '', /4\.3-1 เอกสาร\.pdf \(เปิดไม่ได้/)
+  t.regex(damaged[10] ?? '', /4\.3-1 เอกสาร \(เปิดไม่ได้/)
   t.is(damaged.length, 12)
 })
 
@@ -141,7 +141,7 @@ inLibreOffice(test)('a Word file is converted for pack, page and search', async 
   await attach(t, secretary, secret, await wordFile('ร่างลับ.docx', 'ร่างคำสั่งลงโทษ'))
   await runJobs(deps)
   t.is(numberOf(await pagesAt(member.client, pack), 'การกำหนดรางวัล'), '13')
-  t.like((await model(member.client, '/search?q=การกำหนดรางวัล')).groups, [{items: [{title: 'ร่าง.docx'}]}])
+  t.like((await model(member.client, '/search?q=การกำหนดรางวัล')).groups, [{items: [{title: 'ร่าง'}]}])
   const {pdf} = (await model(member.client, secret)).papers[1]
   t.regex((await pagesAt(member.client, pdf)).join(), /ลงโทษ/)
   t.is((await recused.client.get(pdf)).status, 404)
@@ -189,7 +189,7 @@ test('the agenda lists the enclosures, and a single download carries its number'
   }
   t.deepEqual(names, ['4.1-1 เอกสาร.pdf', '4.3-1 เอกสาร.pdf'])
   const agenda = (await member.client.get(`${meeting}/print`)).text
-  t.regex(agenda, /เอกสารประกอบ 4\.1-1 เอกสาร\.pdf/)
+  t.regex(agenda, /เอกสารประกอบ 4\.1-1 เอกสาร</)
   t.notRegex(agenda, secretWords)
 
   await send(t, secretary, `${first}/edit`, matter({parties: member.name, version: '1'}))
@@ -207,9 +207,7 @@ test('search finds items and enclosures by name and text, for their readers alon
   t.deepEqual(await found(recused.client, 'ลงโทษทางวินัย'), [])
   t.deepEqual(await found(member.client, 'เอกสาร.pdf'), [last, first])
   t.deepEqual(await found(recused.client, 'พยานปากเอก'), [])
-  t.like((await model(member.client, '/search?q=สมรรถนะ')).groups, [
-    {items: [{excerpt: 'ตารางน้ำหนักคะแนน เกณฑ์สมรรถนะ'}]},
-  ])
+  t.regex((await model(member.client, '/search?q=สมรรถนะ')).groups[0].items[0].excerpt, /เกณฑ์สมรรถนะ$/)
   await planJob(deps.db, {kind: 'search.index', runAt: deps.clock.now()})
   await runJobs(deps)
   t.deepEqual(await found(recused.client, 'น้ำหนักคะแนน'), [first])

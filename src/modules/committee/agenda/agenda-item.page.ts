@@ -13,6 +13,7 @@ import type {ChangesNotice} from './agenda-change.page.ts'
 import {itemPath} from './agenda-item.ts'
 import type {ShownEnclosure} from './enclosures.page.ts'
 import {copiesCard} from './item-copy.page.ts'
+import {goToPageForm, itemPages, type PageLabels} from './pack-page.ts'
 import {isOut} from './recusal.ts'
 import type {ItemCopyTable, KeeperRecusalTable} from './tables.ts'
 
@@ -43,6 +44,7 @@ export type ItemRead = DecisionRead & {
   papers: readonly ShownEnclosure[]
   /** Where the minutes are that this item is to confirm. */
   minutes: string | null
+  pageLabels: PageLabels
   changes: ChangesNotice
   copies: readonly ItemCopyTable[]
   parties: readonly ItemPartyTable[]
@@ -113,6 +115,8 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     background: item.background,
     proposal: item.proposal,
     minutes: read.minutes,
+    ...itemPages(item, read.pageLabels),
+    goToPage: goToPageForm(row.id, read.pageLabels),
     changes: read.changes,
     turning: turningOf(sitting, item, t),
     pack: isFromPaper(row) ? null : packPath(row.id),
@@ -127,6 +131,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     })),
     viewer: papers.some(({pdf}) => pdf) ? pdfjsUrl() : null,
     addPapers: editsPapers ? `${path}/papers` : null,
+    retitle: editsPapers && papers.length > 0 ? `${path}/papers/titles` : null,
     removals: editsPapers ? papers.map(removalOf) : [],
     copies: canEdit ? copiesCard({row, item}, read.copies) : null,
     concerned: canEdit ? concernedOf(read, reader) : null,

@@ -11,6 +11,7 @@ import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import {grounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {pageLabelsOf} from '../pack/pack.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {changesNotice} from './agenda-change.page.ts'
@@ -120,6 +121,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     note: note ? (readableNote(deps.keys, note) ?? reader.t('agenda.note.lost')) : null,
     papers: await enclosuresOf(deps, item, sitting.numbers.get(item.id), reader.t),
     minutes: (await minutesLinks(deps.db, caller.ability, [item])).get(item.id) ?? null,
+    pageLabels: await pageLabelsOf(deps.db, row.id),
     changes: await changesNotice(deps, row, reader, item.id),
     parties,
     copies: await copiesOf(deps.db, item.id),

@@ -19,7 +19,7 @@ export const items = entity('agendaItem', {
     messages: 'agenda',
     table: 'agenda_item',
     confidential: true,
-    downloadName: lazy(async () => (await import('./enclosure.ts')).numberedName),
+    downloadName: lazy(async () => (await import('./download-name.ts')).numberedName),
     fields: (ability, {subjectId, unitId}) => {
       const canEdit = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
       return (field) => canEdit || !forKeepers.has(field)

@@ -1,9 +1,21 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
-import {earlierVersions, fileById, filesOfRecord, removeFile, replaceFile, storeFile} from '#services/files'
+import {
+  earlierVersions,
+  fileById,
+  filesOfRecord,
+  plainTitle,
+  removeFile,
+  replaceFile,
+  retitleFile,
+  storeFile,
+  typedTitle,
+} from '#services/files'
 import type {Upload} from '#web'
 import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
+import {items} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
+import {enclosureSource} from './agenda-search.store.ts'
 import {laterItems} from './papers.store.ts'
 
 /**
@@ -16,7 +28,7 @@ export async function addAttachments(
   keys: Pick<Keys, 'file'>,
   meetingId: string,
   id: string,
-  uploads: readonly Upload[],
+  uploads: readonly (Upload & {title?: string | null})[],
 ): Promise<string[]> {
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
@@ -26,12 +38,32 @@ export async function addAttachments(
   const ids: string[] = []
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
-    for (const {name, bytes} of uploads)
-      ids.push(await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing}))
+    for (const {name, title = null, bytes} of uploads)
+      ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', ...sealing}))
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
   return ids.slice(0, uploads.length)
+}
+
+/** Corrects the titles of an item's papers, each named by its id as `key`. Members are told once. */
+export async function retitleAttachments(
+  tx: Tx,
+  keys: Keys,
+  {meetingId, id, version}: {meetingId: string; id: string; version: number},
+  titles: readonly {key: string; title: string | null}[],
+): Promise<void> {
+  await agendaOf(tx, meetingId)
+  const row = await editableItem(tx, meetingId, id, version)
+  const changed: {subject: string; subjectId: string}[] = []
+  for (const {key, title} of titles)
+    if (await retitleFile(tx, keys, key, title)) changed.push({subject: 'File', subjectId: key})
+  if (changed.length === 0) return
+  // a new version, so that a form opened earlier does not bring the old titles back
+  await items.update(tx, row, {})
+  await enclosureSource.index?.follow(tx, changed)
+  if (row.toldOn !== null)
+    await recordAgendaChange(tx, row, {kind: 'paperRetitled', titleBefore: row.title, titleAfter: row.title})
 }
 
 /** Puts a corrected paper in the place of one, which stays as its earlier version. @returns the new file's id */
@@ -49,7 +81,7 @@ export async function replaceAttachment(
   // the later item has copies of its own, which would stay uncorrected
   if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
-  const fileId = await replaceFile(tx, old, {name, bytes, field: 'file', ...sealing})
+  const fileId = await replaceFile(tx, old, {name, title: typedTitle(keys, old), bytes, field: 'file', ...sealing})
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperReplaced', titleBefore: row.title, titleAfter: row.title})
   return fileId
@@ -70,7 +102,7 @@ export async function removeAttachment(
   for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // the name of an encrypted paper is stored nowhere in plain text
-  const titleBefore = attachment.sealed ? null : attachment.name
+  const titleBefore = attachment.sealed ? null : plainTitle(attachment)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }

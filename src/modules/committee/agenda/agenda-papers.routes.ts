@@ -1,14 +1,15 @@
 import {z} from 'zod'
 import {type Caller, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
-import {fileName, filesOfRecord, isConverted} from '#services/files'
+import {currentFiles, fileName, filesOfRecord, fileTitle, isConverted} from '#services/files'
 import {type Ctx, done, field, formGroup, type Routes} from '#web'
 import {isOver, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {acknowledgeChanges} from './agenda-change.ts'
 import {itemPath, itemSubject} from './agenda-item.ts'
-import {addAttachments, removeAttachment, replaceAttachment} from './agenda-papers.actions.ts'
+import {addAttachments, removeAttachment, replaceAttachment, retitleAttachments} from './agenda-papers.actions.ts'
+import {titledFileFields, titleProblems, titleRows, withTitles} from './agenda-papers.fields.ts'
 import {readEnclosures} from './enclosure.ts'
 import {editableItemOf, itemForms, itemRoute, titleAsLead} from './item-reading.ts'
 
@@ -21,11 +22,32 @@ export function paperRoutes(router: Routes, deps: Deps): void {
     done(ctx, itemPath(item), (await notJoined(deps, ctx.state.caller, item, ids)) ?? {key})
   form('papers', {
     path: `${itemRoute}/papers`,
-    fields: {files: field.files({help: 'agenda.field.filesHelp', optional: false})},
+    fields: titledFileFields,
+    check: titleProblems,
     version: ({item}) => item.version,
     page: titleAsLead,
-    run: (tx, {row, item}, {files}) => addAttachments(tx, deps.keys, row.id, item.id, files),
+    run: (tx, {row, item}, input) => addAttachments(tx, deps.keys, row.id, item.id, withTitles(input)),
     respond: (ids, {item}, ctx) => answer(ctx, item, ids, 'agenda.said.papers'),
+  })
+  form('titles', {
+    path: `${itemRoute}/papers/titles`,
+    async load(ctx) {
+      const {row, item} = await editableItemOf(ctx, deps)
+      return {row, item, files: currentFiles(await filesOfRecord(deps.db, itemSubject, item.id))}
+    },
+    requireOpen({row}) {
+      if (isOver(row)) throw conflict('meeting.problem.over')
+    },
+    fields: {titles: titleRows(new Map())},
+    adapt: ({files}) => ({titles: titleRows(new Map(files.map((file) => [file.id, fileName(deps, file)])))}),
+    values: ({files}) =>
+      Object.fromEntries(files.map((file) => [field.rowField('title', file.id), fileTitle(deps, file)])),
+    version: ({item}) => item.version,
+    run(tx, {row, item}, {titles}, {version, ctx}) {
+      // a file that was attached after the form was opened keeps its title
+      const sent = titles.filter(({key}) => field.rowField('title', key) in ctx.state.body)
+      return retitleAttachments(tx, deps.keys, {meetingId: row.id, id: item.id, version}, sent)
+    },
   })
   form('paperRemoval', {
     postTo: `${itemRoute}/papers/:file/removal`,

@@ -1,10 +1,12 @@
 // What the search finds of agendas: items by title and text, enclosures by name and text.
-import {type Ability, canSome, type Reader, visible} from '#core'
-import {searchKey} from '#services/files'
+import {type Ability, canSome, type Reader, translator, visible} from '#core'
+import {plainTitle, searchKey} from '#services/files'
 import {indexed, type Source} from '#services/search'
 import {bangkokDay} from '#thai'
 import {meetingSubject} from '../meeting/meeting.ts'
+import {pageLabelsOf} from '../pack/pack.store.ts'
 import {itemPath, itemSubject} from './agenda-item.ts'
+import {pageAnchor, pageName} from './pack-page.ts'
 
 const itemsOfMeetings = (db: Reader) =>
   db
@@ -35,7 +37,16 @@ export const itemSource = indexed({
   show: (row) => ({href: itemPath(row), title: row.title, under: nameOf(row)}),
 })
 
-/** Name and text are searched where the file has them, so that nothing of them is left when it is encrypted or deleted. */
+/** The first page with most of the words, or -1. A word that runs over counts for the page on which it begins. */
+function pageWith(pages: readonly string[], words: readonly string[]): number {
+  const keys = pages.map(searchKey)
+  const begins = (word: string, at: number) =>
+    `${keys[at]}${keys[at + 1]?.slice(0, word.length - 1) ?? ''}`.includes(word)
+  const counts = keys.map((_, at) => words.filter((word) => begins(word, at)).length)
+  return counts.indexOf(Math.max(1, ...counts))
+}
+
+/** Name, title and text are searched where the file has them, so that nothing of them is left when it is encrypted or deleted. */
 const enclosures = indexed({
   kind: 'enclosures',
   part: 18,
@@ -44,7 +55,14 @@ const enclosures = indexed({
     itemsOfMeetings(db)
       .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', itemSubject))
       .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
-      .select(['file.id', 'file.subjectId', 'file.name', 'file.storedAt', 'fileRendition.text'])
+      .select([
+        'file.id',
+        'file.subjectId',
+        'file.name',
+        'file.title as fileTitle',
+        'file.storedAt',
+        'fileRendition.text',
+      ])
       .where('file.sealed', '=', 0)
       .where('file.replacedBy', 'is', null),
   follows: {File: 'file.id'},
@@ -55,9 +73,21 @@ const enclosures = indexed({
   ...forReadersOfItem,
   show: (row) => ({
     href: `${itemPath({id: row.subjectId, meetingId: row.meetingId})}#paper-${row.id}`,
-    title: row.name,
+    title: plainTitle({name: row.name, title: row.fileTitle}),
     under: `${nameOf(row)} · ${row.title}`,
   }),
+  async locate(db, row, {words, lang}) {
+    // earlier versions stored the text without the ends of its pages
+    const pages = row.text?.includes('\f') ? row.text.split('\f') : []
+    const at = pageWith(pages, words)
+    if (at < 0) return {}
+    const page = pageName((await pageLabelsOf(db, row.meetingId)).get(row.id), at, translator(lang))
+    return {
+      href: `${itemPath({id: row.subjectId, meetingId: row.meetingId})}#${pageAnchor(row.id, at)}`,
+      under: `${page} · ${nameOf(row)} · ${row.title}`,
+      texts: [pages.slice(at, at + 2).join(' ')],
+    }
+  },
 })
 
 export const enclosureSource: Source = {

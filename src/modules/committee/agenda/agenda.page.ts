@@ -4,8 +4,10 @@ import {isOver, meetingPath} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {confirmationOf, itemBadge, outcomeOf} from '../meeting/now.page.ts'
 import {press} from '../meeting/press.ts'
+import {pageRange} from '../pack/pack.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
 import {itemPath, parts} from './agenda-item.ts'
+import {itemPages, labelsFor, pageAnchor} from './pack-page.ts'
 import {withheldIn} from './withheld-item.ts'
 
 export function agendaOf(
@@ -41,7 +43,14 @@ function rowOf(file: MeetingFile, item: AgendaItemTable, canEdit: boolean, {t}: 
     secrecy: item.secrecy === 'open' ? null : t(`agenda.secrecy.${item.secrecy}`),
     badge: item.state === 'waiting' ? null : itemBadge(item.state, t),
     outcome: outcomeOf(file, item.id, t),
-    papers: file.files.get(item.id) ?? [],
+    ...itemPages(item, file.pageLabels),
+    papers: file.files
+      .filter(({itemId}) => itemId === item.id)
+      .map((paper) => ({
+        ...paper,
+        packPages: pageRange(labelsFor(item, file.pageLabels).get(paper.id)),
+        firstPage: `${path}#${pageAnchor(paper.id, 0)}`,
+      })),
     minutes: file.minutesLinks.get(item.id) ?? null,
     out: canEdit && parties.length > 0 ? t('agenda.out', {count: parties.length}) : null,
     moves: (canEdit && file.row.state === 'draft' ? moveDirections(file, item) : []).map((to) =>

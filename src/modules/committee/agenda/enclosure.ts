@@ -1,20 +1,10 @@
-// An item's enclosures: their numbers, and the pages and text that are read from them.
-import type {Caller, Deps, Reader, Recorded, Tx} from '#core'
-import {currentFiles, type FileTable, filesOfRecord, renderFiles} from '#services/files'
+// An item's enclosures: the pages and text that are read from them.
+import type {Caller, Deps, Recorded, Tx} from '#core'
+import {type FileTable, renderFiles} from '#services/files'
 import {type JobRunner, planJob} from '#services/jobs'
-import {itemPlaces} from './agenda-item.store.ts'
-import {enclosureNumber, itemNumbers, itemSubject, readEnclosuresJob} from './agenda-item.ts'
+import {readEnclosuresJob} from './agenda-item.ts'
 import {enclosureSource} from './agenda-search.store.ts'
-import {itemById, unreadEnclosures} from './papers.store.ts'
-
-/** Twelve files named เอกสาร.pdf can then be told apart, and sort as the agenda does. */
-export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
-  const {meetingId} = await itemById(db, file.subjectId)
-  const number = itemNumbers(await itemPlaces(db, meetingId)).get(file.subjectId)
-  if (!number) return name
-  const at = currentFiles(await filesOfRecord(db, itemSubject, file.subjectId)).findIndex(({id}) => id === file.id)
-  return `${at < 0 ? `${number} ฉบับเดิม` : enclosureNumber(number, at)} ${name}`
-}
+import {unreadEnclosures} from './papers.store.ts'
 
 /** The renditions of these enclosures. Those that were not read yet are read now, and entered into the search. */
 export const readEnclosures = (

@@ -1,13 +1,17 @@
 // An item's enclosures as its page shows them, with the versions that they replaced.
 import type {Deps, Translate} from '#core'
-import {currentFiles, earlierVersions, filesOfRecord, renditionsOf, shownFile} from '#services/files'
+import {currentFiles, earlierVersions, filesOfRecord, fileTitle, renditionsOf, shownFile} from '#services/files'
+import {pageLabelsOf} from '../pack/pack.store.ts'
+import {pageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {enclosureNumber, itemSubject} from './agenda-item.ts'
+import {labelsFor, pageAnchor, pageName} from './pack-page.ts'
 
 export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: string | undefined, t: Translate) {
   const all = await filesOfRecord(deps.db, itemSubject, item.id)
   const files = currentFiles(all)
   const renditions = await renditionsOf(deps.db, files)
+  const labels = labelsFor(item, await pageLabelsOf(deps.db, item.meetingId))
   return files.map((file, at) => {
     const shown = shownFile(deps, file, t)
     const {outcome = 'unread', pages = 0} = renditions.get(file.id) ?? {}
@@ -18,7 +22,12 @@ export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: st
     return {
       ...shown,
       number: number ? enclosureNumber(number, at) : null,
-      title: number ? `${enclosureNumber(number, at)} ${shown.name}` : shown.name,
+      title: number ? `${enclosureNumber(number, at)} ${fileTitle(deps, file)}` : fileTitle(deps, file),
+      packPages: pageRange(labels.get(file.id)),
+      sheets: Array.from({length: picture ? 1 : pages}, (_, page) => ({
+        anchor: pageAnchor(file.id, page),
+        label: pageName(labels.get(file.id), page, t),
+      })),
       pages,
       pdf,
       picture,

@@ -9,6 +9,7 @@ import {seatsOn} from '../meeting/seat.store.ts'
 import {copyCorrectionFields, givingFields, returnFields} from './agenda-item.fields.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {itemNumbers} from './agenda-item.ts'
+import {secretTitleOf} from './download-name.ts'
 import {correctItemCopy, giveCopies, takeBackCopies} from './item-copy.actions.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {copiesPath, isCopyOut, withoutCopy} from './item-copy.ts'
@@ -39,7 +40,9 @@ export function copyRoutes(router: Routes, deps: Deps): void {
     const {row, item, copies} = await itemWithCopiesOut(ctx, deps)
     if (copies.length === 0) throw conflict('agenda.copy.notGiven')
     const number = itemNumbers(await itemPlaces(deps.db, row.id)).get(item.id) ?? ''
-    await showDocument(ctx, deps, 'committee/agenda/enclosure', enclosureSheet({row, item, number, copies}))
+    const sheet = enclosureSheet({row, item, number, copies})
+    const secretTitle = secretTitleOf(number, sheet.secrecy, row)
+    await showDocument(ctx, deps, 'committee/agenda/enclosure', {...sheet, secretTitle})
   })
   form('takeBack', {
     path: `${path}/returns`,

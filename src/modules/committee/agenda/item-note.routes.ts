@@ -11,6 +11,7 @@ import {meetingOf} from '../meeting/meeting-reading.ts'
 import {type NoteInput, noteFields} from './agenda-item.fields.ts'
 import {itemPlaces, visibleItem, visibleItems} from './agenda-item.store.ts'
 import {itemNumbers} from './agenda-item.ts'
+import {secretTitleOf} from './download-name.ts'
 import {lockedNote, notes, ownNote, ownNotes} from './item-note.store.ts'
 import {readableNote, sealNote} from './item-note.ts'
 import {itemForms, itemOf, itemRoute} from './item-reading.ts'
@@ -84,7 +85,9 @@ export function noteRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get(`${meetingPath(':id')}/notes`, async (ctx) => {
-    const sheet = await notesSheet(deps, await meetingOf(ctx, deps), readerOf(ctx, deps))
-    await showDocument(ctx, deps, 'committee/agenda/notes', sheet)
+    const row = await meetingOf(ctx, deps)
+    const sheet = await notesSheet(deps, row, readerOf(ctx, deps))
+    const secretTitle = secretTitleOf('บันทึกส่วนตัว', sheet.secrecy, row)
+    await showDocument(ctx, deps, 'committee/agenda/notes', {...sheet, secretTitle})
   })
 }

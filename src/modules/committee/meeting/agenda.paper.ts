@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {type DocumentTemplate, type Named, unarchivedIn, withheld} from '#services/documents'
-import {currentFiles, type FileTable, filesOfRecords} from '#services/files'
+import {currentFiles, type FileTable, filesOfRecords, plainTitle} from '#services/files'
 import {formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemPath, itemSubject, parts, secrecies} from '../agenda/agenda-item.ts'
@@ -93,7 +93,7 @@ export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
   const files = (await filesOfRecords(db, itemSubject, [...itemIds])).filter(({sealed}) => !sealed)
   return {
     may: (what: string) => itemIds.has(what) || what.startsWith(namePassage),
-    fill: Object.fromEntries(files.map(({id, name}) => [namePassage + id, name])),
+    fill: Object.fromEntries(files.map((file) => [namePassage + file.id, plainTitle(file)])),
   }
 }
 

@@ -1,13 +1,14 @@
 // What the pages of a meeting show, as far as this reader may see it, in a fixed number of queries.
 
 import type {Deps, Reader} from '#core'
-import {filesForMany} from '#services/files'
+import {currentFiles, filesOfRecords, fileTitle, shownFile} from '#services/files'
 import type {PersonalReader} from '#web'
 import {itemPlaces, visibleChanges, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
 import {minutesLinks} from '../agenda/minutes-link.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {withheldItems} from '../agenda/withheld-item.ts'
+import {pageLabelsOf} from '../pack/pack.store.ts'
 import {resolutionsOf} from '../resolution/resolution.store.ts'
 import {staysOf} from '../room/attendance.store.ts'
 import {recalledOf} from '../room/sitting.ts'
@@ -46,6 +47,11 @@ export async function readMeeting(deps: Pick<Deps, 'db' | 'keys'>, row: MeetingR
     replies: await repliesOf(deps.db, row.id),
     changes: await visibleChanges(deps.db, reader.ability, row.id),
     minutesLinks: await minutesLinks(deps.db, reader.ability, sitting.items),
-    files: await filesForMany(deps, itemSubject, ids, reader.t),
+    files: currentFiles(await filesOfRecords(deps.db, itemSubject, ids)).map((file) => ({
+      ...shownFile(deps, file, reader.t),
+      itemId: file.subjectId,
+      title: fileTitle(deps, file),
+    })),
+    pageLabels: await pageLabelsOf(deps.db, row.id),
   }
 }

@@ -8,6 +8,7 @@ import {changeMessage, changePath} from '../agenda/agenda-change.ts'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {copiesNotice} from '../agenda/item-copy.page.ts'
 import type {CopyOut} from '../agenda/item-copy.store.ts'
+import {goToPageForm} from '../agenda/pack-page.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
@@ -104,6 +105,7 @@ export function meetingPage(
     }),
     unseen,
     reading: first && !isPast ? {first: itemPath(first), pack: packPath(row.id)} : null,
+    goToPage: goToPageForm(row.id, file.pageLabels),
     agenda: agendaOf(file, unconfirmed, canEdit, reader),
     facts: factsOf(file, reader),
     members: seats.map((seat) => memberOf(seat, replies, asksFor(seat) ? asks : null, t)),

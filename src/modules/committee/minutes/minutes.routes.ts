@@ -3,7 +3,9 @@ import {conflict, forbidden, idsOf, notFound, once, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {type Ctx, correctionReason, formGroup, type Routes, readerOf, show} from '#web'
-import {visibleItem} from '../agenda/agenda-item.store.ts'
+import {itemPlaces, visibleItem} from '../agenda/agenda-item.store.ts'
+import {itemNumbers} from '../agenda/agenda-item.ts'
+import {secretTitleOf} from '../agenda/download-name.ts'
 import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
@@ -193,16 +195,20 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   // the title names the file; the number comes first, because long names are cut
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
   const shown = {...document, heading: document.title, title}
-  const page = {...shown, secrecy: secrecyMark(items), crumbs: [], back: minutesPath(meeting.id)}
+  const secrecy = secrecyMark(items)
+  const secretTitle = secretTitleOf('รายงานการประชุม', secrecy, meeting)
+  const page = {...shown, secrecy, secretTitle, crumbs: [], back: minutesPath(meeting.id)}
   await showDocument(ctx, deps, 'committee/minutes/print', page, [], await sealOfMinutes(deps, minutes))
 }
 
 async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
-  const {minutes, document, items} = await readMinutes(ctx, deps)
-  const item = items.find(({id}) => id === ctx.params.item)
-  const page = item && extractSheet({item, minutes, document})
+  const {meeting, minutes, document, items} = await readMinutes(ctx, deps)
+  const item = orNotFound(items.find(({id}) => id === ctx.params.item))
+  const page = extractSheet({item, minutes, document})
   if (!page) throw notFound()
-  await showDocument(ctx, deps, 'committee/minutes/extract', page)
+  const number = itemNumbers(await itemPlaces(deps.db, meeting.id)).get(item.id) ?? ''
+  const secretTitle = secretTitleOf(`${number} รายงานเฉพาะเรื่อง`, page.secrecy, meeting)
+  await showDocument(ctx, deps, 'committee/minutes/extract', {...page, secretTitle})
 }
 
 async function remarkOf(ctx: Ctx, deps: Deps) {

@@ -4,6 +4,7 @@ import {translator} from '#core'
 import type {Block, Book, Section} from '#lib/pdf'
 import type {FileTable, Rendition} from '#services/files'
 import {parts} from '../agenda/agenda-item.ts'
+import {asFileName} from '../agenda/download-name.ts'
 import {afterWord} from '../committee/committee.ts'
 import {documentHead, secrecyMark} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -65,7 +66,7 @@ export function bookOf(pack: Pack, lost: ReadonlySet<string>): Book {
         ]),
     ],
     attachments: included.flatMap(({way, number, name, file: {id, mediaType}}, file) =>
-      way === 'attached' && !lost.has(id) ? {name: `${number} ${name}`, mediaType, file} : [],
+      way === 'attached' && !lost.has(id) ? {name: asFileName(`${number} ${name}`), mediaType, file} : [],
     ),
   }
 }

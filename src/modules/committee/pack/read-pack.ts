@@ -1,7 +1,8 @@
 // Reads what a pack is made from, and decides what of it this reader gets.
+import {extname} from 'node:path'
 import type {Caller, Deps} from '#core'
 import {lastEdition} from '#services/documents'
-import {currentFiles, type FileTable, fileName, filesOfRecords, type Rendition} from '#services/files'
+import {currentFiles, type FileTable, fileName, filesOfRecords, fileTitle, type Rendition} from '#services/files'
 import {allItems, changeCount, visibleItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
 import {readEnclosures} from '../agenda/enclosure.ts'
@@ -52,7 +53,9 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         const size = wanted === 'joined' || wanted === 'attached' ? file.size : 0
         const way = size > room ? 'too-large' : wanted
         if (way === wanted) room -= size
-        return {number: enclosureNumber(number, at), name: fileName(deps, file), file, rendition, way}
+        // a file attached to the PDF opens only with its extension
+        const name = fileTitle(deps, file) + (way === 'attached' ? extname(fileName(deps, file)) : '')
+        return {number: enclosureNumber(number, at), name, file, rendition, way}
       })
   return {
     row,

@@ -1,9 +1,10 @@
-import {can, type Deps} from '#core'
+import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
+import {secretTitleOf} from '../agenda/download-name.ts'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, checkLetter, letterFields, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
@@ -60,7 +61,9 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     const {entry: letter, ...resolution} = await loadLetter(ctx)
     const note = {text: translatorFor(ctx)('resolutionLetter.outdated'), href: itemOf(resolution)}
     const since = (await isOutdated(deps.db, letter.id)) ? [note] : []
-    await showIssued(ctx, deps, resolutionLetter, letter.id, {since})
+    const mark = resolution.secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${resolution.secrecy}`)
+    const secretTitle = secretTitleOf(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
+    await showIssued(ctx, deps, resolutionLetter, letter.id, {since, secretTitle})
   })
 }
 

@@ -1,0 +1,38 @@
+// The fields that attach papers and give them titles.
+import type {Problem} from '#lib'
+import {field, type Input} from '#web'
+
+const maxTitle = 240
+
+export const titledFileFields = {
+  files: field.files({help: 'agenda.field.filesHelp', optional: false}),
+  fileTitles: field.textarea(20_000, {help: 'agenda.field.fileTitlesHelp', optional: true, rows: 3}),
+}
+type TitledFiles = Input<typeof titledFileFields>
+
+const linesOf = (text: string | null = null) => text?.split(/\n+/) ?? []
+
+/** With a line too few, a title could land on the wrong file. */
+export function titleProblems({files = [], fileTitles}: Partial<TitledFiles>): Problem[] {
+  const titles = linesOf(fileTitles)
+  const line = titles.find(({length}) => length > maxTitle)?.slice(0, 30)
+  if (line) return [{field: 'fileTitles', message: {key: 'form.lineTooLong', values: {line, max: maxTitle}}}]
+  if (titles.length === 0 || files.length === 0 || titles.length === files.length) return []
+  const values = {files: files.length, titles: titles.length}
+  return [{field: 'fileTitles', message: {key: 'agenda.titles.oneEach', values}}]
+}
+
+export const withTitles = ({files, fileTitles}: TitledFiles) =>
+  files.map((file, at) => ({...file, title: linesOf(fileTitles)[at] ?? null}))
+
+/** `names`: those of the files, by their ids. */
+export function titleRows(names: ReadonlyMap<string, string>) {
+  const keys = [...names.keys()]
+  return field.rows({
+    keys,
+    fieldsOf(id) {
+      const values = {number: keys.indexOf(id) + 1, name: names.get(id) ?? ''}
+      return {title: field.text(maxTitle, {label: 'agenda.titles.of', values, optional: true})}
+    },
+  })
+}

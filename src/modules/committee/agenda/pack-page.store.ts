@@ -1,0 +1,12 @@
+import type {Reader} from '#core'
+
+/** Whether any edition of the pack had this page. */
+export async function wasInPack(db: Reader, meetingId: string, page: string): Promise<boolean> {
+  const rows = await db
+    .selectFrom('packSection')
+    .select('labels')
+    .where('meetingId', '=', meetingId)
+    .where('edition', '>', 0)
+    .execute()
+  return rows.some(({labels}) => labels.split(' ').includes(page))
+}

@@ -1,0 +1,23 @@
+import type {Tx} from '#core'
+import {type Keys, orNotFound} from '#lib'
+import {fileName, fileTitle, plainTitle, sealedTitle} from './file.actions.ts'
+import {lockedFile, renditionText, setSearchText, setTitle} from './file.store.ts'
+import {searchTextOf} from './rendition.ts'
+
+/**
+ * Without a title the file goes by its name again. Whether that is allowed must be checked before, as for `storeFile`.
+ * @returns whether it is now called differently
+ */
+export async function retitleFile(tx: Tx, keys: Keys, id: string, title: string | null): Promise<boolean> {
+  const file = orNotFound(await lockedFile(tx.db, id))
+  const before = fileTitle({keys}, file)
+  const after = plainTitle({name: fileName({keys}, file), title})
+  if (before === after) return false
+  const {sealed, subject, subjectId, unitId} = file
+  await setTitle(tx.db, id, sealed ? sealedTitle(keys, id, title) : title)
+  const text = (await renditionText(tx.db, id))?.text ?? null
+  if (text !== null) await setSearchText(tx.db, id, searchTextOf({...file, title}, text))
+  const change = sealed ? {after: {fileId: id}} : {before: {fileTitle: before}, after: {fileTitle: after}}
+  tx.record({type: 'files.file.retitled', subject, subjectId, unitId, ...change})
+  return true
+}

@@ -1,0 +1,15 @@
+import type {Deps} from '#core'
+import {newId} from '#lib'
+
+export const idOf = (path: string) => path.split('/').at(-1) ?? ''
+
+/** Gives a meeting's pack these page numbers and no others, by the id of each section. */
+export async function numberPages({db}: Deps, meeting: string, sections: Record<string, string>) {
+  const meetingId = idOf(meeting)
+  await db.deleteFrom('packSection').where('meetingId', '=', meetingId).execute()
+  for (const [sectionId, labels] of Object.entries(sections))
+    await db
+      .insertInto('packSection')
+      .values({id: newId(), meetingId, sectionId, labels, fingerprint: '0'.repeat(64), edition: 1})
+      .execute()
+}
