@@ -12,6 +12,7 @@ import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-re
 import {nowOf} from '../meeting/now.page.ts'
 import {grounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
+import {pageLabelsOf} from '../pack/pack.store.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {changesNotice} from './agenda-change.page.ts'
@@ -21,6 +22,7 @@ import {itemPage} from './agenda-item.page.ts'
 import {carriedFrom, partiesOf} from './agenda-item.store.ts'
 import {itemPath, itemSubject, parts} from './agenda-item.ts'
 import {addAttachments} from './agenda-papers.actions.ts'
+import {titledFileFields, titleProblems, withTitles} from './agenda-papers.fields.ts'
 import {notJoined} from './agenda-papers.routes.ts'
 import {enclosuresOf} from './enclosures.page.ts'
 import {copiesOf} from './item-copy.store.ts'
@@ -55,14 +57,20 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   meetingForm('new', {
     path: `${items}/new`,
     postTo: items,
-    fields: {...itemFields, files: field.files({help: 'agenda.field.filesHelp'})},
+    fields: {...itemFields, ...titledFileFields, files: field.files({help: 'agenda.field.filesHelp'})},
+    check: titleProblems,
     widgets: kindWidget,
     values: (_, {query}) => ({part: parts.find((part) => part === query.part) ?? '4', secrecy: 'open'}),
     page: ({id}, _, {state, query}) =>
       (state.body.from ?? query.from) === 'room' ? {back: roomPath(id), hidden: [{name: 'from', value: 'room'}]} : {},
-    async run(tx, {id: meetingId}, {files, ...input}) {
+    async run(tx, {id: meetingId}, {files, fileTitles, ...input}) {
       const id = await addItem(tx, meetingId, input)
-      return {id, meetingId, fileIds: files.length > 0 ? await addAttachments(tx, deps.keys, meetingId, id, files) : []}
+      if (files.length === 0) return {id, meetingId, fileIds: []}
+      return {
+        id,
+        meetingId,
+        fileIds: await addAttachments(tx, deps.keys, meetingId, id, withTitles({files, fileTitles})),
+      }
     },
     redirect: itemPath,
     async respond(item, {id}, ctx) {
@@ -127,6 +135,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     note: note ? (readableNote(deps.keys, note) ?? reader.t('agenda.note.lost')) : null,
     papers: await enclosuresOf(deps, item, sitting.numbers.get(item.id), reader.t),
     minutes: (await minutesLinks(deps.db, caller.ability, [item])).get(item.id) ?? null,
+    pageLabels: await pageLabelsOf(deps.db, row.id),
     changes: await changesNotice(deps, row, reader, item.id),
     parties,
     copies: await copiesOf(deps.db, item.id),

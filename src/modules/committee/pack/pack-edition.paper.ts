@@ -1,6 +1,8 @@
 // A pack under its page numbers: the whole book, or the pages that bring an earlier edition up to date.
+
 import {translator} from '#core'
 import type {Block, Book} from '#lib/pdf'
+import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
 import {enclosuresIn, type PackSection, packTitle, sectionsOf} from './pack.paper.ts'
 import {pageRange} from './pack.ts'
@@ -24,7 +26,7 @@ export function bookOf(pack: NumberedPack, since: number | undefined, lost: Read
     pageWord: thai('pack.paper.page'),
     sections: since === undefined ? all : changesSince(pack, all, since),
     attachments: enclosuresIn(pack).flatMap(({way, number, name, file: {id, mediaType}}, file) =>
-      way === 'attached' && !lost.has(id) ? {name: `${number} ${name}`, mediaType, file} : [],
+      way === 'attached' && !lost.has(id) ? {name: asFileName(`${number} ${name}`), mediaType, file} : [],
     ),
   }
 }

@@ -1,8 +1,17 @@
 // Reads what a pack is made from, and decides what of it this reader gets.
+import {extname} from 'node:path'
 import type {Caller, Deps} from '#core'
 import {idsOf} from '#lib'
 import {lastEdition} from '#services/documents'
-import {currentFiles, earlierVersions, type FileTable, fileName, filesOfRecords, type Rendition} from '#services/files'
+import {
+  currentFiles,
+  earlierVersions,
+  type FileTable,
+  fileName,
+  filesOfRecords,
+  fileTitle,
+  type Rendition,
+} from '#services/files'
 import {allItems, changeCount, visibleItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
 import {readEnclosures} from '../agenda/enclosure.ts'
@@ -68,9 +77,11 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         const size = wanted === 'joined' || wanted === 'attached' ? file.size : 0
         const way = size > room ? 'too-large' : wanted
         if (way === wanted) room -= size
+        // a file attached to the PDF opens only with its extension
+        const name = fileTitle(deps, file) + (way === 'attached' ? extname(fileName(deps, file)) : '')
         const id = file.subjectId === item.id ? file.id : minutesSectionId(item.id, file.id)
         const replaces = idsOf(earlierVersions(versions, file))
-        return {id, replaces, number: enclosureNumber(number, at), name: fileName(deps, file), file, rendition, way}
+        return {id, replaces, number: enclosureNumber(number, at), name, file, rendition, way}
       })
   const minutes = await Promise.all(items.map((item) => minutesOf(deps, order, confirmedBy(item))))
   return {
