@@ -80,20 +80,30 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
 
 /** Names are not archived, because they are encrypted if their item becomes secret later. */
 const namePassage = 'name of '
+const defaultTitlePassage = (fileId: string) => `${namePassage}${fileId} as title`
 
 const enclosureLines = ({id}: AgendaItemTable, number: string, files: readonly FileTable[]) =>
   files
     .filter(({subjectId}) => subjectId === id)
-    .map(
-      (file, at) => withheld(id, `เอกสารประกอบ ${enclosureNumber(number, at)} `) + withheld(namePassage + file.id, ''),
-    )
+    .map((file, at) => {
+      const label = `เอกสารประกอบ ${enclosureNumber(number, at)} `
+      // a typed title can be corrected, so it is archived as the item's is
+      if (file.title && !file.sealed) return withheld(id, label + file.title)
+      return withheld(id, label) + withheld(defaultTitlePassage(file.id), '')
+    })
 
 /** What the agenda shows to somebody who may read these items. */
 export async function agendaReading(db: Reader, itemIds: ReadonlySet<string>) {
   const files = (await filesOfRecords(db, itemSubject, [...itemIds])).filter(({sealed}) => !sealed)
   return {
     may: (what: string) => itemIds.has(what) || what.startsWith(namePassage),
-    fill: Object.fromEntries(files.map((file) => [namePassage + file.id, plainTitle(file)])),
+    fill: Object.fromEntries(
+      files.flatMap(({id, name}) => [
+        // agendas from before there were titles
+        [namePassage + id, name],
+        [defaultTitlePassage(id), plainTitle({name})],
+      ]),
+    ),
   }
 }
 

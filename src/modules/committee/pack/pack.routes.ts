@@ -3,11 +3,12 @@ import {Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordSeen} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
-import {tidyName} from '#lib/file-kinds'
 import {type BoundBook, bindBook, copyOf} from '#lib/pdf'
 import {fileSize, pagesOf} from '#services/files'
+import {formatDay} from '#thai'
 import {type Ctx, field, formGroup, leaveQueue, pageHead, type Routes, readerOf, show, withQuery} from '#web'
-import {isOver} from '../meeting/meeting.ts'
+import {asFileName} from '../agenda/download-name.ts'
+import {isInquiry, isOver} from '../meeting/meeting.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf, seatOptions} from '../meeting/meeting-reading.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {type NumberedPack, numberPack} from './number-pack.ts'
@@ -134,10 +135,12 @@ async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   leaveQueue(ctx)
   const {pack, secret, pieces, size} = await makePack(deps, order)
   await recordSeen(deps, order.caller, (tx) => recordDownload(tx, pack, secret))
-  const {committeeName, number, year} = pack.row
+  const {committeeName, number, year, heldOn} = pack.row
+  // the name of an inquiry may be that of the accused
+  const committee = isInquiry(pack.row) ? formatDay(heldOn, 'th', 'short') : committeeName
   const changes = order.since ? ` หน้าที่เปลี่ยนจากครั้งที่ ${order.since}` : ''
-  const name = [`วาระ ${number}-${year} ฉบับจัดทำครั้งที่ ${pack.edition}${changes}`, order.member?.name, committeeName]
-  ctx.attachment(tidyName(`${name.join(' ').replace(/[/\\]/g, '-')}.pdf`), {fallback: 'pack.pdf'})
+  const name = [`วาระ ${number}-${year} ฉบับจัดทำครั้งที่ ${pack.edition}${changes}`, order.member?.name, committee]
+  ctx.attachment(asFileName(`${name.join(' ')}.pdf`), {fallback: 'pack.pdf'})
   ctx.type = 'application/pdf'
   ctx.body = Readable.from(pieces)
   ctx.length = size
