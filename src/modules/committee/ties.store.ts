@@ -113,7 +113,7 @@ const itemsAboutSecretary = cachedQuery((db: Reader, {chaired}: {chaired: readon
             .innerJoin('committeeMember', 'committeeMember.id', 'recusal.memberId')
             .select('recusal.id')
             .whereRef('recusal.itemId', '=', 'agendaItem.id')
-            .where('committeeMember.capacity', '=', 'secretary')
+            .where('committeeMember.capacity', 'in', ['secretary', 'member-secretary'])
             .where('recusal.kept', '=', 0)
             .where('recusal.liftedAt', 'is', null),
         ),

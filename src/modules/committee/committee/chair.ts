@@ -19,10 +19,12 @@ export const chairPower = (typing: Typing, committeeIds: string[], unitId: strin
   },
 })
 
-/** Who sits in one of these capacities on a day. Among several nobody is guessed. */
+/** Who sits in the first of these capacities that is filled on a day. Among several nobody is guessed. */
 export async function seatedName(db: Reader, committeeId: string, capacities: string[], day: Day) {
-  const seats = (await membersOn(db, [committeeId], day)).filter(({capacity}) => capacities.includes(capacity))
+  const byCapacity = Map.groupBy(await membersOn(db, [committeeId], day), ({capacity}) => capacity)
+  const seats = capacities.map((capacity) => byCapacity.get(capacity)).find(Boolean) ?? []
   return seats.length === 1 ? (seats[0]?.name ?? null) : null
 }
 
-export const secretaries = ['secretary', 'member-secretary']
+/** Beside a กรรมการและเลขานุการ, other secretaries only assist. */
+export const secretaries = ['member-secretary', 'secretary']

@@ -31,6 +31,7 @@ function capacitiesOf({seats}: KindVersion) {
   const has = (seat: string) => seats.some(({capacity}) => capacity === seat)
   const others: Record<string, string[]> = {
     chair: ['หัวหน้าคณะทำงาน'],
+    'vice-chair': viceChairs.flatMap((seat) => [1, 2, 3, 4].map((place) => `${seat} คนที่ ${place}`)),
     member: [...bodies, ...memberAnd('ผู้ช่วยเลขานุการ'), ...(has('vice-chair') ? [] : viceChairs)],
     'member-secretary': memberSecretaries,
     secretary: ['เลขาฯ', ...(has('member-secretary') ? [] : memberSecretaries)],
