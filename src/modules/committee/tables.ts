@@ -217,6 +217,8 @@ export type ResolutionTaskTable = Recorded & {
   itemId: string
   what: string
   who: string
+  /** Such as ทุกส่วนราชการ, while all whom that meant have this task. */
+  groupName: string | null
   ownerUnitId: string | null
   ownerOfficialId: string | null
   answeredOn: string | null

@@ -9,13 +9,15 @@ import type {FileTable} from './tables.ts'
 /**
  * Copies of encrypted files are encrypted, and so are all copies for a `secret` record. Limits of size and kind are not
  * checked again. An unreadable file is skipped, and the new record's history says that it is missing.
+ * @returns the ids of the copies, whose names begin with `prefix`
  */
 export async function copyFiles(
   tx: Tx,
   keys: Keys,
   files: readonly FileTable[],
-  {secret = false, ...owner}: FileOwner & {secret?: boolean},
-): Promise<void> {
+  {secret = false, prefix = '', ...owner}: FileOwner & {secret?: boolean; prefix?: string},
+): Promise<string[]> {
+  const ids: string[] = []
   for (const file of files) {
     const {id, mediaType, storedBy, storedByName, storedAt} = file
     const isSealed = secret || file.sealed === 1
@@ -24,8 +26,9 @@ export async function copyFiles(
       tx.record({type: 'files.file.not-copied', ...owner, after: fileEventPayload({...file, sealed: Number(isSealed)})})
       continue
     }
-    const copy = {name: fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
-    await storeFile(tx, {...owner, ...copy, ...(isSealed && {sealWith: keys})})
+    const copy = {name: prefix + fileName({keys}, file), bytes, mediaType, copyOf: {storedBy, storedByName, storedAt}}
+    ids.push(await storeFile(tx, {...owner, ...copy, ...(isSealed && {sealWith: keys})}))
     release(bytes)
   }
+  return ids
 }

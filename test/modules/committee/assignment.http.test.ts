@@ -173,6 +173,7 @@ test('a letter of oversight reaches its addressee and the next agenda, and a wro
   t.is((await contact.upload(`${path}/answer`, {answer: 'ติดแล้ว', version: '1'}, pdf)).status, 303)
   await send(t, head, `${path}/answer`, {answer: 'ติดสองป้าย', version: '2'})
   t.regex(await state(), /คำตอบ: ติดสองป้าย/)
+  t.is((await office.deps.db.selectFrom('answerCopy').selectAll().execute()).length, 1)
   const [file] = (await secretary.getJson(path)).json().files
   t.deepEqual([(await head.get(file.href)).status, (await governor.get(file.href)).status], [200, 404])
   const answer = `${project}/letters/${id}/answer`

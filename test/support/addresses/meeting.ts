@@ -120,6 +120,8 @@ export const meetingAddresses: Record<string, May> = {
   'POST /committees/:id/members/:member/withdrawal': keeps,
   'GET /resolutions/tasks/:id/correction': keeps,
   'POST /resolutions/tasks/:id/correction': keeps,
+  'GET /resolutions/tasks/:id/correction/all': keeps,
+  'POST /resolutions/tasks/:id/correction/all': keeps,
   'GET /meetings/offers': keeps,
   'GET /meetings/offers/new': offers,
   'POST /meetings/offers': offers,

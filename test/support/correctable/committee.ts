@@ -15,6 +15,7 @@ export const committeeCorrections: Record<string, CorrectedBy> = {
     '/committees/:id/members/:member/resumption',
   ],
   item_copy: [`${item}/copies/:copy/correction`],
+  answer_copy: ['/resolutions/tasks/:id/correction', '/assignments/tasks/:id/answer'],
   item_note: [`${item}/note`],
   item_party: [`${item}/edit`, `${item}/correction`],
   item_question: [`${item}/questions/:question/withdrawal`, `${item}/questions/:question/answer`],

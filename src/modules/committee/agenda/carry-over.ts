@@ -5,10 +5,12 @@ import {idsOf} from '#lib'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import {questions, questionsOf} from '../question/question.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {insertItem} from './agenda-item.actions.ts'
 import {markItemsAnnounced, partiesOf} from './agenda-item.store.ts'
 import {moveCopies} from './item-copy.store.ts'
+import {notes, notesMissingOn} from './item-note.store.ts'
 import {copyRecusals} from './recusal-finding.ts'
 
 /** Adds these items to the agenda, along with the people they concern and the members recused from them. */
@@ -27,6 +29,19 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
     const row = await insertItem(tx, meeting, matter, own, 'carried-over')
     await copyRecusals(tx, item, row, seats)
     await moveCopies(tx.db, item.id, row)
+    await carryNotesAndQuestions(tx, item.id, row.id, 'open')
   }
   if (meeting.state !== 'draft') await markItemsAnnounced(tx.db, meeting.id, tx.today)
+}
+
+/**
+ * Copies the private notes and moves the questions. Both are read only through their item, so whoever is recused from it
+ * gets neither. They have no events, which would show who has made notes. @returns whether there were any
+ */
+export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
+  const missing = await notesMissingOn(tx.db, fromId, itemId)
+  for (const note of missing) await notes.insert(tx, {...note, itemId})
+  const asked = (await questionsOf(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)
+  for (const {id} of asked) await questions.update(tx, await questions.locked(tx, id, null), {itemId})
+  return missing.length + asked.length > 0
 }

@@ -1,5 +1,5 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
-import {conflict, forbidden, type Keys, notFound} from '#lib'
+import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {sameText} from '#thai'
 import {type PersonalReader, type Routes, readerOf} from '#web'
@@ -14,6 +14,7 @@ import {itemNumbers} from './agenda-item.ts'
 import {lockedNote, notes, ownNote, ownNotes} from './item-note.store.ts'
 import {readableNote, sealNote} from './item-note.ts'
 import {itemForms, itemOf, itemRoute} from './item-reading.ts'
+import {earlierItems, laterItems} from './papers.store.ts'
 
 const there = () => conflict('agenda.note.changedMeanwhile')
 
@@ -30,20 +31,23 @@ async function writeNote(
   {text, version, was}: NoteInput & {was?: string | undefined},
 ): Promise<void> {
   const {accountId} = tx.actor
-  if (!(await visibleItem(tx.db, tx.ability, meetingId, itemId))) throw notFound()
+  const item = orNotFound(await visibleItem(tx.db, tx.ability, meetingId, itemId))
   if (accountId === null) throw forbidden()
   const row = await lockedNote(tx.db, itemId, accountId)
   const stored = (row && readableNote(keys, row)) ?? ''
   const isUnchanged =
     was === undefined ? (row?.version ?? 0) === version : [was, text ?? ''].some((each) => sameText(each, stored))
   if (!isUnchanged) throw there()
-  if (!row && text !== null)
-    await insertOrRefuse(
-      {execute: () => notes.add(tx, {itemId, accountId, textSealed: sealNote(keys, text)}, 'written')},
-      there,
-    )
-  else if (row && text !== null) await notes.change(tx, row, {textSealed: sealNote(keys, text)}, 'written')
-  else if (row) await notes.remove(tx, row, 'written')
+  const textSealed = text === null ? null : sealNote(keys, text)
+  // a carried item has the same note on each of its agendas; one that differs is from before notes were carried
+  for (const {id} of [...(await earlierItems(tx.db, item)), item, ...(await laterItems(tx.db, itemId))]) {
+    const note = await lockedNote(tx.db, id, accountId)
+    if (note && id !== itemId && readableNote(keys, note) !== stored) continue
+    if (!note && textSealed)
+      await insertOrRefuse({execute: () => notes.add(tx, {itemId: id, accountId, textSealed}, 'written')}, there)
+    else if (note && textSealed) await notes.change(tx, note, {textSealed}, 'written')
+    else if (note) await notes.remove(tx, note, 'written')
+  }
 }
 
 /** A member's own notes on an agenda, to take into the room on paper. */

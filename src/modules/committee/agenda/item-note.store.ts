@@ -27,3 +27,12 @@ export const ownNotes = (db: Reader, meetingId: string, accountId: string): Prom
     .where('accountId', '=', accountId)
     .where('itemId', 'in', db.selectFrom('agendaItem').select('id').where('meetingId', '=', meetingId))
     .execute()
+
+/** The notes on one item whose authors have none on the other. */
+export const notesMissingOn = (db: Reader, fromId: string, toId: string): Promise<ItemNoteTable[]> =>
+  db
+    .selectFrom('itemNote')
+    .selectAll()
+    .where('itemId', '=', fromId)
+    .where('accountId', 'not in', db.selectFrom('itemNote').select('accountId').where('itemId', '=', toId))
+    .execute()

@@ -5,6 +5,13 @@ import {itemSubject} from './agenda-item.ts'
 export const itemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
+/** The items from which this one was carried over, the latest first. */
+export async function earlierItems(db: Reader, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
+  const earlier: AgendaItemTable[] = []
+  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await itemById(db, id))
+  return earlier
+}
+
 /** The items to which this one was carried over, in that order. */
 export async function laterItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
   const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()

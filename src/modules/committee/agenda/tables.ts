@@ -4,11 +4,18 @@ declare module '#core' {
   interface Database {
     agendaChange: AgendaChangeTable
     agendaChangeSeen: {changeId: string; accountId: string}
+    answerCopy: AnswerCopyTable
     itemNote: ItemNoteTable
     itemCopy: ItemCopyTable
     keeperRecusal: KeeperRecusalTable
   }
 }
+
+/**
+ * The enclosure `fileId` is a copy of an answer's file. The row outlasts an enclosure that the secretary withdraws, so
+ * that it does not come again. `prefix` begins the copy's name, and says whose answer it is.
+ */
+export type AnswerCopyTable = {fileId: string; itemId: string; originalId: string; prefix: string}
 
 /** A private note, encrypted so that not even the administrator of the database can read it. */
 export type ItemNoteTable = {id: string; itemId: string; accountId: string; textSealed: string; version: number}

@@ -4,13 +4,18 @@ import {type Recorded, type Tx, transact} from '#core'
 import type {Keys} from '#lib'
 import {copyFiles, currentFiles, fileName, filesOfRecord, sealFiles} from '#services/files'
 import type {JobRunner} from '#services/jobs'
+import {openCommittees} from '../committee/committee.store.ts'
+import {encloseAnswers} from '../follow-up/answer-files.ts'
+import {answerCopiesOf} from '../follow-up/follow-up.store.ts'
 import {followSecretOrders} from '../offer/secret-order.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
 import {items} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
+import {carryNotesAndQuestions} from './carry-over.ts'
 import {
   carriedAhead,
+  earlierItems,
   forgetWithdrawnNames,
   gotEarlierAttachments,
   hasWithdrawnNames,
@@ -26,17 +31,10 @@ const ownerOf = ({id, unitId, secrecy}: AgendaItemTable) => ({
   secret: secrecy !== 'open',
 })
 
-/** The items from which this one was carried over, the latest first. */
-async function earlierItems({db}: Tx, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
-  const earlier: AgendaItemTable[] = []
-  for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null) earlier.push(await itemById(db, id))
-  return earlier
-}
-
 /** Encrypts the papers of a secret item, also where they lie with the items that it was carried over from. */
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
-  for (const each of [item, ...(await earlierItems(tx, item))]) {
+  for (const each of [item, ...(await earlierItems(tx.db, item))]) {
     await sealFiles(tx, keys, ownerOf(each))
     if (!(await hasWithdrawnNames(tx.db, each.id))) continue
     await forgetWithdrawnNames(tx.db, each.id)
@@ -53,10 +51,12 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
   const own = await filesOfRecord(tx.db, itemSubject, item.id)
   const signOf = (file: (typeof own)[number]) => `${file.size} ${fileName({keys}, file)}`
   const missing: typeof own = []
-  for (const {id} of await earlierItems(tx, item)) {
+  // the files of answers come from the answers, which may have changed since
+  const ofAnswers = (await answerCopiesOf(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
+  for (const {id} of await earlierItems(tx.db, item)) {
     const attachments = currentFiles(await filesOfRecord(tx.db, itemSubject, id))
     const known = new Set([...own, ...missing].map(signOf))
-    missing.unshift(...attachments.filter((attachment) => !known.has(signOf(attachment))))
+    missing.unshift(...attachments.filter((file) => !known.has(signOf(file)) && !ofAnswers.includes(file.id)))
     if (await gotEarlierAttachments(tx.db, id)) break
   }
   if (missing.length === 0) return false
@@ -100,7 +100,13 @@ export const upgradeAttachments: JobRunner = async (deps, {caller, signal}) => {
       const item = await items.locked(tx, id, null)
       if ((await carryAttachments(tx, deps.keys, item)) && item.toldOn !== null)
         await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
+      for (const earlier of await earlierItems(tx.db, item))
+        if (await carryNotesAndQuestions(tx, earlier.id, id, 'open')) items.tell(tx, item, 'notes-carried')
     })
+  }
+  for (const {id} of await openCommittees(deps.db)) {
+    if (signal.aborted) return null
+    await transact(deps, caller, (tx) => encloseAnswers(tx, deps.keys, id))
   }
   return {}
 }

@@ -1,12 +1,14 @@
-import type {Deps, Tx} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {attachAll, filesOfRecord, removeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {letters} from '../oversight/letter.store.ts'
-import {tasks} from '../resolution/resolution.store.ts'
+import {tasks, tasksOf} from '../resolution/resolution.store.ts'
+import type {ResolutionTaskTable} from '../tables.ts'
 import type {AnswerFiles, LetterAnswer, TaskAnswer} from './assignment.fields.ts'
 import {ownLetter, ownTask} from './assignment.store.ts'
-import {isLetterClosed, isTaskClosed, letterSubject, taskSubject} from './assignment.ts'
+import {hasOwner, isLetterClosed, isTaskClosed, letterSubject, taskKey, taskSubject} from './assignment.ts'
+import {isSameOwner, type TaskOwner} from './owner.ts'
 
 /** @throws Refusal invalid: a file is not accepted, or is not one of this answer */
 export async function changeFiles(tx: Tx, owner: Parameters<typeof attachAll>[2], {files, wrongScans}: AnswerFiles) {
@@ -42,4 +44,22 @@ export async function answerLetter(tx: Tx, id: string, input: LetterAnswer): Pro
   const by = {answeredOn: row.answeredOn ?? tx.today, answeredByName: tx.actor.name}
   await letters.change(tx, row, {answer: input.answer, answerLetter: input.answerLetter, ...by}, 'answered', {unitId})
   await changeFiles(tx, {subject: letterSubject, subjectId: id, unitId}, input)
+}
+
+type NewTask = Pick<ResolutionTaskTable, 'resolutionId' | 'committeeId' | 'unitId' | 'itemId' | 'what' | 'dueOn'>
+
+/** The rows of all who have this task. */
+export const rowsOfTask = async (db: Reader, task: NewTask): Promise<ResolutionTaskTable[]> =>
+  (await tasksOf(db, task.resolutionId)).filter((row) => taskKey(row) === taskKey(task))
+
+/** Whoever has the task already does not get it twice. */
+export async function giveTask(tx: Tx, task: NewTask, owners: readonly TaskOwner[]): Promise<void> {
+  const rows = await rowsOfTask(tx.db, task)
+  const {resolutionId, committeeId, unitId, itemId, what, dueOn} = task
+  for (const owner of owners) {
+    const row = rows.find((each) => isSameOwner(each, owner))
+    if (!row) await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what, dueOn, ...owner}, 'task-given')
+    else if (owner.groupName ? row.groupName !== owner.groupName : hasOwner(owner) && !hasOwner(row))
+      await tasks.change(tx, await tasks.locked(tx, row.id, null), owner, 'task-corrected')
+  }
 }

@@ -3,7 +3,8 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {wrongScans} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input, type Versioned} from '#web'
-import {problemAt} from '#web/fields'
+import {anyTicked, problemAt} from '#web/fields'
+import {taskFields} from '../resolution/resolution.fields.ts'
 
 /** The files of an answer: new ones, and those that were attached by mistake. */
 export const answerFiles = {
@@ -35,3 +36,15 @@ export const letterAnswerFields = {
   ...answerFiles,
 }
 export type LetterAnswer = Versioned<typeof letterAnswerFields>
+
+/** A task whose owners are typed, ticked or both. */
+export const sharedTaskFields = {
+  what: taskFields.what,
+  who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who', optional: true}),
+  agencies: field.custom({kind: 'checkboxes', label: 'assignment.field.agencies', optional: true}, anyTicked()),
+  dueOn: taskFields.dueOn,
+}
+export type SharedTask = Omit<Input<typeof sharedTaskFields>, 'agencies'> & {agencies?: readonly string[]}
+
+export const checkOwners = ({who, agencies = []}: Partial<SharedTask>): Problem[] =>
+  who === null && agencies.length === 0 ? [problemAt('who', 'form.required')] : []

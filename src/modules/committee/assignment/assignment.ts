@@ -31,3 +31,16 @@ export function shortened(text: string, most = 120): string {
   const line = text.replace(/\s+/g, ' ')
   return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line
 }
+
+type Request = Pick<ResolutionTaskTable, 'resolutionId' | 'what' | 'dueOn'>
+
+/** A task for several has a row for each owner, who answers for himself. Rows that ask the same are one task. */
+export const taskKey = ({resolutionId, what, dueOn}: Request): string => `${resolutionId} ${dueOn} ${what}`
+
+export const ownerNames = (rows: readonly Pick<ResolutionTaskTable, 'who' | 'groupName'>[]): string[] => [
+  ...new Set(rows.map(({who, groupName}) => groupName ?? who)),
+]
+
+/** Each task once: its first row, in which `who` names all its owners, and their `rows`. */
+export const groupedTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
+  [...Map.groupBy(all, taskKey).values()].map((rows) => ({...rows[0]!, who: ownerNames(rows).join(', '), rows}))

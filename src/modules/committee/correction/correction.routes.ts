@@ -5,6 +5,7 @@ import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, with
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemForms, itemInRoom, itemRoute} from '../agenda/item-reading.ts'
 import {isOut} from '../agenda/recusal.ts'
+import {groupedTasks} from '../assignment/assignment.ts'
 import {type MeetingRow, meetingsNotBegun} from '../meeting/meeting.store.ts'
 import {isFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
@@ -147,7 +148,13 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     fields: {reason: correctionReason},
     version: ({item}) => item.version,
     follows: async (db, {resolution: {id}}, t) => [
-      {label: t('resolution.task.many'), value: (await tasksOf(db, id)).map(({what}) => what).join(', ') || null},
+      {
+        label: t('resolution.task.many'),
+        value:
+          groupedTasks(await tasksOf(db, id))
+            .map(({what}) => what)
+            .join(', ') || null,
+      },
       {label: t('correction.ballots'), value: String((await ballotsOf(db, id)).length)},
     ],
     run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),

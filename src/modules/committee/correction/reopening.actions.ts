@@ -4,6 +4,7 @@ import {conflict} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {editableItem, namesOf, withdraw} from '../agenda/agenda-item.actions.ts'
 import {allItems, items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
+import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
 import {moveCopies} from '../agenda/item-copy.store.ts'
 import {copyRecusals} from '../agenda/recusal-finding.ts'
 import {committeeOf, meetingById, meetings} from '../meeting/meeting.store.ts'
@@ -92,6 +93,7 @@ async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], 
     }
     await items.update(tx, await items.locked(tx, id, null), {carriedFrom: null})
     await moveCopies(tx.db, id, item)
+    await carryNotesAndQuestions(tx, id, item.id, 'all')
     // whoever was barred through the later item stays barred
     const people = await partiesOf(tx.db, [id])
     const before = {parties: namesOf(await partiesOf(tx.db, [item.id]))}

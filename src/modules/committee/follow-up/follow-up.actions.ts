@@ -5,6 +5,7 @@ import type {Day} from '#thai'
 import {insertItem, namesOf, recordAgendaChange, withdraw} from '../agenda/agenda-item.actions.ts'
 import {itemPlaces, items, partiesOf, setParties} from '../agenda/agenda-item.store.ts'
 import {itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {copyRecusals} from '../agenda/recusal-finding.ts'
 import {letterSubject} from '../assignment/assignment.ts'
@@ -68,8 +69,9 @@ export async function followUp(tx: Tx, committeeId: string): Promise<void> {
     for (const item of waiting) {
       const source = sources.find(({id}) => id === item.sourceId)
       // one that was carried over brings its papers, so it replaces one that was here before
-      const isLatest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) === item
-      await (source && isLatest ? renew(tx, meeting, item, source) : drop(tx, item))
+      const latest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) ?? item
+      if (latest !== item) await carryNotesAndQuestions(tx, item.id, latest.id, 'all')
+      await (source && latest === item ? renew(tx, meeting, item, source) : drop(tx, item))
     }
     if (meeting !== next) continue
     const present = [...inRoom, ...own.filter((item) => !isDropped(item))].map(({sourceId}) => sourceId)

@@ -6,6 +6,7 @@ import {sealFiles} from '#services/files'
 import {itemSubject} from '../agenda/agenda-item.ts'
 import {taskSubject} from '../assignment/assignment.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {encloseAnswers} from './answer-files.ts'
 import {followUp} from './follow-up.actions.ts'
 import {committeesOf, itemsWithIds, tasksOfItems} from './follow-up.store.ts'
 import {isFollowUp, isLessSecret} from './follow-up.ts'
@@ -14,6 +15,7 @@ const ofMeeting = /^committee\.meeting\.(planned|changed|postponed|cancelled|end
 const ofResolution = /^committee\.resolution\.(task-\w+|progress-reported|carried-out|corrected|copy-corrected)$/
 const ofProject = /^committee\.oversight\.(advised|notified|letter-\w+|answered|answer-withdrawn|project-changed)$/
 const ofItem = /^committee\.agenda-item\.(changed|recused|recusal-found|carried-over)$/
+const ofFile = /^files\.file\.(attached|removed)$/
 const ofOwner = /^committee\.resolution\.task-/
 
 export const followUpChanges =
@@ -31,6 +33,13 @@ export const followUpChanges =
       ...(await committeesOf(db, 'oversightProject', idsOf(ofProject))),
     ])
     for (const id of committeeIds) await followUp(tx, id)
+    const withAnswers = new Set([
+      ...committeeIds,
+      ...changed.filter(isFollowUp).map(({committeeId}) => committeeId),
+      // the scan of an answer on paper was corrected
+      ...(await committeesOf(db, 'resolution', idsOf(ofFile))),
+    ])
+    for (const id of withAnswers) await encloseAnswers(tx, keys, id)
     const edited = changed.filter(({state}) => state === 'waiting')
     if (committeeIds.size === 0) for (const item of edited) await assertAsSecret(tx, item)
     const tasks =

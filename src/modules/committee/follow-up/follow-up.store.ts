@@ -1,4 +1,5 @@
-import type {Reader} from '#core'
+import type {Reader, Writer} from '#core'
+import type {AnswerCopyTable} from '../agenda/tables.ts'
 import {followedSubjects} from './follow-up.ts'
 
 const some = (ids: readonly string[]) => ['', ...ids]
@@ -66,3 +67,31 @@ export const tasksOfItems = (db: Reader, itemIds: readonly string[]) =>
     .where('resolution.itemId', 'in', some(itemIds))
     .orderBy('resolutionTask.id')
     .execute()
+
+/** The follow-ups of a committee's meetings that have not begun, or never did. */
+export const unheardFollowUps = (db: Reader, committeeId: string) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+    .selectAll('agendaItem')
+    .where('meeting.committeeId', '=', committeeId)
+    .where('meeting.openedAt', 'is', null)
+    .where('agendaItem.sourceSubject', 'in', followedSubjects)
+    .orderBy('agendaItem.id')
+    .execute()
+
+/** On all follow-ups of this source. `currentId` is null if the secretary has withdrawn or replaced the copy. */
+export const answerCopiesOf = (db: Reader, sourceId: string) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('answerCopy', 'answerCopy.itemId', 'agendaItem.id')
+    .leftJoin('file', (join) => join.onRef('file.id', '=', 'answerCopy.fileId').on('file.replacedBy', 'is', null))
+    .selectAll('answerCopy')
+    .select('file.id as currentId')
+    .where('agendaItem.sourceId', '=', sourceId)
+    .execute()
+
+export const insertAnswerCopy = (db: Writer, row: AnswerCopyTable) => db.insertInto('answerCopy').values(row).execute()
+
+export const deleteAnswerCopy = (db: Writer, fileId: string) =>
+  db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()

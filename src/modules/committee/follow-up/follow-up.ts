@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import type {Day} from '#thai'
 import {itemSubject, secrecies} from '../agenda/agenda-item.ts'
-import {letterSubject, shortened} from '../assignment/assignment.ts'
+import {groupedTasks, letterSubject, shortened} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import {addresseeName} from '../oversight/letter.page.ts'
 import type {OversightLetterTable} from '../oversight/tables.ts'
@@ -49,13 +49,23 @@ export const redrawn = (background: string | null, drawn: string): string | null
 const dueText = (dueOn: Day | null, meetsOn: Day): string =>
   dueOn === null ? '' : ` ${thai(dueOn < meetsOn ? 'dueBefore' : 'due', {day: dueOn})}`
 
-function taskLines({who, what, dueOn, doneOn, outcome, answeredOn}: ResolutionTaskTable, meetsOn: Day, text: string) {
-  const answer = shortened(outcome ?? '', 1500)
-  const open = outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
-  return [
-    `${thai('task', {who, what: what === text ? thai('asResolved') : what})}${doneOn ? '' : dueText(dueOn, meetsOn)}`,
-    doneOn ? thai('done', {day: doneOn, answer}) : open,
-  ]
+function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLength: number): string {
+  const answer = shortened(outcome ?? '', maxLength)
+  if (doneOn) return thai('done', {day: doneOn, answer})
+  return outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
+}
+
+/** Each task once, with one line for all its owners who say the same, or nothing. */
+function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: string): string[] {
+  // many answers share the room, so that the last is not cut off
+  const maxLength = Math.min(1500, Math.ceil(6000 / tasks.filter(({outcome}) => outcome !== null).length))
+  return groupedTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
+    const due = rows.every(({doneOn}) => doneOn) ? '' : dueText(dueOn, meetsOn)
+    const results = [...Map.groupBy(rows, (row) => resultText(row, maxLength))].map(([result, some]) =>
+      some.length === rows.length ? result : `${some.map((row) => row.who).join(', ')} – ${result}`,
+    )
+    return [`${thai('task', {who, what: what === text ? thai('asResolved') : what})}${due}`, ...results]
+  })
 }
 
 export type Followed = {
@@ -74,7 +84,7 @@ export function resolutionWording({item, itemNumber, meeting, resolution, tasks}
   if (isDiscreet(item))
     return {title: thai('discreetTitle', where), background: backgroundOf([thai('discreet', where)], summary)}
   const text = shortened(decidedIn(resolution, translator('th')), 3000)
-  const lines = tasks.flatMap((task) => taskLines(task, meetsOn, resolution.text))
+  const lines = taskLines(tasks, meetsOn, resolution.text)
   return {
     title: item.sourceSubject === itemSubject ? item.title : shortened(thai('title', {title: item.title}), 240),
     background: backgroundOf([thai('resolved', {...where, text}), ...lines], summary),

@@ -91,7 +91,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     path: `${one}/resolutions/new`,
     requireOpen: requireFromPaper,
     fields: pastResolutionFields,
-    widgets: ({unitId}) => ownerWidget(deps.db, unitId),
+    widgets: async ({unitId}) => ({who: (await ownerWidget(deps.db, unitId)).who}),
     check: (input, {heldOn}) => followUpProblems(input, heldOn),
     run: async (tx, {id}, input) => copyResolution(tx, await lockedPastMeeting(tx, id, null), input),
   })

@@ -6,9 +6,9 @@ import {renewAbilities} from '#services/accounts'
 import {withdrawMarks} from '#services/from-paper'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
-import {removeFiles} from '../assignment/assignment.actions.ts'
+import {giveTask, removeFiles} from '../assignment/assignment.actions.ts'
 import {taskSubject} from '../assignment/assignment.ts'
-import {ownerFinder} from '../assignment/owner.ts'
+import {ownersFinder} from '../assignment/owner.ts'
 import {followUp} from '../follow-up/follow-up.actions.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {resolutionOfItem, resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
@@ -45,8 +45,8 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
   const resolutionId = await resolutions.add(tx, 'edit', taken, 'copied')
   await shelveResolution(tx.db, heldOn, [text, title])
   if (who !== null) {
-    const {owner} = await (await ownerFinder(tx.db, unitId))(who)
-    await tasks.add(tx, {resolutionId, committeeId, unitId, itemId, what: text, ...owner, dueOn}, 'task-given')
+    const {owners} = await (await ownersFinder(tx.db, unitId))(who)
+    await giveTask(tx, {resolutionId, committeeId, unitId, itemId, what: text, dueOn}, owners)
   }
   if (meeting.secret) await renewAbilities(tx)
   return {id: resolutionId, itemId}

@@ -6,13 +6,15 @@ import {type About, type Checked, differingFields, type Intake, wholeTable} from
 import {rowSchema} from '#web'
 import {zodProblems} from '#web/fields'
 import {allItems} from '../agenda/agenda-item.store.ts'
-import {type FindOwner, ownerFinder} from '../assignment/owner.ts'
+import {giveTask} from '../assignment/assignment.actions.ts'
+import {hasOwner} from '../assignment/assignment.ts'
+import {type FindOwners, isSameOwner, ownersFinder} from '../assignment/owner.ts'
 import {editableCommittee} from '../committee/committee.actions.ts'
 import {committees} from '../committee/committee.store.ts'
 import {meetingNumbered, meetings} from '../meeting/meeting.store.ts'
 import {isFromPaper, meetingYearOf} from '../meeting/meeting.ts'
 import {tasksPath} from '../register/register.ts'
-import {resolutionOfItem, tasks, tasksOf} from '../resolution/resolution.store.ts'
+import {resolutionOfItem, tasksOf} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import {addPastMeeting} from './past-meeting.actions.ts'
 import {copyResolution} from './past-resolution.actions.ts'
@@ -45,22 +47,23 @@ async function addRow(
   tx: Tx,
   meeting: MeetingTable,
   row: ResolutionRow,
-  findOwner: FindOwner,
+  findOwners: FindOwners,
 ): Promise<Checked<string>> {
   const {title, text, dueOn} = row
-  const {owner, problems} = await findOwner(row.who)
+  const {owners, problems} = await findOwners(row.who)
   const what = row.what ?? text
   const item = (await allItems(tx.db, meeting.id)).find((each) => each.title === title && each.resolution === text)
   const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await copyResolution(tx, meeting, {title, text, who: null, dueOn: null}))
-  const stored = (await tasksOf(tx.db, id)).find(
-    (task) => [row.who, owner.who].includes(task.who) && task.what === what,
-  )
-  if (stored) return {known: differingFields({dueOn}, stored)}
+  const rows = (await tasksOf(tx.db, id)).filter((task) => task.what === what)
+  const rowsOfOwners = owners.map((owner) => rows.find((task) => task.who === row.who || isSameOwner(task, owner)))
+  const [stored] = rowsOfOwners
+  if (stored && rowsOfOwners.every(Boolean)) return {known: differingFields({dueOn}, stored)}
   const {committeeId, unitId} = meeting
-  await tasks.add(tx, {resolutionId: id, committeeId, unitId, itemId, what, ...owner, dueOn}, 'task-given')
-  if (owner.ownerUnitId ?? owner.ownerOfficialId) return {data: id}
-  return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name: row.who}}}
+  await giveTask(tx, {resolutionId: id, committeeId, unitId, itemId, what, dueOn}, owners)
+  const name = owners.flatMap((owner) => (hasOwner(owner) ? [] : owner.who)).join(', ')
+  if (name === '') return {data: id}
+  return {data: id, outside: problems[0]?.message ?? {key: 'pastMeeting.problem.noOwner', values: {name}}}
 }
 
 /** @throws Refusal not-found, forbidden */
@@ -73,11 +76,11 @@ export async function resolutionsIntake(deps: Deps, {ability}: Caller, about: Ab
     atOnce: true,
     async take(tx, _, table) {
       const committee = await editableCommittee(tx, id)
-      const findOwner = await ownerFinder(tx.db, unitId)
+      const findOwners = await ownersFinder(tx.db, unitId)
       const ids = await wholeTable(table, resolutionsForm.columns, async (values) => {
         const {data: row, error} = resolutionRow.safeParse(values)
         if (!row) return {problems: zodProblems(error)}
-        return addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwner)
+        return addRow(tx, await meetingOfRow(tx, deps, committee, row), row, findOwners)
       })
       const values = {resolutions: new Set(ids).size, tasks: ids.length}
       return {location: tasksPath, flash: {key: 'pastMeeting.form.import.said', values}}

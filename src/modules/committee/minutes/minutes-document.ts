@@ -6,6 +6,7 @@ import {bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {namesTyped, parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
+import {groupedTasks} from '../assignment/assignment.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
@@ -203,7 +204,7 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
   return [
     ...decidedLines(vote, count, thai),
     ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
-    ...tasks
+    ...groupedTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)
       .map(
         ({who, what, dueOn}) => `มอบหมาย ${who}: ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,

@@ -1,17 +1,19 @@
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {markFromPaper, type PaperAct, paperFields, removeScans, withdrawMarks} from '#services/from-paper'
 import type {Holder} from '#services/handover'
 import {field, type Input, type Versioned} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
-import {removeFiles} from '../assignment/assignment.actions.ts'
-import {answerFiles} from '../assignment/assignment.fields.ts'
+import {giveTask, removeFiles, rowsOfTask} from '../assignment/assignment.actions.ts'
+import {answerFiles, sharedTaskFields} from '../assignment/assignment.fields.ts'
 import {hasOwner, taskSubject} from '../assignment/assignment.ts'
-import {checkedOwner} from '../resolution/resolution.actions.ts'
+import {isSameOwner} from '../assignment/owner.ts'
+import {checkedOwners} from '../resolution/resolution.actions.ts'
 import {taskFields} from '../resolution/resolution.fields.ts'
 import {resolutions, tasks} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import type {ResolutionTaskTable} from '../tables.ts'
 import {itemsClosedTo} from '../ties.store.ts'
 import {visibleTask} from './register.store.ts'
 
@@ -31,6 +33,12 @@ export const taskCorrectionFields = {
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),
 }
 type TaskCorrection = Input<typeof taskCorrectionFields>
+
+export const sharedCorrectionFields = {
+  ...sharedTaskFields,
+  remove: field.checkbox({label: 'resolutions.sharedCorrection.remove'}),
+  reason: taskCorrectionFields.reason,
+}
 
 const notByOwner = {answeredOn: null, answeredByName: null}
 
@@ -60,29 +68,79 @@ export async function recordDone(tx: Tx, deps: Deps, id: string, input: DoneInpu
 /** It is withdrawn by correcting the task. */
 export const resolutionAnswered: PaperAct = {label: 'resolutions.answer', subject: resolutionSubject}
 
+const withdrawPaperAnswer = (tx: Tx, {id, resolutionId}: ResolutionTaskTable, reason: string) =>
+  withdrawMarks(tx, {subject: resolutionSubject, id: resolutionId, partId: id}, reason)
+
+async function removeTask(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
+  await withdrawPaperAnswer(tx, row, reason)
+  await removeFiles(tx, taskSubject, row.id, reason)
+  await tasks.remove(tx, row, 'task-removed', {reason})
+}
+
+/** Without this owner the task is no longer that of all agencies, so papers must name the others. */
+async function leaveGroup(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
+  if (row.groupName === null) return
+  for (const {id, groupName} of await rowsOfTask(tx.db, row))
+    if (id !== row.id && groupName !== null)
+      await tasks.change(tx, await tasks.locked(tx, id, null), {groupName: null}, 'task-corrected', {reason})
+}
+
 /**
- * Corrects a task, gives it its owner, takes back its outcome, or removes it.
+ * Corrects one owner's task, gives it its owner, takes back its outcome, or removes it.
  * @returns whether it stays open without an owner @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
  */
 export const taskCorrection = tasks.correction({
   lock: editableTask,
   async apply(tx, row, input: TaskCorrection) {
     const {what, who, dueOn, reopen, remove, reason} = input
-    if (reopen || remove)
-      await withdrawMarks(tx, {subject: resolutionSubject, id: row.resolutionId, partId: row.id}, reason)
+    const staysInGroup = !remove && !differs(row, {what, who, dueOn})
+    if (!staysInGroup) await leaveGroup(tx, row, reason)
     if (remove) {
-      await removeFiles(tx, taskSubject, row.id, reason)
-      await tasks.remove(tx, row, 'task-removed', {reason})
+      await removeTask(tx, row, reason)
       return false
     }
-    const {ownerUnitId, ownerOfficialId} = row
-    // the owner may have another name by now
-    const known = who === row.who && hasOwner(row) ? {ownerUnitId, ownerOfficialId} : undefined
-    const owner = await checkedOwner(tx, await resolutions.locked(tx, row.resolutionId, null), input, known)
+    if (reopen) await withdrawPaperAnswer(tx, row, reason)
+    const resolution = await resolutions.locked(tx, row.resolutionId, null)
+    const owners = await checkedOwners(tx, resolution, input, [{...row, groupName: null}])
+    const task = {...row, what, dueOn}
+    const rows = await rowsOfTask(tx.db, task)
+    const owner =
+      owners.find((each) => isSameOwner(each, row)) ??
+      owners.find((each) => !rows.some((other) => isSameOwner(each, other)))
+    if (!owner) throw invalidField('who', 'resolutions.problem.hasTask')
+    // one of many does not inherit an answer that somebody else gave
+    if (owners.length > 1 && !isSameOwner(owner, row) && row.outcome !== null && !reopen)
+      throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     const unanswered = reopen ? {doneOn: null, outcome: null, ...notByOwner} : {}
-    await tasks.change(tx, row, {what, dueOn, ...owner, ...unanswered}, 'task-corrected', {reason})
+    const {groupName} = staysInGroup && hasOwner(row) ? row : owner
+    await tasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
+    await giveTask(tx, task, owners)
     await removeScans(tx, taskSubject, row.id, input)
-    return !hasOwner(owner) && (reopen === true || row.doneOn === null)
+    return !owners.every(hasOwner) && (reopen === true || row.doneOn === null)
+  },
+})
+
+/**
+ * Corrects or removes a task for all who have it. Their answers stay with a corrected one.
+ * @returns whether a name is of no known owner @throws Refusal not-found; conflict; invalid
+ */
+export const sharedCorrection = tasks.correction({
+  lock: editableTask,
+  async apply(tx, task, input: Input<typeof sharedCorrectionFields>) {
+    const {what, dueOn, remove, reason} = input
+    const resolution = await resolutions.locked(tx, task.resolutionId, null)
+    const rows = await rowsOfTask(tx.db, task)
+    const owners = remove ? [] : await checkedOwners(tx, resolution, input, rows)
+    for (const {id} of rows) {
+      const row = await tasks.locked(tx, id, null)
+      const owner = owners.find((each) => isSameOwner(each, row))
+      if (owner) await tasks.change(tx, row, {what, dueOn, ...owner}, 'task-corrected', {reason})
+      else if (remove || row.outcome === null) await removeTask(tx, row, reason)
+      // a forgotten tick must not delete an answer
+      else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
+    }
+    await giveTask(tx, {...task, what, dueOn}, owners)
+    return !owners.every(hasOwner)
   },
 })
 

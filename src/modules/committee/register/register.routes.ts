@@ -18,12 +18,22 @@ import {
   withQuery,
 } from '#web'
 import {itemKinds, itemPath} from '../agenda/agenda-item.ts'
-import {assignedTaskPath, hasOwner, taskSubject} from '../assignment/assignment.ts'
+import {rowsOfTask} from '../assignment/assignment.actions.ts'
+import {checkOwners} from '../assignment/assignment.fields.ts'
+import {assignedTaskPath, groupedTasks, hasOwner, ownerNames, taskSubject} from '../assignment/assignment.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {committeesFor} from '../meeting/meeting.store.ts'
 import {decidedIn} from '../resolution/decided.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
-import {doneFields, recordDone, taskCorrection, taskCorrectionFields} from './register.actions.ts'
+import type {ResolutionTaskTable} from '../tables.ts'
+import {
+  doneFields,
+  recordDone,
+  sharedCorrection,
+  sharedCorrectionFields,
+  taskCorrection,
+  taskCorrectionFields,
+} from './register.actions.ts'
 import {
   openTasks,
   type ResolutionRow,
@@ -32,7 +42,7 @@ import {
   visibleResolutions,
   visibleTask,
 } from './register.store.ts'
-import {resolutionsPath, taskPath, tasksPath} from './register.ts'
+import {resolutionsPath, sharedCorrectionPath, taskPath, tasksPath} from './register.ts'
 
 const tabsOf = (current: 'resolutions' | 'tasks', t: Translate) => ({
   tabsLabel: t('resolutions.title'),
@@ -115,29 +125,35 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
     rows.flatMap((row) => row.ownerOfficialId ?? []),
     today,
   )
+  function itemOf(row: TaskRow) {
+    const canEdit = can(ability, 'edit', resolutionSubject, row)
+    const isOwned = hasOwner(row) && !departed.has(row.ownerOfficialId ?? '')
+    const late = row.dueOn !== null && row.dueOn < today
+    return {
+      id: row.id,
+      href: itemPath({id: row.itemId, meetingId: row.meetingId}),
+      what: row.what,
+      who: row.who,
+      state: assignedTaskPath(row.id),
+      hasOwner: isOwned,
+      reportedOn: row.answeredOn,
+      giveOwner: canEdit && !isOwned ? `${taskPath(row.id)}/correction` : null,
+      about: row.title,
+      committee: row.committeeName,
+      dueOn: row.dueOn,
+      badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
+      done: canEdit ? taskPath(row.id) : null,
+    }
+  }
   return {
     ...pageHead(t('resolutions.tasks.title'), {label: t('resolutions.title'), href: resolutionsPath}),
     lead: t('resolutions.tasks.lead'),
     ...tabsOf('tasks', t),
-    items: rows.map((row) => {
-      const canEdit = can(ability, 'edit', resolutionSubject, row)
-      const isOwned = hasOwner(row) && !departed.has(row.ownerOfficialId ?? '')
-      const late = row.dueOn !== null && row.dueOn < today
-      return {
-        id: row.id,
-        href: itemPath({id: row.itemId, meetingId: row.meetingId}),
-        what: row.what,
-        who: row.who,
-        state: assignedTaskPath(row.id),
-        hasOwner: isOwned,
-        reportedOn: row.answeredOn,
-        giveOwner: canEdit && !isOwned ? `${taskPath(row.id)}/correction` : null,
-        about: row.title,
-        committee: row.committeeName,
-        dueOn: row.dueOn,
-        badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
-        done: canEdit ? taskPath(row.id) : null,
-      }
+    items: rows.map(itemOf),
+    groups: groupedTasks(rows).map(({id, who, rows: open}) => {
+      const owners = open.map(itemOf)
+      if (owners.length === 1) return {...owners[0], owners: null, correct: null}
+      return {...owners[0], who, owners, correct: owners[0]?.done ? sharedCorrectionPath(id) : null}
     }),
     next: null,
     total: rows.length,
@@ -145,7 +161,8 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
   }
 }
 
-const mostTasks = 200
+/** A task for all agencies has some forty rows. */
+const maxTaskRows = 2000
 
 export function registerRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -172,13 +189,32 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     path: `${taskPath(':id')}/correction`,
     ...correctionForm(deps, taskCorrection),
     fields: taskCorrectionFields,
+    page: ({who}, t) => ({lead: t('resolutions.correction.lead', {who})}),
     adapt: ({outcome}) => (outcome === null ? {reopen: null} : {}),
     widgets: async ({id, unitId}, t) => ({
-      ...(await ownerWidget(deps.db, unitId)),
+      who: (await ownerWidget(deps.db, unitId)).who,
       wrongScans: scanChoice(await filesFor(deps, taskSubject, id, t)),
     }),
     flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
   })
+  form('sharedCorrection', {
+    path: sharedCorrectionPath(':id'),
+    ...correctionForm(deps, sharedCorrection),
+    fields: sharedCorrectionFields,
+    check: checkOwners,
+    widgets: ({unitId}) => ownerWidget(deps.db, unitId),
+    values: (task) => sharedValues(deps, task),
+    flash: (lacksOwner) => (lacksOwner ? 'assignment.savedWithoutOwner' : 'resolutions.correction.said'),
+  })
+}
+
+/** Single agencies are ticked; groups and all others are typed. */
+async function sharedValues({db}: Deps, task: ResolutionTaskTable) {
+  const rows = await rowsOfTask(db, task)
+  const {options} = (await ownerWidget(db, task.unitId)).agencies
+  const ticked = rows.filter((row) => row.groupName === null && options.some(({value}) => value === row.ownerUnitId))
+  const who = ownerNames(rows.filter((row) => !ticked.includes(row))).join(', ')
+  return {...task, who, agencies: ticked.map(({ownerUnitId}) => ownerUnitId)}
 }
 
 function allowedReader(ctx: Ctx, deps: Deps) {
@@ -215,7 +251,7 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
 
 async function loadTasks(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
-  return await tasksPage(deps, await openTasks(deps.db, reader.ability, mostTasks), reader)
+  return await tasksPage(deps, await openTasks(deps.db, reader.ability, maxTaskRows), reader)
 }
 
 async function editableTaskOf(ctx: Ctx, deps: Deps) {

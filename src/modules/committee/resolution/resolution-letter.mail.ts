@@ -1,18 +1,31 @@
 // The letters that tell a resolution, by mail. One to an agency is offered to its heads.
 
-import {can, translator} from '#core'
+import {can, type Deps, translator} from '#core'
 import {unitNamed} from '#modules/personnel'
 import {type Dispatching, holdersOver, type Outgoing} from '#services/dispatch'
 import {issuedEnclosure, lastEdition} from '#services/documents'
 import {itemPath} from '../agenda/agenda-item.ts'
+import {headRoles} from '../assignment/assignment.ts'
 import {committeeOf} from '../meeting/meeting.store.ts'
 import {isInquiry} from '../meeting/meeting.ts'
+import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {isOutdated} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
 
 const thai = translator('th')
 const kind = 'resolution-letter'
+
+/** For one letter to all agencies that have a task. An agency without a head's account is listed by its name. */
+async function headsOfGroup(deps: Deps, resolutionId: string, name: string) {
+  const heads: {name: string; accountId: string | null}[] = []
+  for (const {who, groupName, ownerUnitId} of await tasksOf(deps.db, resolutionId)) {
+    if (groupName !== name || ownerUnitId === null) continue
+    const holders = await holdersOver(deps, [...headRoles], ownerUnitId)
+    heads.push(...(holders.length > 0 ? holders : [{name: who, accountId: null}]))
+  }
+  return [...new Map(heads.map((head) => [head.accountId ?? head.name, head])).values()]
+}
 
 export const resolutionMail: Dispatching = {
   async papers(deps, {ability}, id) {
@@ -31,6 +44,8 @@ export const resolutionMail: Dispatching = {
         secret: resolution.secrecy !== 'open' || isInquiry({committeeKind}),
         ...((await isOutdated(db, row.id)) && {help: 'resolutionLetter.outdated'}),
         async recipients() {
+          const heads = await headsOfGroup(deps, id, row.concerned ?? row.addressee)
+          if (heads.length > 0) return heads
           const unit = await unitNamed(db, row.concerned ?? row.addressee)
           if (!unit) return [{name: row.addressee, accountId: null}]
           return holdersOver(deps, unit.kind === 'province' ? ['governor'] : ['unit-head', 'head-of-office'], unit.id)

@@ -5,6 +5,7 @@ import {holderName, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, lastModel, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
+import {groupedTasks} from '../assignment/assignment.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
@@ -29,11 +30,14 @@ export const draftLetter = (
 
 /** The request that follows the text of the resolution. */
 function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
-  const own = tasks.filter(({who}) => who === concerned)
+  const own = groupedTasks(tasks.filter(({who, groupName}) => who === concerned || groupName === concerned))
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
-  const isLate = own.some(({doneOn, dueOn}) => doneOn === null && dueOn !== null && dueOn < today)
+  // a letter to all agencies must not reproach those that are done
+  const isLate = own.some(
+    ({rows, dueOn}) => rows.every(({doneOn}) => doneOn === null) && dueOn !== null && dueOn < today,
+  )
   return [
     ...requests,
     ...(isLate ? [thai('assignment.reminder')] : []),
@@ -75,7 +79,9 @@ export async function isOutdated(db: Reader, letterId: string) {
 /** The signer's post is typed, and may be anybody's. */
 function capacitiesIn(post: string, committeeName: string): string[] {
   const title = post.replace(committeeName, '').trim()
-  if (title === 'ประธาน') return ['chair']
+  if (/^ประธาน(กรรมการ)?$/.test(title)) return ['chair']
+  if (/^รองประธาน(กรรมการ)?$/.test(title)) return ['vice-chair']
+  if (title === 'กรรมการและเลขานุการ') return ['member-secretary']
   return title === 'เลขานุการ' ? secretaries : []
 }
 

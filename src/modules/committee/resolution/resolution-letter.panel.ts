@@ -2,6 +2,7 @@ import {can, translator} from '#core'
 import type {ReadTasks} from '#services/tasks'
 import {callout, type PanelsFor, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {ownerNames} from '../assignment/assignment.ts'
 import {resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {isOutdated} from './resolution-letter.page.ts'
@@ -18,7 +19,7 @@ export const resolutionLetterPanels: PanelsFor = async ({db}, {ability}, {subjec
   const warning = callout('attention', null, t('resolutionLetter.outdated'))
   const parties = await partiesOf(db, [resolution.itemId])
   const tasks = await tasksOf(db, id)
-  const named = [...parties.map(({name}) => name), ...tasks.map(({who}) => who)]
+  const named = [...parties.map(({name}) => name), ...ownerNames(tasks)]
   const write = (concerned: string) => withQuery(`${lettersPath(id)}/new`, {to: concerned})
   return [
     {

@@ -5,8 +5,10 @@ import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
 import {recusalsOf} from '../agenda/recusal.store.ts'
 import {conflictsFound} from '../agenda/recusal-finding.ts'
-import {hasOwner, type Owner} from '../assignment/assignment.ts'
-import {ownerFinder} from '../assignment/owner.ts'
+import {giveTask} from '../assignment/assignment.actions.ts'
+import type {SharedTask} from '../assignment/assignment.fields.ts'
+import {hasOwner} from '../assignment/assignment.ts'
+import {ownersFinder, type TaskOwner} from '../assignment/owner.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
@@ -14,8 +16,8 @@ import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import type {RecusalTable, ResolutionTable} from '../tables.ts'
 import {checkedWording, minorityOf} from './decided.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
-import type {DissentInput, TaskInput, VoteInput} from './resolution.fields.ts'
-import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasks} from './resolution.store.ts'
+import type {DissentInput, VoteInput} from './resolution.fields.ts'
+import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {choicesIn, tallyOf} from './vote.ts'
 
@@ -139,27 +141,24 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
   else await ballots.remove(tx, ballot, 'dissent-removed', payload)
 }
 
-/** The owner behind a task's `who`. @throws Refusal invalid at `who` and `dueOn` */
-export async function checkedOwner(
+/** The owners that a task's form names. @throws Refusal invalid at `who`, `agencies` and `dueOn` */
+export async function checkedOwners(
   tx: Tx,
   {unitId, resolvedOn}: ResolutionTable,
-  {who, dueOn}: TaskInput,
-  known?: Owner,
+  {who, agencies, dueOn}: SharedTask,
+  current: readonly TaskOwner[] = [],
 ) {
-  const {owner, problems} = known
-    ? {owner: {...known, who}, problems: [] as Problem[]}
-    : await (await ownerFinder(tx.db, unitId))(who)
+  const {owners, problems} = await (await ownersFinder(tx.db, unitId, current))(who, agencies)
   if (dueOn !== null && dueOn < resolvedOn)
     problems.push(problemAt('dueOn', 'resolution.problem.dueBefore', {day: resolvedOn}))
   if (problems.length > 0) throw invalid(problems)
-  return owner
+  return owners
 }
 
-/** Records who is to do what by when. @returns whether he is a known unit or official */
-export async function addTask(tx: Tx, meetingId: string, itemId: string, input: TaskInput) {
+/** Records who is to do what by when. @returns whether each is a known unit or official */
+export async function addTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
   const {resolution} = await editableResolution(tx, meetingId, itemId)
-  const owner = await checkedOwner(tx, resolution, input)
-  const {id: resolutionId, committeeId, unitId} = resolution
-  await tasks.add(tx, {...input, ...owner, resolutionId, committeeId, unitId, itemId}, 'task-given')
-  return hasOwner(owner)
+  const owners = await checkedOwners(tx, resolution, input)
+  await giveTask(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
+  return owners.every(hasOwner)
 }

@@ -83,4 +83,3 @@ export const taskFields = {
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who'}),
   dueOn: field.plannedDay({label: 'resolution.task.dueOn', optional: true}),
 }
-export type TaskInput = Input<typeof taskFields>

@@ -2,12 +2,12 @@ import {type Translate, translator} from '#core'
 import {confirmButton, type PersonalReader} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {taskBadge} from '../assignment/assignment.page.ts'
-import {assignedTaskPath} from '../assignment/assignment.ts'
+import {assignedTaskPath, groupedTasks} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf, quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {taskPath} from '../register/register.ts'
+import {sharedCorrectionPath, taskPath} from '../register/register.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedIn, decidedLines, minorityOf} from './decided.ts'
@@ -74,6 +74,27 @@ export type DecisionRead = {
   confirmed: boolean
 }
 
+/** `tasks` has a line for each owner, `taskGroups` one for each task. */
+function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PersonalReader) {
+  const lineOf = ({id, what, who, dueOn, doneOn, outcome}: ResolutionTaskTable) => ({
+    what,
+    who,
+    dueOn,
+    doneOn,
+    outcome,
+    href: assignedTaskPath(id),
+    badge: taskBadge({doneOn, outcome, dueOn}, reader),
+    correct: canEdit ? `${taskPath(id)}/correction` : null,
+  })
+  const taskGroups = groupedTasks(tasks).map((task) => {
+    const {id, what, who, dueOn, rows} = task
+    if (rows.length === 1) return {...lineOf(task), owners: null}
+    const done = rows.filter(({doneOn}) => doneOn !== null).length
+    return {what, who, dueOn, done, owners: rows.map(lineOf), correct: canEdit ? sharedCorrectionPath(id) : null}
+  })
+  return {tasks: tasks.map(lineOf), taskGroups}
+}
+
 export function decisionOf(
   {sitting, item, ballots, tasks, confirmed}: DecisionRead,
   canEdit: boolean,
@@ -111,16 +132,7 @@ export function decisionOf(
             : null,
       }
     }),
-    tasks: tasks.map(({id, what, who, dueOn, doneOn, outcome}) => ({
-      what,
-      who,
-      dueOn,
-      doneOn,
-      outcome,
-      href: assignedTaskPath(id),
-      badge: taskBadge({doneOn, outcome, dueOn}, reader),
-      correct: canEdit ? `${taskPath(id)}/correction` : null,
-    })),
+    ...taskLists(tasks, canEdit, reader),
     correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
     dissent: names && minorityOf(resolution).count > 0 ? `${path}/dissents` : null,

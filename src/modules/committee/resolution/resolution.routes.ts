@@ -4,6 +4,7 @@ import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
+import {checkOwners, sharedTaskFields} from '../assignment/assignment.fields.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {roomPath} from '../meeting/meeting.ts'
 import {seatOptions} from '../meeting/meeting-reading.ts'
@@ -13,7 +14,7 @@ import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import {minorityOf} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
-import {answerRows, choiceRows, countWidgets, dissentFields, taskFields, voteFields} from './resolution.fields.ts'
+import {answerRows, choiceRows, countWidgets, dissentFields, voteFields} from './resolution.fields.ts'
 import {draftOf, voteHead, voteQuestions} from './resolution.page.ts'
 import {ballotsOf, resolutions} from './resolution.store.ts'
 import {resolutionPath} from './resolution.ts'
@@ -80,7 +81,8 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   form('task', {
     path: `${itemRoute}/tasks`,
     load: (ctx) => decidedItem(ctx, deps),
-    fields: taskFields,
+    fields: sharedTaskFields,
+    check: checkOwners,
     widgets: ({row}) => ownerWidget(deps.db, row.unitId),
     page: titleAsLead,
     run: (tx, {row, item}, input) => addTask(tx, row.id, item.id, input),

@@ -97,6 +97,7 @@ const ownActivities = {
     agenda_offer: 'meetings',
     agenda_change_seen: 'logs',
     resolution_task: 'work',
+    answer_copy: 'work',
     visit_remark: 'meetings',
   },
   discipline: {accused: 'dockets', docket: 'dockets', custodian: 'dockets', unsealing: 'dockets'},
