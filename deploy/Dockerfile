@@ -1,10 +1,11 @@
 # From the root of a clone: docker build -f deploy/Dockerfile -t mukda .
 FROM node:26-trixie-slim
 
-# LibreOffice turns office files into pages of the meeting pack.
+# LibreOffice turns office files into pages of the meeting pack. Impress brings Draw, which reads WebP.
+# Mukda has a stand-in for TH Sarabun; fonts mounted at /usr/local/share/fonts come first.
 RUN apt-get update \
   && apt-get install -y --no-install-recommends \
-    libreoffice-writer libreoffice-calc libreoffice-impress fonts-thai-tlwg fonts-liberation \
+    libreoffice-writer libreoffice-calc libreoffice-impress fonts-thai-tlwg fonts-liberation fonts-crosextra-carlito \
   && rm -rf /var/lib/apt/lists/*
 
 WORKDIR /opt/mukda

@@ -2,6 +2,7 @@
 import {extname} from 'node:path'
 import type {Message, Problem} from '#lib'
 import {cleanText} from '#thai'
+import {oldOfficeKind, oldOfficeKinds} from './old-office.ts'
 
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
@@ -16,6 +17,9 @@ const kinds = {
   docx: {mediaType: `${office}wordprocessingml.document`, extensions: ['docx']},
   xlsx: {mediaType: `${office}spreadsheetml.sheet`, extensions: ['xlsx']},
   pptx: {mediaType: `${office}presentationml.presentation`, extensions: ['pptx']},
+  doc: {mediaType: 'application/msword', extensions: ['doc']},
+  xls: {mediaType: 'application/vnd.ms-excel', extensions: ['xls']},
+  ppt: {mediaType: 'application/vnd.ms-powerpoint', extensions: ['ppt']},
   odt: {mediaType: `${open}text`, extensions: ['odt']},
   ods: {mediaType: `${open}spreadsheet`, extensions: ['ods']},
   png: {mediaType: 'image/png', extensions: ['png']},
@@ -37,11 +41,13 @@ const kinds = {
 } satisfies Record<string, Kind>
 
 export type FileKind = keyof typeof kinds
-const fileKinds = Object.keys(kinds) as FileKind[]
+export const allFileKinds = Object.keys(kinds) as FileKind[]
+/** Old Office files cannot be cleaned of their authors, so they are accepted only where they are asked for. */
+const fileKinds = allFileKinds.filter((kind) => !oldOfficeKinds.some((old) => old === kind))
 
 /** What people call a media type, such as `PDF`; the type itself when files of it are not accepted. */
 export const kindWord = (mediaType: string): string =>
-  fileKinds.find((kind) => kinds[kind].mediaType === mediaType)?.toUpperCase() ?? mediaType
+  allFileKinds.find((kind) => kinds[kind].mediaType === mediaType)?.toUpperCase() ?? mediaType
 
 /** The `accept` attribute of a file input: `.pdf,.docx,...` */
 export const acceptedFiles = (some: readonly FileKind[] = fileKinds): string =>
@@ -66,8 +72,9 @@ export async function detectFileKind(
   })
   if (bytes.length === 0) return refuse('empty')
   const found = await contentOf(bytes, extension)
-  if (found === 'cfb') return refuse('oldOffice')
-  const kind = wanted.find((each) => each === found)
+  const content = found === 'cfb' ? oldOfficeKind(bytes, extension) : found
+  const kind = wanted.find((each) => each === content)
+  if (!kind && found === 'cfb') return refuse(wanted.includes('doc') ? 'lockedOffice' : 'oldOffice')
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
   const {mediaType, extensions} = kinds[kind] as Kind
   if (extensions.includes(extension)) return {ok: true, name, mediaType}
@@ -82,12 +89,13 @@ export async function detectFileKind(
 const plainText = new Set(['txt', 'csv'])
 const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
 
-/** What is wrong with each of these attachments whose kind is not accepted. */
+/** What is wrong with each of these attachments whose kind is accepted nowhere. */
 export async function wrongKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
   const problems: Problem[] = []
   for (const {name, bytes} of files) {
     const known = await detectFileKind(name, bytes)
-    if (!known.ok) problems.push({field: 'files', message: known.problem})
+    if (!known.ok && !(await detectFileKind(name, bytes, oldOfficeKinds)).ok)
+      problems.push({field: 'files', message: known.problem})
   }
   return problems
 }

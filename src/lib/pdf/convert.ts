@@ -2,57 +2,132 @@
 import {spawn} from 'node:child_process'
 import {mkdir, mkdtemp, readFile, rm, writeFile} from 'node:fs/promises'
 import {tmpdir} from 'node:os'
-import {join} from 'node:path'
+import {join, parse} from 'node:path'
 import {pathToFileURL} from 'node:url'
 import {pdfLimits} from './book.ts'
+import {addStandInFonts} from './convert-fonts.ts'
+import {printableSource} from './convert-source.ts'
 
 const setting = (path: string, name: string, value: string) =>
-  `<item oor:path="/org.openoffice.Office.${path}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`
+  `<item oor:path="/org.openoffice.${path}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`
 
-/** A document runs no macro, and fetches nothing that it links to, from this machine or another. */
+/** A document runs no macro, and fetches nothing that it links to, from this machine or another. Dates are Thai. */
 const profile = `<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
-${setting('Common/Security/Scripting', 'DisableMacrosExecution', 'true')}
-${setting('Common/Security/Scripting', 'DisableActiveContent', 'true')}
-${setting('Common/Security/Scripting', 'BlockUntrustedRefererLinks', 'true')}
-${setting('Writer/Content/Update', 'Link', '2')}
-${setting('Calc/Content/Update', 'Link', '1')}
+${setting('Office.Common/Security/Scripting', 'DisableMacrosExecution', 'true')}
+${setting('Office.Common/Security/Scripting', 'DisableActiveContent', 'true')}
+${setting('Office.Common/Security/Scripting', 'BlockUntrustedRefererLinks', 'true')}
+${setting('Office.Writer/Content/Update', 'Link', '2')}
+${setting('Office.Calc/Content/Update', 'Link', '1')}
+${setting('Setup/L10N', 'ooSetupSystemLocale', 'th-TH')}
 </oor:items>`
 
 const mostKilobytes = 1_500_000
 const isWindows = process.platform === 'win32'
 
+const emptyDocument = (kind: string) =>
+  `<?xml version="1.0"?><office:document xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"
+ office:mimetype="application/vnd.oasis.opendocument.${kind}"><office:body><office:${kind}/></office:body></office:document>`
+
+/** The parts of LibreOffice are installed one by one. Each is tried with a small file. */
+const samples = {
+  'Writer.fodt': emptyDocument('text'),
+  'Calc.fods': emptyDocument('spreadsheet'),
+  'Impress.fodp': emptyDocument('presentation'),
+  'Draw.webp': Buffer.from('UklGRiIAAABXRUJQVlA4IBYAAAAwAQCdASoBAAEADsD+JaQAA3AAAAAA', 'base64'),
+}
+
+/** Writer prints whatever nothing else reads as plain text, unless it is told the `filter`. */
+const readers: Record<string, {part: string; filter?: string}> = {
+  docx: {part: 'Writer', filter: 'MS Word 2007 XML'},
+  doc: {part: 'Writer', filter: 'MS Word 97'},
+  odt: {part: 'Writer', filter: 'writer8'},
+  xlsx: {part: 'Calc', filter: 'Calc MS Excel 2007 XML'},
+  xls: {part: 'Calc', filter: 'MS Excel 97'},
+  ods: {part: 'Calc', filter: 'calc8'},
+  pptx: {part: 'Impress'},
+  ppt: {part: 'Impress'},
+  webp: {part: 'Draw'},
+}
+/** The word Writer, in UTF-16. */
+const byWriter = '/Creator<FEFF005700720069007400650072>'
+
+/** `missing`: LibreOffice, or its part for this file. `failed`: it was cut off, or could not read the file. */
+export type NotConverted = 'missing' | 'failed' | 'unfaithful'
+
 let last: Promise<unknown> = Promise.resolve()
 
-/** One file at a time. Null if LibreOffice is not installed, cannot read the file, or needs too much time or memory. */
-export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | null> {
+/** One file at a time. */
+export function convertToPdf(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | NotConverted> {
   const mine = last.then(() => convert(command, bytes, extension))
   last = Promise.allSettled([mine]).then(() => {})
   return mine
 }
 
-async function convert(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | null> {
+async function convert(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | NotConverted> {
+  const reader = readers[extension]
+  const source = reader && (await printableSource(bytes, extension))
+  if (!reader || !source) return 'unfaithful'
+  const {part, filter} = reader
+  const printed = await print(command, {[`${part}.${extension}`]: source}, filter)
+  if (!printed) return 'failed'
+  const pdf = printed.get(part)
+  if (pdf) return pdf
+  trials.delete(command)
+  return (await missingOfficeParts(command)).includes(part) ? 'missing' : 'failed'
+}
+
+/** A trial takes seconds, and monitoring asks often, so a good result holds until a conversion fails. */
+const trials = new Map<string, Promise<string[]>>()
+const badTrialMs = 10 * 60_000
+
+/** The parts that do not work, such as Calc; all of them without LibreOffice. */
+export const missingOfficeParts = (command: string): Promise<string[]> =>
+  trials.getOrInsertComputed(command, async () => {
+    const expiry = setTimeout(() => trials.delete(command), badTrialMs).unref()
+    const printed = await print(command, samples)
+    const missing = partsFor(samples).filter((part) => !printed?.has(part))
+    if (missing.length === 0) clearTimeout(expiry)
+    return missing
+  })
+
+/** Each is named after the part that is to read it. */
+type Files = Record<string, string | Buffer>
+const partsFor = (files: Files) => Object.keys(files).map((name) => parse(name).name)
+
+/** The PDFs by the part that made them; null if LibreOffice was cut off. */
+async function print(command: string, files: Files, filter?: string): Promise<Map<string, Buffer> | null> {
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
   try {
     await mkdir(join(folder, 'profile', 'user'), {recursive: true})
     await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), profile)
-    await writeFile(join(folder, `file.${extension}`), bytes)
-    const ownProfile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
-    await run(command, [ownProfile, '--headless', '--norestore', '--convert-to', 'pdf', `file.${extension}`], folder)
-    return await readFile(join(folder, 'file.pdf')).catch(() => null)
+    await addStandInFonts(folder)
+    for (const [name, bytes] of Object.entries(files)) await writeFile(join(folder, name), bytes)
+    const options = [`-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`, '--headless', '--norestore']
+    if (filter) options.push(`--infilter=${filter}`)
+    if (await run(command, [...options, '--convert-to', 'pdf', ...Object.keys(files)], folder)) return null
+    const printed = new Map<string, Buffer>()
+    for (const part of partsFor(files)) {
+      const pdf = await readFile(join(folder, `${part}.pdf`)).catch(() => null)
+      if (pdf?.includes('%%EOF', -32) && (part === 'Writer' || !pdf.includes(byWriter))) printed.set(part, pdf)
+    }
+    return printed
   } finally {
     await rm(folder, {recursive: true, force: true, maxRetries: 3})
   }
 }
 
-function run(command: string, options: string[], folder: string): Promise<void> {
+/** @returns whether it was cut off, by the limit of time or from outside */
+function run(command: string, options: string[], folder: string): Promise<boolean> {
   // the program's own environment holds passwords
   const env = {PATH: process.env.PATH, SystemRoot: process.env.SystemRoot, HOME: folder, TMPDIR: folder, TEMP: folder}
   const how = {cwd: folder, env, stdio: 'ignore', detached: !isWindows} as const
   const child = isWindows
     ? spawn(command, options, how)
     : spawn('/bin/sh', ['-c', `ulimit -d ${mostKilobytes}; exec "$0" "$@"`, command, ...options], how)
+  let isLate = false
   const timer = setTimeout(() => {
+    isLate = true
     // the command starts LibreOffice as a child, so their whole group is ended
     try {
       if (isWindows)
@@ -62,7 +137,7 @@ function run(command: string, options: string[], folder: string): Promise<void> 
       // it has just ended by itself
     }
   }, pdfLimits.secondsEach * 1000)
-  const {promise, resolve} = Promise.withResolvers<void>()
-  child.on('error', () => resolve()).on('exit', () => resolve())
+  const {promise, resolve} = Promise.withResolvers<boolean>()
+  child.on('error', () => resolve(false)).on('exit', (code) => resolve(isLate || code === null || code > 128))
   return promise.finally(() => clearTimeout(timer))
 }

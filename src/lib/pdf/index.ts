@@ -5,7 +5,7 @@ import type {Foreign} from './examine.ts'
 import type {Task} from './pdf.worker.ts'
 
 export type {Block, Book, BoundBook, Examined, Section, Stamps} from './book.ts'
-export {convertToPdf} from './convert.ts'
+export {convertToPdf, missingOfficeParts, type NotConverted} from './convert.ts'
 export type {Foreign}
 
 const worker = new URL('./pdf.worker.ts', import.meta.url)

@@ -129,6 +129,7 @@ export const committee: Module = {
     [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
     [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
   },
+  healthChecks: {libreoffice: lazy(async () => (await import('./agenda/enclosure-check.ts')).libreOfficeCheck)},
   jobs: {
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
     [readEnclosuresJob]: lazy(async () => (await import('./agenda/enclosure.ts')).readNewEnclosures),

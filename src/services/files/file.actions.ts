@@ -33,7 +33,7 @@ export type NewFile = {
   subject: string
   subjectId: string
   unitId?: string | null
-  /** The kinds accepted here; all of them by default. */
+  /** The kinds accepted here; by default all but old Office files. */
   kinds?: readonly FileKind[]
   /** Set when the caller has already found the kind from the content, and checks the size himself. */
   mediaType?: string

@@ -125,7 +125,7 @@ export async function renditionsOf(db: Reader, files: readonly {id: string}[]): 
   const ids = files.map(({id}) => id)
   const rows = await db
     .selectFrom('fileRendition')
-    .select(['fileId', 'outcome', 'pages', 'chunks'])
+    .select(['fileId', 'outcome', 'pages', 'chunks', 'retryAt', 'failures'])
     .where('fileId', 'in', ids)
     .execute()
   return new Map(rows.map((row) => [row.fileId, row]))
@@ -135,6 +135,11 @@ export const lockedFile = (db: Writer, id: string) =>
   lockRow(db, db.selectFrom('file').selectAll().where('id', '=', id)).executeTakeFirst()
 
 export const addRendition = (db: Writer, row: RenditionTable) => db.insertInto('fileRendition').values(row).execute()
+
+export async function deleteRendition(db: Writer, {id, chunks}: FileTable): Promise<void> {
+  await db.deleteFrom('fileChunk').where('fileId', '=', id).where('position', '>=', chunks).execute()
+  await db.deleteFrom('fileRendition').where('fileId', '=', id).execute()
+}
 
 export const forgetText = (db: Writer, fileId: string) =>
   db.updateTable('fileRendition').set({text: null, searchText: null}).where('fileId', '=', fileId).execute()

@@ -29,7 +29,7 @@ export {
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
 export {completeFile, growFile} from './grow-file.ts'
-export {isConverted, pagesOf, renderFiles, searchKey} from './rendition.ts'
+export {isConverted, pagesOf, renderAgain, renderFiles, searchKey} from './rendition.ts'
 export {currentFiles, earlierVersions, replaceFile} from './replace-file.ts'
 export {sealFiles} from './seal-files.ts'
 export {sendFile} from './send-file.ts'

@@ -1,11 +1,19 @@
 // Reads a stored file once for its pages and its text. The result is stored, so that its pages count the same on every server.
 import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {conflict, notFound, sealBytes} from '#lib'
-import type {Examined, Foreign} from '#lib/pdf'
+import {addMs, conflict, notFound, sealBytes} from '#lib'
+import type {Examined, Foreign, NotConverted} from '#lib/pdf'
 import {searchText} from '#thai'
-import {chunkSize, fileName, opened, placeOf, unlessUnreadable, wholeFile} from './file.actions.ts'
-import {addChunk, addRendition, chunkOf, lockedFile, type Rendition, renditionsOf} from './file.store.ts'
+import {chunkSize, fileEventPayload, fileName, opened, placeOf, unlessUnreadable, wholeFile} from './file.actions.ts'
+import {
+  addChunk,
+  addRendition,
+  chunkOf,
+  deleteRendition,
+  lockedFile,
+  type Rendition,
+  renditionsOf,
+} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
 const directKinds: Record<string, Foreign['kind']> = {
@@ -16,19 +24,21 @@ const directKinds: Record<string, Foreign['kind']> = {
 
 /** Whether only LibreOffice can make pages of it, which takes seconds. */
 export const isConverted = ({mediaType}: Pick<FileTable, 'mediaType'>): boolean =>
-  /officedocument|opendocument|image\/webp/.test(mediaType)
+  /officedocument|opendocument|msword|ms-excel|ms-powerpoint|image\/webp/.test(mediaType)
 
 /** Word's PDFs confuse sara am and sara aa, so the search in files does not tell them apart. */
 export const searchKey = (text: string): string => searchText(text).replaceAll('\u0e33', '\u0e32')
 
 type Rendering = {
-  /** Runs in the transaction that stores the file's rendition. */
-  stored?(tx: Tx, file: FileTable): Promise<void>
+  /** Runs in the transaction that stores the file's rendition. `isChanged`: its pages are not those it had before. */
+  stored?(tx: Tx, file: FileTable, isChanged: boolean): Promise<void>
   progress?(done: number): void
 }
 
 const underWay = new Map<string, Promise<void>>()
 const bytesAtOnce = 32 * 1024 * 1024
+const maxFailures = 3
+const retryAfterMs = {failed: 2 * 60_000, missing: 30 * 60_000}
 
 /** The renditions of all these files; those that are missing are made first. */
 export async function renderFiles(deps: Deps, caller: Caller, files: readonly FileTable[], how: Rendering = {}) {
@@ -49,6 +59,10 @@ export async function renderFiles(deps: Deps, caller: Caller, files: readonly Fi
   return renditionsOf(deps.db, files)
 }
 
+/** Replaces a rendition whose `retryAt` has come. Meanwhile readers get the old one. */
+export const renderAgain = (deps: Deps, caller: Caller, file: FileTable, how: Rendering) =>
+  renderBatch(deps, caller, [file], how, deps.clock.now())
+
 /** Starting a thread takes longer than reading a usual PDF, so several share one. */
 function batchesOf(files: readonly FileTable[]): FileTable[][] {
   const batches: FileTable[][] = []
@@ -60,63 +74,89 @@ function batchesOf(files: readonly FileTable[]): FileTable[][] {
   return [...batches, ...files.filter(isConverted).map((file) => [file])]
 }
 
-async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stored}: Rendering): Promise<void> {
+async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stored}: Rendering, dueBy?: string) {
+  const isDue = (old?: Rendition) => !old || (dueBy && old.retryAt && old.retryAt <= dueBy)
   const known = await renditionsOf(deps.db, batch)
-  const files = batch.filter(({id}) => !known.has(id))
-  const foreign = new Map<FileTable, Foreign>()
-  for (const file of files) {
-    const each = await foreignOf(deps, file)
-    if (each) foreign.set(file, each)
-  }
-  const results = await (await import('#lib/pdf')).examine([...foreign.values()])
-  const examined = new Map([...foreign.keys()].map((file, at) => [file, results[at]]))
-  for (const file of files)
+  const sources = new Map<FileTable, Source>()
+  for (const file of batch) if (isDue(known.get(file.id))) sources.set(file, await sourceOf(deps, file))
+  const foreign = [...sources.values()].filter((source) => typeof source !== 'string')
+  const results = await (await import('#lib/pdf')).examine(foreign)
+  for (const [{id}, source] of sources)
     await transact(deps, caller, async (tx) => {
       // it may have been deleted, encrypted or read elsewhere meanwhile
-      const now = await lockedFile(tx.db, file.id)
-      if (!now || (await renditionsOf(tx.db, [file])).size > 0) return
-      await store(tx, deps, now, foreign.get(file), examined.get(file))
-      await stored?.(tx, now)
+      const file = await lockedFile(tx.db, id)
+      const old = (await renditionsOf(tx.db, [{id}])).get(id)
+      if (!file || !isDue(old)) return
+      const reading =
+        typeof source === 'string'
+          ? unread(deps, source, old)
+          : readingOf(file, source, results[foreign.indexOf(source)])
+      if (old) await deleteRendition(tx.db, file)
+      await store(tx, deps, file, reading)
+      const isChanged = old !== undefined && (old.pages !== (reading.pages ?? 0) || reading.outcome === 'converted')
+      const {subject, subjectId, unitId} = file
+      if (isChanged)
+        tx.record({type: 'files.file.read-again', subject, subjectId, unitId, after: fileEventPayload(file)})
+      await stored?.(tx, file, isChanged)
     })
 }
 
-/** The file as a PDF or picture; null if it cannot be had as one. */
-async function foreignOf(deps: Deps, file: FileTable): Promise<Foreign | null> {
+/** A file as a PDF or picture, or why it cannot be had as one. */
+type Source = Foreign | NotConverted | 'other'
+
+async function sourceOf(deps: Deps, file: FileTable): Promise<Source> {
   const kind = directKinds[file.mediaType]
-  const {libreOffice} = deps.config
-  if (!kind && !(libreOffice && isConverted(file))) return null
-  const bytes = await wholeFile(deps, file.id).catch(unlessUnreadable)
-  if (kind) return {kind, bytes: bytes ?? new Uint8Array()}
-  if (!bytes || !libreOffice) return null
+  const content = async () => (await wholeFile(deps, file.id).catch(unlessUnreadable)) ?? new Uint8Array()
+  if (kind) return {kind, bytes: await content()}
+  if (!isConverted(file)) return 'other'
+  if (!deps.config.libreOffice) return 'missing'
   const extension = extname(fileName(deps, file)).slice(1).toLowerCase()
-  const pdf = await (await import('#lib/pdf')).convertToPdf(libreOffice, bytes, extension)
-  return pdf && {kind: 'pdf', bytes: new Uint8Array(pdf)}
+  const pdf = await (await import('#lib/pdf')).convertToPdf(deps.config.libreOffice, await content(), extension)
+  return typeof pdf === 'string' ? pdf : {kind: 'pdf', bytes: new Uint8Array(pdf)}
 }
 
-async function store({db}: Tx, {keys}: Deps, file: FileTable, foreign?: Foreign, examined?: Examined): Promise<void> {
-  const read = examined?.outcome === 'pages' ? examined : null
-  const converted = read && isConverted(file) ? foreign?.bytes : undefined
+type Reading = Pick<Rendition, 'outcome' | 'retryAt' | 'failures'> & {
+  pages?: number
+  text?: string
+  converted?: Uint8Array
+}
+
+function unread({config, clock}: Deps, reason: NotConverted | 'other', old?: Rendition): Reading {
+  if (reason === 'other' || reason === 'unfaithful') return {outcome: reason}
+  const failures = (old?.failures ?? 0) + (reason === 'failed' ? 1 : 0)
+  if (failures >= maxFailures) return {outcome: 'unfaithful', failures}
+  // while LibreOffice is switched off, nobody is promised pages
+  const outcome = config.libreOffice ? 'waiting' : 'other'
+  return {outcome, failures, retryAt: addMs(clock.now(), retryAfterMs[reason])}
+}
+
+/** What LibreOffice prints for a number that its column is too narrow for, or a formula or format that it does not know. */
+const lostCell = /###|#NAME\?|Err:5\d\d|\bbbbb\b|ดดด ปป/
+
+function readingOf(file: FileTable, {kind, bytes}: Foreign, examined: Examined = {outcome: 'broken'}): Reading {
+  if (examined.outcome !== 'pages') return {outcome: isConverted(file) ? 'unfaithful' : examined.outcome}
+  const {pages, text} = examined
+  if (!isConverted(file)) return {outcome: kind, pages, text}
+  if (/spreadsheet|ms-excel/.test(file.mediaType) && lostCell.test(text)) return {outcome: 'unfaithful'}
+  return {outcome: 'converted', pages, text, converted: bytes}
+}
+
+async function store({db}: Tx, {keys}: Deps, file: FileTable, {converted, ...reading}: Reading): Promise<void> {
   const chunks = Math.ceil((converted?.length ?? 0) / chunkSize)
   for (let at = 0; converted && at < chunks; at += 1) {
     const position = file.chunks + at
     const piece = converted.subarray(at * chunkSize, (at + 1) * chunkSize)
     await addChunk(db, {fileId: file.id, position, bytes: sealBytes(keys.file, placeOf(file.id, position), piece)})
   }
-  const text = file.sealed ? null : (read?.text ?? '')
+  const text = file.sealed ? null : (reading.text ?? '')
   await addRendition(db, {
+    ...reading,
     fileId: file.id,
-    outcome: outcomeOf(file, examined),
-    pages: read?.pages ?? 0,
+    pages: reading.pages ?? 0,
     chunks,
     text,
     searchText: text === null ? null : `${searchKey(file.name)} ${searchKey(text)}`.trim(),
   })
-}
-
-function outcomeOf(file: FileTable, examined?: Examined): Rendition['outcome'] {
-  const kind = directKinds[file.mediaType]
-  if (examined?.outcome === 'pages') return kind ?? 'converted'
-  return kind && examined ? examined.outcome : 'other'
 }
 
 /** @throws Refusal not-found: the file was not converted; conflict: its key is lost */

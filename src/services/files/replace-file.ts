@@ -21,7 +21,7 @@ export function currentFiles(files: readonly FileTable[]): FileTable[] {
 export async function replaceFile(
   tx: Tx,
   old: FileTable,
-  file: Pick<NewFile, 'name' | 'bytes' | 'sealWith' | 'field'>,
+  file: Pick<NewFile, 'name' | 'bytes' | 'sealWith' | 'field' | 'kinds'>,
 ): Promise<string> {
   const {subject, subjectId, unitId} = old
   tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: fileEventPayload(old)})

@@ -43,4 +43,8 @@ export type RenditionTable = {
   chunks: number
   text: string | null
   searchText: string | null
+  /** From when on the file is to be read again. */
+  retryAt?: string | null
+  /** How often LibreOffice has failed at it. */
+  failures?: number | null
 }

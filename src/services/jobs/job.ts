@@ -69,6 +69,7 @@ export const nightly = [
   'personnel.apply-orders',
   'personnel.hand-over',
   'committee.follow-seats',
+  'committee.read-enclosures',
   'performance.follow-officials',
   'salary.recheck',
   'development.follow-superiors',

@@ -22,6 +22,8 @@ export type FormPlace = {
   hidden?: {name: string; value: string}[]
   /** The action cannot be undone. */
   grave?: true
+  /** What to know before filling it in. */
+  callout?: {tone: string; title: string; text: string; items: {text: string; href: string}[]} | null
 }
 
 /** The view model of the form. Values in `given` take precedence over `values`, which are those of the record. */
@@ -45,6 +47,7 @@ export function formPage(
     back,
     hidden,
     grave: grave ?? false,
+    ...(place.callout && {callout: place.callout}),
     refused: formState.refused && {
       tone: 'attention',
       title: t(formState.refused.key, formState.refused.values),

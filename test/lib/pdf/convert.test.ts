@@ -48,10 +48,10 @@ inLibreOffice(test)('a document is converted without what it links to', async (t
   const picture = `<draw:frame><draw:image xlink:type="simple" xlink:href="${url}/picture.png"/></draw:frame>`
   const section = `<text:section text:name="a"><text:section-source xlink:type="simple" xlink:href="${url}/part.txt"/><text:p/></text:section>`
   const pdf = await convertToPdf('soffice', await textFile(`<text:p>Own words${picture}</text:p>${section}`), 'odt')
-  t.regex((await pagesIn(pdf ?? new Uint8Array())).join(), /Own words/)
+  t.regex((await pagesIn(pdf as Buffer)).join(), /Own words/)
   t.deepEqual(requests, [])
 })
 
 test('without LibreOffice nothing is converted', async (t) => {
-  t.is(await convertToPdf('no-such-libreoffice', samples.xlsx, 'xlsx'), null)
+  t.is(await convertToPdf('no-such-libreoffice', samples.xlsx, 'xlsx'), 'missing')
 })

@@ -1,5 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
+import {allFileKinds} from '#lib/file-kinds'
 import {earlierVersions, fileById, filesOfRecord, removeFile, replaceFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
 import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.ts'
@@ -27,7 +28,7 @@ export async function addAttachments(
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, bytes} of uploads)
-      ids.push(await storeFile(tx, {name, bytes, ...owner, field: 'files', ...sealing}))
+      ids.push(await storeFile(tx, {name, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
@@ -49,7 +50,7 @@ export async function replaceAttachment(
   // the later item has copies of its own, which would stay uncorrected
   if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
-  const fileId = await replaceFile(tx, old, {name, bytes, field: 'file', ...sealing})
+  const fileId = await replaceFile(tx, old, {name, bytes, field: 'file', kinds: allFileKinds, ...sealing})
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperReplaced', titleBefore: row.title, titleAfter: row.title})
   return fileId

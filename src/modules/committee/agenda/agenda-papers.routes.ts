@@ -1,7 +1,8 @@
+import {setTimeout as pause} from 'node:timers/promises'
 import {z} from 'zod'
 import {type Caller, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, type Message, notFound} from '#lib'
-import {fileName, filesOfRecord, isConverted} from '#services/files'
+import {fileName, filesOfRecord, renditionsOf} from '#services/files'
 import {type Ctx, done, field, formGroup, type Routes} from '#web'
 import {isOver, meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import {meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
@@ -14,6 +15,7 @@ import {editableItemOf, itemForms, itemRoute, titleAsLead} from './item-reading.
 
 /** The message travels in a cookie. The item's page names each of these files too. */
 const longestNames = 300
+const patienceMs = 10_000
 
 export function paperRoutes(router: Routes, deps: Deps): void {
   const form = itemForms(router, deps, 'agenda')
@@ -68,18 +70,21 @@ export function paperRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Reads the new PDFs and pictures at once, and names those that cannot go into the pack. Office files are left to a job. */
+/** Reads the new files, and names those that the secretary must look at. What takes longer is finished meanwhile. */
 async function notJoined(deps: Deps, caller: Caller, item: AgendaItemTable, ids: string[]): Promise<Message | null> {
   const all = await filesOfRecord(deps.db, itemSubject, item.id)
-  const files = all.filter((file) => ids.includes(file.id) && !isConverted(file))
-  const renditions = await readEnclosures(deps, caller, files)
+  const files = all.filter((file) => ids.includes(file.id))
+  await Promise.race([readEnclosures(deps, caller, files), pause(patienceMs, null, {ref: false})])
+  const renditions = await renditionsOf(deps.db, files)
   const namesOf = (outcome: string) =>
     files
-      .filter(({id}) => renditions.get(id)?.outcome === outcome)
+      .filter(({id}) => (renditions.get(id)?.outcome ?? 'waiting') === outcome)
       .map((file) => `“${fileName(deps, file)}”`)
       .join(', ')
       .slice(0, longestNames)
   const values = {encrypted: namesOf('encrypted'), broken: namesOf('broken')}
   const which = values.encrypted ? (values.broken ? 'both' : 'encrypted') : values.broken ? 'broken' : null
-  return which && {key: `pack.notJoined.${which}`, values}
+  if (which) return {key: `pack.notJoined.${which}`, values}
+  const outcome = ['unfaithful', 'waiting', 'converted'].find(namesOf)
+  return outcome ? {key: `pack.uploaded.${outcome}`, values: {names: namesOf(outcome)}} : null
 }

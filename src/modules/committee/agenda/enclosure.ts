@@ -1,11 +1,12 @@
 // An item's enclosures: their numbers, and the pages and text that are read from them.
 import type {Caller, Deps, Reader, Recorded, Tx} from '#core'
-import {currentFiles, type FileTable, filesOfRecord, renderFiles} from '#services/files'
+import {currentFiles, type FileTable, filesOfRecord, renderAgain, renderFiles} from '#services/files'
 import {type JobRunner, planJob} from '#services/jobs'
+import {recordAgendaChange} from './agenda-item.actions.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject, readEnclosuresJob} from './agenda-item.ts'
 import {enclosureSource} from './agenda-search.store.ts'
-import {itemById, unreadEnclosures} from './papers.store.ts'
+import {itemById, nextToReadAgain, unreadEnclosures} from './papers.store.ts'
 
 /** Twelve files named เอกสาร.pdf can then be told apart, and sort as the agenda does. */
 export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
@@ -22,11 +23,20 @@ export const readEnclosures = (
   caller: Caller,
   files: readonly FileTable[],
   progress = (_done: number) => {},
-) =>
-  renderFiles(deps, caller, files, {
-    progress,
-    stored: async (tx, {id}) => enclosureSource.index?.follow(tx, [{subject: 'File', subjectId: id}]),
-  })
+) => renderFiles(deps, caller, files, {progress, stored})
+
+async function stored(tx: Tx, file: FileTable, isChanged: boolean): Promise<void> {
+  await enclosureSource.index?.follow(tx, [{subject: 'File', subjectId: file.id}])
+  if (!isChanged) return
+  const item = await itemById(tx.db, file.subjectId)
+  if (item.toldOn !== null)
+    await recordAgendaChange(tx, item, {kind: 'paperPages', titleBefore: item.title, titleAfter: item.title})
+}
+
+/** The only place where an enclosure's rendition is replaced. */
+async function readAgain(deps: Deps, caller: Caller, file: FileTable): Promise<void> {
+  await renderAgain(deps, caller, file, {stored})
+}
 
 /** A listener, so that enclosures are read by whichever way they came to an item. */
 export async function planReading({db}: Tx, events: readonly Recorded[]): Promise<void> {
@@ -36,11 +46,19 @@ export async function planReading({db}: Tx, events: readonly Recorded[]): Promis
     await planJob(db, {kind: readEnclosuresJob, slot: readEnclosuresJob})
 }
 
+/** Reads new enclosures first, then those that are due again, and plans its own next run. */
 export const readNewEnclosures: JobRunner = async (deps, {caller, signal}) => {
+  const begunAt = deps.clock.now()
   while (!signal.aborted) {
     const files = await unreadEnclosures(deps.db, null)
-    if (files.length === 0) return {}
-    await readEnclosures(deps, caller, files)
+    const next = await nextToReadAgain(deps.db)
+    if (files.length > 0) await readEnclosures(deps, caller, files)
+    else if (next?.retryAt && next.retryAt <= begunAt) await readAgain(deps, caller, next)
+    else {
+      if (next?.retryAt && deps.config.libreOffice)
+        await planJob(deps.db, {kind: readEnclosuresJob, slot: readEnclosuresJob, runAt: next.retryAt})
+      return {}
+    }
   }
   return null
 }

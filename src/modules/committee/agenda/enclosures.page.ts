@@ -23,6 +23,7 @@ export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: st
       pdf,
       picture,
       notShown: pdf || picture ? null : t(`pack.notShown.${outcome}`),
+      converted: pdf && outcome === 'converted' ? t('pack.converted') : null,
       earlier: earlierVersions(all, file).map((each) => shownFile(deps, each, t)),
     }
   })

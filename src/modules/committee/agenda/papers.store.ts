@@ -78,3 +78,22 @@ export const unreadEnclosures = (db: Reader, itemIds: readonly string[] | null) 
     .orderBy('file.id', 'desc')
     .limit(10)
     .execute()
+
+/** The pack of a meeting that is over stays as its members had it. */
+const toReadAgain = (db: Reader) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+    .innerJoin('file', (on) => on.onRef('file.subjectId', '=', 'agendaItem.id').on('file.subject', '=', itemSubject))
+    .innerJoin('fileRendition', 'fileRendition.fileId', 'file.id')
+    .where('meeting.state', 'in', ['draft', 'called', 'open'])
+    .where('agendaItem.state', '<>', 'withdrawn')
+    .where('file.replacedBy', 'is', null)
+    .where('fileRendition.retryAt', 'is not', null)
+    .limit(1)
+
+export const nextToReadAgain = (db: Reader) =>
+  toReadAgain(db).selectAll('file').select('fileRendition.retryAt').orderBy('fileRendition.retryAt').executeTakeFirst()
+
+export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
+  (await toReadAgain(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0

@@ -47,7 +47,7 @@ export type AgendaChangeTable = Recorded & {
   id: string
   meetingId: string
   itemId: string
-  kind: 'added' | 'changed' | 'reworded' | 'withdrawn' | 'papers' | 'paperWithdrawn' | 'paperReplaced'
+  kind: 'added' | 'changed' | 'reworded' | 'withdrawn' | 'papers' | 'paperWithdrawn' | 'paperReplaced' | 'paperPages'
   titleBefore: string | null
   titleAfter: string | null
 }

@@ -7,6 +7,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, correctionForm, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {changesNotice} from '../agenda/agenda-change.page.ts'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
+import {enclosuresNotice} from '../agenda/enclosure-check.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
@@ -108,6 +109,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     values: () => ({sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: lawOf(row).noticeDays, last: lastNoticeDay(row.heldOn, lawOf(row))}),
+    page: async ({id}, t, {state}) => ({callout: await enclosuresNotice(deps, state.caller.ability, id, t)}),
     run: (tx, {id}, input, {version}) => sendNotice(tx, deps, id, {...input, version}),
     flash: 'meeting.said.called',
   })

@@ -108,10 +108,13 @@ function contentsOf({items}: Pack): Block[] {
   ]
 }
 
-const enclosureEntry = ({number, name, file, way}: PackEnclosure): Block =>
+const whyNoPages = ({outcome}: Rendition) =>
+  outcome === 'unfaithful' || outcome === 'waiting' ? `${t(`why.${outcome}`)} ` : ''
+
+const enclosureEntry = ({number, name, file, way, rendition}: PackEnclosure): Block =>
   way === 'joined'
     ? {style: 'subentry', text: `${number} ${name}`, pageOf: file.id}
-    : {style: 'subentry', text: `${number} ${name} (${t(`way.${way}`)})`}
+    : {style: 'subentry', text: `${number} ${name} (${whyNoPages(rendition)}${t(`way.${way}`)})`}
 
 const marksOf = (each: PackItem) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}

@@ -1,0 +1,34 @@
+// Word, Excel and PowerPoint files from before 2007 share one container, and differ in the names of its streams.
+
+const streams = {ppt: 'PowerPoint Document', doc: 'WordDocument', xls: 'Workbook'}
+export const oldOfficeKinds = ['ppt', 'doc', 'xls'] as const
+
+/** PowerPoint's `CurrentUserAtom` of an encrypted file, and Excel's `BOF` of a sheet of macros. */
+const refusedRecords = ['14000000dfc4d1f3', '0908100000064000']
+
+/** Word says so in its first record, Excel by `FilePass` as its second. Streams begin at multiples of 64 bytes. */
+function hasPassword(file: Buffer): boolean {
+  for (let at = 512; at + 64 <= file.length; at += 64) {
+    const start = file.readUInt32BE(at)
+    if (start === 0xeca5c100 && file.readUInt8(at + 11) & 1) return true
+    if (start === 0x09081000 && file.readUInt16LE(at + 20) === 0x2f) return true
+  }
+  return false
+}
+
+/** PowerPoint packs its macros, and notes them in a `VBAInfoAtom`. */
+function hasSlideMacros(file: Buffer): boolean {
+  const at = file.indexOf('020000040c000000', 0, 'hex')
+  return at >= 0 && file[at + 12] === 1
+}
+
+/** Null for another kind of file, and for one with macros or a password, which newer formats may not have either. */
+export function oldOfficeKind(bytes: Uint8Array, extension: string): keyof typeof streams | null {
+  const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  const has = (stream: string) => file.includes(Buffer.from(`${stream}\0`, 'utf16le'))
+  if (has('_VBA_PROJECT') || hasSlideMacros(file) || hasPassword(file)) return null
+  if (refusedRecords.some((record) => file.includes(record, 0, 'hex'))) return null
+  // one may be embedded in another
+  const found = oldOfficeKinds.filter((kind) => has(streams[kind]))
+  return found.find((kind) => kind === extension) ?? found[0] ?? null
+}

@@ -1,0 +1,88 @@
+// Thai office fonts are a third smaller than others of the same size, so any usual substitute moves lines and pages.
+// Sarabun is TH Sarabun drawn larger: scaled back, it stands in for those that the server lacks.
+import {mkdir, readFile, writeFile} from 'node:fs/promises'
+import {join} from 'node:path'
+import type {Font} from 'fontkit'
+
+/**
+ * `name` is written over Sarabun's, so it has seven letters. `replaces`: parts of font names. `descent` is in thousandths
+ * of the type size, as all measures here.
+ */
+type StandIn = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
+
+/** These have about the size of TH Sarabun New, but other letters. */
+const similar = ['Angsana', 'Cordia', 'Browallia', 'UPC', 'TH Niramit', 'TH K2D', 'TH Chakra', 'TH Charm', 'TH Krub']
+
+/** The first that fits is taken. */
+const standIns: StandIn[] = [
+  {name: 'MukdaTh', replaces: ['IT๙', 'TH SarabunIT'], descent: 250, hasThaiDigits: true},
+  {name: 'MukdaNw', replaces: ['TH Sarabun New', ...similar], descent: 450},
+  {name: 'MukdaPs', replaces: ['TH Sarabun'], descent: 250},
+]
+const styles = ['400Regular', '400Regular_Italic', '700Bold', '700Bold_Italic']
+const ascent = 850
+const lineGap = 30
+const unitsPerEm = 1527
+const units = (thousandths: number) => Math.round((thousandths * unitsPerEm) / 1000)
+
+/** The frequent characters whose width in TH Sarabun is not Sarabun's. Bold ones are a twentieth wider. */
+const widths = {' \u00a0-': 216, '.,': 162, _: 352, '0123456789': 362, bdpqo: 401, hnu: 390, e: 374, c: 331, m: 601}
+
+/** A `cmap` table of format 12, in which 0 to 9 are drawn as ๐ to ๙. */
+function thaiDigitMap(font: Font): Buffer {
+  const groups = font.characterSet.map((code) => {
+    const drawn = code >= 0x30 && code <= 0x39 ? code - 0x30 + 0xe50 : code
+    return [code, code, font.glyphForCodePoint(drawn).id]
+  })
+  const header = [1, 0x3_000a, 12, 0xc_0000, 16 + 12 * groups.length, 0, groups.length]
+  return Buffer.from(Uint32Array.from([...header, ...groups.flat()]).buffer).swap32()
+}
+
+const utf16 = (text: string) => Buffer.from(text, 'utf16le').swap16().toString('latin1')
+
+/** The offsets are those of the OpenType specification. */
+function scaled(original: Buffer, font: Font, {name, descent, hasThaiDigits}: StandIn): Buffer {
+  const renamed = original.toString('latin1').replaceAll(utf16('Sarabun'), utf16(name))
+  // the copyright notice keeps its words
+  const file = Buffer.from(renamed.replace(utf16(`The ${name}`), utf16('The Sarabun')), 'latin1')
+  const set = (table: string, offset: number, ...values: number[]) => {
+    const start = file.readUInt32BE(file.indexOf(table) + 8) + offset
+    for (const [at, value] of values.entries()) file.writeInt16BE(value, start + 2 * at)
+  }
+  const line = [ascent, -descent, lineGap].map(units)
+  set('head', 18, unitsPerEm)
+  set('hhea', 4, ...line)
+  set('OS/2', 68, ...line, units(ascent), units(descent))
+  const weight = font.postscriptName?.includes('Bold') ? 1.05 : 1
+  for (const [characters, width] of Object.entries(widths))
+    for (const {id} of font.glyphsForString(characters)) set('hmtx', 4 * id, units(width * weight))
+  if (!hasThaiDigits) return file
+  const map = thaiDigitMap(font)
+  file.writeUInt32BE(file.length, file.indexOf('cmap') + 8)
+  file.writeUInt32BE(map.length, file.indexOf('cmap') + 12)
+  return Buffer.concat([file, map])
+}
+
+const rule = (part: string, name: string) =>
+  `<match><test name="family" compare="contains"><string>${part}</string></test>
+<edit name="family" mode="assign" binding="strong"><string>${name}</string></edit></match>`
+
+/** LibreOffice asks for a substitute only if it lacks a font, so the real one wins where it is installed. */
+const rules = standIns.flatMap(({name, replaces}) => replaces.map((part) => rule(part, name)))
+
+/** Fontconfig finds the stand-ins in this home folder. LibreOffice on Windows and macOS does not use it. */
+export async function addStandInFonts(home: string): Promise<void> {
+  const {create} = await import('fontkit')
+  const fonts = join(home, '.local', 'share', 'fonts')
+  const settings = join(home, '.config', 'fontconfig')
+  await mkdir(fonts, {recursive: true})
+  await mkdir(settings, {recursive: true})
+  await writeFile(join(settings, 'fonts.conf'), `<fontconfig>${rules.join('\n')}</fontconfig>`)
+  for (const style of styles) {
+    const file = await readFile(
+      new URL(import.meta.resolve(`@expo-google-fonts/sarabun/${style}/Sarabun_${style}.ttf`)),
+    )
+    const font = create(file) as Font
+    for (const each of standIns) await writeFile(join(fonts, `${each.name}-${style}.ttf`), scaled(file, font, each))
+  }
+}

@@ -1,0 +1,40 @@
+// Tells the secretary before she invites, and the administrator, what has become of enclosures.
+import type {Ability, Deps, Translate} from '#core'
+import {missingOfficeParts} from '#lib/pdf'
+import {currentFiles, fileName, filesOfRecords, isConverted, renditionsOf} from '#services/files'
+import type {HealthCheck} from '#services/health'
+import {itemPlaces, visibleItems} from './agenda-item.store.ts'
+import {enclosureNumber, itemNumbers, itemPath, itemSubject} from './agenda-item.ts'
+import {hasWaitingEnclosures} from './papers.store.ts'
+
+/** Links to the enclosures that were converted or have no pages in the pack; null if there are none. */
+export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: string, t: Translate) {
+  const numbers = itemNumbers(await itemPlaces(deps.db, meetingId))
+  const readable = (await visibleItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
+  const ids = readable.flatMap(({id}) => (numbers.has(id) ? id : []))
+  const files = currentFiles(await filesOfRecords(deps.db, itemSubject, ids))
+  const renditions = await renditionsOf(deps.db, files)
+  const items = [...numbers].flatMap(([id, number]) =>
+    files
+      .filter(({subjectId}) => subjectId === id)
+      .flatMap((file, at) => {
+        const outcome = renditions.get(file.id)?.outcome ?? (isConverted(file) ? 'waiting' : null)
+        if (outcome === null || outcome === 'pdf' || outcome === 'picture') return []
+        const text = `${enclosureNumber(number, at)} ${fileName(deps, file)} (${t(`pack.check.outcome.${outcome}`)})`
+        return {text, href: `${itemPath({id, meetingId})}#paper-${file.id}`}
+      }),
+  )
+  return items.length > 0 ? {tone: 'attention', title: t('pack.check.title'), text: t('pack.check.text'), items} : null
+}
+
+const packages =
+  'libreoffice-writer libreoffice-calc libreoffice-impress fonts-thai-tlwg fonts-liberation fonts-crosextra-carlito'
+
+/** An office may do without LibreOffice, so its lack is a fault only once a file waits for it. */
+export const libreOfficeCheck: HealthCheck = async ({db, config}) => {
+  if (!config.libreOffice) return {ok: true, message: {key: 'health.libreoffice.off'}}
+  const missing = await missingOfficeParts(config.libreOffice)
+  if (missing.length === 0) return {ok: true, message: {key: 'health.libreoffice.ok'}}
+  const values = {parts: missing.join(', '), packages, setting: 'LIBREOFFICE'}
+  return {ok: false, pending: !(await hasWaitingEnclosures(db)), message: {key: 'health.libreoffice.missing', values}}
+}

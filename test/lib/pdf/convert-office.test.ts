@@ -1,0 +1,109 @@
+import {CFB} from '@e965/xlsx'
+import test from 'ava'
+import {Paragraph, TextRun} from 'docx'
+import fc from 'fast-check'
+import {getDocumentProxy} from 'unpdf'
+import {allFileKinds, detectFileKind} from '#lib/file-kinds'
+import {convertToPdf, missingOfficeParts} from '#lib/pdf'
+import {readableFormat} from '#lib/pdf/convert-formats.ts'
+import {printableSource} from '#lib/pdf/convert-source.ts'
+import {tempFolder} from '../../support/folder.ts'
+import {dayAs, savedAs, slides, trackedWord, wordOf, workbookOf} from '../../support/formats/office.ts'
+import {pagesIn} from '../../support/formats/pdf.ts'
+import {inLibreOffice} from '../../support/formats/word.ts'
+
+async function converted(bytes: Buffer, extension: string) {
+  const known = await detectFileKind(`file.${extension}`, bytes, allFileKinds)
+  const pdf = known.ok ? await convertToPdf('soffice', bytes, extension) : known.problem.key
+  if (typeof pdf === 'string') throw new Error(`${extension}: ${pdf}`)
+  return new Uint8Array(pdf)
+}
+const printed = async (bytes: Buffer, extension: string) =>
+  (await pagesIn(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
+
+inLibreOffice(test)('a workbook shows Thai dates and its saved results, and no hidden sheet', async (t) => {
+  t.timeout(240_000)
+  const days = {
+    'm/d/yy': '3/1/2027',
+    '[$-th-TH,107]d mmmm yyyy;@': '3มกราคม2570',
+    '[$-th-TH,D07]d mmm yy': '๓ม.ค.๗๐',
+    '[$-,107]d/m/yyyy': '3/1/2570',
+    '[$-D07041E]d/m/yyyy': '๓/๑/๒๕๗๐',
+    'd mmmm "พ.ศ." bbbb': '3มกราคมพ.ศ.2570',
+    '[$-41E]d mmm bb;@': '3ม.ค.70',
+    'ว ดดดด ปปปป': '๓มกราคม๒๕๗๐',
+    '[$-en-US]d mmm yyyy': '3Jan2027',
+    '[Blue]#,##0 "bbl"': '46,390bbl',
+  }
+  const cells = [dayAs('[$-x-sysdate]dddd, mmmm dd, yyyy'), {...dayAs('d/m/yyyy'), f: 'TODAY()'}]
+  const pages = await printed(workbookOf([...cells, ...Object.keys(days).map(dayAs)]), 'xlsx')
+  const expected = ['วันอาทิตย์ที่3มกราคมพ.ศ.2570', '3/1/2027', ...Object.values(days)]
+  t.deepEqual(pages.join().split('\n').sort(), expected.sort())
+})
+
+inLibreOffice(test)('text in TH Sarabun keeps the width and the distance of its lines', async (t) => {
+  t.timeout(240_000)
+  const lineHeights = {'TH SarabunPSK': 18.1, 'TH SarabunIT๙': 18.1, 'TH Sarabun New': 21.3}
+  const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
+  const line = (font: string) => new TextRun({text, font, size: 32, break: 1})
+  const page = (font: string) => new Paragraph({children: [line(font), line(font)], pageBreakBefore: true})
+  const pdf = await getDocumentProxy(await converted(await wordOf(...Object.keys(lineHeights).map(page)), 'docx'))
+  for (const [at, height] of Object.values(lineHeights).entries()) {
+    const {items} = await (await pdf.getPage(at + 1)).getTextContent()
+    const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
+    const width = Math.max(...runs.map((run) => run.transform[4] + run.width)) - 72
+    const distance = runs[0]?.transform[5] - runs.at(-1)?.transform[5]
+    // the sum of these letters' widths in TH SarabunPSK
+    t.true(Math.abs(width - 191) < 2, `width ${width}`)
+    t.true(Math.abs(distance - height) < 0.2, `distance ${distance}`)
+  }
+})
+
+inLibreOffice(test)('slides, WebP and old Office files become their pages, and a damaged file none', async (t) => {
+  t.timeout(480_000)
+  const folder = tempFolder(t)
+  t.deepEqual(await missingOfficeParts('soffice'), [])
+  for (const kind of ['pptx', 'ppt'])
+    t.deepEqual(await printed(savedAs(folder, slides, 'fodp', kind), kind), ['First', 'Last'])
+  t.deepEqual(await printed(savedAs(folder, slides, 'fodp', 'webp'), 'webp'), [''])
+  t.deepEqual(await printed(savedAs(folder, await wordOf(new Paragraph('รายงาน')), 'docx', 'doc'), 'doc'), ['รายงาน'])
+  t.deepEqual(await printed(workbookOf([dayAs('[$-107041E]d/m/yyyy')], 40, 'xls'), 'xls'), ['3/1/2570'])
+  for (const kind of ['doc', 'webp']) t.is(await convertToPdf('soffice', Buffer.from('mere text'), kind), 'failed')
+})
+
+test('tracked changes and formats that cannot be mended are not printed', async (t) => {
+  t.is(await printableSource(await trackedWord(), 'docx'), null)
+  t.truthy(await printableSource(await wordOf(new Paragraph('ก')), 'docx'))
+  t.is(await printableSource(workbookOf([dayAs('[$-ja-JP]d mmm')]), 'xlsx'), null)
+  t.is(await printableSource(workbookOf([dayAs('d/m/bb')], 40, 'xls'), 'xls'), null)
+  t.truthy(await printableSource(workbookOf([dayAs('d/m/yy')], 40, 'xls'), 'xls'))
+})
+
+test('a mended format needs no mending, and keeps its quoted text', (t) => {
+  const piece = fc.constantFrom('[$-th-TH,107]', '[Black]', 'bb', 'ปป', 'd', '/', ';', '\\b', '"bb;ปป"', ' ')
+  const property = fc.property(fc.array(piece), (pieces) => {
+    const mended = readableFormat(pieces.join('')) ?? '?'
+    return readableFormat(mended) === mended && mended.includes('"bb;ปป"') === pieces.includes('"bb;ปป"')
+  })
+  t.notThrows(() => fc.assert(property, {seed: 1}))
+})
+
+test('an old Office file is accepted where it is asked for, without macros or a password', async (t) => {
+  function fileOf(streams: Record<string, string>): Buffer {
+    const container = CFB.utils.cfb_new()
+    for (const [name, hex] of Object.entries(streams)) CFB.utils.cfb_add(container, name, Buffer.from(hex, 'hex'))
+    return CFB.write(container, {type: 'buffer'})
+  }
+  const plain = {WordDocument: 'eca5c1000000000000000000'}
+  t.like(await detectFileKind('ก.docx', fileOf(plain), allFileKinds), {name: 'ก.doc'})
+  t.like(await detectFileKind('ก.doc', fileOf(plain)), {problem: {key: 'file.oldOffice'}})
+  const refused: Record<string, string>[] = [
+    {...plain, _VBA_PROJECT: '00'},
+    {WordDocument: 'eca5c1000000000000000001'},
+    {Workbook: `09081000${'00'.repeat(16)}2f00`},
+    {'PowerPoint Document': '020000040c0000000500000001000000'},
+    {EncryptedPackage: '00'},
+  ]
+  for (const streams of refused)
+    t.like(await detectFileKind('ก.doc', fileOf(streams), allFileKinds), {problem: {key: 'file.lockedOffice'}})
+})

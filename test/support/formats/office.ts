@@ -1,0 +1,54 @@
+// Makes office files as agencies send them.
+import {execFileSync} from 'node:child_process'
+import {readFileSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import {pathToFileURL} from 'node:url'
+import {type CellObject, utils, write} from '@e965/xlsx'
+import {DeletedTextRun, Document, Packer, Paragraph} from 'docx'
+
+export const wordOf = (...children: Paragraph[]) => Packer.toBuffer(new Document({sections: [{children}]}))
+
+const deletion = {text: '500', id: 1, author: 'ก', date: '2027-01-03T00:00:00Z'}
+export const trackedWord = () => wordOf(new Paragraph({children: [new DeletedTextRun(deletion)]}))
+
+/** 3 January 2027. */
+export const dayAs = (z: string): CellObject => ({t: 'n', v: 46390, z})
+
+/** One column, and a hidden sheet. */
+export function workbookOf(cells: CellObject[], width = 40, bookType: 'xlsx' | 'xls' = 'xlsx'): Buffer {
+  // the library would write the formats of earlier workbooks too
+  const book = {...utils.book_new(), SSF: {0: 'General', 14: 'm/d/yy'}}
+  utils.book_append_sheet(book, {...utils.aoa_to_sheet(cells.map((cell) => [cell])), '!cols': [{wch: width}]}, 'a')
+  utils.book_append_sheet(book, utils.aoa_to_sheet([['Hidden']]), 'b')
+  book.Workbook = {Sheets: [{Hidden: 0}, {Hidden: 1}]}
+  return write(book, {type: 'buffer', bookType})
+}
+
+const spaces = {
+  office: 'office',
+  text: 'text',
+  style: 'style',
+  draw: 'drawing',
+  presentation: 'presentation',
+  svg: 'svg-compatible',
+}
+const xmlns = Object.entries(spaces).map(
+  ([key, name]) => `xmlns:${key}="urn:oasis:names:tc:opendocument:xmlns:${name}:1.0"`,
+)
+const slide = (text: string) => `<draw:page draw:style-name="${text}"><draw:frame svg:width="9cm" svg:height="2cm">
+<draw:text-box><text:p>${text}</text:p></draw:text-box></draw:frame></draw:page>`
+
+/** Three slides in flat OpenDocument, of which the second is hidden. */
+export const slides = `<?xml version="1.0"?><office:document ${xmlns.join(' ')}
+ office:mimetype="application/vnd.oasis.opendocument.presentation"><office:automatic-styles>
+<style:style style:name="Hidden" style:family="drawing-page"><style:drawing-page-properties presentation:visibility="hidden"/>
+</style:style></office:automatic-styles><office:body><office:presentation>${['First', 'Hidden', 'Last'].map(slide).join('')}
+</office:presentation></office:body></office:document>`
+
+/** The file as LibreOffice saves it in another format. */
+export function savedAs(folder: string, file: string | Buffer, from: string, to: string): Buffer {
+  writeFileSync(join(folder, `file.${from}`), file)
+  const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
+  execFileSync('soffice', [profile, '--headless', '--convert-to', to, `file.${from}`], {cwd: folder, stdio: 'ignore'})
+  return readFileSync(join(folder, `file.${to}`))
+}
