@@ -47,7 +47,7 @@ export function formPage(
     back,
     hidden,
     grave: grave ?? false,
-    ...(place.callout && {callout: place.callout}),
+    callout: place.callout ?? null,
     refused: formState.refused && {
       tone: 'attention',
       title: t(formState.refused.key, formState.refused.values),
