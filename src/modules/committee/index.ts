@@ -135,10 +135,11 @@ export const committee: Module = {
     [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
     [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
   },
+  healthChecks: {libreoffice: lazy(async () => (await import('./agenda/enclosure-check.ts')).libreOfficeCheck)},
   jobs: {
-    [numberPackJob]: lazy(async () => (await import('./pack/number-pack.ts')).numberChangedPack),
+    [numberPackJob]: lazy(async () => (await import('./pack/pack.jobs.ts')).numberChangedPack),
     [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
-    [readEnclosuresJob]: lazy(async () => (await import('./agenda/enclosure.ts')).readNewEnclosures),
+    [readEnclosuresJob]: lazy(async () => (await import('./pack/pack.jobs.ts')).readNewEnclosures),
     'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradeAttachments),
     'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).archiveSentMinutes),
   },

@@ -1,5 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, invalidField, type Keys, notFound, orNotFound} from '#lib'
+import {allFileKinds} from '#lib/file-kinds'
 import {
   earlierVersions,
   fileById,
@@ -39,7 +40,7 @@ export async function addAttachments(
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, title = null, bytes} of uploads)
-      ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', ...sealing}))
+      ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
@@ -81,7 +82,14 @@ export async function replaceAttachment(
   // the later item has copies of its own, which would stay uncorrected
   if ((await laterItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
-  const fileId = await replaceFile(tx, old, {name, title: typedTitle(keys, old), bytes, field: 'file', ...sealing})
+  const fileId = await replaceFile(tx, old, {
+    name,
+    title: typedTitle(keys, old),
+    bytes,
+    field: 'file',
+    kinds: allFileKinds,
+    ...sealing,
+  })
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperReplaced', titleBefore: row.title, titleAfter: row.title})
   return fileId

@@ -54,7 +54,16 @@ export type AgendaChangeTable = Recorded & {
   id: string
   meetingId: string
   itemId: string
-  kind: 'added' | 'changed' | 'reworded' | 'withdrawn' | 'papers' | 'paperWithdrawn' | 'paperReplaced' | 'paperRetitled'
+  kind:
+    | 'added'
+    | 'changed'
+    | 'reworded'
+    | 'withdrawn'
+    | 'papers'
+    | 'paperWithdrawn'
+    | 'paperReplaced'
+    | 'paperRetitled'
+    | 'paperPages'
   titleBefore: string | null
   titleAfter: string | null
 }

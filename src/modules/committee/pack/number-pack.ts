@@ -4,7 +4,6 @@ import {isDeepStrictEqual} from 'node:util'
 import {type Deps, transact} from '#core'
 import {orNotFound} from '#lib'
 import {countPages} from '#lib/pdf'
-import type {JobRunner} from '#services/jobs'
 import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
 import {type Pack, type PackSection, sectionsOf, wholeOf} from './pack.paper.ts'
@@ -30,12 +29,6 @@ export async function numberPack(deps: Deps, order: PackOrder): Promise<Numbered
     return true
   })
   return isStored ? numbered : numberPack(deps, order)
-}
-
-export const numberChangedPack: JobRunner = async (deps, {caller, payload}) => {
-  const row = await meetingById(deps.db, String(payload.meetingId))
-  if (row) await numberPack(deps, {row, caller, member: null})
-  return {}
 }
 
 async function nextHistory(stored: Revision[], pack: Pack): Promise<Revision[]> {
@@ -67,7 +60,9 @@ async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
     const labels = reserved.get(id)?.slice(0, pages.get(id)) ?? []
     const blocks = 'blocks' in content ? content.blocks : []
     const text = blocks.map((block) => ({...block, pageOf: reserved.get(block.pageOf ?? '')?.[0]}))
-    const fingerprint = hashOf([id, labels, text, rendition?.chunks, footer, mark])
+    // converted again, it may look different on as many pages
+    const isOldConversion = rendition?.outcome === 'converted' && Boolean(rendition.retryAt)
+    const fingerprint = hashOf([id, labels, text, isOldConversion, footer, mark])
     return before.get(id)?.fingerprint === fingerprint ? [] : {sectionId: id, labels, fingerprint, edition}
   })
   const removed = [...before.values()]

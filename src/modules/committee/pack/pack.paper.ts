@@ -120,10 +120,13 @@ function contentsOf({items}: Pack): Block[] {
   ]
 }
 
-const enclosureEntry = ({id, number, name, way}: PackEnclosure): Block =>
+const whyNoPages = ({outcome}: Rendition) =>
+  outcome === 'unfaithful' || outcome === 'waiting' ? `${t(`why.${outcome}`)} ` : ''
+
+const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): Block =>
   way === 'joined'
     ? {style: 'subentry', text: `${number} ${name}`, pageOf: id}
-    : {style: 'subentry', text: `${number} ${name} (${t(`way.${way}`)})`}
+    : {style: 'subentry', text: `${number} ${name} (${whyNoPages(rendition)}${t(`way.${way}`)})`}
 
 const minutesTitle = ({document}: PackMinutes) => t('minutesOf', {nth: document.number})
 

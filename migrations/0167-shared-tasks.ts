@@ -12,7 +12,7 @@ export async function up(db: AnyDatabase) {
   if (!(await db.selectFrom('agenda_item').select('id').limit(1).executeTakeFirst())) return
   const slot = 'committee.upgrade-papers'
   const now = new Date().toISOString()
-  const job = {id: '01MAMB00000000000000001680', kind: slot, slot, state: 'waiting', payload: '{}'}
+  const job = {id: '01MAMB00000000000000001670', kind: slot, slot, state: 'waiting', payload: '{}'}
   await db.deleteFrom('job').where('slot', '=', slot).execute()
   await db
     .insertInto('job')
