@@ -73,7 +73,8 @@ test('the copy of a secret answer is encrypted and kept from the recused, and a 
 
 test('the upgrade encloses the answers that came before it', async (t) => {
   const {deps, files, names} = await answered(t)
-  await deleteFiles(deps.db, [(await files())[0]?.id ?? ''])
+  const [copy] = await files()
+  await deps.db.transaction().execute((db) => deleteFiles(db, [copy?.id ?? '']))
   await deps.db.deleteFrom('answerCopy').execute()
   await planJob(deps.db, {kind: 'committee.upgrade-papers'})
   await runJobs(deps)

@@ -54,7 +54,7 @@ test('an item for which somebody must leave has to be started, and his phone doe
 
 test('attendance is taken once for each member, and only of members', async (t) => {
   const {deps, meeting, post, secretary, members} = await room(t, three, 1)
-  for (const fields of [{}, {memberIds: newId()}])
+  for (const fields of [{memberIds: []}, {memberIds: [newId()]}])
     t.is((await secretary.post(`${meeting}/roll-call`, fields)).status, 422)
   for (const {id} of members.slice(0, 2)) await post(`${meeting}/roll-call`, {memberIds: id})
   t.is((await deps.db.selectFrom('attendance').select('id').execute()).length, 2)

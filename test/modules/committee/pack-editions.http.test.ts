@@ -132,10 +132,10 @@ test('minutes are in the pack once they are sent, as each reader may see them an
   t.notRegex((await onPaper(recused)).text, secretWords)
   t.is((await model(secretary, office.items[0]!)).copies.rows.length, 2)
 
-  await setRevisions(deps.db, idOf(next), [])
+  await deps.db.transaction().execute((db) => setRevisions(db, idOf(next), []))
   t.is((await read(secretary, pack)).labels, '1 2 3 4 5 6 7')
   const marker = {sectionId: 'before-upgrade', labels: [], fingerprint: '0'.repeat(64), edition: 0}
-  await setRevisions(deps.db, idOf(next), [marker])
+  await deps.db.transaction().execute((db) => setRevisions(db, idOf(next), [marker]))
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
 })
 

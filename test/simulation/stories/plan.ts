@@ -87,7 +87,10 @@ async function renewIfOvertaken(office: Office, path: string, request: string, y
     .where('engagement.reportSubmittedOn', '<', dayIn(year, '10-01'))
     .execute()
   if (reported.length === 0) return request
-  await office.post('chiefAuditor', `${request}/recall`, {version: await office.versionOf(request)})
+  await office.post('chiefAuditor', `${request}/recall`, {
+    reason: 'ตรวจเสร็จแล้ว',
+    version: await office.versionOf(request),
+  })
   office.model.matters.delete(request)
   const outcomes = reported.map(({lineageId}) => [`outcome-${lineageId}`, 'open'])
   await office.fill('chiefAuditor', `/audit/plans/carry-over?year=${year}`, Object.fromEntries(outcomes))
