@@ -50,9 +50,12 @@ export type BoundBook = {body: Uint8Array<ArrayBuffer>; end: OpenEnd; blanks: Bl
 /** The text of each stamp by its name. */
 export type Stamps = Record<string, string>
 
-/** A form feed ends each page of `text`. `unfaithful`: it opens, but its pages in a book would not show what a viewer does. */
+/**
+ * A form feed ends each page of `text`. `flat`: the PDF with the fields and comments drawn that a browser would leave out.
+ * `unfaithful`: it opens, but its pages in a book would not show what a viewer does.
+ */
 export type Examined =
-  | {outcome: 'pages'; pages: number; text: string}
+  | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}
   | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 
 /** Sizes are in points. */

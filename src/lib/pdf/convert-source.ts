@@ -7,12 +7,12 @@ import {binaryFormats, readableFormat} from './convert-formats.ts'
 const maxInflated = 128 * 1024 * 1024
 const maxParts = 10_000
 
-/** Tracked changes, which leave open what the text is; text in a foreign format; a picture that is only linked. */
+/** Tracked changes, which leave open what the text is; text in a foreign format; an equation; a linked picture. */
 const unprintable =
-  /<w:(ins|del|moveFrom|moveTo|altChunk)\s|<text:changed-region\s|<a:blip r:link="\w{1,20}"(?! r:embed)/
+  /<w:(ins|del|moveFrom|moveTo|altChunk)\s|<m:oMath[\s>]|<text:changed-region\s|<a:blip r:link="\w{1,20}"(?! r:embed)/
 const content = /^(word\/(document|header|footer|footnotes|endnotes)\d*|ppt\/slides\/\w+|content)\.xml$/
 
-async function partsOf(file: Buffer, isWanted = (_name: string) => true): Promise<Map<string, Buffer>> {
+async function partsOf(file: Buffer): Promise<Map<string, Buffer>> {
   const zip = await fromBufferPromise(file, {lazyEntries: true})
   const parts = new Map<string, Buffer>()
   let inflated = 0
@@ -20,8 +20,7 @@ async function partsOf(file: Buffer, isWanted = (_name: string) => true): Promis
     // the reader stops at a part that exceeds its declared size
     inflated += entry.uncompressedSize
     if (inflated > maxInflated || zip.entryCount > maxParts) throw new Error('too large')
-    if (isWanted(entry.fileName) && !entry.fileName.endsWith('/'))
-      parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)))
+    if (!entry.fileName.endsWith('/')) parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)))
   }
   return parts
 }
@@ -42,14 +41,55 @@ const formulaWithResult = /<f(?:\s[^<>]*)?(?:\/>|>[^<]*<\/f>)(?=<v[\s/>])/g
 /** Programs that cannot calculate write this, and ask for a calculation on loading. */
 const placeholderResult = /(?<=<\/f>)<v>0<\/v>/g
 
+/** In a header or footer, it would print the name of the temporary file. */
+const fileNameCode = /&amp;[FZ](?<!&amp;&amp;.)(?=[^<]{0,2000}<\/\w+(?:Header|Footer)>)/g
+
 async function readableWorkbook(file: Buffer): Promise<Buffer> {
   const parts = await partsOf(file)
   const isUncalculated = /fullCalcOnLoad="(1|true)"/.test(String(parts.get('xl/workbook.xml')))
   for (const [name, part] of parts) {
     if (/^xl\/(styles|charts\/\w+)\.xml$/.test(name)) parts.set(name, Buffer.from(withReadableFormats(String(part))))
     if (/^xl\/worksheets\/\w+\.xml$/.test(name))
-      parts.set(name, Buffer.from(String(part).replace(isUncalculated ? placeholderResult : formulaWithResult, '')))
+      parts.set(
+        name,
+        Buffer.from(
+          String(part)
+            .replace(isUncalculated ? placeholderResult : formulaWithResult, '')
+            .replace(fileNameCode, ''),
+        ),
+      )
   }
+  return zipOf(parts)
+}
+
+/** Fields that LibreOffice would fill with the day, the file's name or the user of the conversion. */
+const volatileFields = 'DATE|TIME|CREATEDATE|PRINTDATE|SAVEDATE|FILENAME|AUTHOR|USERNAME|LASTSAVEDBY'
+const wordField = new RegExp(`(?<=<w:instrText[^<>]{0,40}>|\\sw:instr=")\\s*(?:${volatileFields})\\b`, 'gi')
+const oldWordField = new RegExp(`\x13 {0,3}(?:${volatileFields}) `)
+
+/** The ticks and boxes of Wingdings 2, which LibreOffice confuses. */
+const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '☑', 53: '☒', 54: '☒', A3: '☐', '2A': '☐'}
+
+/** A field of an unknown kind keeps the text that it was saved with. */
+const asSaved = (xml: string): string =>
+  xml
+    .replace(wordField, 'SAVED')
+    .replace(/<a:fld [^<>]*type="datetime[^<>]*>(.{0,2000}?)<\/a:fld>/gs, '<a:r>$1</a:r>')
+    .replace(/<w:sym [^<>]*"Wingdings 2"[^<>]*\/>/g, (symbol) => {
+      const tick = ticks[/CHAR="..(..)"/.exec(symbol.toUpperCase())?.[1] ?? '']
+      return tick ? `<w:t>${tick}</w:t>` : symbol
+    })
+
+async function readableDocument(file: Buffer): Promise<Buffer | null> {
+  const parts = await partsOf(file)
+  const texts = [...parts].flatMap(([name, part]) => (content.test(name) ? {name, xml: String(part)} : []))
+  if (texts.some(({xml}) => unprintable.test(xml))) return null
+  const changed = texts.filter(({xml}) => asSaved(xml) !== xml)
+  for (const {name, xml} of changed) parts.set(name, Buffer.from(asSaved(xml)))
+  return changed.length > 0 ? zipOf(parts) : file
+}
+
+function zipOf(parts: ReadonlyMap<string, Buffer>): Promise<Buffer> {
   const zip = new ZipFile()
   for (const [name, part] of parts) zip.addBuffer(part, name)
   zip.end()
@@ -60,9 +100,8 @@ async function readableWorkbook(file: Buffer): Promise<Buffer> {
 export async function printableSource(bytes: Uint8Array, extension: string): Promise<Buffer | null> {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (file.length === 0) return null
-  if (['doc', 'ppt', 'webp'].includes(extension)) return file
+  if (extension === 'doc') return oldWordField.test(file.toString('latin1').replaceAll('\0', '')) ? null : file
+  if (['ppt', 'webp'].includes(extension)) return file
   if (extension === 'xls') return binaryFormats(file).every((each) => readableFormat(each) === each) ? file : null
-  if (extension === 'xlsx') return readableWorkbook(file).catch(() => null)
-  const parts = await partsOf(file, (name) => content.test(name)).catch(() => null)
-  return parts?.values().every((part) => !unprintable.test(String(part))) ? file : null
+  return (extension === 'xlsx' ? readableWorkbook(file) : readableDocument(file)).catch(() => null)
 }

@@ -1,5 +1,5 @@
 // Does to each file what binding will do to it, so that a file which passes here cannot spoil a book.
-import {PDFContext} from '@cantoo/pdf-lib'
+import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
 import {type Examined, pdfLimits} from './book.ts'
 import {drawingsOf, openAsViewed} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
@@ -9,7 +9,7 @@ import {addPicture, bytesOf, newSheet} from './typeset.ts'
 export type Foreign = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
 async function examinePdf(bytes: Uint8Array): Promise<Examined> {
-  const {pdf: source, isFaithful} = await openAsViewed(bytes)
+  const {pdf: source, isFaithful, isDrawn} = await openAsViewed(bytes)
   const pages = source.getPageCount()
   if (pages === 0 || pages > pdfLimits.pages) return {outcome: 'broken'}
   const trial = PDFContext.create()
@@ -17,7 +17,16 @@ async function examinePdf(bytes: Uint8Array): Promise<Examined> {
   if (!isFaithful) return {outcome: 'unfaithful'}
   // PDF.js would read the text of hidden layers too
   const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
-  return {outcome: 'pages', pages, text: await textOf(shown, source)}
+  return {outcome: 'pages', pages, text: await textOf(shown, source), ...(isDrawn && {flat: await flattened(source)})}
+}
+
+async function flattened(source: PDFDocument): Promise<Uint8Array> {
+  const flat = await PDFDocument.create({updateMetadata: false})
+  for (const {width, height, formIn} of drawingsOf(source)) {
+    const page = flat.addPage([width, height])
+    page.pushOperators(drawObject(page.node.newXObject('Page', flat.context.register(formIn(flat.context)))))
+  }
+  return flat.save()
 }
 
 async function examinePicture(bytes: Uint8Array): Promise<Examined> {

@@ -28,14 +28,17 @@ import {bytesOf, newSheet} from './typeset.ts'
 /** `formIn` copies it into another PDF, upright and with its lower left corner at the origin. It throws if it is unreadable. */
 export type Drawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
 
-/** The file as a viewer shows it, as far as that can be drawn. */
-export async function openAsViewed(bytes: Uint8Array): Promise<{pdf: PDFDocument; isFaithful: boolean}> {
+/** The file as a viewer shows it, as far as that can be drawn. `isDrawn`: some of it had to be. */
+export async function openAsViewed(
+  bytes: Uint8Array,
+): Promise<{pdf: PDFDocument; isFaithful: boolean; isDrawn?: boolean}> {
   const pdf = await loadPdf(bytes)
   try {
-    const results = [removeHiddenLayers(pdf), await addMissingLooks(pdf)]
+    const layers = removeHiddenLayers(pdf)
+    const looks = await addMissingLooks(pdf)
     // the pages of an XFA form or of a portfolio only stand in for its content
     const standsIn = entryOf(pdf.catalog, 'AcroForm', 'XFA') ?? entryOf(pdf.catalog, 'Collection')
-    return {pdf, isFaithful: results.every(Boolean) && !standsIn}
+    return {pdf, isFaithful: layers && looks.every(Boolean) && !standsIn, isDrawn: looks.length > 0}
   } catch {
     // a file that an earlier version passed must not stop its book
     return {pdf, isFaithful: false}
@@ -44,8 +47,8 @@ export async function openAsViewed(bytes: Uint8Array): Promise<{pdf: PDFDocument
 
 export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openAsViewed(bytes)).pdf
 
-/** False if an annotation cannot be drawn truly. */
-async function addMissingLooks(pdf: PDFDocument): Promise<boolean> {
+/** For each annotation without a look, whether it could be drawn truly. */
+async function addMissingLooks(pdf: PDFDocument): Promise<boolean[]> {
   const {context} = pdf
   const form = entryOf(pdf.catalog, 'AcroForm')
   const all = pdf.getPages().flatMap((page) => {
@@ -53,10 +56,10 @@ async function addMissingLooks(pdf: PDFDocument): Promise<boolean> {
     return box ? visibleAnnotations(page).map((annotation) => ({annotation, box})) : []
   })
   // what is only marked for redaction still stands on the page
-  if (all.some(({annotation}) => kindOf(annotation) === 'Redact')) return false
+  if (all.some(({annotation}) => kindOf(annotation) === 'Redact')) return [false]
   for (const {annotation} of all) chooseState(annotation, form)
   const missing = all.filter(({annotation}) => needsLook(annotation, form))
-  if (missing.length === 0) return true
+  if (missing.length === 0) return []
   const sheet = newSheet({compress: false})
   const results = missing.map(({annotation, box}) => addLook(sheet, annotation, form, box))
   const looks = drawingsOf(await loadPdf(await bytesOf(sheet))).map(({formIn}) => context.register(formIn(context)))
@@ -64,7 +67,7 @@ async function addMissingLooks(pdf: PDFDocument): Promise<boolean> {
     annotation.set(name('AP'), context.obj({N: looks[at]}))
     annotation.set(name('Rect'), context.obj(box))
   }
-  return results.every(Boolean)
+  return results
 }
 
 /** By the page's rotation, the matrix that turns it upright. */

@@ -131,6 +131,8 @@ export type AgendaItemTable = Recorded & {
   sourceSubject: string | null
   sourceId: string | null
   carriedFrom: string | null
+  /** JSON: the numbers of the enclosures that were withdrawn after the invitation, ascending. */
+  enclosureGaps?: string | null
   version: number
 }
 

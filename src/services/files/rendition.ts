@@ -147,8 +147,8 @@ const lostCell = /###|#NAME\?|Err:5\d\d|\bbbbb\b|ดดด ปป/
 
 function readingOf(file: FileTable, {kind, bytes}: Foreign, examined: Examined = {outcome: 'broken'}): Reading {
   if (examined.outcome !== 'pages') return {outcome: isConverted(file) ? 'unfaithful' : examined.outcome}
-  const {pages, text} = examined
-  if (!isConverted(file)) return {outcome: kind, pages, text}
+  const {pages, text, flat} = examined
+  if (!isConverted(file)) return {outcome: kind, pages, text, converted: flat}
   if (/spreadsheet|ms-excel/.test(file.mediaType) && lostCell.test(text)) return {outcome: 'unfaithful'}
   return {outcome: 'converted', pages, text, converted: bytes}
 }
@@ -174,7 +174,7 @@ async function store({db}: Tx, {keys}: Deps, file: FileTable, {converted, ...rea
 /** @throws Refusal not-found: the file was not converted; conflict: its key is lost */
 export async function convertedPdf({db, keys}: Pick<Deps, 'db' | 'keys'>, file: FileTable): Promise<Uint8Array> {
   const rendition = (await renditionsOf(db, [file])).get(file.id)
-  if (rendition?.outcome !== 'converted') throw notFound()
+  if (!rendition?.chunks) throw notFound()
   const pieces: Buffer[] = []
   for (let position = file.chunks; position < file.chunks + rendition.chunks; position += 1) {
     const stored = await chunkOf(db, file.id, position)

@@ -35,7 +35,8 @@ export type FileTable = {
 
 /**
  * How a file is shown as pages. `converted`: as the PDF that LibreOffice made of it, whose `chunks` are stored encrypted
- * after the file's own. `other`: it has no pages. `unfaithful`: its pages would not be true to it. `waiting`: its
+ * after the file's own, as are those of a `pdf` whose fields were drawn.
+ * `other`: it has no pages. `unfaithful`: its pages would not be true to it. `waiting`: its
  * conversion failed and is tried again. `text` and the search key of name and text are null for an encrypted file.
  */
 export type RenditionTable = {

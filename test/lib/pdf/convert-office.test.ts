@@ -1,6 +1,6 @@
 import {CFB} from '@e965/xlsx'
 import test from 'ava'
-import {Paragraph, TextRun} from 'docx'
+import {Math as Equation, MathRun, Paragraph, SimpleField, SymbolRun, TextRun} from 'docx'
 import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {allFileKinds, detectFileKind} from '#lib/file-kinds'
@@ -107,3 +107,17 @@ test('an old Office file is accepted where it is asked for, without macros or a 
   for (const streams of refused)
     t.like(await detectFileKind('ก.doc', fileOf(streams), allFileKinds), {problem: {key: 'file.lockedOffice'}})
 })
+
+inLibreOffice(test)(
+  'a Word file keeps its saved day, its name and its ticks; one with an equation gets no pages',
+  async (t) => {
+    t.timeout(240_000)
+    const box = (char: string) => new SymbolRun({char, symbolfont: 'Wingdings 2'})
+    const fields = [new SimpleField('DATE \\@ "d/M/bbbb"', '3/12/2569'), new SimpleField(' FILENAME ', 'memo.docx')]
+    const file = await wordOf(new Paragraph({children: [...fields, box('F052'), box('F0A3')]}))
+    t.deepEqual(await printed(file, 'docx'), ['3/12/2569memo.docx☑☐'])
+    t.is(await printableSource(savedAs(tempFolder(t), file, 'docx', 'doc'), 'doc'), null)
+    const equation = new Paragraph({children: [new Equation({children: [new MathRun('1+1')]})]})
+    t.is(await printableSource(await wordOf(equation), 'docx'), null)
+  },
+)

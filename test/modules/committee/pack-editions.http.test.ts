@@ -1,3 +1,4 @@
+import {PDFDocument, PDFHexString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import {getDocumentProxy} from 'unpdf'
 import {pageLabelsOf, setRevisions} from '#modules/committee/pack/pack.store.ts'
@@ -168,3 +169,26 @@ for (const isSecret of [false, true])
     t.is(text.includes('ข้อความในกระดาษ'), !isSecret)
     t.is(text.includes('ไม่อยู่ในเล่มนี้'), isSecret)
   })
+
+test('enclosures keep their numbers when one before them is withdrawn', async (t) => {
+  const {secretary, first, pack} = await meetingWithPack(t)
+  const papers = async () => (await model(secretary, first)).papers
+  const add = async (name: string) => secretary.upload(`${first}/papers`, {}, await enclosure(`${name}.pdf`, name))
+  for (const name of ['ข', 'ค']) await add(name)
+  await bytesAt(secretary, pack)
+  for (const at of [1, 0]) await send(t, secretary, `${first}/papers/${(await papers())[at].id}/removal`, {})
+  t.is((await read(secretary, `${pack}?since=3`)).labels, 'i 1 2 3')
+  await add('ง')
+  t.like(await papers(), [{title: '4.1-3 ค'}, {title: '4.1-4 ง'}])
+})
+
+test('the reader on a screen gets a form with its values drawn, as the pack does', async (t) => {
+  const {secretary, member, first} = await meetingWithPack(t)
+  const pdf = await PDFDocument.create()
+  const field = {Subtype: 'Widget', FT: 'Tx', Rect: [50, 50, 250, 80], V: PDFHexString.fromText('๑๒,๕๐๐ บาท')}
+  pdf.addPage().node.addAnnot(pdf.context.register(pdf.context.obj(field)))
+  await secretary.upload(`${first}/papers`, {}, {field: 'files', name: 'ก.pdf', bytes: Buffer.from(await pdf.save())})
+  const [plain, form] = (await model(member.client, first)).papers
+  t.is(plain.pdf, plain.href)
+  t.regex((await read(member.client, form.pdf)).text, /๑๒,๕๐๐ บาท/)
+})

@@ -37,6 +37,7 @@ export const items = entity('agendaItem', {
     'meetingId',
     'committeeId',
     'place',
+    'enclosureGaps',
     'sourceSubject',
     'sourceId',
     'carriedFrom',

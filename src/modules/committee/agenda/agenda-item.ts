@@ -58,8 +58,18 @@ export function itemNumbers(items: readonly Placed[]): Map<string, string> {
   )
 }
 
-/** The second enclosure of item 4.1 is `4.1-2`. */
-export const enclosureNumber = (itemNumber: string, at: number): string => `${itemNumber}-${at + 1}`
+type WithGaps = {enclosureGaps?: string | null}
+
+const gapsOf = ({enclosureGaps}: WithGaps): number[] => JSON.parse(enclosureGaps ?? '[]')
+const enclosurePlace = (item: WithGaps, at: number) =>
+  gapsOf(item).reduce((place, gap) => (gap <= place ? place + 1 : place), at + 1)
+
+/** The second enclosure of item 4.1 is `4.1-2`, and stays so if the first is withdrawn after the invitation. */
+export const enclosureNumber = (item: WithGaps, itemNumber: string, at: number): string =>
+  `${itemNumber}-${enclosurePlace(item, at)}`
+
+export const gapsWithout = (item: WithGaps, at: number): string =>
+  JSON.stringify([...gapsOf(item), enclosurePlace(item, at)].sort((a, b) => a - b))
 
 /** One name on each line. */
 export const namesTyped = (text: string | null): string[] =>

@@ -17,7 +17,7 @@ import {agendaOf, editableItem, recordAgendaChange} from './agenda-item.actions.
 import {items} from './agenda-item.store.ts'
 import {itemSubject} from './agenda-item.ts'
 import {enclosureSource} from './agenda-search.store.ts'
-import {laterItems} from './papers.store.ts'
+import {laterItems, leaveEnclosureGap} from './papers.store.ts'
 
 /**
  * Attaches papers to an item, and to the one that waits if it was carried over. Papers of a secret item are encrypted.
@@ -107,6 +107,7 @@ export async function removeAttachment(
   const row = await editableItem(tx, meetingId, id, null)
   const files = await filesOfRecord(tx.db, itemSubject, id)
   const attachment = orNotFound(files.find((each) => each.id === file))
+  await leaveEnclosureGap(tx.db, id, file)
   for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // the name of an encrypted paper is stored nowhere in plain text

@@ -6,7 +6,7 @@ import {tidyName} from '#lib/file-kinds'
 import {currentFiles, earlierVersions, type FileTable, filesOfRecord} from '#services/files'
 import {formatDay} from '#thai'
 import {meetingById} from '../meeting/meeting.store.ts'
-import type {MeetingTable} from '../tables.ts'
+import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {itemPlaces} from './agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from './agenda-item.ts'
 import {itemById} from './papers.store.ts'
@@ -28,9 +28,10 @@ export function secretTitleOf(
  * place, so a secret file is named after its class and meeting instead.
  */
 export async function numberedName(db: Reader, file: FileTable, name: string): Promise<string> {
-  const {meetingId, secrecy} = await itemById(db, file.subjectId)
+  const item = await itemById(db, file.subjectId)
+  const {meetingId, secrecy} = item
   const itemNumber = itemNumbers(await itemPlaces(db, meetingId)).get(file.subjectId)
-  const place = placeOf(await filesOfRecord(db, itemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
+  const place = placeOf(item, await filesOfRecord(db, itemSubject, file.subjectId), file, itemNumber ?? 'ถอน')
   if (secrecy === 'open' && !file.sealed) return itemNumber ? `${place} ${name}` : name
   const meeting = orNotFound(await meetingById(db, meetingId))
   // the file of an open item is encrypted if the matter is, or was, secret at another time
@@ -39,10 +40,10 @@ export async function numberedName(db: Reader, file: FileTable, name: string): P
 }
 
 /** `4.1-2`, and `4.1-2 ฉบับเดิม 1` for the first version that it replaced. */
-function placeOf(files: readonly FileTable[], file: FileTable, itemNumber: string): string {
+function placeOf(item: AgendaItemTable, files: readonly FileTable[], file: FileTable, itemNumber: string): string {
   const at = currentFiles(files).findIndex((each) =>
     [each, ...earlierVersions(files, each)].some(({id}) => id === file.id),
   )
-  const number = enclosureNumber(itemNumber, at)
+  const number = enclosureNumber(item, itemNumber, at)
   return file.replacedBy ? `${number} ฉบับเดิม ${earlierVersions(files, file).length + 1}` : number
 }

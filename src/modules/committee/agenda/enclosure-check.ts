@@ -14,14 +14,14 @@ export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: 
   const ids = readable.flatMap(({id}) => (numbers.has(id) ? id : []))
   const files = currentFiles(await filesOfRecords(deps.db, itemSubject, ids))
   const renditions = await renditionsOf(deps.db, files)
-  const items = [...numbers].flatMap(([id, number]) =>
+  const items = readable.flatMap((item) =>
     files
-      .filter(({subjectId}) => subjectId === id)
+      .filter(({subjectId}) => subjectId === item.id)
       .flatMap((file, at) => {
         const outcome = renditions.get(file.id)?.outcome ?? (isConverted(file) ? 'waiting' : null)
         if (outcome === null || outcome === 'pdf' || outcome === 'picture') return []
-        const text = `${enclosureNumber(number, at)} ${fileName(deps, file)} (${t(`pack.check.outcome.${outcome}`)})`
-        return {text, href: `${itemPath({id, meetingId})}#paper-${file.id}`}
+        const text = `${enclosureNumber(item, numbers.get(item.id) ?? '', at)} ${fileName(deps, file)} (${t(`pack.check.outcome.${outcome}`)})`
+        return {text, href: `${itemPath(item)}#paper-${file.id}`}
       }),
   )
   return items.length > 0 ? {tone: 'attention', title: t('pack.check.title'), text: t('pack.check.text'), items} : null

@@ -14,15 +14,15 @@ export async function enclosuresOf(deps: Deps, item: AgendaItemTable, number: st
   const labels = labelsFor(item, await pageLabelsOf(deps.db, item.meetingId))
   return files.map((file, at) => {
     const shown = shownFile(deps, file, t)
-    const {outcome = 'unread', pages = 0} = renditions.get(file.id) ?? {}
+    const {outcome = 'unread', pages = 0, chunks = 0} = renditions.get(file.id) ?? {}
     const isPdf = outcome === 'pdf' || (outcome === 'unread' && file.mediaType === 'application/pdf')
     const picture =
       /^image\/(png|jpeg|webp)$/.test(file.mediaType) && outcome !== 'broken' ? `${shown.href}?inline` : null
-    const pdf = picture ? null : isPdf ? shown.href : outcome === 'converted' ? `${shown.href}?pdf` : null
+    const pdf = picture ? null : chunks > 0 ? `${shown.href}?pdf` : isPdf ? shown.href : null
     return {
       ...shown,
-      number: number ? enclosureNumber(number, at) : null,
-      title: number ? `${enclosureNumber(number, at)} ${fileTitle(deps, file)}` : fileTitle(deps, file),
+      number: number ? enclosureNumber(item, number, at) : null,
+      title: number ? `${enclosureNumber(item, number, at)} ${fileTitle(deps, file)}` : fileTitle(deps, file),
       packPages: pageRange(labels.get(file.id)),
       sheets: Array.from({length: picture ? 1 : pages}, (_, page) => ({
         anchor: pageAnchor(file.id, page),

@@ -1,6 +1,7 @@
 import type {Reader, Writer} from '#core'
+import {currentFiles, filesOfRecord} from '#services/files'
 import type {AgendaItemTable} from '../tables.ts'
-import {itemSubject} from './agenda-item.ts'
+import {gapsWithout, itemSubject} from './agenda-item.ts'
 
 export const itemById = (db: Reader, id: string): Promise<AgendaItemTable> =>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
@@ -108,3 +109,15 @@ export const nextToReadAgain = (db: Reader) =>
 
 export const hasWaitingEnclosures = async (db: Reader): Promise<boolean> =>
   (await toReadAgain(db).select('file.id').where('fileRendition.outcome', '=', 'waiting').execute()).length > 0
+
+/** Call it before an enclosure is withdrawn. Members who have the agenda know the others by their numbers. */
+export async function leaveEnclosureGap(db: Writer, itemId: string, fileId: string): Promise<void> {
+  const item = await itemById(db, itemId)
+  const at = currentFiles(await filesOfRecord(db, itemSubject, itemId)).findIndex(({id}) => id === fileId)
+  if (item.toldOn === null || at < 0) return
+  await db
+    .updateTable('agendaItem')
+    .set({enclosureGaps: gapsWithout(item, at)})
+    .where('id', '=', itemId)
+    .execute()
+}

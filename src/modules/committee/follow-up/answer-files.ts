@@ -5,6 +5,7 @@ import {copyFiles, type FileTable, fileName, filesOfRecord, filesOfRecords, remo
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import {recordAgendaChange} from '../agenda/agenda-item.actions.ts'
 import {itemSubject} from '../agenda/agenda-item.ts'
+import {leaveEnclosureGap} from '../agenda/papers.store.ts'
 import {letterSubject, shortened, taskSubject} from '../assignment/assignment.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -52,6 +53,7 @@ async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly A
   for (const {id, name, sealed, replacedBy} of await filesOfRecord(tx.db, itemSubject, item.id)) {
     const copy = copies.find(({fileId}) => fileId === id)
     if (!copy || answers.some(({file, prefix}) => file.id === copy.originalId && prefix === copy.prefix)) continue
+    await leaveEnclosureGap(tx.db, item.id, id)
     await removeFile(tx, id)
     // the secretary's own version stays in its place
     if (replacedBy) continue

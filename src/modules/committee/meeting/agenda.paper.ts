@@ -82,11 +82,11 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
 const namePassage = 'name of '
 const defaultTitlePassage = (fileId: string) => `${namePassage}${fileId} as title`
 
-const enclosureLines = ({id}: AgendaItemTable, number: string, files: readonly FileTable[]) =>
+const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, files: readonly FileTable[]) =>
   files
     .filter(({subjectId}) => subjectId === id)
     .map((file, at) => {
-      const label = `เอกสารประกอบ ${enclosureNumber(number, at)} `
+      const label = `เอกสารประกอบ ${enclosureNumber({enclosureGaps}, number, at)} `
       // a typed title can be corrected, so it is archived as the item's is
       if (file.title && !file.sealed) return withheld(id, label + file.title)
       return withheld(id, label) + withheld(defaultTitlePassage(file.id), '')

@@ -153,7 +153,9 @@ async function showPack(ctx: Ctx, deps: Deps): Promise<void> {
   const {done, size} = await followPack(deps, order)
   show(ctx, deps, 'committee/pack/show', {
     ...pageHead(member ? t('pack.titleFor', {name: member.name}) : t('pack.title'), ...meetingCrumbs(row, t)),
-    lead: t(row.state === 'draft' ? 'pack.leadDraft' : 'pack.lead', {edition: await editionOf(deps, row)}),
+    lead: t(row.state === 'draft' ? 'pack.leadDraft' : member ? 'pack.leadPaper' : 'pack.lead', {
+      edition: await editionOf(deps, row),
+    }),
     href: withQuery(packPath(row.id), {member: member?.id}),
     file: withQuery(packFilePath(row.id), {member: member?.id}),
     changes: (await editionsOf(deps.db, row.id)).slice(1).map((since) => ({

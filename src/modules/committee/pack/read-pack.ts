@@ -81,7 +81,7 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         const name = fileTitle(deps, file) + (way === 'attached' ? extname(fileName(deps, file)) : '')
         const id = file.subjectId === item.id ? file.id : minutesSectionId(item.id, file.id)
         const replaces = idsOf(earlierVersions(versions, file))
-        return {id, replaces, number: enclosureNumber(number, at), name, file, rendition, way}
+        return {id, replaces, number: enclosureNumber(item, number, at), name, file, rendition, way}
       })
   const minutes = await Promise.all(items.map((item) => minutesOf(deps, order, confirmedBy(item))))
   return {

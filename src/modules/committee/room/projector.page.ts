@@ -38,7 +38,9 @@ export async function projectorPage(deps: Deps, row: MeetingRow, reader: Persona
       pages: [
         ...pagesOf(id, 'room.projector.pages'),
         ...pagesOf(`minutes-${id}`, 'room.projector.minutesPages'),
-        ...files.flatMap((file, at) => pagesOf(file.id, 'room.projector.enclosurePages', enclosureNumber(place, at))),
+        ...files.flatMap((file, at) =>
+          pagesOf(file.id, 'room.projector.enclosurePages', enclosureNumber(item ?? {}, place, at)),
+        ),
       ],
     }
   }
