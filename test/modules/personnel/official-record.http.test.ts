@@ -9,6 +9,7 @@ import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {person} from '../../support/people.ts'
+import {ordered} from '../../support/personnel/leaving.ts'
 import {officialIn} from '../../support/personnel/official-form.ts'
 import {lineOf, orderHead} from '../../support/personnel/orders.ts'
 import {office} from '../../support/personnel/personnel-file.ts'
@@ -106,4 +107,28 @@ test('the story of a file says by which order something came, and tells of order
   t.is(paid(seen, '2027-01-10')?.what, 'คำสั่งเลื่อนเงินเดือน 4521/2570', 'who may not see pay hears that there was an order')
   t.false(JSON.stringify(seen).includes('4522'))
   t.false(JSON.stringify(await storyOf(head, `${base}?asOf=2027-01-09`)).includes('4521'))
+})
+
+test('earlier posts and orders keep the name that their unit had on the day', async (t) => {
+  const {deps, hr, official, address, unitId} = await house(t)
+  const file = `/personnel/officials/${official.id}`
+  const line = {officialId: official.id, otherOffice: 'นครพนม'}
+  const order = await ordered(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, line)
+  await deps.db.updateTable('officialPosting').set({validFrom: '2023-10-01'}).execute()
+  const naming = {manner: 'change', since: '12/1/2570', version: '1', name: 'สำนักงานชื่อใหม่', ministry: 'กระทรวงการคลัง'}
+  t.is((await hr.post(`/personnel/units/${unitId}/naming`, naming)).status, 303)
+  const shown = async (path: string, part: string) => JSON.stringify((await hr.getJson(path)).json()[part])
+  for (const [path, part] of [
+    [address, 'service'],
+    [`${address}?for=new-office`, 'service'],
+    [`${address}?asOf=2027-01-11`, 'facts'],
+    [order, 'lines'],
+    [file, 'timeline'],
+    [file, 'dated'],
+    [`${file}?asOf=2027-01-11`, 'lead'],
+    [`${file}?asOf=2027-01-11`, 'post'],
+  ] as const)
+    t.true((await shown(path, part)).includes(office), `${path} ${part}`)
+  t.regex(await shown(`${address}?asOf=2027-01-12`, 'facts'), /ชื่อใหม่/)
+  t.regex(await shown(file, 'lead'), /ชื่อใหม่/)
 })

@@ -1,7 +1,7 @@
 import {can, canOn, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Day, formatBaht, formatDay, fullName} from '#thai'
+import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {type Ctx, idParam, queryOf, type Routes, withQuery} from '#web'
 import {mayRead} from '../entry/entry.actions.ts'
 import {entriesOf} from '../entry/entry.store.ts'
@@ -16,7 +16,7 @@ import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
 import {statusOf} from '../official/official-status.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {directoryFor, labelOn} from '../unit/unit-directory.ts'
 import {moveSection} from './move.paper.ts'
 import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintMove, mayPrintRecord} from './official-record.ts'
@@ -48,6 +48,7 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
   const gone = lastingBreak(breaksInFile(file.row.enteredOn, datedThen(file.rows, at).status))
+  const lastDayHere = gone?.from ? addDays(gone.from, -1) : at.asOf
   return {
     title: t('official.paper.title', {name}),
     crumbs: [],
@@ -64,7 +65,7 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.birthDate'), value: day(file.row.birthDate)},
       {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
       {label: t('official.field.personnelType'), value: row.personnelType},
-      {label: t('official.field.unitId'), value: file.directory.get(row.unitId)?.label ?? ''},
+      {label: t('official.field.unitId'), value: labelOn(file.directory, row.unitId, lastDayHere) ?? ''},
       {label: t('official.field.status'), value: statusOf(row)},
       {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
@@ -119,7 +120,7 @@ function serviceRows({file, at, orders}: Serving) {
       what: [
         post && postName(post),
         post?.positionNumber && t('official.dated.number', {number: post.positionNumber}),
-        post && file.directory.get(post.unitId)?.label,
+        post && labelOn(file.directory, post.unitId, on),
         state && statusOf(state),
       ]
         .filter(Boolean)

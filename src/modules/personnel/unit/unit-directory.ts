@@ -4,7 +4,7 @@ import type {Ability, Reader} from '#core'
 import type {Sheet} from '#services/lists'
 import {type Day, inThaiOrder} from '#thai'
 import type {Filtered} from '#web'
-import {allUnits, unitsOn} from './unit.store.ts'
+import {allUnits, changedStates, unitsOn} from './unit.store.ts'
 import {isGroup, type Unit, unitKinds} from './unit.ts'
 
 /**
@@ -19,6 +19,7 @@ export type Directory = ReadonlyMap<string, DirectoryUnit>
 type CachedDirectory = {directory: Directory; source: string; met: WeakSet<Ability>}
 
 const cache = new WeakMap<object, CachedDirectory>()
+const histories = new WeakMap<Directory, Awaited<ReturnType<typeof changedStates>>>()
 
 /**
  * The directory, read again for each new ability object. A change of units renews all abilities (`renewAbilities`),
@@ -30,10 +31,23 @@ export async function directoryFor(db: Reader, ability: Ability): Promise<Direct
   const units = await allUnits(db)
   const source = JSON.stringify(units)
   const directory = known?.source === source ? known.directory : directoryOf(units)
+  histories.set(directory, await changedStates(db))
   const met = cache.get(db)?.met ?? new WeakSet()
   met.add(ability)
   cache.set(db, {directory, source, met})
   return directory
+}
+
+/** A unit's label on a day, in a directory from `directoryFor`. Null is the time before any recorded change. */
+export function labelOn(directory: Directory, unitId: string, day: Day | null): string | null {
+  function stateOf(id: string | null) {
+    const states = histories.get(directory)?.filter((state) => state.unitId === id) ?? []
+    return states.findLast(({validFrom}) => (validFrom ?? '') <= (day ?? '')) ?? states[0] ?? directory.get(id ?? '')
+  }
+  const unit = stateOf(unitId)
+  if (!unit) return null
+  const office = isGroup(unit) && stateOf(directory.get(unit.parentId ?? '')?.officeId ?? null)
+  return office ? `${unit.name} ${office.name}` : unit.name
 }
 
 /** The unit under which the trail records an exported list: the one asked for, or else the first. */

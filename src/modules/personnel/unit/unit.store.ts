@@ -83,6 +83,17 @@ export const statesOf = (db: Reader, unitId: string): Promise<UnitStateTable[]> 
     .orderBy('id', 'desc')
     .execute()
 
+/** The names and places of the units that were ever changed, oldest first. */
+export function changedStates(db: Reader) {
+  const states = db.selectFrom('unitState').where('supersededAt', 'is', null)
+  return states
+    .select(['unitId', 'validFrom', 'name', 'kind', 'parentId'])
+    .where('unitId', 'in', states.select('unitId').where('validFrom', 'is not', null))
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+}
+
 /** Since when units have had their present names, for those that had another. */
 export async function unitsNamedSince(db: Reader, ids: string[], today: Day): Promise<Map<string, Day>> {
   const since = new Map<string, Day>()

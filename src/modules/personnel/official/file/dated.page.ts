@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton, type Fact, fact} from '#web'
 import type {Dated} from '../../tables.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
+import {type Directory, labelOn} from '../../unit/unit-directory.ts'
 import {officialPath, postName} from '../official.ts'
 import {isExit, pastChanges} from '../official-correction.ts'
 import type {DatedKind, DatedRows, StatusRow} from '../official-file.store.ts'
@@ -74,7 +74,7 @@ export function describeRow(
   if (kind !== 'posting' || !('unitId' in row)) return {what: '', where: null}
   const number = row.positionNumber ? t('official.dated.number', {number: row.positionNumber}) : null
   const post = postName(row) || t('official.dated.noPost')
-  return {what: [post, number].filter(Boolean).join(' · '), where: directory.get(row.unitId)?.label ?? null}
+  return {what: [post, number].filter(Boolean).join(' · '), where: labelOn(directory, row.unitId, row.validFrom)}
 }
 
 function stateOf(row: Dated, isCurrent: boolean, {t}: DatedContext) {

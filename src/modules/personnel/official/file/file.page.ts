@@ -10,6 +10,7 @@ import {handoverPath} from '../../handover/handover.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
 import {mayPrintMove, mayPrintRecord, movesOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
+import {labelOn} from '../../unit/unit-directory.ts'
 import {datedThen, fieldsThen, type OfficialThen, officialThen} from '../moment/moment.file.ts'
 import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialPath, officialsPath, postName} from '../official.ts'
@@ -107,6 +108,7 @@ function sharedOf(
     mayKeep: (kind: EntryKind) => mayEdit(caller.ability, kind, file.row),
     mayRead: (kind: EntryKind) => mayRead(caller.ability, kind, file.row),
   }
+  const unit = labelOn(at.directory, row.unitId, moment.asOf)
   const story = timelineOf(storyOf(at, may, {moment: then, today}, t), locale)
   return {
     ...pageHead(name, {label: t('official.many'), href: officialsPath}),
@@ -114,9 +116,9 @@ function sharedOf(
     href: path,
     moment: momentPage(params, {action: path, back: path}, t),
     state: row.status ? stateOf(statusOf(row)) : null,
-    lead: [postName(row), at.directory.get(row.unitId)?.label].filter(Boolean).join(' · '),
+    lead: [postName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
-    post: postFacts(at, may, locale.t),
+    post: postFacts(at, unit, may, locale.t),
     entries: entryCards(cards, locale),
     entryMenu: entryMenu(cards, locale),
     print: mayPrintRecord(may) ? withQuery(`${path}/record`, momentFields(then)) : null,
@@ -198,7 +200,7 @@ function stateOf(status: string) {
   return {label: status, tone: isGone(status) ? 'neutral' : 'attention'}
 }
 
-function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): Fact[] {
+function postFacts({row}: OfficialSummary, unit: string | null, may: May, t: Translate): Fact[] {
   const salary = row.salary === null ? null : `${formatBaht(row.salary)} ${t('form.moneyUnit')}`
   const level = [
     fact(t('official.field.positionType'), row.positionType),
@@ -210,7 +212,7 @@ function postFacts({row, directory}: OfficialSummary, may: May, t: Translate): F
     ...(row.positionType === null && row.positionLevel === null ? [] : level),
     fact(t('official.field.positionNumber'), row.positionNumber),
     {
-      ...fact(t('official.field.unitId'), directory.get(row.unitId)?.label ?? null),
+      ...fact(t('official.field.unitId'), unit),
       href: row.unitId ? `${unitsPath}/${row.unitId}` : null,
     },
     ...(may('salary') ? [fact(t('official.field.salary'), salary)] : []),

@@ -9,7 +9,7 @@ import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
 import {ordersBeside, ordersByRow} from '../../order/list/list.official.ts'
 import type {Dated} from '../../tables.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
+import {type Directory, labelOn} from '../../unit/unit-directory.ts'
 import {postName} from '../official.ts'
 import type {DatedRows, PostingRow} from '../official-file.store.ts'
 import {statusOf} from '../official-status.ts'
@@ -82,7 +82,8 @@ function describePost(row: PostingRow, {directory, restsOn}: Pick<Story, 'direct
   const what = post === '' ? t('entry.timeline.placed') : t('entry.timeline.posted', {post})
   return {
     what,
-    note: [directory.get(row.unitId)?.label, number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
+    note:
+      [labelOn(directory, row.unitId, row.validFrom), number, restsOn.get(row.id)].filter(Boolean).join(' · ') || null,
   }
 }
 

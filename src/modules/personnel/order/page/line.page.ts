@@ -6,7 +6,7 @@ import {confirmButton} from '#web'
 import {officialPath, postName} from '../../official/official.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {PostingColumns} from '../../tables.ts'
-import type {Directory} from '../../unit/unit-directory.ts'
+import {type Directory, labelOn} from '../../unit/unit-directory.ts'
 import {powerText} from '../acting/acting.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {payText} from '../discipline/index.ts'
@@ -42,7 +42,8 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
   const name = row ? fullName(row) : ''
   const mayFile = row !== undefined && can(ability, 'read', 'Official', row)
   const seesPay = row !== undefined && seesPayOf(ability, row)
-  const unit = (id: string | null) => (id === null ? null : (directory.get(id)?.label ?? null))
+  const unit = (id: string | null) =>
+    id && (order.orderedOn ? labelOn(directory, id, order.orderedOn) : (directory.get(id)?.label ?? null))
   const pay =
     line.toSalary === null
       ? null
