@@ -11,6 +11,7 @@ import {unitAssessors} from './assessor/unit-assessor.store.ts'
 import {assessorsPath} from './assessor/unit-assessor.ts'
 import {passIndicator} from './indicator/indicator.actions.ts'
 import {indicatorPath} from './indicator/result.ts'
+import {passCopies} from './renewal/renewal.actions.ts'
 import {
   formsToReview,
   openAgreementsOf,
@@ -82,6 +83,7 @@ const indicator: ResponsibilityKind = {
   async pass(tx, {id, from, to, reason}) {
     const row = orNotFound((await openIndicatorsOf(tx.db, from.officialId)).find((each) => each.id === id))
     await passIndicator(tx, row, to?.officialId ?? null, reason)
+    if (to) await passCopies(tx, id, to.officialId, reason)
   },
 }
 

@@ -1,12 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
 import {renewalProgress} from '#modules/performance'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {cases, dashboard, download, html, postGrid, resultsOffice} from '../../support/performance/period-results.ts'
+import {departures, holder} from '../../support/personnel/departures.ts'
 import {retires} from '../../support/personnel/leaving.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
+import {sign} from '../../support/services/paper-office.ts'
 
 const renewal = '/agreements/renewal?year=2571'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -232,3 +235,119 @@ test('the draft of an agency whose head retires names nobody, and not the Chief 
     .where('id', '=', idIn(await draftOf(treasury)))
   t.deepEqual(await draft.execute(), [{makerName: ''}])
 })
+
+type August = Awaited<ReturnType<typeof august>>
+
+const setTerm = ({deps}: August, {accountId}: Staff, days: {fromDay?: string; toDay?: string}) =>
+  deps.db.updateTable('roleGrant').set(days).where('accountId', '=', accountId).execute()
+
+const partiesOf = ({deps}: August, path: string) =>
+  deps.db.selectFrom('agreement').selectAll().where('id', '=', idIn(path)).executeTakeFirstOrThrow()
+
+/** Somebody who signs for the head of the treasury. */
+async function standIn({deps, staff, unitId}: August, kind: 'delegated' | 'acting-for') {
+  const who = await staff('hr-officer', 'นางแทน ทำการ')
+  const order = {orderNumber: '1/2570', orderedOn: '2027-08-01', fromDay: '2027-08-01', position: 'นักวิชาการคลัง'}
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: '', awaitsSecond: 0, version: 1}
+  await deps.db
+    .insertInto('mandate')
+    .values({
+      id: newId(),
+      kind,
+      office: 'unit-head',
+      accountId: who.accountId,
+      unitId,
+      agencies: JSON.stringify([unitId]),
+      ...order,
+      ...recorded,
+    })
+    .execute()
+  return who
+}
+
+test('the outgoing governor does not sign in the name of the incoming one, for either side', async (t) => {
+  const office = await august(t)
+  const {head, governor, staff, on, renew, draftOf, post} = office
+  const incoming = await staff('governor', 'นายใหม่ มาแทน')
+  await setTerm(office, governor, {toDay: '2027-09-19'})
+  await setTerm(office, incoming, {fromDay: '2027-09-20'})
+  await renew()
+  const submit = async (name: string) => (await post(await draftOf(name), 'proposal')).location ?? ''
+  const requests = [await submit(treasury), await submit(provinceName)] as const
+  await sign(office, head, requests[0], {outcome: 'sign'})
+  for (const each of requests)
+    t.regex((await sign(office, governor, each, {outcome: 'sign'})).text, /นายใหม่ มาแทน ยังไม่เข้ารับตำแหน่ง/)
+  on('2027-09-20')
+  for (const each of requests) t.is((await sign(office, incoming, each, {outcome: 'sign'})).status, 303)
+})
+
+test('the first edition names who signed, on screen or on paper', async (t) => {
+  const office = await august(t)
+  const {hr, governor, agency, renew, draftOf, post} = office
+  await renew()
+  const acting = await standIn(office, 'acting-for')
+  const request = (await post(agency, 'proposal')).location ?? ''
+  for (const who of [acting, governor]) t.is((await sign(office, who, request, {outcome: 'sign'})).status, 303)
+  t.regex((await pageOf(hr, `${agency}/print`)).clauses[4], /ข้าพเจ้า นางแทน ทำการ นักวิชาการคลัง รักษาราชการแทน/)
+  t.falsy((await pageOf(hr, agency)).facts[0].note, 'the head has no day of signing')
+  const draft = await draftOf(treasury)
+  await sendWithScan(hr.client, `${draft}/from-paper`, {doneOn: '16/8/2570', signer: 'นายลงนาม ด้วยปากกา'})
+  t.like((await pageOf(hr, `${draft}/print`)).sides, [{name: 'นายลงนาม ด้วยปากกา'}, {name: 'คลังจังหวัด'}])
+})
+
+test('a vacant post is given neither to a delegate nor to the Chief, also in an older draft', async (t) => {
+  const office = await august(t)
+  const {deps, head, agency, staff, renew, draftOf} = office
+  await staff('head-of-office', 'หัวหน้าสำนักงาน')
+  await setTerm(office, head, {toDay: '2027-08-01'})
+  await renew()
+  const draft = await draftOf(treasury)
+  t.like(await partiesOf(office, draft), {makerName: ''})
+  await standIn(office, 'delegated')
+  const {makerPost} = await partiesOf(office, agency)
+  await deps.db
+    .updateTable('agreement')
+    .set({makerName: 'นางแทน ทำการ', makerPost})
+    .where('id', '=', idIn(draft))
+    .execute()
+  await renew()
+  t.like(await partiesOf(office, draft), {makerName: ''})
+})
+
+test('whoever acts in a vacant post is named as acting, and the next head reports without that title', async (t) => {
+  const office = await august(t)
+  const {deps, hr, head, agency, unitId, staff, renew, draftOf, signedOnPaper} = office
+  await signedOnPaper(agency)
+  await setTerm(office, head, {toDay: '2027-08-01'})
+  await standIn(office, 'acting-for')
+  await renew()
+  const {makerPost: post} = await partiesOf(office, agency)
+  const acting = {makerName: 'นางแทน ทำการ', makerPost: `นักวิชาการคลัง รักษาราชการแทน ${post}`}
+  t.like(await partiesOf(office, await draftOf(treasury)), acting)
+  await deps.db.updateTable('agreement').set(acting).execute()
+  await deps.db.deleteFrom('mandate').execute()
+  await staff('head-of-office', 'หัวหน้าสำนักงาน')
+  const signer = async () => (await pageOf(hr, `${agency}/reports/6/print`)).signer
+  t.regex((await signer()).name, /^\.+$/)
+  await staff('unit-head', 'นายใหม่ มาแทน', {unitId})
+  t.deepEqual(await signer(), {name: 'นายใหม่ มาแทน', post})
+})
+
+for (const way of ['handover', 'renewal'])
+  test(`the successor of an owner gets next year’s indicator by the ${way}`, async (t) => {
+    const office = await august(t)
+    const {hr, deps, unitId, agency, setOwner, renew, draftOf, rowsOf} = office
+    const from = await officialIn(deps, unitId, retiring)
+    const to = await officialIn(deps, unitId, {firstName: 'มานะ'})
+    await setOwner(agency, 'เกษม ใจดี')
+    await renew()
+    if (way === 'handover') {
+      const {pass} = await (await departures(t, office, hr.client)).kind('performance', 'indicator')
+      await pass((await rowsOf(agency))[2]!.id, holder(from), holder(to))
+    } else {
+      await setOwner(agency, 'มานะ ใจดี')
+      await renew()
+    }
+    t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, to)
+    t.is((await pageOf(hr, renewal)).act, null)
+  })

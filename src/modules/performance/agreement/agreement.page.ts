@@ -21,7 +21,16 @@ import type {
   IndicatorTable,
 } from '../tables.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementsPath, isInForce, isOutside, partyText, periodsOf, stateBadge} from './agreement.ts'
+import {
+  agreementPath,
+  agreementsPath,
+  isInForce,
+  isOutside,
+  partyText,
+  periodsOf,
+  signersIn,
+  stateBadge,
+} from './agreement.ts'
 import {shortTitle} from './agreement-crumbs.ts'
 import {periodShown, scoreShown} from './agreements.page.ts'
 import {differences, editionAfter, editionBefore, editionOf, targetsText} from './change.ts'
@@ -235,11 +244,15 @@ const inPlaceOf = ({makerName, receiverName}: NamedAgreement, sides: readonly Si
 function factsOf({row, sides}: AgreementRead, {t}: PageReader) {
   const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
   const {citation} = frameworkOf(row.framework, row.fiscalYear)
+  const signers = signersIn(row, sides)
+  function partyFact(label: string, party: keyof typeof signers) {
+    const name = row[`${party}Name`]
+    const note = (signers[party]?.name ?? name) === name ? long(row[`${party}SignedOn`]) : null
+    return fact(t(label), partyText(name, row[`${party}Post`]) || null, {note})
+  }
   return [
-    fact(t('agreement.field.maker'), partyText(row.makerName, row.makerPost) || null, {note: long(row.makerSignedOn)}),
-    fact(t('agreement.field.receiver'), partyText(row.receiverName, row.receiverPost) || null, {
-      note: long(row.receiverSignedOn),
-    }),
+    partyFact('agreement.field.maker', 'maker'),
+    partyFact('agreement.field.receiver', 'receiver'),
     ...inPlaceOf(row, sides).map(({lines, signedOn}) =>
       fact(t('agreement.field.signature'), lines.join(' '), {note: long(signedOn)}),
     ),

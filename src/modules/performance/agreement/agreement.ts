@@ -1,5 +1,6 @@
 // คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
 import type {Translate} from '#core'
+import type {SignedSide} from '#services/approvals'
 import {frameworkOf, frameworks, type Level} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 
@@ -51,6 +52,17 @@ export const agreementTitle = ({fiscalYear, officialId, makerName, unitName}: Ti
 /** A party's name and post. Some accounts are named after their post; it is then not repeated. */
 export const partyText = (name: string, post: string): string =>
   post !== '' && name.startsWith(post) ? name : `${name} ${post}`.trim()
+
+/** Who signed a request for each side. An official's own signature and the ministry's are no steps of it. */
+export function signersIn({officialId}: Side, sides: readonly SignedSide[]) {
+  const signers = sides.map(({lines: [name = '', ...post]}) => ({
+    name: name.replace(/^\(|\)$/g, ''),
+    post: post.join(' '),
+    isStandIn: post.length > 1,
+  }))
+  const [maker, receiver] = officialId === null ? signers : [undefined, ...signers]
+  return {maker, receiver}
+}
 
 /** The unit for an office, the unit and its head for a group, otherwise the person. */
 export function shortName(row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>, unit?: string): string {

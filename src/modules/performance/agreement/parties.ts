@@ -3,14 +3,20 @@
 
 import {type Deps, type Office, type Reader, rowById} from '#core'
 import {idsOf, type Problem} from '#lib'
-import {departureDay, goneBy, officialsCalled, timelines} from '#modules/personnel'
-import {officeNames, penHolders, postOf, type RouteTemplate} from '#services/approvals'
+import {type Directory, departureDay, directoryOn, goneBy, officialsCalled, timelines} from '#modules/personnel'
+import {officeNames, penHolders, postOf, type RouteTemplate, signatureLines} from '#services/approvals'
 import {type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementMatter, type Side} from './agreement.ts'
 
-export const heads = ['unit-head', 'head-of-office'] as const
+const heads = ['unit-head', 'head-of-office'] as const
+
+/** The Chief's role may reach every agency and district, but he is the head of none. */
+export function headsOf(units: Directory, unitId: string): readonly Office[] {
+  const kind = units.get(units.get(unitId)?.officeId ?? '')?.kind
+  return kind === 'agency' || kind === 'district-office' ? ['unit-head'] : heads
+}
 
 const parties = ['maker', 'receiver'] as const
 export type Party = (typeof parties)[number]
@@ -31,7 +37,8 @@ function officesOf({framework, fiscalYear, level, officialId}: Side, party: Part
 /** For one request: it asks once for each office, since many agreements share their parties. */
 export function partyFinder(deps: Deps, db: Reader) {
   const today = deps.clock.today()
-  const cache = new Map<string, {name: string; post: string}[]>()
+  const cache = new Map<string, {name: string; capacity: string; post: string; officePost: string}[]>()
+  let units: Directory | undefined
 
   /** A role often has no end although the retirement of its holder is known. */
   async function readHolders(unitId: string, office: Office, day: Day) {
@@ -42,8 +49,15 @@ export function partyFinder(deps: Deps, db: Reader) {
       holders.map(({officialId}) => officialId),
       day,
     )
-    const post = postOf(office, await officeNames(deps, db, unitId))
-    return holders.filter(({officialId}) => !gone.has(officialId)).map(({name}) => ({name, post}))
+    const names = await officeNames(deps, db, unitId)
+    return holders
+      .filter(({officialId}) => !gone.has(officialId))
+      .map(({name, capacity, mandate}) => ({
+        name,
+        capacity,
+        post: signatureLines(name, office, mandate, names).slice(1).join(' '),
+        officePost: postOf(office, names),
+      }))
   }
 
   async function holdersOn(side: Side, party: Party, days: Day[], offices = officesOf(side, party)) {
@@ -58,29 +72,44 @@ export function partyFinder(deps: Deps, db: Reader) {
     return all
   }
 
-  /** The name is empty if nobody is known. */
-  async function of(side: Side, party: Party) {
-    const offices = officesOf(side, party)
-    // the Chief's role may reach every agency, but he does not follow a head who is about to leave
-    const hasOwnHead = offices === heads && (await holdersOn(side, party, [today], ['unit-head'])).length > 0
-    const [holder] = await holdersOn(
-      side,
-      party,
-      [namingDay(side.fiscalYear, today)],
-      hasOwnHead ? ['unit-head'] : offices,
-    )
+  /** The holder, or else whoever acts in the post; a delegate only signs for it. The name is empty without either. */
+  async function of(side: Side, party: Party): Promise<{name: string; post: string}> {
+    let offices = officesOf(side, party)
+    if (offices === heads) {
+      units ??= await directoryOn(db)
+      // the Chief does not follow the head of a group who is about to leave
+      const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
+      offices = hasOwnHead ? ['unit-head'] : headsOf(units, side.unitId)
+    }
+    const able = await holdersOn(side, party, [namingDay(side.fiscalYear, today)], offices)
+    const holder =
+      able.find(({capacity}) => capacity === 'holder') ?? able.find(({capacity}) => capacity !== 'delegated')
     return (
       holder ?? {name: '', post: party === 'maker' ? '' : frameworkOf(side.framework, side.fiscalYear).receiver.post}
     )
   }
 
+  const namedHolder = async (row: AgreementTable, party: Party, days: Day[]) =>
+    (await holdersOn(row, party, days)).find(({name}) => isSameName(name, row[`${party}Name`]))
+
+  /** Whether he was named for the coming year, and had not taken office on that day. */
+  async function isIncoming(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
+    const start = fiscalYearStart(row.fiscalYear)
+    return today < start && !(await namedHolder(row, party, [day])) && Boolean(await namedHolder(row, party, [start]))
+  }
+
+  /** Whether a stand-in is named as if he held the post. */
+  async function hasFalsePost(row: AgreementTable, party: Party): Promise<boolean> {
+    const named = await namedHolder(row, party, [namingDay(row.fiscalYear, today)])
+    return named !== undefined && named.capacity !== 'holder' && named.officePost === row[`${party}Post`]
+  }
+
   /** By his role or, since not every signer has an account, by his file. Any other name is left alone. */
   async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
     const name = row[`${party}Name`]
-    const holdsOn = async (days: Day[]) => (await holdersOn(row, party, days)).some((it) => isSameName(it.name, name))
-    if (name === '' || officesOf(row, party).length === 0 || (await holdsOn([day]))) return false
+    if (name === '' || officesOf(row, party).length === 0 || (await namedHolder(row, party, [day]))) return false
     const earlier = [row.recordedAt.slice(0, 10), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
-    if (await holdsOn(earlier)) return true
+    if (await namedHolder(row, party, earlier)) return true
     const unit = await rowById(db, 'unit', row.unitId)
     const ids = idsOf((await officialsCalled(db, unit?.provinceId ?? null, [name])).get(name) ?? [])
     const timelineOf = await timelines(db, ids, 'expected')
@@ -88,13 +117,14 @@ export function partyFinder(deps: Deps, db: Reader) {
     return days.length > 0 && days.every((each) => each !== null && each <= day)
   }
 
-  /** The present holders, where a draft names nobody or one who has left. */
+  /** The present holders, where a draft names nobody, one who has left, or one by a post that is not his. */
   async function newNames(row: AgreementTable) {
     const names: Partial<Record<`${Party}${'Name' | 'Post'}`, string>> = {}
     for (const party of parties) {
       const {name, post} = await of(row, party)
       const stored = row[`${party}Name`]
-      if (name === stored || (stored !== '' && !(await hasLeft(row, party, today)))) continue
+      const isOutdated = name !== stored && (stored === '' || (await hasLeft(row, party, today)))
+      if (!isOutdated && !(await hasFalsePost(row, party))) continue
       names[`${party}Name`] = name
       if (name !== '') names[`${party}Post`] = post
     }
@@ -112,7 +142,7 @@ export function partyFinder(deps: Deps, db: Reader) {
     return names.map((name) => ({field: '', message: {key: 'agreement.problem.formerParty', values: {name}}}))
   }
 
-  return {of, hasLeft, newNames, problems}
+  return {of, hasLeft, isIncoming, newNames, problems}
 }
 
 /** A unit has its own head; the Provincial Office has its Chief. */

@@ -87,14 +87,17 @@ export async function agreementEnded(tx: Tx, id: string, ended: Ended, deps: Dep
   if (state === 'approved') await settleReports(tx, row)
 }
 
-/** @throws Refusal conflict: the paper would show a signature of somebody who had gone */
+/** @throws Refusal conflict: the paper would show a signature of somebody who had gone, or not yet come */
 async function requireInOffice(tx: Tx, deps: Deps, row: AgreementTable, decisionId: string, days: Record<Party, Day>) {
+  const finder = partyFinder(deps, tx.db)
   for (const side of ['maker', 'receiver'] as const) {
-    if (!(await partyFinder(deps, tx.db).hasLeft(row, side, days[side]))) continue
+    const isIncoming = await finder.isIncoming(row, side, days[side])
+    if (!isIncoming && !(await finder.hasLeft(row, side, days[side]))) continue
     const name = row[`${side}Name`]
     // he may act in his former post
     if ((await signedSides(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue
-    throw new Refusal('conflict', {key: 'agreement.problem.partyDeparted', values: {name}})
+    const key = isIncoming ? 'agreement.problem.partyIncoming' : 'agreement.problem.partyDeparted'
+    throw new Refusal('conflict', {key, values: {name}})
   }
 }
 

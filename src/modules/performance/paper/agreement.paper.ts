@@ -5,8 +5,8 @@ import {type Reader, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
-import {type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {agreementPath} from '../agreement/agreement.ts'
+import {type Day, fiscalYearEnd, fiscalYearStart, formatDay, isSameName} from '#thai'
+import {agreementPath, signersIn} from '../agreement/agreement.ts'
 import {changesOf} from '../agreement/change.store.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -25,24 +25,28 @@ const side = (name: string, post: string, as: string, signedOn: Day | null) => (
   signed: signedOn === null ? 'วันที่ ........................................' : `วันที่ ${long(signedOn)}`,
 })
 
-/** A later edition has its own days, and an office that signed it may have another holder by then. */
+/** Whoever signed need not be the party that the draft named. A later edition also has its own days. */
 async function asSigned(db: Reader, agreement: AgreementTable): Promise<AgreementTable> {
   const change = (await changesOf(db, agreement.id)).find(({state}) => state === 'signed')
-  if (!change) return agreement
-  const sides = change.decisionId ? await signedSides(db, change.decisionId) : []
-  const parties = sides.map(({lines: [name = '', ...post]}) => ({
-    name: name.replace(/^\(|\)$/g, ''),
-    post: post.join(' '),
-  }))
-  const [maker, receiver] = agreement.officialId === null ? parties : [undefined, ...parties]
-  return {
+  const signed = {
     ...agreement,
-    receiverName: (await paperSigner(db, agreement.id, change.id)) ?? agreement.receiverName,
-    ...(maker && {makerName: maker.name, makerPost: maker.post}),
-    ...(receiver && {receiverName: receiver.name, receiverPost: receiver.post}),
-    makerSignedOn: change.makerSignedOn,
-    receiverSignedOn: change.signedOn,
+    ...(change && {
+      receiverName: (await paperSigner(db, agreement.id, change.id)) ?? agreement.receiverName,
+      makerSignedOn: change.makerSignedOn,
+      receiverSignedOn: change.signedOn,
+    }),
   }
+  const {decisionId} = change ?? agreement
+  const signers = signersIn(agreement, decisionId ? await signedSides(db, decisionId) : [])
+  for (const party of ['maker', 'receiver'] as const) {
+    const signer = signers[party]
+    if (!signer || !signed[`${party}SignedOn`]) continue
+    // the named party keeps his post as it was typed
+    if (!change && !signer.isStandIn && isSameName(signer.name, agreement[`${party}Name`])) continue
+    signed[`${party}Name`] = signer.name
+    signed[`${party}Post`] = signer.post
+  }
+  return signed
 }
 
 export const agreementSheet: DocumentTemplate = {

@@ -6,7 +6,7 @@ import {holderName} from '#services/approvals'
 import {type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
 import {scoreShown} from '../agreement/agreements.page.ts'
-import {heads} from '../agreement/parties.ts'
+import {headsOf} from '../agreement/parties.ts'
 import {targetText, valueText} from '../dashboard/indicator-row.ts'
 import {periodEnd} from '../dashboard/standing.ts'
 import {formatScore, formatWeight, onePoint} from '../decimal.ts'
@@ -33,6 +33,7 @@ type ReportPayload = {
 async function signerOf(deps: Deps, db: Reader, agreement: AgreementTable, {id, sentOn}: AgreementReportTable) {
   const signer = await paperSigner(db, agreement.id, id)
   if (signer || agreement.officialId) return signer ?? agreement.makerName
+  const heads = headsOf(await directoryOn(db), agreement.unitId)
   for (const office of agreement.level === 'province' ? (['governor'] as const) : heads) {
     const name = await holderName(deps, db, office, agreement.unitId, sentOn ?? undefined)
     if (name) return name
@@ -64,7 +65,9 @@ export function reportDocument({agreement, indicators, period, results, report, 
   const {score, reported} = scoreOfPeriod(rows)
   const weight = weightNotDue(rows)
   const notDue = weight > 0 ? ` ${thai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
-  const {fiscalYear, scale, makerPost} = agreement
+  const {fiscalYear, scale, makerName, makerPost} = agreement
+  // an acting title is the maker's own
+  const post = signer === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, '')
   const full = highestScore(report?.scale ?? scale) / onePoint
   const missing = thai('setting.records.missing')
   return {
@@ -107,6 +110,6 @@ export function reportDocument({agreement, indicators, period, results, report, 
           {label: 'แผนการดำเนินงานต่อไป', text: report.plans ?? missing},
         ]
       : [],
-    signer: {name: signer ?? '.'.repeat(40), post: makerPost},
+    signer: {name: signer ?? '.'.repeat(40), post},
   }
 }

@@ -2,7 +2,7 @@ import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {newId, orNotFound} from '#lib'
 import {wordKey} from '#lib/tables'
 import {goneBy} from '#modules/personnel'
-import {fiscalYearStart} from '#thai'
+import {type Day, fiscalYearStart} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import {addAgreement, recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
@@ -11,10 +11,10 @@ import {onTerms} from '../agreement/change.actions.ts'
 import {namingDay, partyFinder} from '../agreement/parties.ts'
 import {isBelow, recordHandedOn} from '../cascade/hand-on.actions.ts'
 import {frameworkOf} from '../framework/framework.ts'
-import {changeInDraft, draftFor, saveDraft} from '../indicator/indicator.actions.ts'
+import {changeInDraft, draftFor, passIndicator, saveDraft} from '../indicator/indicator.actions.ts'
 import {indicators} from '../indicator/indicator.store.ts'
-import {agreementsOfYear, presentUnits, renewalsOf, unitsOfStaff} from './renewal.store.ts'
-import {missingIn, type Renewal, sideKey, type WithIndicators} from './renewal.ts'
+import {agreementsOfYear, ownerlessCopies, presentUnits, renewalsOf, unitsOfStaff} from './renewal.store.ts'
+import {missingIn, sideKey, type WithIndicators} from './renewal.ts'
 
 const ownerIds = (agreement?: WithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
@@ -28,13 +28,24 @@ export async function renewalPlan(deps: Deps, db: Reader, ability: Ability, year
     namingDay(year, today),
   )
   const parties = partyFinder(deps, db)
+  const ownerOf = await stayingOwners(
+    {db, today},
+    renewals.flatMap(({source}) => ownerIds(source)),
+    year,
+  )
+  const lastOwners = new Map(
+    renewals.flatMap(({source}) => source.indicators).map((row) => [row.id, row.ownerOfficialId]),
+  )
   const plan = []
   for (const renewal of renewals) {
-    const {state, target} = renewal
+    const {state, side, target} = renewal
     const draft = (state === 'open' || state === 'done') && target?.state === 'draft' ? target : null
     const names = draft ? await parties.newNames(draft) : {}
-    const orphans = draft?.indicators.filter((row) => gone.has(row.ownerOfficialId ?? '')) ?? []
-    plan.push({...renewal, names, orphans, hasWork: state === 'open' || Object.keys(names).length + orphans.length > 0})
+    const owners = (draft?.indicators ?? [])
+      .filter(({ownerOfficialId}) => ownerOfficialId === null || gone.has(ownerOfficialId))
+      .map((row) => ({row, ownerOfficialId: ownerOf(lastOwners.get(row.previousId ?? '') ?? null, side.unitId)}))
+      .filter(({row, ownerOfficialId}) => ownerOfficialId !== row.ownerOfficialId)
+    plan.push({...renewal, names, owners, hasWork: state === 'open' || Object.keys(names).length + owners.length > 0})
   }
   return plan
 }
@@ -46,15 +57,19 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
     plan.filter(({hasWork}) => hasWork),
     ticks,
   )
-  const ownerOf = await stayingOwners(tx, chosen, year)
+  const ownerOf = await stayingOwners(
+    tx,
+    chosen.flatMap(({source}) => ownerIds(source)),
+    year,
+  )
   const parties = partyFinder(deps, tx.db)
   const draftIds = new Map<string, string>()
-  for (const {source, side, target, state, names, orphans} of chosen) {
+  for (const {source, side, target, state, names, owners} of chosen) {
     const key = sideKey(side)
     if (target && !draftIds.has(key)) {
       const row = await agreements.lockForUpdate(tx, target.id, 'draft', target.version)
       if (Object.keys(names).length > 0) await agreements.change(tx, row, names, 'terms-settled')
-      for (const orphan of orphans) await changeInDraft(tx, orphan, {ownerOfficialId: null})
+      for (const {row, ownerOfficialId} of owners) await changeInDraft(tx, row, {ownerOfficialId})
     }
     // what both sides agreed otherwise holds on until the framework itself changes
     const rules = frameworkOf(side.framework, year, tx.today)
@@ -67,9 +82,16 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: T
   return draftIds.size
 }
 
+/** Next year's copy left out the owner who was going, so his handover does not list it. */
+export async function passCopies(tx: Tx, indicatorId: string, successorId: string, reason: string): Promise<void> {
+  for (const copy of await ownerlessCopies(tx.db, tx.ability, indicatorId)) {
+    const ownerOf = await stayingOwners(tx, [successorId], copy.fiscalYear)
+    if (ownerOf(successorId, copy.unitId)) await passIndicator(tx, copy, successorId, reason)
+  }
+}
+
 /** An owner is left out once he has left the service, or the agency whose agreement it is. */
-async function stayingOwners({db, today}: Tx, renewals: readonly Renewal[], year: number) {
-  const ids = renewals.flatMap(({source}) => ownerIds(source))
+async function stayingOwners({db, today}: {db: Reader; today: Day}, ids: readonly (string | null)[], year: number) {
   const before = await unitsOfStaff(db, ids, fiscalYearStart(year - 1))
   const now = await unitsOfStaff(db, ids, namingDay(year, today))
   const units = await presentUnits(db)

@@ -69,7 +69,8 @@ export function renewalRoutes(router: Routes, deps: Deps): void {
 }
 
 function rowOf(renewal: Awaited<ReturnType<typeof renewalPlan>>[number], {t, lang}: PageReader) {
-  const {id, source, target, state, names, orphans, hasWork} = renewal
+  const {id, source, target, state, names, owners, hasWork} = renewal
+  const {filled, emptied} = Object.groupBy(owners, ({ownerOfficialId}) => (ownerOfficialId ? 'filled' : 'emptied'))
   const renamed = (key: string, name?: string) =>
     name !== undefined && t('agreement.renewal.newName', {party: t(key), name: name || t('agreement.renewal.vacant')})
   const notes = [
@@ -78,7 +79,8 @@ function rowOf(renewal: Awaited<ReturnType<typeof renewalPlan>>[number], {t, lan
     isMerged(renewal) && t('agreement.renewal.merged'),
     renamed('agreement.field.maker', names.makerName),
     renamed('agreement.field.receiver', names.receiverName),
-    orphans.length > 0 && t('agreement.renewal.ownersGone', {count: orphans.length}),
+    filled && t('agreement.renewal.ownersFollow', {count: filled.length}),
+    emptied && t('agreement.renewal.ownersGone', {count: emptied.length}),
   ]
   return {
     id: hasWork ? id : null,

@@ -22,6 +22,17 @@ export async function agreementsOfYear(db: Reader, year: number, ability?: Abili
   return rows.map((row) => ({...row, indicators: byAgreement.get(row.id) ?? []}))
 }
 
+export const ownerlessCopies = (db: Reader, ability: Ability, indicatorId: string) =>
+  db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .select(['indicator.id', 'indicator.agreementId', 'agreement.fiscalYear', 'agreement.unitId'])
+    .where('indicator.previousId', '=', indicatorId)
+    .where('indicator.ownerOfficialId', 'is', null)
+    .where('agreement.state', '<>', 'cancelled')
+    .where(visible(ability, 'draft', 'Agreement', 'agreement'))
+    .execute()
+
 /** For each unit the open one that does its work now, through any number of mergers. A closed one has none. */
 export async function presentUnits(db: Reader) {
   const directory = await directoryOn(db)
