@@ -12,6 +12,7 @@ import {draftOf, publishPlan} from '../planning/plan/annual-audit-plan.actions.t
 import {editions, editionsOfPlans, planById, plans} from '../planning/plan/annual-audit-plan.store.ts'
 import {planMatter, planPath} from '../planning/plan/annual-audit-plan.ts'
 import {itemsOf} from '../planning/plan/plan-item.store.ts'
+import {withHeadcount} from '../planning/plan/plan-staff.store.ts'
 import {lockedAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
 import {assessedOnPaper, freezeAssessment, riskAct, thawAssessment} from '../planning/risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
@@ -61,7 +62,8 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
   assertUnchanged(edition, input.version)
   assertInOrder(input.doneOn, edition.id, await editionsOfPlans(tx.db, [id]))
   if (plan.approvedOn === null) await recordRisks(tx, deps, plan, edition.id, input)
-  const changes = {state: 'proposed', earlierOn: null, earlierBy: null, earlierLetter: null} as const
+  const {auditors} = await withHeadcount(tx.db, plan, edition)
+  const changes = {state: 'proposed', auditors, earlierOn: null, earlierBy: null, earlierLetter: null} as const
   plans.tell(tx, plan, 'proposed', await editions.update(tx, edition, changes))
   await approveFromPaper(tx, deps, planMatter, {subjectId: id, unitId: plan.unitId, partId: edition.id}, input)
   const {publishedOn, publishedLetter} = input

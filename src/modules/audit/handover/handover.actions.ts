@@ -15,7 +15,7 @@ import {handOver} from '../follow-up/tort/tort.actions.ts'
 import {changeItem} from '../planning/plan/annual-audit-plan.actions.ts'
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
 import {items} from '../planning/plan/plan-item.store.ts'
-import {listsOf, staffProblems} from '../planning/plan/plan-staff.store.ts'
+import {barWarnings, listsOf, staffProblems} from '../planning/plan/plan-staff.store.ts'
 import {endSlot, placeSlot} from '../planning/schedule/slot.actions.ts'
 import {slots, teamFrom} from '../planning/schedule/slot.store.ts'
 import {draftItemsOf, plannedItemsOf, proceduresOf, slotsFrom, tortsInChargeOf} from './handover.store.ts'
@@ -77,7 +77,9 @@ export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promi
   const {months, auditors: before} = listsOf(item)
   const auditors = [...new Set(before.map((each) => (each === from.officialId ? to!.officialId : each)))]
   await changeItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
-  const problems = await staffProblems(tx.db, plan, [{months, auditors: [to!.officialId]}])
+  const passed = [{...item, months, auditors: [to!.officialId]}]
+  const problems = await staffProblems(tx.db, plan, passed)
+  for (const message of await barWarnings(tx.db, plan, passed, tx.today)) problems.push({field: 'auditors', message})
   if (problems.length > 0) throw invalid(problems)
 }
 

@@ -9,10 +9,11 @@ import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 import {drops, engagementsOfLineages, nameInPlan, type UnfinishedAudit} from '../plan/carry-over.store.ts'
 import {deleteOmission, items, itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
 import {isSameAudit} from '../plan/plan-matching.ts'
+import {listsOf, type StaffedAudit, withBarred} from '../plan/plan-staff.store.ts'
 import {carryScores} from '../risk/risk-assessment.actions.ts'
 import {copyFromLastYear} from '../universe/auditable.actions.ts'
 import {auditorsOf, type NewYear, type NewYearRead, readNewYear} from './new-year.store.ts'
-import {presentAuditors, suggestedItems} from './suggestions.ts'
+import {suggestedItems} from './suggestions.ts'
 
 const thai = translator('th')
 
@@ -36,6 +37,14 @@ async function openDraft(tx: Tx, before: NewYearRead) {
   return {...(await readNewYear(tx.db, tx.ability, before, tx.today)), edition}
 }
 type Draft = Awaited<ReturnType<typeof openDraft>>
+
+/** Those of its auditors who are still in the unit and may do this audit, or else all who are and may. */
+async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit: StaffedAudit): Promise<string[]> {
+  const [judged] = await withBarred(tx.db, {unitId, fiscalYear: year}, [{...audit, auditors: auditorIds}], tx.today)
+  const free = auditorIds.filter((id) => !judged?.barred.includes(id))
+  const own = free.filter((id) => audit.auditors.includes(id))
+  return own.length > 0 ? own : free
+}
 
 const ifCarried = {optional: true, neededWhen: 'carryOver.ifCarried'} as const
 
@@ -140,12 +149,13 @@ async function carry(tx: Tx, draft: Draft, audit: UnfinishedAudit, decision: Dec
     kind: item?.kind ?? engagement?.kind ?? 'compliance',
     objective: item?.objective ?? thai('carryOver.objective'),
     times: 1,
-    auditors: JSON.stringify(presentAuditors(draft, await auditorsOf(tx.db, audit, tx.today))),
+    auditors: JSON.stringify(await auditorsOf(tx.db, audit, tx.today)),
     orderedBy: item?.orderedBy ?? null,
     orderLetter: item?.orderLetter ?? null,
     orderedOn: item?.orderedOn ?? null,
   }
-  await items.add(tx, row, 'audit-carried', event)
+  const auditors = JSON.stringify(await defaultAuditors(tx, draft, {...row, ...listsOf(row)}))
+  await items.add(tx, {...row, auditors}, 'audit-carried', event)
   return []
 }
 
@@ -160,8 +170,10 @@ export async function draftPlan(tx: Tx, before: NewYearRead, input: Drafting): P
   if (input.scoresReason)
     await carryScores(tx, unitId, {year, things: idsOf(draft.scoresToCarry), reason: input.scoresReason})
   const unordered = {orderedBy: null, orderLetter: null, orderedOn: null, version: 0}
-  for (const {values} of ticked)
-    await addItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, ...unordered})
+  for (const {values} of ticked) {
+    const auditors = await defaultAuditors(tx, draft, values)
+    await addItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, auditors, ...unordered})
+  }
   if (input.omissionReason)
     for (const {id, reason} of await leftOutOf(tx.db, edition.id, {unitId, year, highFrom: basis.highFrom}))
       if (reason === null) await leaveOut(tx, edition.planId, id, {reason: input.omissionReason})

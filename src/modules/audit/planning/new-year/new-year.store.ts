@@ -97,12 +97,14 @@ export async function newYearProgress(db: Reader, {unitId, year}: NewYear, today
   const [edition] = await editionsOfPlans(db, plan ? [plan.id] : [])
   const planned = edition ? await itemsOf(db, edition.id) : []
   const unfinished = await unfinishedAudits(db, unitId, year, today)
+  const assessment = await assessmentOf(db, unitId, year)
   return {
     planId: plan?.id ?? null,
     state: edition?.state ?? null,
     undecided: unfinished.filter(({isDecided}) => !isDecided).length,
     isDrafted: planned.some(({carriedFromYear}) => carriedFromYear === null),
     isPublished: Boolean(plan?.publishedOn),
-    isRiskConcluded: isConcluded(await assessmentOf(db, unitId, year)),
+    // a day recorded from paper concludes it without any score
+    isRiskConcluded: isConcluded(assessment) && assessment?.assessed === assessment?.things,
   }
 }

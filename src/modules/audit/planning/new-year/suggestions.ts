@@ -16,12 +16,6 @@ const thai = translator('th')
 export const monthsLeft = ({year, today}: NewYearRead): number[] =>
   fiscalMonths.slice(fiscalYearOf(today) < year ? 0 : (monthOf(today) + 2) % 12)
 
-/** Those of them who are still in the unit, or else all who are. */
-export function presentAuditors({auditorIds}: NewYearRead, ids: string[]): string[] {
-  const present = auditorIds.filter((id) => ids.includes(id))
-  return present.length > 0 ? present : auditorIds
-}
-
 type Source = 'longTerm' | 'risk' | 'lastYear'
 type Subject = {what: string; agencyId: string; auditableId: string | null; kind: string | null}
 type Candidate = Subject & {id: string; source: Source; thing: AuditableTable | undefined; why?: string | null}
@@ -94,7 +88,7 @@ export function suggestedItems(read: NewYearRead) {
       objective: last?.objective ?? thai('planDraft.objective', {what, kind: thai(`audit.kind.${kind}`)}),
       why: candidate.why ?? sourceOf(source, thai),
       times: last?.times ?? 1,
-      auditors: presentAuditors(read, JSON.parse(last?.auditors ?? '[]')),
+      auditors: JSON.parse(last?.auditors ?? '[]') as string[],
       budget: last?.budget ?? 0,
     }
     // a long-term plan says itself which audits come again

@@ -1,13 +1,11 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {isGoneOn, lastDays} from '#modules/personnel'
+import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {type Ended, isBeingCorrected, propose} from '#services/approvals'
-import {fiscalYearStart} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
-import {auditorsToJudge, auditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
+import {auditUnits, visibleAuditors} from '../auditor/auditor.store.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {freezeAssessment, thawAssessment} from '../risk/risk-freeze.ts'
 import {visibleAuditable} from '../universe/auditable.store.ts'
@@ -18,7 +16,7 @@ import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
 import {drops, dropsOf, unfinishedAudits} from './carry-over.store.ts'
 import {deleteOmission, insertOmissions, items, itemsOf, omissionsOf} from './plan-item.store.ts'
 import {isSameAudit} from './plan-matching.ts'
-import {hasStayingAuditor, listsOf, staffProblems} from './plan-staff.store.ts'
+import {hasStayingAuditor, headcount, listsOf, staffProblems, withHeadcount} from './plan-staff.store.ts'
 
 /**
  * Days on which an auditor does no audits, until the unit enters its own numbers: leave, about 40 hours of training,
@@ -38,8 +36,6 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
   const planId = await insertOrRefuse({execute: () => plans.add(tx, 'draft', plan, 'drafted')}, () =>
     invalidField('year', 'audit.problem.planThere', {year}),
   )
-  const people = await auditorsToJudge(tx.db, {after: null, limit: 50})
-  const lastDayOf = await lastDays(tx.db, idsOf(people))
   const [longTerm] = await longTermPlansFor(tx.db, unitId, year)
   await editions.insert(tx, {
     planId,
@@ -47,11 +43,7 @@ export async function makePlan(tx: Tx, unitId: string, year: number): Promise<st
     number: 1,
     ...undecided,
     longTermPlanId: longTerm?.id ?? null,
-    auditors: Math.max(
-      1,
-      people.filter((each) => each.unitId === unitId && !isGoneOn(lastDayOf(each.id, unitId), fiscalYearStart(year)))
-        .length,
-    ),
+    auditors: await headcount(tx.db, plan),
     ...usual,
   })
   return planId
@@ -78,7 +70,8 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
   if (input.earlierOn !== null && input.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
   // only a first edition can have been approved before the office used this program
   const changes = edition.number === 1 ? input : {...input, ...notEarlier}
-  await editions.change(tx, edition, changes, 'foundation-settled')
+  // compared with what the form showed, so that the trail tells whether the number of auditors was typed
+  await editions.change(tx, await withHeadcount(tx.db, plan, edition), changes, 'foundation-settled')
 }
 
 /**
@@ -103,9 +96,10 @@ export async function proposePlan(
   const namesLeaver = !edition.earlierOn && (await staffProblems(tx.db, plan, planned.map(listsOf))).length > 0
   if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeAssessment(tx, plan)
-  await editions.update(tx, edition, {state: 'proposed'})
+  const {auditors} = await withHeadcount(tx.db, plan, edition)
+  const {after} = await editions.update(tx, edition, {state: 'proposed', auditors})
   const decisionId = await propose(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
-  plans.tell(tx, plan, 'proposed', {after: {edition: edition.number, decisionId}})
+  plans.tell(tx, plan, 'proposed', {after: {...after, edition: edition.number, decisionId}})
   return decisionId
 }
 

@@ -105,6 +105,7 @@ export type PlanRead = {
     assessment: RiskAssessmentTable | undefined
     longTerm: {href: string; name: string} | null
     longTermThere: boolean
+    staffWarnings: string[]
     leftOut: LeftOut[]
     drops: DropRow[]
     /** What the next year's plan does with its items. */
@@ -239,7 +240,7 @@ function foundationOf(
   }
 }
 
-function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
+function capacityBars({edition, items, workingDays, inner}: PlanRead, t: Translate) {
   const {available, asked, reserve, left} = capacityOf(edition, items, workingDays.days)
   return {
     sentence: t(left >= 0 ? 'audit.plan.fits' : 'audit.plan.tooMuch', {
@@ -258,6 +259,7 @@ function capacityBars({edition, items, workingDays}: PlanRead, t: Translate) {
       training: edition.trainingDays,
       other: edition.otherDays,
     }),
+    warnings: inner?.staffWarnings ?? [],
     uncertain: workingDays.certain ? null : t('audit.plan.holidaysUnknown'),
   }
 }
@@ -294,6 +296,7 @@ export function objectionsTo(
     [inner?.longTermThere && !inner.longTerm && t('audit.plan.longTermNotCited'), `${path}#foundation`],
     [undecidedText(unfinished, t), carryOver],
     [outdatedText(unfinished, t), carryOver],
+    ...capacity.warnings.map((text): [string, string] => [text, `${path}#capacity`]),
     ...twins.map(({what}): [string, string] => [t('carryOver.likelyTwin', {what}), `${path}#items`]),
     ...leavers.flatMap(({name, lastDay, items: later}): [string, string][] => [
       [t('auditHandover.capacity', {name, lastDay}), `${path}#capacity`],

@@ -30,7 +30,7 @@ import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
 import {type DropRow, dropsOf, nameInPlan, type UnfinishedAudit, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
-import {leaversOf, listsOf} from './plan-staff.store.ts'
+import {leaversOf, listsOf, withHeadcount} from './plan-staff.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import {workingDaysOf} from './working-days.ts'
 
@@ -138,7 +138,11 @@ async function drawPlan(
     document: {
       opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
       blocks: [
-        ...(await blocksOf(db, plan, edition, items, {say, isCopy, tellsGap: !frozen || gapKey in frozen})),
+        ...(await blocksOf(db, plan, await withHeadcount(db, plan, edition), items, {
+          say,
+          isCopy,
+          tellsGap: !frozen || gapKey in frozen,
+        })),
         ...(undecided ? [heading('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), text(undecided)] : []),
       ],
       closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',

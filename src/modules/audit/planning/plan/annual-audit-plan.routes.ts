@@ -45,7 +45,7 @@ import {editionsOfPlans, plans, visiblePlans} from './annual-audit-plan.store.ts
 import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
 import {comparisonPage} from './plan-comparison.page.ts'
 import {itemsOf, omissionsOf, thingsOfItems} from './plan-item.store.ts'
-import {leaversOf, listsOf, staffProblems} from './plan-staff.store.ts'
+import {barWarnings, leaversOf, listsOf, staffProblems, staffWarnings, withHeadcount} from './plan-staff.store.ts'
 import {planOf, readComparison, readPlan} from './read-plan.ts'
 
 // What the forms of an annual plan share.
@@ -131,7 +131,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       const isLater = plan.edition.number > 1
       return {longTermPlanId: {options}, ...(isLater && {earlierOn: null, earlierBy: null, earlierLetter: null})}
     },
-    values: ({edition}) => edition,
+    values: (plan) => withHeadcount(deps.db, plan, plan.edition),
     version: ({edition}) => edition.version,
     lead: yearOfPlan,
     check: checkEarlier,
@@ -177,6 +177,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     version: ({edition}) => edition.version,
     page: fromPaperPage,
     check: checkPublication,
+    questions: (plan) => staffWarnings(deps.db, plan, plan.edition, deps.clock.today()),
     run: (tx, {id}, input, {version}) => recordPlanApproval(tx, deps, id, {...input, version}),
     flash: 'auditPaper.approval.said',
   })
@@ -270,8 +271,10 @@ const itemForm = (deps: Deps) => ({
     }
   },
   // Only asked, because a plan that was signed on paper may name him. Proposing it is refused.
-  questions: async (plan: LoadedPlan, input: PlanItemValues) =>
-    (await staffProblems(deps.db, plan, [input])).map(({message}) => message),
+  questions: async (plan: LoadedPlan & {item?: {lineageId: string}}, input: PlanItemValues) => [
+    ...(await staffProblems(deps.db, plan, [input])).map(({message}) => message),
+    ...(await barWarnings(deps.db, plan, [{...input, lineageId: plan.item?.lineageId}], deps.clock.today())),
+  ],
   check: async (input: Partial<PlanItemValues>, _: LoadedPlan, ctx: Ctx) => [
     ...checkOrder(input),
     ...agencyProblems(await thingOf(ctx, deps, input.auditableId), input.agencyId),

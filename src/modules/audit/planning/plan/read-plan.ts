@@ -17,6 +17,7 @@ import {editionsOfPlans, planOfYear, plans} from './annual-audit-plan.store.ts'
 import {dropsOf, engagementsOfLineages, fatesIn, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, leftOutOf, type PlanItemRow, thingsOfItems} from './plan-item.store.ts'
 import type {Matched} from './plan-matching.ts'
+import {staffWarnings, withHeadcount} from './plan-staff.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 import {workingDaysOf} from './working-days.ts'
@@ -44,7 +45,7 @@ export async function readPlan(
   const basis = await basisOfYear(db, plan.unitId, plan.fiscalYear)
   return {
     plan,
-    edition,
+    edition: await withHeadcount(db, plan, edition),
     editions,
     items,
     names: people.length > 0 ? await auditorNames(db, people, edition.approvedOn) : new Map(),
@@ -82,6 +83,9 @@ async function innerOf(
           name: translator(lang)('audit.plan.longTermOf', {from: cited.fromYear, to: cited.toYear}),
         }
       : null,
+    staffWarnings: (await staffWarnings(db, plan, edition, today)).map(({key, values}) =>
+      translator(lang)(key, values),
+    ),
     longTermThere: longTerm.length > 0,
     leftOut: await leftOutOf(db, edition.id, {unitId, year, highFrom: basis.highFrom}),
     drops: await dropsOf(db, edition.id),

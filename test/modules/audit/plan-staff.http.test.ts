@@ -1,0 +1,75 @@
+import test from 'ava'
+import {fill} from '../../support/audit/audit-paper.ts'
+import {approval, item, planned, read, send} from '../../support/audit/audit-plans.ts'
+import {thing} from '../../support/audit/auditables.ts'
+import {restingWith, retires} from '../../support/personnel/leaving.ts'
+import {retype} from '../../support/retype.ts'
+import {fourAccounts} from '../../support/services/four-accounts.ts'
+import {planItem, record} from '../../support/services/paper-acts.ts'
+
+const proposal = {route: 'governor', note: ''}
+const kin = {relation: 'spouse', name: 'นางคู่ สมรส'}
+
+test('a barred auditor gets no item by a handover, and a plan that names him warns of it', async (t) => {
+  const office = await planned(t)
+  const {deps, chief, auditor, plan, agency} = office
+  const pass = async (from = chief, to = auditor) => (await restingWith(deps, 'audit', from)).passAll(chief, to)
+  await send(t, chief, `${plan}/items`, item(office))
+  await pass()
+  await send(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  t.regex((await chief.client.get(plan)).text, /มีเหตุบั่นทอน/)
+  t.is((await chief.client.post(`${plan}/items`, item(office, {what: 'ตรวจพัสดุ', confirmed: 'none'}))).status, 409)
+  t.regex((await chief.client.get(`${plan}/proposal`)).text, /มีเหตุบั่นทอน/)
+  await pass(auditor, chief)
+  await t.throwsAsync(pass())
+  await send(t, chief, `${plan}/proposal`, proposal)
+})
+
+test('neither a carried nor a suggested audit names a barred auditor', async (t) => {
+  const office = await planned(t)
+  const {deps, chief, auditor, governor, plan, agency} = office
+  await send(t, chief, `${plan}/items`, item(office))
+  await send(t, governor, `${await send(t, chief, `${plan}/proposal`, proposal)}/signature`, approval)
+  await send(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  deps.clock.today = () => '2028-08-15'
+  const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
+  t.is(await retype(chief.client, '/audit/plans/carry-over?year=2572', {[`months-${lineageId}`]: '11'}), 303)
+  const draft = '/audit/plans/draft?year=2572'
+  t.is(await retype(chief.client, draft, {items: (await read(chief, draft)).form.fields.items.options[0].value}), 303)
+  const auditors = JSON.stringify([chief.caller.actor.officialId])
+  t.like((await deps.db.selectFrom('planItem').selectAll().orderBy('id').execute()).slice(1), [{auditors}, {auditors}])
+})
+
+for (const way of ['proposal', 'from-paper', 'typed'])
+  test(`a draft counts no auditor who leaves before its year, or warns of it: ${way}`, async (t) => {
+    const office = await planned(t)
+    const {deps, chief, auditor, governor, plan} = office
+    await send(t, chief, `${plan}/items`, item(office, {auditors: String(chief.caller.actor.officialId)}))
+    const {max} = (await read(chief, plan)).capacity
+    t.is(await retype(chief.client, `${plan}/foundation`, {reserveDays: '5'}), 303)
+    await retires(deps, auditor, '2027-10-01')
+    t.is((await read(chief, plan)).capacity.max, max / 2)
+    const paper = {confirmed: 'none', doneOn: deps.clock.today(), signer: governor.caller.actor.name}
+    if (way === 'proposal') await send(t, chief, `${plan}/proposal`, proposal)
+    if (way === 'from-paper') await record(t, chief, `${plan}/from-paper`, paper)
+    if (way === 'typed') {
+      t.is(await retype(chief.client, `${plan}/foundation`, {auditors: '2'}), 303)
+      for (const path of [plan, `${plan}/proposal`]) t.regex((await chief.client.get(path)).text, /ปีนั้นมี 1 คน/)
+      t.regex((await fill(chief.client, `${plan}/from-paper`, paper)).text, /ปีนั้นมี 1 คน/)
+    }
+    t.regex((await chief.client.getJson(`${plan}/print`)).text, way === 'typed' ? /"2 คน/ : /"1 คน/)
+  })
+
+test('risks that were concluded on paper are a step of the new year while they have no scores', async (t) => {
+  const office = await fourAccounts(t)
+  const {auditor, governor, treasury} = office
+  await send(t, auditor, '/audit/universe', thing(treasury, {year: '2570'}))
+  const plan = await send(t, auditor, '/audit/plans', {year: '2570'})
+  await send(t, auditor, `${plan}/items`, planItem(office))
+  await record(t, auditor, `${plan}/from-paper`, {
+    doneOn: '20/9/2569',
+    riskAssessedOn: '20/8/2569',
+    signer: governor.name,
+  })
+  t.like((await read(auditor, '/new-year')).groups[0].rows[2], {name: 'risk', state: 'open'})
+})
