@@ -1,27 +1,43 @@
 // A seat by post follows its post by itself. What a member asked or proposed stays his, and waits for the secretary.
-import {can} from '#core'
-import type {ResponsibilityKind} from '#services/handover'
+import {can, type Deps, type Translate, type Tx} from '#core'
+import {conflict} from '#lib'
+import type {Passing, Responsibility, ResponsibilityKind} from '#services/handover'
 import {addDays} from '#thai'
 import {openTasksOf} from './assignment/assignment.store.ts'
 import {assignedTaskPath, shortened, taskSubject} from './assignment/assignment.ts'
 import {committeePath} from './committee/committee.ts'
-import {endMember, nameMember} from './committee/member.actions.ts'
-import {members, seatsToPass} from './committee/member-record.store.ts'
+import {endMember, endWithdrawal, memberWithdrawal, nameMember} from './committee/member.actions.ts'
+import {seatsOf} from './committee/member.store.ts'
+import {members, seatsEverHeld, seatsToPass} from './committee/member-record.store.ts'
 import {passTask} from './register/register.actions.ts'
+
+type Seat = Awaited<ReturnType<typeof seatsToPass>>[number]
+
+const itemOf = ({seatId, capacity, ...committee}: Seat, t: Translate): Responsibility => ({
+  id: seatId,
+  label: `${committee.name} · ${t(`committee.capacity.${capacity}`)}`,
+  href: committeePath(committee.id),
+  mayRead: (ability) => can(ability, 'read', 'Committee', committee),
+  mayPass: (ability) => can(ability, 'edit', 'Committee', committee),
+  secret: committee.kind === 'fact-finding',
+})
 
 const seatsWhere =
   (matches: (capacity: string) => boolean): ResponsibilityKind['of'] =>
   async (db, holder, day, t) =>
-    (await seatsToPass(db, holder, day))
-      .filter(({capacity}) => matches(capacity))
-      .map(({seatId, capacity, ...committee}) => ({
-        id: seatId,
-        label: `${committee.name} · ${t(`committee.capacity.${capacity}`)}`,
-        href: committeePath(committee.id),
-        mayRead: (ability) => can(ability, 'read', 'Committee', committee),
-        mayPass: (ability) => can(ability, 'edit', 'Committee', committee),
-        secret: committee.kind === 'fact-finding',
-      }))
+    (await seatsToPass(db, holder, day)).filter(({capacity}) => matches(capacity)).map((row) => itemOf(row, t))
+
+/** A successor who has had the seat keeps those days, and is succeeded in turn. */
+async function returnSeat(tx: Tx, {id, from, to, reason}: Passing, deps: Deps): Promise<unknown> {
+  const {committeeId, endedOn} = await members.locked(tx, id, null)
+  if (endedOn === null) return
+  const target = {id, parentId: committeeId, version: null}
+  const next = (await seatsOf(tx.db, [committeeId])).find(({replacesId}) => replacesId === id)
+  if (!next) return endWithdrawal.run(tx, deps, target, {reason})
+  if (next.officialId !== to?.officialId || next.endedOn !== null) throw conflict('committee.problem.filledSince')
+  if (next.fromDay >= tx.today) return memberWithdrawal.run(tx, deps, {...target, id: next.id}, {reason})
+  return seat.pass?.(tx, {id: next.id, from: to!, to: from, day: tx.today, reason}, deps)
+}
 
 const seat: ResponsibilityKind = {
   label: 'committee.handover.seats',
@@ -29,6 +45,10 @@ const seat: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: seatsWhere((capacity) => capacity !== 'elected'),
+  back: {
+    of: async (db, holder, t) => (await seatsEverHeld(db, holder).execute()).map((row) => itemOf(row, t)),
+    pass: returnSeat,
+  },
   async pass(tx, {id, to, day, reason}) {
     const {committeeId, capacity, toDay, version} = await members.locked(tx, id, null)
     if (!to) return endMember(tx, committeeId, id, {lastDay: addDays(day, -1), reason, version})

@@ -87,6 +87,7 @@ export {endSessions as endSessionsOf, recentlySeenAccounts, wasSeenRecently} fro
 export {confirmSetupCode, firstRunCode} from './setup.actions.ts'
 export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
+export {signedAfterWarnings} from './signed-after.store.ts'
 export {twoHoldersWarnings} from './two-holders.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 

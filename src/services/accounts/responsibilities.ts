@@ -1,11 +1,26 @@
-import {can} from '#core'
+import {can, type Reader, type Translate} from '#core'
 import {idsOf} from '#lib'
-import type {ResponsibilityKind} from '#services/handover'
+import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {unitNames} from './person.store.ts'
-import {isOver, passGrant} from './role-grant.actions.ts'
+import {isOver, passGrant, returnGrant} from './role-grant.actions.ts'
 import {grantsOfAccount} from './role-grant.store.ts'
 import {grantState, isOfOneRecord, lastDayOf} from './role-grant.ts'
+import type {RoleGrantTable} from './tables.ts'
 import {vacantRoles} from './undone.ts'
+
+async function itemsOf(db: Reader, grants: readonly RoleGrantTable[], t: Translate): Promise<Responsibility[]> {
+  const units = await unitNames(
+    db,
+    grants.map(({scopeId}) => scopeId),
+  )
+  return grants.map((grant) => ({
+    id: grant.id,
+    label: [t(`role.${grant.role}`), units.get(grant.scopeId ?? '')].filter(Boolean).join(' · '),
+    href: `/accounts/grants/${grant.id}`,
+    mayRead: (ability) => can(ability, 'read', 'RoleGrant', grant),
+    mayPass: (ability) => can(ability, 'revoke', 'RoleGrant', grant),
+  }))
+}
 
 const role: ResponsibilityKind = {
   label: 'identity.grant.many',
@@ -22,19 +37,13 @@ const role: ResponsibilityKind = {
     const lost = all.filter((each) => grantState(each, day) === 'revoked' && lastDayOf(each)! >= each.fromDay)
     const vacant = lost.length > 0 ? idsOf(await vacantRoles(db, clock)) : []
     const grants = all.filter((each) => each.revokedAt === null || (lost.includes(each) && vacant.includes(each.id)))
-    const units = await unitNames(
-      db,
-      grants.map(({scopeId}) => scopeId),
-    )
-    return grants.map((grant) => ({
-      id: grant.id,
-      label: [t(`role.${grant.role}`), units.get(grant.scopeId ?? '')].filter(Boolean).join(' · '),
-      href: `/accounts/grants/${grant.id}`,
-      mayRead: (ability) => can(ability, 'read', 'RoleGrant', grant),
-      mayPass: (ability) => can(ability, 'revoke', 'RoleGrant', grant),
-    }))
+    return itemsOf(db, grants, t)
   },
   pass: passGrant,
+  back: {
+    of: async (db, {accountId}, t) => itemsOf(db, await grantsOfAccount(db, {accountId: accountId ?? ''}), t),
+    pass: returnGrant,
+  },
   async setbacks(db, from, to, day) {
     const received = await grantsOfAccount(db, {accountId: to.accountId ?? ''})
     return (await grantsOfAccount(db, {accountId: from.accountId ?? ''})).flatMap((grant) => {

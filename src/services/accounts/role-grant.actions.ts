@@ -1,4 +1,4 @@
-import type {Alert, NewEvent, Tx} from '#core'
+import {type Alert, historyOf, type NewEvent, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import type {Passing} from '#services/handover'
 import {addDays, type Day} from '#thai'
@@ -233,6 +233,23 @@ export async function passGrant(tx: Tx, {id, to, day, reason}: Passing): Promise
   // so a revoked role is neither offered again nor restored beside its successor
   const ended = await load(tx, id)
   if ((ended.toDay ?? day) >= day) await change(tx, ended, {toDay: lastDay}, 'end-set', {reason})
+}
+
+/** Undoes `passGrant`. The days that were taken are granted anew, so a powerful role waits for its second person. */
+export async function returnGrant(tx: Tx, {id, to, day, reason}: Passing): Promise<void> {
+  const grant = await load(tx, id)
+  const {accountId, role, scopeKind, scopeId} = grant
+  const alike = async (of: string) => (await standingGrants(tx.db, of)).filter((other) => isOver(other, grant))
+  // only the trail has its former last day, and the reason that the successor's grants share with its end
+  const history = await historyOf(tx.db, 'RoleGrant', id)
+  const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
+  if (!cut) throw conflict('refusal.changed')
+  const rest = {fromDay: day > tx.today ? day : tx.today, toDay: (cut.before?.toDay ?? null) as Day | null}
+  for (const gap of gapsIn(rest, await alike(accountId)))
+    await grantRole(tx, accountId, {role, scopeKind, scopeId, ...gap, reason})
+  for (const other of await alike(to?.accountId ?? ''))
+    if (other.reason === cut.reason && overlaps(other, rest))
+      await revokeGrant(tx, other.id, {version: other.version, reason, orderNumber: reason})
 }
 
 export type LostDuty = {

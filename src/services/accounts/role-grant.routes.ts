@@ -13,6 +13,7 @@ import {grantPage, grantRows} from './role-grant.page.ts'
 import {visibleGrant, visibleGrantsOf} from './role-grant.store.ts'
 import {grantedRoles, grantProblems, grantState, isPowerful, lastDayProblems, scopeKindOf} from './role-grant.ts'
 import {mayRefuse} from './second-person.ts'
+import {signedAfterWarnings} from './signed-after.store.ts'
 import type {RoleGrantTable} from './tables.ts'
 import {twoHoldersWarnings} from './two-holders.ts'
 
@@ -105,6 +106,8 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
       ...removalFields,
     },
     check: (input, grant) => lastDayProblems(grant, input, deps.clock.today()),
+    questions: (grant, {lastDay}) =>
+      signedAfterWarnings(deps.db, {...grant, office: grant.role, mandateId: null}, lastDay),
     widgets: (grant, _t, _ctx, state) =>
       removalWidgets(grantState(grant, deps.clock.today()) === 'waiting' ? [] : [grant.role], state),
     run: (tx, {id}, input, {version}) => revokeGrant(tx, id, {...input, version}),

@@ -39,6 +39,13 @@ export type ResponsibilityKind = {
    * an order: the handover then leads to `href`. @throws Refusal
    */
   pass?(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
+  /** For a kind that the successor's own handover cannot return. */
+  back?: {
+    /** All that he ever held. It checks no permission. */
+    of(db: Reader, holder: Holder, t: Translate): Promise<Responsibility[]>
+    /** Undoes this passing for the days to come, by the actions of the record's own forms. @throws Refusal */
+    pass(tx: Tx, passing: Passing, deps: Deps): Promise<unknown>
+  }
   /** What `to` would not hold although it was passed to him from that day, by the id that it had with `from`. */
   setbacks?(db: Reader, from: Holder, to: Holder, day: Day): Promise<{id: string; setback: Setback}[]>
 }

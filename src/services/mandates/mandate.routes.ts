@@ -1,5 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
+import {signedAfterWarnings} from '#services/accounts'
 import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -72,6 +73,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       if (!can(ctx.state.caller.ability, 'end', 'Mandate', row)) throw forbidden()
     },
     fields: {lastDay: field.plannedDay({optional: true}), reason: field.textarea(2000, {optional: true})},
+    questions: (row, {lastDay}) => signedAfterWarnings(deps.db, {...row, mandateId: row.id}, lastDay),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => endMandate(tx, id, {...input, version}),
   })

@@ -216,3 +216,19 @@ test('an order ends with a coming or a past last day, and is to be handed over u
   t.is(await end('10/1/2570'), 303)
   t.like(await deps.db.selectFrom('mandate').selectAll().execute(), [{endedOn: '2027-01-11'}])
 })
+
+test('a last day of an order or a role is questioned if it lies before a signature under it', async (t) => {
+  const office = await paperOffice(t)
+  const {deps, governor} = office
+  const delegate = await office.staff(null, 'ปลัดจังหวัด')
+  const admin = await office.staff('administrator', 'ผู้ดูแล')
+  const mandate = (await governor.client.post('/mandates', order(office, delegate))).location
+  for (const [signer, {client}, path] of [
+    [delegate, governor, `${mandate}/end`],
+    [governor, admin, `/accounts/grants/${governor.caller.actor.grants[0]?.id}/revocation`],
+  ] as const) {
+    t.is((await sign(office, signer, await office.proposed(), {outcome: 'approve'})).status, 303)
+    t.is(await retype(client, path, {lastDay: '10/1/2570', orderNumber: '1/2570', confirmed: 'none'}), 409)
+    t.is(await retype(client, path, {lastDay: deps.clock.today(), orderNumber: '1/2570', confirmed: 'none'}), 303)
+  }
+})

@@ -21,6 +21,7 @@ export const rosterAddresses = (officials: Who[]): Record<string, May> => ({
   ...form('/personnel/directory/units/:id', registers),
   // whoever may pass one of its rows, in any module
   ...form('/personnel/officials/:id/handover', 'everybody'),
+  ...form('/personnel/officials/:id/handover/return', 'everybody'),
   'GET /personnel/officials/:id/handover/print': 'everybody',
   'GET /personnel/officials/:id/photo': [...officials, ...superiors],
   ...form('/personnel/officials/:id/photo/change', registers),

@@ -7,7 +7,7 @@ import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
 import type {Seated} from './member.store.ts'
-import {sitsOn} from './member.ts'
+import {seatingOf, sitsOn} from './member.ts'
 import {type CommitteeRead, vacant} from './read-committee.ts'
 import type {Forewarning, SeatCount} from './standing.ts'
 
@@ -146,6 +146,7 @@ function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, 
       ...(seat.localExecutive === 1 ? [t('committee.isExecutive')] : []),
       ...(seat.letter ? [seat.letter] : []),
     ],
+    isByPost: seatingOf(seat).way === 'post',
     fromDay: seat.fromDay,
     toDay: seat.toDay,
     heldOver: isOver ? {tone: 'attention', label: t('committee.heldOver')} : null,

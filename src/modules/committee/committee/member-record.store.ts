@@ -137,15 +137,18 @@ export const officialsWithAccess = (db: Reader) =>
     .where('committeeMember.grantId', 'is not', null)
     .execute()
 
-/** The seats that somebody has by name and that have no successor, also those that his departure has vacated. */
-export const seatsToPass = (db: Reader, {officialId, accountId}: Holder, day: Day) =>
+export const seatsEverHeld = (db: Reader, {officialId, accountId}: Holder) =>
   db
     .selectFrom('committeeMember as seat')
     .innerJoin('committee', 'committee.id', 'seat.committeeId')
-    .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .selectAll('committee')
     .select(['seat.id as seatId', 'seat.capacity'])
     .where((is) => is('seat.officialId', '=', officialId).or('seat.accountId', '=', accountId ?? ''))
+
+/** The seats that somebody has by name and that have no successor, also those that his departure has vacated. */
+export const seatsToPass = (db: Reader, holder: Holder, day: Day) =>
+  seatsEverHeld(db, holder)
+    .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .where('seat.positionId', 'is', null)
     .where('seat.office', 'is', null)
     .where('seat.capacity', 'in', officeCapacities)

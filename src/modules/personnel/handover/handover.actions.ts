@@ -1,18 +1,20 @@
 // Nobody gains a permission here: each thing passes by its own module's action, under the ability of whoever agreed.
 import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
-import {conflict, invalid, type Message, newId, Refusal} from '#lib'
+import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import {isOfOneRecord} from '#services/accounts'
 import type {Holder} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {rowField} from '#web'
-import {comingLines} from '../departure/departure.store.ts'
+import {comingLines, readTimeline} from '../departure/departure.store.ts'
+import {isOutOn} from '../departure/departure.ts'
 import {takeEffect} from '../official/forthcoming/index.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {applyOrder, HeldUp} from '../order/effect/effect.actions.ts'
-import {type Choice, type HandoverInput, readChoices} from './handover.fields.ts'
+import {type Choice, type HandoverInput, type ReturnInput, readChoices} from './handover.fields.ts'
 import {
   type Handover,
   type HandoverView,
+  holderOf,
   notBefore,
   type Person,
   peopleConcerned,
@@ -169,4 +171,30 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
     }
     return handoverPath(from.officialId)
   })
+}
+
+/** Settles what was passed for a departure that has changed since. @throws Refusal invalid, at all rows; conflict */
+export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: ReturnInput) {
+  const {from, departure} = handover
+  const reason = `คืนงานให้ ${from.name}${orderNumber ? ` ตามคำสั่งที่ ${orderNumber}` : ''}`
+  await lockOfficials(tx.db, [from.officialId])
+  const timeline = await readTimeline(tx.db, from.officialId, 'expected')
+  const problems: Problem[] = []
+  for (const {entry, kind, item} of undone) {
+    const outcome = rows.find(({key}) => key === entry.itemKey)?.outcome
+    if (!outcome) continue
+    const locked = await successions.locked(tx, entry.id, entry.version)
+    const refuse = (message: Message) => problems.push({field: rowField('outcome', entry.itemKey), message})
+    const event = eventOf(handover, entry)
+    if (outcome === 'keep')
+      await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'passed', event)
+    else if (isOutOn(timeline, notBefore(tx.today, entry.fromDay))) refuse({key: 'succession.problem.gone'})
+    else {
+      const passing = {from, to: await holderOf(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
+      if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(reasonOf(error)))
+      await successions.remove(tx, locked, 'withdrawn', event)
+    }
+  }
+  if (problems.length > 0) throw invalid(problems)
+  return handoverPath(from.officialId)
 }

@@ -50,6 +50,21 @@ export const handoverFields = {
 }
 export type HandoverInput = Input<typeof handoverFields>
 
+const outcomes = ['back', 'returned', 'keep'] as const
+
+export const returnRows = (view?: HandoverView) =>
+  field.rows({
+    keys: view?.undone.map(({entry}) => entry.itemKey) ?? [],
+    fieldsOf(key) {
+      const passesBack = view?.undone.some(({entry, item}) => entry.itemKey === key && item)
+      const offered = outcomes.filter((each) => each !== (passesBack ? 'returned' : 'back'))
+      return {outcome: field.select(offered, 'succession.outcome', {optional: true, label: 'succession.field.way'})}
+    },
+  })
+
+export const returnFields = {orderNumber: handoverFields.orderNumber, rows: returnRows()}
+export type ReturnInput = Input<typeof returnFields>
+
 const withPost = ({name, positionNumber}: Called) => `${name} (${positionNumber ?? '-'})`
 
 const bearers = (db: Reader, {handover: {units, from}}: HandoverView, names: (string | null | undefined)[]) =>

@@ -16,7 +16,7 @@ import {
   peopleConcerned,
   type Row,
   readHandover,
-  readsLabel,
+  toSettle,
 } from './handover.read.ts'
 import {
   allNotices,
@@ -100,7 +100,7 @@ async function passDue(deps: Deps, system: Caller, {handover, row, entry, sender
 }
 
 function stepOf(handover: Handover, person: Person): Step | null {
-  const {from, rows, done, departure, today} = handover
+  const {from, rows, undone, departure, today} = handover
   const {actor, ability} = person
   const follows =
     actor.officialId === from.officialId
@@ -111,15 +111,13 @@ function stepOf(handover: Handover, person: Person): Step | null {
   if (all.includes('failed')) return 'failed'
   if (own.includes('proposed')) return 'confirm'
   if (departure && all.includes('open')) return 'arrange'
-  const isHis = (entry: Succession) => follows || (entry.recordedBy === actor.accountId && readsLabel(entry, person))
-  const early = done.filter(({state, fromDay}) => state === 'passed' && fromDay >= today)
-  if (early.some((entry) => handover.hasLostCause(entry) && isHis(entry))) return 'undone'
+  if (toSettle(handover, person).length > 0 || (follows && undone.some(({entry}) => !entry.secret))) return 'undone'
   return all.includes('proposed') ? 'waiting' : null
 }
 
 async function noticeFor(deps: Deps, handover: Handover) {
-  const {from, rows, done, departure} = handover
-  const people = rows.length + done.length > 0 ? await peopleConcerned(deps, from.officialId) : []
+  const {from, rows, undone, departure} = handover
+  const people = rows.length + undone.length > 0 ? await peopleConcerned(deps, from.officialId) : []
   const steps = people.map((person) => [person.actor.accountId, stepOf(handover, person)]).filter(([, step]) => step)
   if (!departure && steps.length === 0) return null
   return {

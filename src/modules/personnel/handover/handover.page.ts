@@ -58,8 +58,7 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
   return {open, over}
 }
 
-const isUndone = ({done, handover}: HandoverView) =>
-  done.some((entry) => entry.state === 'passed' && handover.hasLostCause(entry))
+const isUndone = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
 
 export function handoverPage(view: HandoverView, form: FormModel, t: Translate) {
   const {fields, summary} = form
@@ -83,10 +82,24 @@ export function handoverPage(view: HandoverView, form: FormModel, t: Translate) 
     done: over,
     hasChoices: rows.some(({way}) => way),
     undone: isUndone(view) ? callout('attention', null, t('succession.undone')) : null,
+    settle: view.undone.length > 0 ? `${handoverPath(officialId)}/return` : null,
     print: view.seesWhole ? `${handoverPath(officialId)}/print` : null,
     history: mayArrange(view.handover, view.person) ? `/trail?subject=Succession&id=${officialId}` : null,
   }
 }
+
+export const returnPage = ({undone, person}: HandoverView, {fields}: FormModel, t: Translate) => ({
+  rows: undone.map(({entry, kind, item}) => ({
+    kind: t(kind.label),
+    label: item?.label ?? (readsLabel(entry, person) ? entry.label : null),
+    detail: t(entry.successorName ? 'succession.detail.to' : 'succession.detail.end', {
+      name: entry.successorName ?? '',
+      day: entry.fromDay,
+      by: entry.recordedByName,
+    }),
+    outcome: fields[rowField('outcome', entry.itemKey)],
+  })),
+})
 
 type Line = ReturnType<typeof linesOf>['over'][number]
 

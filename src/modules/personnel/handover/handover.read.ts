@@ -23,6 +23,9 @@ export type Row = {
   state: Succession['state'] | 'open' | 'new'
 }
 
+/** Passed for a departure that was then withdrawn or moved. It has an `item` if its kind can pass it back. */
+type Undone = {entry: Succession; kind: ResponsibilityKind; item: Responsibility | undefined}
+
 export type Handover = NonNullable<Awaited<ReturnType<typeof readHandover>>>
 export type HandoverView = NonNullable<ReturnType<typeof seenBy>>
 
@@ -110,6 +113,14 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
       rows.push({key, kindName, kind, item, entry, state: stateOf(key, entry)})
     }
   }
+  const undone: Undone[] = []
+  for (const entry of new Map(entries.map((each) => [each.itemKey, each])).values()) {
+    const kind = kinds.get(entry.kind)
+    if (!kind || entry.state !== 'passed' || !hasLostCause(entry)) continue
+    if (rows.some(({key}) => key === entry.itemKey)) continue
+    const held = await kind.back?.of(db, from, translator(lang))
+    undone.push({entry, kind, item: held?.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)})
+  }
   const over = entries.filter(
     ({kind, itemKey, secret, state}) =>
       kinds.has(kind) && !secret && state !== 'stays' && !rows.some(({key}) => key === itemKey),
@@ -129,6 +140,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     entries,
     pending,
     rows,
+    undone,
     done: await Promise.all(over.filter(isCurrent).map((entry) => withSetback(db, from, entry, kinds.get(entry.kind)))),
   }
 }
@@ -142,6 +154,15 @@ export function readsLabel({readers, officialId}: Succession, {actor}: Person): 
     !!grants && (actor.officialId === officialId || grants.every((id) => actor.grants.some((grant) => grant.id === id)))
   )
 }
+
+/** Without an item, settling only notes what was done elsewhere. */
+export const toSettle = (handover: Handover, person: Person): Undone[] =>
+  handover.undone.filter(({entry, item}) => {
+    if (item) return item.mayPass(person.ability)
+    const {officialId: id, unitId} = handover.from
+    const hasPassedIt = entry.recordedBy === person.actor.accountId && readsLabel(entry, person)
+    return !entry.secret && (hasPassedIt || can(person.ability, 'correct', 'Official', {id, unitId}))
+  })
 
 /** Changes with whatever is decided of these rows, and with nothing else. */
 export function versionOf(rows: readonly Row[], entries: readonly Succession[]): number {
@@ -160,11 +181,12 @@ export function seenBy(handover: Handover, person: Person, hasTask = false) {
     all.some(({item, mayPass}) => mayPass && !item.secret) ||
     handover.done.some((entry) => entry.recordedBy === actor.accountId && readsLabel(entry, person))
   const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
-  if (!seesWhole && !hasTask && rows.length === 0) return null
+  const undone = toSettle(handover, person)
+  if (!seesWhole && !hasTask && rows.length + undone.length === 0) return null
   const planned = rows.filter(({state}) => state === 'proposed' || state === 'agreed')
   const first = planned.find(({mayPass, state}) => mayPass && state === 'proposed') ?? planned[0]
   const readsService = can(ability, 'read', 'Official', {id: from.officialId, unitId: from.unitId}, 'retiresOn')
   const distant = departures.find(({day}) => readsService && day > today && day <= addDays(today, 330))
   const day = notBefore(today, first?.entry?.fromDay ?? (departure ?? distant)?.day)
-  return {handover, person, seesWhole, rows, done: seesWhole ? handover.done : [], day}
+  return {handover, person, seesWhole, rows, undone, done: seesWhole ? handover.done : [], day}
 }

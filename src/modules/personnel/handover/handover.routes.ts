@@ -1,12 +1,13 @@
+import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import type {Lang} from '#thai'
 import {type Ctx, callerOf, type DefinePages, formGroup, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
-import {handOver} from './handover.actions.ts'
-import {handoverFields, readChoices, rowFields, storedValues} from './handover.fields.ts'
+import {handBack, handOver} from './handover.actions.ts'
+import {handoverFields, readChoices, returnFields, returnRows, rowFields, storedValues} from './handover.fields.ts'
 import {announce} from './handover.jobs.ts'
-import {handoverPage, handoverPaper} from './handover.page.ts'
+import {handoverPage, handoverPaper, returnPage} from './handover.page.ts'
 import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
 import {noticeOf} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
@@ -17,6 +18,12 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     // Today is renewed at night, so its link may lead here when nothing is left for him
     const notice = await noticeOf(deps.db, handover.from.officialId)
     return orNotFound(seenBy(handover, caller, notice?.steps.includes(`"${caller.actor.accountId}"`)))
+  }
+  /** Renews Today. @returns where the sender goes next */
+  async function announced({state: {caller}}: Ctx, {handover}: HandoverView): Promise<string> {
+    const {officialId} = handover.from
+    const after = await announce(deps, caller, officialId)
+    return after && seenBy(after, caller) ? handoverPath(officialId) : '/'
   }
   const form = formGroup<HandoverView>(router, deps, {
     messages: 'succession',
@@ -39,11 +46,25 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     // with a day, wrong names are told together with the refusals of the other rows
     check: async (input, view) => (input.fromDay ? [] : (await readChoices(deps.db, view, input, view.day)).problems),
     async handle(view, input, {ctx, version}): Promise<string> {
-      const {caller, lang} = ctx.state
-      const {officialId} = view.handover.from
+      const {lang} = ctx.state
       await handOver(deps, callerOf(ctx), lang === 'th' ? view : await load(ctx, 'th'), input, version)
-      const after = await announce(deps, caller, officialId)
-      return after && seenBy(after, caller) ? handoverPath(officialId) : '/'
+      return announced(ctx, view)
+    },
+    redirect: (location) => location,
+  })
+  form('return', {
+    path: `${handoverPath(':id')}/return`,
+    fields: returnFields,
+    adapt: (view) => ({rows: returnRows(view)}),
+    lead: ({handover}) => ({name: handover.from.name}),
+    view: 'personnel/handover/return',
+    async model(view, {page}, ctx) {
+      const plain = await page()
+      return {...plain, ...returnPage(view, plain.form, translatorFor(ctx))}
+    },
+    async handle(view, input, {ctx}): Promise<string> {
+      await transact(deps, callerOf(ctx), (tx) => handBack(tx, deps, view, input))
+      return announced(ctx, view)
     },
     redirect: (location) => location,
   })

@@ -18,7 +18,7 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
       href: handoverPath(officialId),
       // it may be there only for a secret
       unlisted: true,
-      ...((step === 'waiting' || step === 'undone') && {tone: 'info'}),
+      ...(step === 'waiting' && {tone: 'info'}),
     }
   })
 

@@ -1,0 +1,32 @@
+import {type Office, type Reader, rowById} from '#core'
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+
+/** Without a mandate, he holds the office himself. */
+type Power = {accountId: string; office: string; mandateId: string | null; toDay: Day | null}
+
+/** Warns of a last day before a signature under that power. It names no paper, because one may be secret. */
+export async function signedAfterWarnings(db: Reader, power: Power, lastDay: Day | null): Promise<Message[]> {
+  if (!lastDay) return []
+  const {accountId, mandateId} = power
+  const office = power.office as Office
+  const toDay = power.toDay ?? '9999-12-31'
+  const step = await db
+    .selectFrom('decisionStep')
+    .select('id')
+    .where((where) => where.and(mandateId ? {mandateId} : {mandateId, office, signedBy: accountId}))
+    .where('signedOn', '>', lastDay)
+    .where('signedOn', '<=', toDay)
+    .executeTakeFirst()
+  const officialId = (await rowById(db, 'account', accountId))?.officialId ?? ''
+  const paper = await db
+    .selectFrom('paperRecord')
+    .select('id')
+    .where('signerId', 'in', [accountId, officialId])
+    .where('signerOffice', '=', office)
+    .where('withdrawnOn', 'is', null)
+    .where('doneOn', '>', lastDay)
+    .where('doneOn', '<=', toDay)
+    .executeTakeFirst()
+  return step || paper ? [{key: 'identity.grant.signedAfter', values: {day: lastDay}}] : []
+}

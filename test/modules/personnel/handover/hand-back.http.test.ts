@@ -1,0 +1,110 @@
+import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
+import {membersOn} from '#modules/committee/committee/member.store.ts'
+import {grantsHeldOn} from '#services/accounts'
+import {planJob, runJobs} from '#services/jobs'
+import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
+import {idIn, read, send} from '../../../support/audit/audit-plans.ts'
+import {handoverOffice} from '../../../support/personnel/handover.ts'
+import {ordered} from '../../../support/personnel/leaving.ts'
+import {asShown} from '../../../support/personnel/official-form.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
+
+async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string): Promise<Record<string, string>> {
+  const names = Object.keys((await read(who, `${path}/return`)).form.fields)
+  return Object.fromEntries(names.filter((name) => name.startsWith('outcome')).map((name) => [name, outcome]))
+}
+
+/** A secretary's role and seat were passed from 1 March, and then her transfer was cancelled. */
+async function cancelled(t: ExecutionContext) {
+  const {deps, id, staff, governor} = await auditOffice(t, {today: '2027-01-15'})
+  const home = id('สำนักงานจังหวัดมุกดาหาร')
+  const officialId = await officialIn(deps, home, {firstName: 'มาลี'})
+  const secretary = await staff('committee-secretary', 'มาลี', {officialId})
+  await deps.db
+    .updateTable('roleGrant')
+    .set({toDay: '2027-12-31'})
+    .where('accountId', '=', secretary.accountId)
+    .execute()
+  await staff(null, 'มานะ', {officialId: await officialIn(deps, home, {firstName: 'มานะ'})})
+  const admin = await staff('administrator', 'ผู้ดูแล')
+  const hr = await staff('hr-head', 'ฝ่ายบุคคล')
+  const fromDay = '5/1/2570'
+  const head = {kind: 'screening', name: 'คณะกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
+  const committee = await send(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
+  await send(t, secretary, `${committee}/members`, {way: 'official', capacity: 'secretary', officialId, fromDay})
+  const order = await ordered(
+    t,
+    deps,
+    hr.client,
+    {kind: 'move-out', effectiveOn: '1/3/2570'},
+    {officialId, otherOffice: 'นครพนม'},
+  )
+  const path = `/personnel/officials/${officialId}/handover`
+  for (const who of [admin, secretary])
+    await send(t, who, path, {...asShown((await read(who, path)).form), successor: 'มานะ ใจดี'})
+  async function confirm() {
+    const grants = deps.db.selectFrom('roleGrant').select('id').where('awaitsSecond', '=', 1)
+    const grant = await grants.orderBy('id', 'desc').executeTakeFirstOrThrow()
+    await send(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
+  }
+  await confirm()
+  await ordered(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idIn(order)})
+  return {deps, secretary, admin, hr, officialId, committee, path, confirm}
+}
+
+for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
+  test(`a role and a seat are a task until those who may assign them give them back, on ${today}`, async (t) => {
+    const {deps, secretary, admin, hr, officialId, committee, path, confirm} = await cancelled(t)
+    deps.clock.today = () => today
+    await planJob(deps.db, {kind: 'personnel.hand-over'})
+    await runJobs(deps)
+    const hasTask = async ({client}: Staff) =>
+      (await client.get('/')).text.includes(translator('th')('succession.task.undone'))
+    const holders = async () =>
+      (await grantsHeldOn(deps.db, 'committee-secretary', '2027-06-01')).map(({name, toDay}) => `${name} ${toDay}`)
+    for (const who of [secretary, admin, hr]) t.true(await hasTask(who))
+    t.true((await admin.client.get(path)).text.includes(`${path}/return`))
+    t.is((await admin.client.get(`${path}/return`)).status, 200)
+    const role = await choices(admin, path, 'back')
+    await secretary.client.post(`${path}/return`, role)
+    t.deepEqual(await holders(), ['มานะ 2027-12-31'])
+    await send(t, admin, `${path}/return`, role)
+    t.deepEqual(await holders(), [])
+    await confirm()
+    t.deepEqual(await holders(), ['มาลี 2027-12-31'])
+    t.true(await hasTask(hr))
+    await send(t, secretary, `${path}/return`, await choices(secretary, path, 'back'))
+    t.deepEqual(
+      (await membersOn(deps.db, [idIn(committee)], '2027-06-01')).map((each) => each.officialId),
+      [officialId],
+    )
+    for (const who of [secretary, admin, hr]) t.false(await hasTask(who))
+  })
+
+for (const outcome of ['keep', 'returned'])
+  test(`other work that was passed in vain is a task until it is noted as ${outcome}`, async (t) => {
+    const o = await handoverOffice(t, {team: {dated: true}})
+    const at = await o.order({kind: 'resign'})
+    await o.send(o.chief, {successor: 'มานะ ใจดี'})
+    await o.order({kind: 'cancel', number: '78', effectiveOn: '10/1/2570', correctsOrderId: idIn(at)}, null)
+    await o.night('2027-06-01')
+    t.is(await o.step(o.chief), 'undone')
+    const settle = async (way: string) =>
+      o.chief.post(`${o.path}/return`, await choices({client: o.chief}, o.path, way))
+    t.is((await settle('back')).status, 422)
+    t.is((await settle(outcome)).status, 303)
+    t.is(await o.step(o.hr), undefined)
+  })
+
+test('the first day of a seat by post is told as the post’s, not its holder’s', async (t) => {
+  const {secretary, committee} = await cancelled(t)
+  t.notRegex((await secretary.client.get(committee)).text, /ตำแหน่งนี้อยู่ในคณะ/)
+  await send(t, secretary, `${committee}/members`, {
+    way: 'post',
+    capacity: 'chair',
+    positionId: 'governor',
+    fromDay: '5/1/2570',
+  })
+  t.regex((await secretary.client.get(committee)).text, /ตำแหน่งนี้อยู่ในคณะ/)
+})
