@@ -18,9 +18,14 @@ export const changePath = ({itemId, meetingId}: AgendaChangeTable): string => it
 /** One line on Today for each changed item, with its latest change. */
 export const changeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
   const changes = await unseenChangesAhead(db, ability, actor.accountId, clock.today())
+  // the papers of an item that he has not seen yet are no news of their own
+  const toldAs = (change: AgendaChangeTable) =>
+    change.kind === 'papers' && changes.some(({itemId, kind}) => itemId === change.itemId && kind === 'added')
+      ? 'added'
+      : change.kind
   return [...new Map(changes.map((change) => [change.itemId, change])).values()].map((change) => ({
     label: {key: 'pack.change.tile', values: {committee: change.committeeName}},
-    about: changeMessage(change),
+    about: changeMessage({...change, kind: toldAs(change)}),
     href: changePath(change),
     notice: 'meeting',
     latest: change.id,

@@ -24,6 +24,7 @@ import {itemPath, itemSubject, parts} from './agenda-item.ts'
 import {addAttachments} from './agenda-papers.actions.ts'
 import {titledFileFields, titleProblems, withTitles} from './agenda-papers.fields.ts'
 import {notJoined} from './agenda-papers.routes.ts'
+import {earlierNotesOf} from './deferral.ts'
 import {enclosuresOf} from './enclosures.page.ts'
 import {copiesOf} from './item-copy.store.ts'
 import {isAhead, membersFor, tiedMembers} from './item-members.ts'
@@ -69,7 +70,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
       return {
         id,
         meetingId,
-        fileIds: await addAttachments(tx, deps.keys, meetingId, id, withTitles({files, fileTitles})),
+        fileIds: await addAttachments(tx, deps.keys, meetingId, id, withTitles({files, fileTitles}), {isNew: true}),
       }
     },
     redirect: itemPath,
@@ -150,7 +151,8 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const tied = await tiedMembers(deps, sitting, item, reader)
   const now = row.state === 'open' ? nowOf(sitting, reader) : null
-  show(ctx, deps, 'committee/agenda/show', {...itemPage(details, reader), tied, now})
+  const earlierNotes = await earlierNotesOf(deps.db, item, reader)
+  show(ctx, deps, 'committee/agenda/show', {...itemPage(details, reader), tied, now, earlierNotes})
 }
 
 export function declarationRoutes(router: Routes, deps: Deps): void {

@@ -30,6 +30,7 @@ export async function addAttachments(
   meetingId: string,
   id: string,
   uploads: readonly (Upload & {title?: string | null})[],
+  {isNew = false} = {},
 ): Promise<string[]> {
   await agendaOf(tx, meetingId)
   const row = await editableItem(tx, meetingId, id, null)
@@ -41,7 +42,8 @@ export async function addAttachments(
     const owner = {subject: itemSubject, subjectId: item.id, unitId: item.unitId}
     for (const {name, title = null, bytes} of uploads)
       ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
-    if (item.toldOn !== null)
+    // a new item was announced just now
+    if (item.toldOn !== null && !isNew)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
   }
   return ids.slice(0, uploads.length)

@@ -3,18 +3,35 @@ import type {Ability, Deps, Translate} from '#core'
 import {missingOfficeParts} from '#lib/pdf'
 import {currentFiles, fileName, filesOfRecords, isConverted, renditionsOf} from '#services/files'
 import type {HealthCheck} from '#services/health'
+import {meetingById} from '../meeting/meeting.store.ts'
+import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {sentDocument} from '../minutes/minutes.store.ts'
+import {confirmedBy} from '../pack/pack.ts'
+import type {AgendaItemTable} from '../tables.ts'
 import {itemPlaces, visibleItems} from './agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemPath, itemSubject} from './agenda-item.ts'
 import {hasWaitingEnclosures} from './papers.store.ts'
 
-/** Links to the enclosures that were converted or have no pages in the pack; null if there are none. */
+/** Links to the minutes that these items are to confirm, but that are not in the pack because they were not sent. */
+export async function unsentMinutes({db}: Deps, items: readonly AgendaItemTable[], t: Translate) {
+  const links = []
+  for (const id of items.flatMap((item) => confirmedBy(item) ?? [])) {
+    const meeting = await meetingById(db, id)
+    if (!meeting || isFromPaper(meeting) || (await sentDocument(db, id))) continue
+    // minutes that were not begun have no page yet
+    links.push({text: t('pack.unsentMinutes', {number: meeting.number, year: meeting.year}), href: meetingPath(id)})
+  }
+  return links
+}
+
+/** Links to unsent minutes, and to enclosures that were converted or have no pages in the pack; null without any. */
 export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: string, t: Translate) {
   const numbers = itemNumbers(await itemPlaces(deps.db, meetingId))
   const readable = (await visibleItems(deps.db, ability, meetingId)).filter(({state}) => state !== 'withdrawn')
   const ids = readable.flatMap(({id}) => (numbers.has(id) ? id : []))
   const files = currentFiles(await filesOfRecords(deps.db, itemSubject, ids))
   const renditions = await renditionsOf(deps.db, files)
-  const items = readable.flatMap((item) =>
+  const enclosures = readable.flatMap((item) =>
     files
       .filter(({subjectId}) => subjectId === item.id)
       .flatMap((file, at) => {
@@ -24,7 +41,9 @@ export async function enclosuresNotice(deps: Deps, ability: Ability, meetingId: 
         return {text, href: `${itemPath(item)}#paper-${file.id}`}
       }),
   )
-  return items.length > 0 ? {tone: 'attention', title: t('pack.check.title'), text: t('pack.check.text'), items} : null
+  const items = [...(await unsentMinutes(deps, readable, t)), ...enclosures]
+  const text = enclosures.length > 0 ? t('pack.check.text') : null
+  return items.length > 0 ? {tone: 'attention', title: t('pack.check.title'), text, items} : null
 }
 
 const packages =

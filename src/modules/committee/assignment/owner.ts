@@ -47,6 +47,13 @@ const groups = new Map([
   ['ทุกหน่วยงาน', agencyKinds],
 ])
 
+/** How a letter to a group is addressed. */
+export const groupHeads = new Map([
+  ['ทุกส่วนราชการ', 'หัวหน้าส่วนราชการทุกส่วนราชการ'],
+  ['ทุกอำเภอ', 'นายอำเภอทุกอำเภอ'],
+  ['ทุกหน่วยงาน', 'หัวหน้าส่วนราชการทุกส่วนราชการ และนายอำเภอทุกอำเภอ'],
+])
+
 export type TaskOwner = Owner & {who: string; groupName: string | null}
 
 export const isSameOwner = (one: TaskOwner, other: TaskOwner): boolean =>

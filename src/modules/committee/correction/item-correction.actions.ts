@@ -9,6 +9,7 @@ import {laterItems} from '../agenda/papers.store.ts'
 import {recusals, recusalsOf} from '../agenda/recusal.store.ts'
 import {isOut, personOf} from '../agenda/recusal.ts'
 import {conflictsFound, copyRecusals} from '../agenda/recusal-finding.ts'
+import {retitleLater} from '../follow-up/follow-up.actions.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {type Seat, seatsOn} from '../meeting/seat.store.ts'
 import {shelveResolution} from '../register/search.store.ts'
@@ -85,6 +86,7 @@ export async function correctItem(tx: Tx, meetingId: string, id: string, input: 
   const people = isUntouched ? stored : await readParties(tx, item.unitId, input.parties)
   const concerned = isUntouched ? {} : {before: {parties: namesOf(stored)}, after: {parties: namesOf(people)}}
   await items.change(tx, item, {title, background, proposal}, 'changed', {...concerned, reason})
+  await retitleLater(tx, item, title)
   await setParties(tx.db, id, people)
   const conflicts = await conflictsFound(tx, room.seats, people)
   for (const recusalId of input.recusalIds) {

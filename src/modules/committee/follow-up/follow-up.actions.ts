@@ -12,8 +12,15 @@ import {letterSubject} from '../assignment/assignment.ts'
 import {meetings, meetingsNotBegun} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
-import {followedLetters, followedResolutions, itemsWithIds, pendingFollowUps, tasksOfItems} from './follow-up.store.ts'
-import {isLessSecret, letterWording, redrawn, resolutionWording} from './follow-up.ts'
+import {
+  followedLetters,
+  followedResolutions,
+  itemsWithIds,
+  pendingFollowUps,
+  successorsOf,
+  tasksOfItems,
+} from './follow-up.store.ts'
+import {followUpTitle, isLessSecret, letterWording, redrawn, resolutionWording} from './follow-up.ts'
 
 /** `origin`: the item that was decided; null for a letter. */
 type Source = {
@@ -122,4 +129,19 @@ async function keepRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItemTab
     items.tell(tx, item, 'changed', {after: {parties: namesOf([...own, ...fresh])}})
   }
   await copyRecusals(tx, origin, item, await seatsOn(tx.db, meeting.committeeId, meeting.heldOn))
+}
+
+/** Passes a corrected title on to later agendas, unless the secretary has given another or a meeting has dealt with it. */
+export async function retitleLater(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
+  for (const {id} of await successorsOf(tx.db, earlier.id)) {
+    const item = await items.locked(tx, id, null)
+    const titleFrom = (title: string) => (item.carriedFrom === earlier.id ? title : followUpTitle({...earlier, title}))
+    const title = titleFrom(corrected)
+    if (item.title !== titleFrom(earlier.title) || item.title === title) continue
+    if (item.state === 'waiting' || item.state === 'open') {
+      await items.change(tx, item, {title})
+      if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
+    }
+    await retitleLater(tx, item, title)
+  }
 }

@@ -95,3 +95,12 @@ export const insertAnswerCopy = (db: Writer, row: AnswerCopyTable) => db.insertI
 
 export const deleteAnswerCopy = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
+
+/** The copies of a deferred item, and the follow-ups of a decided one. */
+export const successorsOf = (db: Reader, id: string) =>
+  db
+    .selectFrom('agendaItem')
+    .select('id')
+    .where((where) => where.or([where('carriedFrom', '=', id), where('sourceId', '=', id)]))
+    .orderBy('id')
+    .execute()

@@ -77,6 +77,9 @@ export type Followed = {
   tasks: readonly ResolutionTaskTable[]
 }
 
+export const followUpTitle = ({sourceSubject, title}: AgendaItemTable): string =>
+  sourceSubject === itemSubject ? title : shortened(thai('title', {title}), 240)
+
 export function resolutionWording({item, itemNumber, meeting, resolution, tasks}: Followed, meetsOn: Day) {
   const where = {number: meeting.number, year: meeting.year, day: meeting.heldOn, item: itemNumber}
   const done = tasks.filter(({doneOn}) => doneOn !== null).length
@@ -86,7 +89,7 @@ export function resolutionWording({item, itemNumber, meeting, resolution, tasks}
   const text = shortened(decidedIn(resolution, translator('th')), 3000)
   const lines = taskLines(tasks, meetsOn, resolution.text)
   return {
-    title: item.sourceSubject === itemSubject ? item.title : shortened(thai('title', {title: item.title}), 240),
+    title: followUpTitle(item),
     background: backgroundOf([thai('resolved', {...where, text}), ...lines], summary),
   }
 }

@@ -9,10 +9,11 @@ import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {giveTask, removeFiles} from '../assignment/assignment.actions.ts'
 import {taskSubject} from '../assignment/assignment.ts'
 import {ownersFinder} from '../assignment/owner.ts'
-import {followUp} from '../follow-up/follow-up.actions.ts'
+import {followUp, retitleLater} from '../follow-up/follow-up.actions.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {resolutionOfItem, resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {redraftLetters} from '../resolution/resolution-letter.actions.ts'
 import {lettersOf} from '../resolution/resolution-letter.store.ts'
 import type {MeetingTable, ResolutionTable} from '../tables.ts'
 import type {PastResolution} from './past-meeting.fields.ts'
@@ -87,7 +88,10 @@ export async function correctCopy(tx: Tx, meeting: MeetingTable, itemId: string,
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
   await shelveResolution(tx.db, meeting.heldOn, [text, title])
   // a task that only repeats the resolution follows its wording
-  for (const task of await tasksOf(tx.db, resolution.id))
+  const before = await tasksOf(tx.db, resolution.id)
+  for (const task of before)
     if (task.what === resolution.text && task.what !== text)
       await tasks.change(tx, task, {what: text}, 'task-corrected', {reason})
+  await redraftLetters(tx, before)
+  await retitleLater(tx, item, title)
 }

@@ -29,6 +29,7 @@ export async function readSitting({db}: {db: Reader}, row: MeetingRow, {ability}
     items,
     numbers: itemNumbers(places),
     ...progressOf(row, places),
+    isItemOpen: places.some(({state}) => state === 'open'),
     withheld: withheldItems({row, places, ability}, items),
     seats: await seatsOn(db, row.committeeId, row.heldOn, there),
     stays,

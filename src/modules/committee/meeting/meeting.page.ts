@@ -50,6 +50,8 @@ type MeetingPageData = {
   unconfirmed: readonly MinutesTable[]
   /** Copies of secret papers that were not returned after the meeting. */
   out: readonly CopyOut[]
+  /** Links to the minutes that the pack lacks. */
+  unsent: {text: string; href: string}[]
   unseen: ChangesNotice
   panels: Panel[]
   history: History
@@ -58,7 +60,7 @@ type MeetingPageData = {
 const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} as const
 
 export function meetingPage(
-  {file, minutes, unconfirmed, out, unseen, panels, history}: MeetingPageData,
+  {file, minutes, unconfirmed, out, unsent, unseen, panels, history}: MeetingPageData,
   reader: PersonalReader,
 ) {
   const {row, seats, replies, changes} = file
@@ -87,6 +89,7 @@ export function meetingPage(
     stages: isPast ? null : meetingStages(row, minutes, reader),
     notices: [
       ...noticesOf(file, canEdit, reader),
+      ...(unsent.length > 0 ? [{tone: 'attention', title: null, text: null, items: unsent}] : []),
       ...(begins ? [callout('info', t('minutes.begin.what'))] : []),
       ...(out.length > 0 ? [copiesNotice(out, t)] : []),
     ],

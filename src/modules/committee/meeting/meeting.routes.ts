@@ -7,7 +7,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {changesNotice} from '../agenda/agenda-change.page.ts'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
-import {enclosuresNotice} from '../agenda/enclosure-check.ts'
+import {enclosuresNotice, unsentMinutes} from '../agenda/enclosure-check.ts'
 import {copiesOut} from '../agenda/item-copy.store.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
@@ -232,6 +232,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
     unconfirmed: await minutesToConfirm(deps.db, reader.ability, file.items),
     minutes: row.state === 'ended' ? ((await visibleMinutes(deps.db, reader.ability, row.id)) ?? null) : null,
     out: isOver(row) && mayEdit(row, reader) ? await copiesOut(deps.db, reader.ability, row.id) : [],
+    unsent: !isOver(row) && mayEdit(row, reader) ? await unsentMinutes(deps, file.items, reader.t) : [],
     unseen: await changesNotice(deps, row, reader),
     panels: await panelsOf(deps, caller, {subject: meetingSubject, id: row.id}, lang),
     history: await timelineFor(deps, caller, meetingSubject, row.id, lang, 5),

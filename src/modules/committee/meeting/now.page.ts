@@ -37,6 +37,11 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const current = items.find(({id}) => id === sitting.currentId)
+  // he may not know who else has left the room for it, so he gets no count
+  const isWithheld = sitting.isItemOpen && !open
+  const waits = isWithheld
+    ? t('room.withoutYou', {number: numbers.get(sitting.currentId ?? '') ?? ''})
+    : t('room.betweenItems')
   const quorum = quorumIn(sitting, open ? recusals.filter(({itemId}) => itemId === open.id) : [])
   const last = items
     .filter(({state, closedAt}) => closedAt !== null && (state === 'decided' || state === 'noted'))
@@ -52,9 +57,11 @@ export function nowOf(sitting: Sitting, {t}: PersonalReader) {
     badge: meetingBadge(row, t),
     open: open ? itemRow(open) : null,
     current: current ? itemRow(current) : null,
-    waits: row.state === 'open' && !current ? t('room.betweenItems') : null,
+    waits: row.state === 'open' && !current ? waits : null,
     quorum:
-      row.state === 'open' ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum)) : null,
+      row.state === 'open' && !isWithheld
+        ? t(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
+        : null,
     last: last ? {...itemRow(last), outcome: outcomeOf(sitting, last.id, t) ?? t(`agenda.state.${last.state}`)} : null,
   }
 }

@@ -224,9 +224,22 @@ export function confirmedMinutes(document: string, readable: ReadonlySet<string>
   }
 }
 
-/** A reader's copy, which says of each part what is withheld from him. */
-export const copyFor = (document: MinutesDocument, {withheld}: Pick<MeetingFile, 'withheld'>) => ({
-  ...document,
-  parts: document.parts.map((part, at) => ({...part, withheld: withheldIn(withheld, thai, at + 1)})),
-})
+/** A reader's copy, which marks secret items and says in their places which are withheld from him. */
+export function copyFor(document: MinutesDocument, file: Pick<MeetingFile, 'withheld' | 'items' | 'numbers'>) {
+  const placeOf = (number = '') => Number(number.split('.')[1])
+  const copies = document.parts.map((part, at) => {
+    const places = part.items.map(({itemId}) => placeOf(file.numbers.get(itemId)))
+    function withheldBetween(from = 0, to = Infinity) {
+      const between = file.withheld.filter(({number}) => from < placeOf(number) && placeOf(number) < to)
+      return withheldIn(between, thai, at + 1)
+    }
+    const items = part.items.map((item, nth) => {
+      const secrecy = file.items.find(({id}) => id === item.itemId)?.secrecy ?? 'open'
+      const mark = secrecy === 'open' ? null : thai(`agenda.secrecy.${secrecy}`)
+      return {...item, mark, withheldBefore: withheldBetween(places[nth - 1], places[nth])}
+    })
+    return {...part, items, withheld: withheldBetween(places.at(-1))}
+  })
+  return {...document, parts: copies}
+}
 export type MinutesCopy = ReturnType<typeof copyFor>

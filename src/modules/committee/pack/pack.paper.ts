@@ -23,7 +23,14 @@ export type PackEnclosure = {
   way: 'joined' | 'attached' | 'other' | 'encrypted' | 'broken' | 'too-large'
 }
 
-export type PackItem = ItemForReader & {enclosures: PackEnclosure[]; minutes: PackMinutes | null}
+/** What a deferred item brings. */
+type Carried = {from: string; notes: {label: string; text: string; isWithheld: boolean}[]; questions: string[]}
+
+export type PackItem = ItemForReader & {
+  enclosures: PackEnclosure[]
+  minutes: PackMinutes | null
+  carried: Carried | null
+}
 
 /** `isAbsent`: at most one page stands in its place, and says why. */
 export type PackSection = Section & {isAbsent?: boolean; rendition?: Rendition}
@@ -140,28 +147,34 @@ const marksOf = (each: ItemForReader) =>
   isSecret(each) && !each.leftOut ? {mark: thai(`agenda.secrecy.${each.item.secrecy}`), stamp: each.item.id} : {}
 
 function itemSection(each: PackItem, footer: string): PackSection {
-  const {item, number, leftOut} = each
+  const {item, number, leftOut, carried} = each
+  const notes = carried?.notes ?? []
+  const readable = notes.filter(({isWithheld}) => !isWithheld)
   const enclosures = entriesUnder(each)
   const hasMinutes = each.minutes || each.enclosures.some(({file}) => file.subject === meetingSubject)
   const part = (label: string, text: string | null): Block[] =>
     text
       ? [
-          {style: 'label', text: thai(label)},
+          {style: 'label', text: label},
           {style: 'text', text},
         ]
       : []
-  const blocks: Block[] = [
+  const blocksWith = (shown: Carried['notes']): Block[] => [
     note(t('part', {part: item.part, name: thai(`agenda.part.${item.part}`)})),
     {style: 'heading', text: `${number} ${item.title}`},
     ...(item.sourceSubject === meetingSubject && !hasMinutes ? [note(t('minutes'))] : []),
-    ...part('agenda.field.background', item.background),
-    ...part('agenda.field.proposal', item.proposal),
+    ...(carried ? [note(carried.from)] : []),
+    ...part(thai('agenda.field.background'), item.background),
+    ...shown.flatMap(({label, text}) => part(label, text)),
+    ...part(thai('agenda.carriedQuestions'), carried?.questions.join('\n') ?? null),
+    ...part(thai('agenda.field.proposal'), item.proposal),
     ...(enclosures.length > 0 ? [{style: 'label', text: thai('agenda.papers.many')} as const] : []),
     ...enclosures,
   ]
   return {
     id: item.id,
-    content: {blocks},
+    content: {blocks: blocksWith(notes)},
+    ...(readable.length < notes.length && {instead: blocksWith(readable)}),
     isAbsent: leftOut !== null,
     ...(leftOut && {instead: [{style: 'text', text: t(leftOut, {number})}, note(t('numbersSkip'))]}),
     bookmark: {title: entryOf(each), nested: false},

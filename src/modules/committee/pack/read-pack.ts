@@ -1,6 +1,6 @@
 // Reads what a pack is made from, and decides what of it this reader gets.
 import {extname} from 'node:path'
-import type {Caller, Deps} from '#core'
+import {type Caller, type Deps, translator} from '#core'
 import {idsOf} from '#lib'
 import {lastEdition} from '#services/documents'
 import {
@@ -14,6 +14,7 @@ import {
 } from '#services/files'
 import {allItems, changeCount, visibleItems} from '../agenda/agenda-item.store.ts'
 import {enclosureNumber, itemNumbers, itemSubject} from '../agenda/agenda-item.ts'
+import {carriedQuestions, deferralsOf} from '../agenda/deferral.ts'
 import {readEnclosures} from '../agenda/enclosure.ts'
 import {copiesOfMeeting} from '../agenda/item-copy.store.ts'
 import {isCopyOut} from '../agenda/item-copy.ts'
@@ -84,6 +85,7 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         return {id, replaces, number: enclosureNumber(item, number, at), name, file, rendition, way}
       })
   const minutes = await Promise.all(items.map((item) => minutesOf(deps, order, confirmedBy(item))))
+  const carried = await Promise.all(items.map((item) => carriedOf(deps, order, item)))
   return {
     row,
     edition: await announcedEdition(deps, row),
@@ -95,6 +97,7 @@ export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
         leftOut: leftOut(item),
         enclosures: enclosuresOf(item, number),
         minutes: minutes[at] ?? null,
+        carried: carried[at] ?? null,
       }
     }),
   }
@@ -123,6 +126,20 @@ async function minutesOf(deps: Deps, order: PackOrder, meetingId: string | null)
     return {item, number, leftOut: leftOut(item), isRestricted}
   })
   return {document: confirmedMinutes(document, new Set(idsOf(all))), items}
+}
+
+async function carriedOf(deps: Deps, order: PackOrder, item: AgendaItemTable): Promise<PackItem['carried']> {
+  const deferrals = await deferralsOf(deps.db, item, translator('th'))
+  const last = deferrals.at(-1)
+  if (!last) return null
+  const notes = []
+  for (const {earlier, label, isShared} of deferrals) {
+    if (!isShared || !earlier.discussion) continue
+    const leftOut = await leftOutOf(deps, order, earlier.meetingId, [])
+    // they stand on the later item's pages, so they need no numbered copy of their own
+    notes.push({label, text: earlier.discussion, isWithheld: leftOut({...earlier, secrecy: 'open'}) !== null})
+  }
+  return {from: last.from, notes, questions: await carriedQuestions(deps.db, item)}
 }
 
 async function leftOutOf({db}: Deps, {caller, member}: PackOrder, meetingId: string, files: readonly FileTable[]) {

@@ -11,8 +11,9 @@ import {hasOwner, taskSubject} from '../assignment/assignment.ts'
 import {isSameOwner} from '../assignment/owner.ts'
 import {checkedOwners} from '../resolution/resolution.actions.ts'
 import {taskFields} from '../resolution/resolution.fields.ts'
-import {resolutions, tasks} from '../resolution/resolution.store.ts'
+import {resolutions, tasks, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
+import {redraftLetters} from '../resolution/resolution-letter.actions.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {itemsClosedTo} from '../ties.store.ts'
 import {visibleTask} from './register.store.ts'
@@ -93,10 +94,12 @@ export const taskCorrection = tasks.correction({
   lock: editableTask,
   async apply(tx, row, input: TaskCorrection) {
     const {what, who, dueOn, reopen, remove, reason} = input
+    const before = await tasksOf(tx.db, row.resolutionId)
     const staysInGroup = !remove && !differs(row, {what, who, dueOn})
     if (!staysInGroup) await leaveGroup(tx, row, reason)
     if (remove) {
       await removeTask(tx, row, reason)
+      await redraftLetters(tx, before)
       return false
     }
     if (reopen) await withdrawPaperAnswer(tx, row, reason)
@@ -115,6 +118,7 @@ export const taskCorrection = tasks.correction({
     const {groupName} = staysInGroup && hasOwner(row) ? row : owner
     await tasks.change(tx, row, {what, dueOn, ...owner, groupName, ...unanswered}, 'task-corrected', {reason})
     await giveTask(tx, task, owners)
+    await redraftLetters(tx, before)
     await removeScans(tx, taskSubject, row.id, input)
     return !owners.every(hasOwner) && (reopen === true || row.doneOn === null)
   },
@@ -130,6 +134,7 @@ export const sharedCorrection = tasks.correction({
     const {what, dueOn, remove, reason} = input
     const resolution = await resolutions.locked(tx, task.resolutionId, null)
     const rows = await rowsOfTask(tx.db, task)
+    const before = await tasksOf(tx.db, task.resolutionId)
     const owners = remove ? [] : await checkedOwners(tx, resolution, input, rows)
     for (const {id} of rows) {
       const row = await tasks.locked(tx, id, null)
@@ -140,6 +145,7 @@ export const sharedCorrection = tasks.correction({
       else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     }
     await giveTask(tx, {...task, what, dueOn}, owners)
+    await redraftLetters(tx, before)
     return !owners.every(hasOwner)
   },
 })

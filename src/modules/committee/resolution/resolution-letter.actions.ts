@@ -1,14 +1,16 @@
 // A letter that tells a resolution: its fields and its changes.
-import {assertUnchanged, type Deps, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type Deps, type Reasoned, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
 import {archiveIssued} from '#services/documents'
-import type {Day} from '#thai'
+import {type Day, sameText} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
+import type {ResolutionTaskTable} from '../tables.ts'
+import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
-import {resolutionLetter} from './resolution-letter.page.ts'
+import {draftText, resolutionLetter, tasksGivenTo} from './resolution-letter.page.ts'
 import {letters, lettersOf, resolutionToTell, type ToldResolution} from './resolution-letter.store.ts'
 
 export const letterFields = {
@@ -82,6 +84,24 @@ export const letterWithdrawal = letters.withdrawal({
     await letters.remove(tx, row, 'letter-removed', {unitId, reason})
   },
 })
+
+/** Letters that are neither issued nor edited follow their tasks. @param before the resolution's tasks until now */
+export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTable[]): Promise<void> {
+  if (!before[0]) return
+  const {resolutionId, unitId} = before[0]
+  const tasks = await tasksOf(tx.db, resolutionId)
+  // the reminder depends on the day of the draft
+  const requestsIn = (text: string) => text.replace(translator('th')('assignment.reminder'), '').replace(/\s+/g, ' ')
+  for (const {id} of await lettersOf(tx.db, resolutionId)) {
+    const letter = await letters.locked(tx, id, null)
+    const {concerned, sentOn} = letter
+    if (sentOn || !concerned || tasksGivenTo(tasks, concerned).length === 0) continue
+    const old = draftText(before, concerned, tx.today)
+    const text = draftText(tasks, concerned, tx.today)
+    if (text !== old && sameText(requestsIn(letter.text), requestsIn(old)))
+      await letters.change(tx, letter, {text}, 'letter-changed', {unitId})
+  }
+}
 
 type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
 

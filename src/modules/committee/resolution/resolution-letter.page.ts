@@ -6,11 +6,13 @@ import {type DocumentTemplate, lastModel, unarchivedIn} from '#services/document
 import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {groupedTasks} from '../assignment/assignment.ts'
+import {groupHeads} from '../assignment/owner.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
 import {afterWord} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedLines, hasCount} from './decided.ts'
-import {letterWithResolution, type ToldResolution} from './resolution-letter.store.ts'
+import {tasksOf} from './resolution.store.ts'
+import {letterWithResolution, type ToldResolution, wasTaskCorrectedSince} from './resolution-letter.store.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
@@ -28,9 +30,12 @@ export const draftLetter = (
   signer: thai('resolutionLetter.signer', {committee: afterWord(resolution.committeeName)}),
 })
 
+export const tasksGivenTo = (tasks: readonly ResolutionTaskTable[], concerned: string) =>
+  tasks.filter(({who, groupName}) => who === concerned || groupName === concerned)
+
 /** The request that follows the text of the resolution. */
-function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
-  const own = groupedTasks(tasks.filter(({who, groupName}) => who === concerned || groupName === concerned))
+export function draftText(tasks: readonly ResolutionTaskTable[], concerned: string, today: string): string {
+  const own = groupedTasks(tasksGivenTo(tasks, concerned))
   const requests = own.map(({what, dueOn}) =>
     thai(dueOn ? 'resolutionLetter.askedBy' : 'resolutionLetter.asked', {what, day: dueOn ?? ''}),
   )
@@ -65,12 +70,26 @@ export const resolutionLetter: DocumentTemplate = {
   unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
 
-/** Whether the resolution, or its meeting's number, was corrected after the letter was issued. */
+/** Whether the letter lacks the words or the last day of a task, or asks for what is no task any more. */
+function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
+  const says = (words: string) => text.replace(/\s|พ\.ศ\./g, '').includes(words.replace(/\s|พ\.ศ\./g, ''))
+  // a group loses its name when the task of one member is corrected
+  const named = !concerned || groupHeads.has(concerned) ? tasks.filter(({what}) => says(what)) : []
+  const own = [...tasksGivenTo(tasks, concerned ?? ''), ...named]
+  if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
+  const datedRequests = text.match(/^ขอให้.* ภายในวันที่/gm) ?? []
+  if (datedRequests.length > groupedTasks(own).filter(({dueOn}) => dueOn).length) return true
+  return own.some(({what, dueOn}) => !says(what) || (dueOn !== null && !says(formatDay(dueOn, 'th', 'long'))))
+}
+
+/** Whether a task was corrected after the letter was written, or the resolution or meeting number after its issue. */
 export async function isOutdated(db: Reader, letterId: string) {
   const found = await letterWithResolution(db, letterId)
-  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letterId)
-  if (!found || !issued) return false
+  if (!found) return false
   const {resolution, letter} = found
+  if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await tasksOf(db, resolution.id))) return true
+  const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letterId)
+  if (!issued) return false
   const {opening, resolved} = issued
   const isSameMeeting = opening.includes(`ในการประชุมครั้งที่ ${resolution.number}/${resolution.year}`)
   return !isSameMeeting || resolved.join() !== letterSheet(resolution, letter, '').resolved.join()

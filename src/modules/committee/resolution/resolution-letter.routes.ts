@@ -5,6 +5,7 @@ import {officeNames, postOf} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {secretTitleOf} from '../agenda/download-name.ts'
+import {groupHeads} from '../assignment/owner.ts'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, checkLetter, letterFields, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
@@ -38,7 +39,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         if (letter) return letter
         const concerned = concernedIn(ctx, null)
         const draft = draftLetter(resolution, await tasksOf(deps.db, resolution.id), concerned, deps.clock.today())
-        return {...draft, addressee: (await headOf(deps, concerned)) ?? concerned}
+        return {...draft, addressee: groupHeads.get(concerned) ?? (await headOf(deps, concerned)) ?? concerned}
       },
       version: ({entry: letter}) => letter?.version,
       page: ({entry: letter, ...resolution}, _, ctx) => ({

@@ -49,7 +49,9 @@ export const lettersCorrectedSince = (db: Reader, ability: Ability) =>
       const corrections = selectFrom('event')
         .select('event.id')
         .whereRef('event.at', '>=', 'letter.recordedAt')
-        .where((where) => where('event.type', 'like', '%corrected').or('event.type', 'like', '%.changed'))
+        .where((where) =>
+          where.or(['%corrected', '%.changed', '%.task-removed'].map((type) => where('event.type', 'like', type))),
+        )
       return or([
         exists(corrections.where('subject', '=', 'Resolution').whereRef('subjectId', '=', 'resolution.id')),
         exists(corrections.where('subject', '=', 'Meeting').whereRef('subjectId', '=', 'resolution.meetingId')),
@@ -57,3 +59,15 @@ export const lettersCorrectedSince = (db: Reader, ability: Ability) =>
     })
     .orderBy('letter.id')
     .execute()
+
+export async function wasTaskCorrectedSince(db: Reader, {resolutionId, recordedAt}: ResolutionLetterTable) {
+  const event = await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', resolutionSubject)
+    .where('subjectId', '=', resolutionId)
+    .where('type', 'in', ['committee.resolution.task-corrected', 'committee.resolution.task-removed'])
+    .where('at', '>=', recordedAt)
+    .executeTakeFirst()
+  return event !== undefined
+}

@@ -17,8 +17,9 @@ import type {RecusalTable, ResolutionTable} from '../tables.ts'
 import {checkedWording, minorityOf} from './decided.ts'
 import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
-import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions} from './resolution.store.ts'
+import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
+import {redraftLetters} from './resolution-letter.actions.ts'
 import {choicesIn, tallyOf} from './vote.ts'
 
 /**
@@ -159,6 +160,8 @@ export async function checkedOwners(
 export async function addTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
   const {resolution} = await editableResolution(tx, meetingId, itemId)
   const owners = await checkedOwners(tx, resolution, input)
+  const before = await tasksOf(tx.db, resolution.id)
   await giveTask(tx, {...resolution, ...input, resolutionId: resolution.id}, owners)
+  await redraftLetters(tx, before)
   return owners.every(hasOwner)
 }

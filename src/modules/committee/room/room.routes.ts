@@ -3,6 +3,7 @@ import type {Deps} from '#core'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, withdrawalButton} from '#web'
 import {choice, optionalText, ticked} from '#web/fields'
 import {itemPath} from '../agenda/agenda-item.ts'
+import {earlierNotesOf} from '../agenda/deferral.ts'
 import {tiedMembers} from '../agenda/item-members.ts'
 import {itemForms, itemRoute, type MeetingItem} from '../agenda/item-reading.ts'
 import {isOut} from '../agenda/recusal.ts'
@@ -168,5 +169,6 @@ async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const current = itemAtHand(sitting, room.restricted)
   const tied = current ? await tiedMembers(deps, sitting, current, reader) : null
-  show(ctx, deps, 'committee/room/show', {...roomPage(room, reader), tied})
+  const earlierNotes = current ? await earlierNotesOf(deps.db, current, reader) : []
+  show(ctx, deps, 'committee/room/show', {...roomPage(room, reader), tied, earlierNotes})
 }

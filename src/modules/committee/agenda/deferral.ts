@@ -1,0 +1,50 @@
+// What an item brings from the meetings that deferred it.
+import {type Ability, can, type Reader, type Translate} from '#core'
+import {isLessSecret} from '../follow-up/follow-up.ts'
+import {meetingById} from '../meeting/meeting.store.ts'
+import {sentDocument} from '../minutes/minutes.store.ts'
+import {questionsOf} from '../question/question.store.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {itemSubject} from './agenda-item.ts'
+import {earlierItems, laterItems} from './papers.store.ts'
+
+/** The oldest first. `isShared`: members have the notes in their minutes, and this item is secret enough for them. */
+export async function deferralsOf(db: Reader, item: AgendaItemTable, t: Translate) {
+  const deferrals = []
+  for (const earlier of (await earlierItems(db, item)).reverse()) {
+    const meeting = await meetingById(db, earlier.meetingId)
+    if (!meeting) continue
+    const {id, number, year, openedAt} = meeting
+    deferrals.push({
+      earlier,
+      from: t(openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number, year}),
+      label: t('agenda.earlierNotes', {number, year}),
+      isShared: !isLessSecret(item.secrecy, earlier.secrecy) && (await sentDocument(db, id)) !== null,
+    })
+  }
+  return deferrals
+}
+
+/** The notes of earlier discussions that this reader may see. */
+export async function earlierNotesOf(
+  db: Reader,
+  item: AgendaItemTable,
+  {ability, t}: {ability: Ability; t: Translate},
+) {
+  return (await deferralsOf(db, item, t))
+    .filter(
+      ({earlier, isShared}) => earlier.discussion && can(ability, isShared ? 'read' : 'edit', itemSubject, earlier),
+    )
+    .map(({earlier, label}) => ({label, text: earlier.discussion}))
+}
+
+/** Those that came with the item, and so are older than it. They stay the same when answered or carried over again. */
+export async function carriedQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
+  if (item.carriedFrom === null) return []
+  const holders = [item, ...(await laterItems(db, item.id))]
+  return (await Promise.all(holders.map(({id}) => questionsOf(db, id))))
+    .flat()
+    .filter(({id}) => id < item.id)
+    .sort((a, b) => a.id.localeCompare(b.id))
+    .map(({memberName, text}) => `${memberName}: ${text}`)
+}
