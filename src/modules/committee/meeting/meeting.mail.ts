@@ -89,7 +89,8 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     const agenda = confirmed.parts.map((part, at) => {
       const left = items.filter((item) => item.part === at + 1 && item.state !== 'withdrawn' && !open.has(item.id))
       const named = left.map((item) => numbers.get(item.id)).join(', ')
-      return {...part, withheld: left.length > 0 ? thai('dispatch.leftOut', {numbers: named}) : null}
+      const withheld = left.length > 0 ? thai('dispatch.leftOut', {numbers: named}) : null
+      return {...part, withheld, withheldAfter: withheld}
     })
     const subject = `${label} ${meetingName(row, thai)}`
     const sheet = {

@@ -238,7 +238,7 @@ export function copyFor(document: MinutesDocument, file: Pick<MeetingFile, 'with
       const mark = secrecy === 'open' ? null : thai(`agenda.secrecy.${secrecy}`)
       return {...item, mark, withheldBefore: withheldBetween(places[nth - 1], places[nth])}
     })
-    return {...part, items, withheld: withheldBetween(places.at(-1))}
+    return {...part, items, withheld: withheldBetween(), withheldAfter: withheldBetween(places.at(-1))}
   })
   return {...document, parts: copies}
 }

@@ -83,12 +83,13 @@ const dayOr = (day: string | null, {lang}: PersonalReader) => (day === null ? nu
 export const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 
 function partOf(
-  {heading, items, withheld}: MinutesCopy['parts'][number],
+  {heading, items, withheld, withheldAfter}: MinutesCopy['parts'][number],
   edits: string | null,
   t: PersonalReader['t'],
 ) {
   return {
     heading,
+    withheldAfter,
     none: withheld ?? (items.length === 0 ? t('layout.none') : null),
     items: items.map((item) => ({...item, edit: edits ? `${edits}/items/${item.itemId}` : null})),
   }
