@@ -90,7 +90,12 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
       const left = items.filter((item) => item.part === at + 1 && item.state !== 'withdrawn' && !open.has(item.id))
       const named = left.map((item) => numbers.get(item.id)).join(', ')
       const withheld = left.length > 0 ? thai('dispatch.leftOut', {numbers: named}) : null
-      return {...part, withheld, withheldAfter: withheld}
+      return {
+        ...part,
+        items: part.items.map((item) => ({...item, withheldBefore: null})),
+        withheld,
+        withheldAfter: withheld,
+      }
     })
     const subject = `${label} ${meetingName(row, thai)}`
     const sheet = {
