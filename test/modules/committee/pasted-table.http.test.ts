@@ -14,15 +14,17 @@ test('a pasted table keeps its columns from the item to the minutes, and a recus
   await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบตามที่เสนอ', version: '1'})
   for (const step of ['ending', 'minutes', 'minutes/sending']) await send(t, secretary, `${meeting}/${step}`)
 
+  // the secretary's agenda goes to everybody, so it only numbers this item
+  const reader = members.find(({name}) => !name.includes('ปิติ'))!.client
   const sheets = [`${meeting}/print`, `${meeting}/minutes/print`]
   for (const path of [item, `${meeting}/minutes`, ...sheets]) {
-    const {text} = await secretary.get(path)
+    const {text} = await reader.get(path)
     for (const cell of ['>อำเภอ</th>', '>1,250</td>', '>✓</td>', '>&lt;b&gt;หว้านใหญ่</td>'])
       t.is(text.split(cell).length - 1, 2, `${path} ${cell}`)
   }
   const recused = members.find(({name}) => name.includes('ปิติ'))!.client
   for (const path of sheets) {
-    t.regex(await documentOf(await bytesAt(secretary, `${path}?as=word`)), /<w:tbl>.*1,250.*<\/w:tbl>/s)
+    t.regex(await documentOf(await bytesAt(reader, `${path}?as=word`)), /<w:tbl>.*1,250.*<\/w:tbl>/s)
     const {status, text} = await recused.get(path)
     t.is(status, 200)
     t.notRegex(text, /งบลงทุน|ดอนตาล|1,250|<\/?table/)
