@@ -1,6 +1,6 @@
 // The guides against the program: what they name exists, in both languages. docs/developing/writing-help.md has the conventions.
 import {existsSync, globSync, statSync} from 'node:fs'
-import {basename} from 'node:path'
+import {basename, posix} from 'node:path'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {modules} from '#app/modules.ts'
@@ -77,6 +77,14 @@ for (const name of guideNames) {
   test(`the guide '${name}' names only what exists`, (t) => {
     t.deepEqual(
       langs.flatMap((lang) => unknownIn(textOf(manualPage(`help/${name}`, lang)!), lang)),
+      [],
+    )
+  })
+
+  test(`the Thai guide '${name}' links to no English page`, (t) => {
+    const links = all(readText(`docs/th/help/${name}.md`), /\]\(([^)#]+\.md)/g)
+    t.deepEqual(
+      links.filter((link) => !posix.join('th/help', link).startsWith('th/')),
       [],
     )
   })
