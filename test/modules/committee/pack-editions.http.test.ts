@@ -148,6 +148,17 @@ slow(test)(
     const sections = (await Promise.all(called.map(({id}) => pageLabelsOf(db, id)))).flatMap((each) => [...each])
     t.true(sections.some(([id]) => id.startsWith('minutes')))
     for (const [id, [first = '']] of sections) t.is(/\D/.test(first), id.startsWith('minutes'))
+    const renditions = await db
+      .selectFrom('fileRendition')
+      .select(['fileId', 'text'])
+      .where('outcome', '=', 'pdf')
+      .execute()
+    const readAgain = renditions.filter(({fileId, text}) => text !== null && sections.some(([id]) => id === fileId))
+    t.deepEqual(
+      new Set(readAgain.map(({text}) => text?.includes('\f'))),
+      new Set([true]),
+      'their texts know their pages',
+    )
   },
 )
 

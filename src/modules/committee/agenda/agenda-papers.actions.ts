@@ -5,7 +5,6 @@ import {
   earlierVersions,
   fileById,
   filesOfRecord,
-  plainTitle,
   removeFile,
   replaceFile,
   retitleFile,
@@ -113,7 +112,7 @@ export async function removeAttachment(
   for (const each of [attachment, ...earlierVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
   // the name of an encrypted paper is stored nowhere in plain text
-  const titleBefore = attachment.sealed ? null : plainTitle(attachment)
+  const titleBefore = attachment.sealed ? null : (attachment.title ?? attachment.name)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})
 }
