@@ -30,8 +30,8 @@ export function isReplayed(address: string): boolean {
   return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
 }
 
-/** Any request may write these, and a refused one takes its `submission` back. Seals are written beside requests. */
-const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal'])
+/** Any request may write these, and a refused one takes its `submission` back. Seals and a pack's page numbers are written beside requests. */
+const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section'])
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 

@@ -76,7 +76,7 @@ function collect(): Collection {
     asset('htmx.js', Buffer.from(readFileSync(htmx, 'utf8').replace(/\n\/\/# sourceMappingURL.*/, ''))),
   )
   const names = readdirSync(ownDir)
-  for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png)$/.test(name))) {
+  for (const name of names.filter((name) => standsAlone(name) || /\.(svg|png|page\.css)$/.test(name))) {
     const file = new URL(name, ownDir)
     byName.set(name, asset(name, name.endsWith('.png') ? readFileSync(file) : Buffer.from(readText(file))))
   }

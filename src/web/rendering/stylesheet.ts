@@ -55,7 +55,6 @@ export const own = [
   'quality',
   'assessment',
   'meeting',
-  'projector',
   'agenda-item',
   'appraisal',
   'calibration',

@@ -44,7 +44,7 @@ test('a static file is kept for ever under an address that holds its content', a
 })
 
 test('every file of rules is part of the one stylesheet', (t) => {
-  const files = readdirSync('views/assets').filter((name) => name.endsWith('.css'))
+  const files = readdirSync('views/assets').filter((name) => name.endsWith('.css') && !name.endsWith('.page.css'))
   t.deepEqual(files, own.map((name) => `${name}.css`).sort())
 })
 
