@@ -43,7 +43,6 @@ const untold: Reasons = {
   'is told by their numbers': 'reportOrder.findingIds',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
-  'is told by the removal of the file': 'agendaItem.enclosureGaps',
   'is told by its title': 'dutyEvidence.page',
   'is for who asked and who answered': 'ethicsQuestion.*',
   'is gone when the member withdraws his question': 'itemQuestion.text itemQuestion.answer',
