@@ -70,7 +70,7 @@ test.serial(
     await page.locator('#notes-kept').getByText('เก็บไว้แล้ว').waitFor()
     await member.reload()
     t.notRegex(await member.content(), new RegExp(about), 'whom it concerns finds nothing, even while it is open')
-    await member.locator('#now').getByText('รอระเบียบวาระถัดไป').waitFor()
+    await member.locator('#now').getByText('เรื่องที่ 4.1 โดยท่านไม่ได้ร่วมพิจารณา').waitFor()
 
     await page.getByRole('link', {name: 'ลงมติ'}).click()
     await page.getByRole('link', {name: 'ยกมือ'}).click()
