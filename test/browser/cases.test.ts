@@ -155,7 +155,7 @@ async function resolve(t: ExecutionContext, accused: string, text: string): Prom
     await people.getByText(new RegExp(`อยู่ ${came} จาก`)).waitFor()
   }
   await press(page, 'เริ่มประชุม')
-  const item = page.locator('#room-agenda li', {hasText: 'การดำเนินการทางวินัย'})
+  const item = page.locator('#room-agenda li', {hasText: 'เรื่องลับ'})
   await item.getByRole('button', {name: 'เริ่มพิจารณา'}).click()
   await link(page, 'ลงมติ')
   await page.getByLabel('ข้อความมติ').fill(text)
