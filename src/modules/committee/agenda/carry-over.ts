@@ -41,7 +41,7 @@ export async function carryOver(tx: Tx, meeting: MeetingTable, all: readonly Age
 export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
   const missing = await notesMissingOn(tx.db, fromId, itemId)
   for (const note of missing) await notes.insert(tx, {...note, itemId})
-  const asked = (await questionsOf(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)
-  for (const {id} of asked) await questions.update(tx, await questions.locked(tx, id, null), {itemId})
-  return missing.length + asked.length > 0
+  const toMove = (await questionsOf(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)
+  for (const {id} of toMove) await questions.update(tx, await questions.locked(tx, id, null), {itemId})
+  return missing.length + toMove.length > 0
 }

@@ -118,8 +118,8 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     const kind = kinds.get(entry.kind)
     if (!kind || entry.state !== 'passed' || !hasLostCause(entry)) continue
     if (rows.some(({key}) => key === entry.itemKey)) continue
-    const held = await kind.back?.of(db, from, translator(lang))
-    undone.push({entry, kind, item: held?.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)})
+    const formerItems = await kind.back?.of(db, from, translator(lang))
+    undone.push({entry, kind, item: formerItems?.find(({id}) => keyOf(entry.kind, id) === entry.itemKey)})
   }
   const over = entries.filter(
     ({kind, itemKey, secret, state}) =>
