@@ -1,117 +1,104 @@
-// Many people at work at once, from five seconds after a start. Usage: `node bench/people.ts [people] [--seconds 60]
-// [--officials 100000] [--mariadb] [--slowest]`
-import {type ChildProcess, fork} from 'node:child_process'
-import {once} from 'node:events'
-import {copyFileSync, mkdtempSync, rmSync, writeFileSync} from 'node:fs'
+// Many people at work at once, on Linux. docs/operating/performance.md has the method. Usage:
+// `node bench/people.ts [people ...] [--against <commit>] [--mariadb] [--runs 3] [--seconds 90] [--officials 5000] [--slowest]`
+import {mkdtempDisposableSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
-import {setTimeout as pause} from 'node:timers/promises'
 import {parseArgs} from 'node:util'
-import {migrate, openDatabase} from '#core'
-import {runJobs} from '#services/jobs'
-import {depsOn, testDay} from '../test/support/app.ts'
-import {keys} from '../test/support/example.ts'
-import {imageOf} from '../test/support/example-image.ts'
-import {copyInto} from '../test/support/servers/copy-into-server.ts'
-import {privateServer} from '../test/support/servers/mariadb.ts'
-import {copyOfficials} from './copy-rows.ts'
-import {addPeople, type Person} from './people/office.ts'
-import {type Click, work} from './people/person.ts'
-import {report, startFlags} from './ratio.ts'
+import type {Click} from './people/person.ts'
+import {type Phase, type Run, run, walksOn} from './people/run.ts'
+import {committedVersion, workingVersion} from './people/version.ts'
+import {median} from './ratio.ts'
 
 const {values: options, positionals} = parseArgs({
   options: {
-    seconds: {type: 'string', default: '60'},
-    officials: {type: 'string'},
-    mariadb: {type: 'boolean'},
+    against: {type: 'string'},
+    runs: {type: 'string'},
+    seconds: {type: 'string', default: '90'},
+    officials: {type: 'string', default: '5000'},
+    mariadb: {type: 'boolean', default: false},
     slowest: {type: 'boolean'},
   },
   allowPositionals: true,
 })
-const count = Number(positionals[0] ?? 1000)
-const afterStartMs = 5000
-const folder = mkdtempSync(join(tmpdir(), 'mukda-people-'))
-const file = join(folder, 'mukda.db')
+const counts = positionals.length > 0 ? positionals.map(Number) : [options.mariadb ? 300 : 500]
+const rounds = Number(options.runs ?? (options.against ? 3 : 1))
 
-async function prepareOffice(): Promise<Person[]> {
-  copyFileSync((await imageOf('example')).file, file)
-  const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
-  writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
-  const deps = depsOn(openDatabase(`sqlite:${file}`), {keys})
-  await runJobs(deps)
-  if (options.officials) await copyOfficials(deps, Number(options.officials))
-  return addPeople(deps, count).finally(() => deps.db.destroy())
-}
-
-async function moveTo(address: string): Promise<string> {
-  const admin = openDatabase(`${address}/mysql`)
-  await admin.schema.createSchema('people').execute()
-  const db = openDatabase(`${address}/people`)
-  await migrate(db)
-  await Promise.all([admin.destroy(), db.destroy()])
-  await copyInto(`${address}/people`, file)
-  return `${address}/people`
-}
-
-async function start(url: string): Promise<{program: ChildProcess; origin: string}> {
-  const program = fork(join(import.meta.dirname, 'people', 'server.ts'), [testDay], {
-    execArgv: [...startFlags, ...process.execArgv],
-    // as in the service's unit; memory and processor time are those of the main process
-    env: {
-      MALLOC_ARENA_MAX: '1',
-      PROCESSES: '1',
-      ...process.env,
-      DATA_DIR: folder,
-      DATABASE_URL: url,
-      PORT: '0',
-      LOG_LEVEL: 'warn',
-    },
-    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
-  })
-  const [output] = await once(program.stdout ?? program, 'data')
-  program.stdout?.pipe(process.stderr)
-  return {program, origin: /http:\S+/.exec(String(output))?.[0] ?? ''}
-}
-
+const say = (line: string) => process.stdout.write(`${line}\n`)
+const total = (clicks: Click[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
 const percentile = (clicks: Click[], share: number): number =>
   clicks.map(({ms}) => ms).sort((a, b) => a - b)[Math.floor(clicks.length * share)] ?? Number.NaN
+const clicksOf = ({first, steady}: Run) => [...first.clicks, ...steady.clicks]
+const errorsIn = (clicks: Click[]) => clicks.filter(({status}) => status !== 200)
 
-/** A link that leads to a refusal is an error too. */
-const isError = ({status}: Click) => status !== 200
+const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
+  [`${name}: clicks`]: clicks.length,
+  [`${name}: errors`]: errorsIn(clicks).length,
+  [`${name}: median, ms`]: percentile(clicks, 0.5),
+  [`${name}: p95, ms`]: percentile(clicks, 0.95),
+  [`${name}: processor ms a click`]: processorMs / clicks.length,
+})
 
-function printSlowest(clicks: Click[]): void {
-  const pageOf = ({method, path, status}: Click) =>
-    `${status} ${method} ${path.replace(/\?.*/, '').replace(/[0-9A-Z]{26}/g, ':id')}`
-  const pages = [...Map.groupBy(clicks, pageOf)].sort(([, a], [, b]) => percentile(b, 0.5) - percentile(a, 0.5))
-  const begun = Math.min(...clicks.map(({at}) => at))
-  const times = [...Map.groupBy(clicks, ({at}) => Math.floor((at - begun) / 5000) * 5)].sort(([a], [b]) => a - b)
-  const failing = pages.filter(([, some]) => some.some(isError))
-  for (const [name, some] of [...times, ...pages.slice(0, 15), ...failing])
-    process.stdout.write(
-      `${name}: ${some.length} clicks, p50 ${percentile(some, 0.5).toFixed(0)}, p95 ${percentile(some, 0.95).toFixed(0)} ms\n`,
+const figuresOf = (one: Run): Record<string, number> => ({
+  ...figuresOfPhase('first 30 s', one.first),
+  ...figuresOfPhase('steady', one.steady),
+  'both: processor ms a click': (one.first.processorMs + one.steady.processorMs) / clicksOf(one).length,
+  'peak memory, MB': one.megabytes,
+})
+
+/** A figure for each version, and the ratio of the second to the first. */
+function printRow(name: string, values: number[], note = ''): void {
+  const [earlier, later] = values
+  const ratio = earlier && later !== undefined ? (later / earlier).toFixed(2) : ''
+  say(`${name.padEnd(64)}${values.map((value) => value.toFixed(1).padStart(9)).join('')}${ratio.padStart(7)}  ${note}`)
+}
+
+function printPages(title: string, byVersion: Click[][]): void {
+  const byPage = byVersion.map((clicks) => Map.groupBy(clicks, ({page}) => page))
+  const costliest = [...(byPage.at(-1) ?? [])].sort(([, one], [, other]) => total(other) - total(one))
+  say(`\n${title}`)
+  for (const [page, {length}] of costliest.slice(0, 30))
+    printRow(
+      page,
+      byPage.map((pages) => total(pages.get(page) ?? []) / length),
+      `${length} clicks`,
     )
 }
 
-const server = options.mariadb ? await privateServer() : null
-try {
-  const people = await prepareOffice()
-  const {program, origin} = await start(server ? await moveTo(server.address) : `sqlite:${file}`)
-  await pause(afterStartMs)
-  const until = performance.now() + Number(options.seconds) * 1000
-  const clicks = (await Promise.all(people.map((person, seed) => work(origin, person, seed, until)))).flat()
-  program.send('usage')
-  const [usage] = (await once(program, 'message')) as [NodeJS.ResourceUsage]
-  program.kill()
-  await once(program, 'exit')
+function print(byVersion: Run[][]): void {
+  const figures = byVersion.map((runs) => runs.map(figuresOf))
+  for (const name of Object.keys(figures[0]?.[0] ?? {})) {
+    const values = figures.map((runs) => runs.map((each) => each[name] ?? Number.NaN))
+    const spread = values.map((each) => each.map((value) => value.toFixed(1)).join(' ')).join(' | ')
+    printRow(name, values.map(median), rounds > 1 ? spread : '')
+  }
+  printPages(
+    'processor ms a click, by page',
+    byVersion.map((runs) => runs.flatMap(({alone}) => alone)),
+  )
+  if (options.slowest)
+    printPages(
+      'mean ms under load, by page',
+      byVersion.map((runs) => runs.flatMap(clicksOf)),
+    )
+  const errors = errorsIn(byVersion.at(-1)?.flatMap(clicksOf) ?? [])
+  for (const [kind, {length}] of Map.groupBy(errors, ({status, page}) =>
+    status === 503 ? 'busy' : `${status} ${page}`,
+  ))
+    say(`error: ${kind}, ${length} times`)
+  if (errors.length > 0) process.exitCode = 1
+}
 
-  if (options.slowest) printSlowest(clicks)
-  const office = `${count} people, ${server ? 'MariaDB' : 'embedded'}, ${options.officials ?? 'no'} more officials`
-  const processorMs = (usage.userCPUTime + usage.systemCPUTime) / 1000 / clicks.length
-  const detail = `${office}; ${clicks.length} clicks, p50 ${percentile(clicks, 0.5).toFixed(0)} ms, ${processorMs.toFixed(1)} processor ms each`
-  report({name: 'p95, ms', ratio: percentile(clicks, 0.95), limit: 200, atLeast: false, detail})
-  report({name: 'errors', ratio: clicks.filter(isError).length, limit: 0, atLeast: false, detail: office})
-  report({name: 'peak memory, MB', ratio: usage.maxRSS / 1024, limit: 400, atLeast: false, detail: office})
-} finally {
-  await server?.stop()
-  rmSync(folder, {recursive: true, force: true})
+using folder = mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))
+const earlier = options.against ? committedVersion(options.against, options.officials) : undefined
+const working = workingVersion(folder.path, options.officials, earlier)
+const versions = earlier ? [earlier, working] : [working]
+for (const count of counts) {
+  const walks = await walksOn(earlier ?? working, count)
+  const load = {count, walks, seconds: Number(options.seconds), onMariadb: options.mariadb}
+  const runs = versions.map((): Run[] => [])
+  for (let round = 0; round < rounds; round++)
+    for (const [at, version] of versions.entries()) runs[at]?.push(await run(version, {...load, byPage: round === 0}))
+  const office = `${count} people, ${options.officials} officials, ${options.mariadb ? 'MariaDB' : 'embedded'}`
+  say(`\n${office}, median of ${rounds}: ${versions.map(({name}) => name).join(', ')}`)
+  print(runs)
 }

@@ -1,5 +1,6 @@
 import {readFileSync} from 'node:fs'
 import {availableParallelism} from 'node:os'
+import {join} from 'node:path'
 
 /** What was measured and its limit: a plain figure, or a ratio of two that are measured in turn in the same run. */
 export type Ratio = {name: string; ratio: number; limit: number; atLeast: boolean; detail: string}
@@ -37,7 +38,10 @@ export function report({name, ratio, limit, atLeast, detail}: Ratio): void {
 
 type Package = {scripts: {start: string}}
 
-const {scripts} = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as Package
+/** The flags that `npm start` passes to node in a tree of the program. */
+export function startFlagsOf(tree: string): string[] {
+  const {scripts} = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as Package
+  return scripts.start.split(' ').filter((word) => word.startsWith('--'))
+}
 
-/** The flags that `npm start` passes to node. */
-export const startFlags = scripts.start.split(' ').filter((word) => word.startsWith('--'))
+export const startFlags = startFlagsOf(join(import.meta.dirname, '..'))

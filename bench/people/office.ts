@@ -1,7 +1,6 @@
 // The example province with an account, a personnel file and a session for each of many people.
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {newId} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
 
@@ -24,10 +23,16 @@ const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1
 /** A prime that does not divide the length of the mix, so that people of one kind do not all come in a row. */
 const stride = 37
 
-export type Person = {like: string; officialId: string; cookie: string}
+/** People whose numbers differ by this are of one kind. */
+export const kindsRepeat = mix.length
+
+/** The same in every run, so that a planned click finds its record. */
+const idOf = (letter: string, nth: number) => `01${letter}${String(nth).padStart(23, '0')}`
+
+export type Person = {like: string; accountId: string; officialId: string; cookie: string}
 
 /** Each person has the roles of an example account, and a file like that account's or like the ordinary official's. */
-export async function addPeople({db, clock}: Deps, count: number): Promise<Person[]> {
+export async function addPeople({db, clock}: Pick<Deps, 'db' | 'clock'>, count: number): Promise<Person[]> {
   const accounts = new Map((await db.selectFrom('account').selectAll().execute()).map((row) => [row.accountName, row]))
   const grants = Map.groupBy(await db.selectFrom('roleGrant').selectAll().execute(), ({accountId}) => accountId)
   const people: Person[] = []
@@ -37,8 +42,8 @@ export async function addPeople({db, clock}: Deps, count: number): Promise<Perso
     if (!account) throw new Error(`The example province has no account ${like}`)
     const fileId = account.officialId ?? accounts.get('official')?.officialId ?? ''
     const file = await db.selectFrom('official').selectAll().where('id', '=', fileId).executeTakeFirstOrThrow()
-    const officialId = newId()
-    const accountId = newId()
+    const officialId = idOf('P', nth)
+    const accountId = idOf('A', nth)
     await db
       .insertInto('official')
       .values({...file, id: officialId, positionId: null, nationalIdIndex: String(nth).padStart(64, 'a')})
@@ -47,13 +52,13 @@ export async function addPeople({db, clock}: Deps, count: number): Promise<Perso
       .insertInto('account')
       .values({...account, id: accountId, accountName: `${like}-${nth}-of-many`, officialId})
       .execute()
-    for (const grant of grants.get(account.id) ?? [])
+    for (const [at, grant] of (grants.get(account.id) ?? []).entries())
       await db
         .insertInto('roleGrant')
-        .values({...grant, id: newId(), accountId})
+        .values({...grant, id: idOf('G', nth * 100 + at), accountId})
         .execute()
     const token = await openSession(db, {accountId, now: clock.now(), address: '127.0.0.1', agent: 'bench'})
-    people.push({like, officialId, cookie: `${sessionCookie}=${token}`})
+    people.push({like, accountId, officialId, cookie: `${sessionCookie}=${token}`})
   }
   return people
 }

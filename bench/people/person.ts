@@ -7,12 +7,15 @@ import {newId} from '#lib'
 import type {Person} from './office.ts'
 
 /** `status` is 0 when no answer came. `at` is when it was asked for. */
-export type Click = {like: string; method: string; path: string; status: number; ms: number; at: number}
+export type Click = {page: string; status: number; ms: number; at: number}
 
 const arrivalMs = 10_000
-const thinkingMs = 10_000
+export const thinkingMs = 10_000
 const patienceMs = 45_000
 const shareOfForms = 1 / 20
+
+/** A request to HR: it is in everybody's power, and becomes somebody else's task. */
+const form = '/personnel/officials/{official}/correction-requests/file'
 
 /** Links to pages: not to files, the switch of language, or the help, which would make the load lighter. */
 const linksOn = (html: string): string[] =>
@@ -29,10 +32,14 @@ function randomFrom(seed: number): () => number {
   }
 }
 
-export async function work(origin: string, person: Person, seed: number, until: number): Promise<Click[]> {
-  const random = randomFrom(seed)
+export const pageOf = (path: string): string =>
+  path
+    .replace(/\?.*/, '')
+    .replace(/[0-9A-Z]{26}/g, ':id')
+    .replace(/(\/rules\/)[^/]+/, '$1:rule')
+
+export function browserOf(origin: string, person: Person) {
   const agent = new Agent({keepAlive: true, timeout: patienceMs})
-  const clicks: Click[] = []
 
   /** `flash`: the cookies that a redirect has set for the page it leads to. */
   function send(path: string, body?: string, flash: string[] = []): Promise<IncomingMessage> {
@@ -45,42 +52,58 @@ export async function work(origin: string, person: Person, seed: number, until: 
     )
   }
 
-  /** A click lasts until the page that it leads to has arrived. Returns that page. */
-  async function click(path: string, body?: string): Promise<string> {
+  /** A click lasts until the page that it leads to has arrived. */
+  async function click(step: string): Promise<Click & {html(): string}> {
+    const path = step.replaceAll('{official}', person.officialId).replaceAll('{account}', person.accountId)
+    const fields = {submission: newId(), request: 'โปรดแก้ไขหมายเลขโทรศัพท์ในทะเบียนประวัติ'}
     const at = performance.now()
-    const note = (status: number) =>
-      clicks.push({like: person.like, method: body ? 'POST' : 'GET', path, status, ms: performance.now() - at, at})
+    const ended = (status: number) => ({page: pageOf(path), status, ms: performance.now() - at, at})
     try {
-      let answer = await send(path, body)
+      let answer = await send(path, step === form ? String(new URLSearchParams(fields)) : undefined)
       while (answer.headers.location) {
         await buffer(answer)
         answer = await send(answer.headers.location, undefined, answer.headers['set-cookie'])
       }
       const bytes = await buffer(answer)
-      note(answer.statusCode ?? 0)
-      return String(answer.headers['content-encoding'] ? gunzipSync(bytes) : bytes)
+      const html = () => String(answer.headers['content-encoding'] ? gunzipSync(bytes) : bytes)
+      return {...ended(answer.statusCode ?? 0), html}
     } catch {
-      note(0)
-      return ''
+      return {...ended(0), html: () => ''}
     }
   }
+  return {click, [Symbol.dispose]: () => agent.destroy()}
+}
 
-  // A request to HR: it is in everybody's power, and becomes somebody else's task.
-  const saveForm = () =>
-    click(
-      `/personnel/officials/${person.officialId}/correction-requests/file`,
-      String(new URLSearchParams({submission: newId(), request: 'โปรดแก้ไขหมายเลขโทรศัพท์ในทะเบียนประวัติ'})),
-    )
-
-  await pause(random() * arrivalMs)
-  let page = await click('/')
-  for (;;) {
-    const wait = random() * 2 * thinkingMs
-    if (performance.now() + wait > until) break
-    await pause(wait)
-    const links = linksOn(page)
-    page = await (random() < shareOfForms ? saveForm() : click(links[Math.floor(random() * links.length)] ?? '/'))
+/** The addresses that a person will open, which also suit others of his kind. Nothing is saved meanwhile. */
+export async function planWalk(origin: string, person: Person, seed: number, length: number): Promise<string[]> {
+  const random = randomFrom(seed)
+  using browser = browserOf(origin, person)
+  const walk: string[] = []
+  for (let path = '/'; walk.length < length; ) {
+    const links = linksOn((await browser.click(path)).html())
+    walk.push(path.replaceAll(person.officialId, '{official}').replaceAll(person.accountId, '{account}'))
+    if (random() < shareOfForms) walk.push(form)
+    path = links[Math.floor(random() * links.length)] ?? '/'
   }
-  agent.destroy()
+  return walk
+}
+
+/** The moments of the clicks do not depend on the answers, so a slow version is asked as much as a quick one. */
+export async function work(
+  origin: string,
+  person: Person,
+  walk: string[],
+  seed: number,
+  forMs: number,
+): Promise<Click[]> {
+  const random = randomFrom(seed + 100_000)
+  using browser = browserOf(origin, person)
+  const begun = performance.now()
+  const clicks: Click[] = []
+  for (let due = random() * arrivalMs; due < forMs; due += random() * 2 * thinkingMs) {
+    await pause(Math.max(0, begun + due - performance.now()))
+    const {html: _, ...click} = await browser.click(walk[clicks.length % walk.length] ?? '/')
+    clicks.push(click)
+  }
   return clicks
 }

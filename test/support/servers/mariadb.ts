@@ -15,6 +15,7 @@ export type PrivateServer = {
   address: string
   port: number
   socket: string
+  pid(): number | undefined
   /** Kills it as a power cut would; its data remain. */
   halt(): Promise<void>
   /** Lets it hang: it takes connections and answers nothing. */
@@ -100,6 +101,7 @@ export async function privateServer(
     address: url,
     port,
     socket,
+    pid: () => child.pid,
     halt,
     freeze: () => void child.kill('SIGSTOP'),
     thaw: () => void child.kill('SIGCONT'),

@@ -1,0 +1,61 @@
+// One run of one version: the people's planned clicks, and what they cost.
+import {existsSync, readFileSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
+import {kindsRepeat} from './office.ts'
+import {browserOf, type Click, planWalk, work} from './person.ts'
+import {peakMegabytes, processorClock, withChildren} from './usage.ts'
+import {start, type Version} from './version.ts'
+
+export type Load = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
+export type Phase = {clicks: Click[]; processorMs: number}
+/** `alone`: further clicks, made one at a time so that the processor's time can be put down to them. */
+export type Run = {first: Phase; steady: Phase; megabytes: number; alone: Click[]}
+
+const afterStartMs = 5000
+const firstMs = 30_000
+const walkLength = 14
+
+/** Further people take the walks of those of their kind. */
+const maxWalks = 4 * kindsRepeat
+
+export async function walksOn(version: Version, people: number): Promise<string[][]> {
+  const count = Math.min(people, maxWalks)
+  const file = join(version.office, `walks-${count}.json`)
+  if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'))
+  await using server = await start(version, count)
+  const walks: string[][] = []
+  for (const [seed, person] of server.people.entries())
+    walks.push(await planWalk(server.origin, person, seed, walkLength))
+  writeFileSync(file, JSON.stringify(walks))
+  return walks
+}
+
+export async function run(version: Version, {count, walks, seconds, onMariadb, byPage}: Load): Promise<Run> {
+  await using server = await start(version, count, onMariadb)
+  const {origin, people, pid, serverPid} = server
+  const walkOf = (nth: number) => walks[nth % walks.length] ?? []
+  await pause(afterStartMs)
+  const used = processorClock([...withChildren(pid), ...(serverPid ? [serverPid] : [])])
+  const ticking = setInterval(used, 1000)
+  const atStart = used()
+  const steadyFrom = performance.now() + firstMs
+  const [atSteady, byPerson] = await Promise.all([
+    pause(firstMs).then(used),
+    Promise.all(people.map((person, nth) => work(origin, person, walkOf(nth), nth, seconds * 1000))),
+  ])
+  clearInterval(ticking)
+  const clicks = byPerson.flat()
+  const first = {clicks: clicks.filter(({at}) => at < steadyFrom), processorMs: atSteady - atStart}
+  const steady = {clicks: clicks.filter(({at}) => at >= steadyFrom), processorMs: used() - atSteady}
+  const megabytes = peakMegabytes(withChildren(pid))
+  const alone: Click[] = []
+  for (const [nth, person] of byPage ? people.entries() : []) {
+    using browser = browserOf(origin, person)
+    for (const step of walkOf(nth).slice(-2)) {
+      const before = used()
+      alone.push({...(await browser.click(step)), ms: used() - before})
+    }
+  }
+  return {first, steady, megabytes, alone}
+}

@@ -1,0 +1,97 @@
+// A version of the program with its office: the working tree, or a commit. What is made for a commit is kept for later runs.
+import {execFileSync, spawn} from 'node:child_process'
+import {hash} from 'node:crypto'
+import {once} from 'node:events'
+import * as fs from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {openDatabase} from '#core'
+import {clockOn} from '#lib'
+import {testDay} from '../../test/support/app.ts'
+import {git} from '../../test/support/git.ts'
+import {copyInto} from '../../test/support/servers/copy-into-server.ts'
+import {privateServer} from '../../test/support/servers/mariadb.ts'
+import {updateStatistics} from '../copy-rows.ts'
+import {startFlagsOf} from '../ratio.ts'
+import {addPeople} from './office.ts'
+
+/** `office`: a data folder, of which every run gets a copy. */
+export type Version = {name: string; tree: string; office: string}
+
+const root = join(import.meta.dirname, '..', '..')
+const shared = ['copy-rows.ts', 'people/prepare.ts', 'people/server.ts', 'people/office.ts', 'people/person.ts']
+
+const urlIn = (folder: string) => `sqlite:${join(folder, 'mukda.db')}`
+
+const prepare = (cwd: string, ...args: string[]) =>
+  execFileSync(process.execPath, ['--import=./src/quick-start.js', 'bench/people/prepare.ts', ...args], {cwd})
+
+export function committedVersion(name: string, officials: string): Version {
+  const commit = git(root, 'rev-parse', '--verify', '--end-of-options', `${name}^{commit}`).trim()
+  const sources = shared.map((file) => fs.readFileSync(join(root, 'bench', file), 'utf8'))
+  const tree = join(tmpdir(), 'mukda-people', commit)
+  const office = join(tree, `office-${officials}-${hash('md5', sources.join())}`)
+  if (!fs.existsSync(join(tree, 'node_modules'))) {
+    fs.mkdirSync(tree, {recursive: true, mode: 0o700})
+    git(root, 'archive', '--output', join(tree, 'source.tar'), commit)
+    execFileSync('tar', ['-xf', 'source.tar'], {cwd: tree})
+    execFileSync('npm', ['ci'], {cwd: tree})
+  }
+  for (const file of shared) fs.cpSync(join(root, 'bench', file), join(tree, 'bench', file))
+  if (!fs.existsSync(office)) {
+    const unfinished = fs.mkdtempSync(`${office}-`)
+    prepare(tree, urlIn(unfinished), unfinished, officials)
+    fs.renameSync(unfinished, office)
+  }
+  return {name, tree, office}
+}
+
+/** Beside an earlier version it has that one's office, upgraded, so that the same addresses open the same records. */
+export function workingVersion(office: string, officials: string, earlier?: Version): Version {
+  if (earlier) fs.cpSync(earlier.office, office, {recursive: true})
+  prepare(root, urlIn(office), office, ...(earlier ? [] : [officials]))
+  return {name: 'working tree', tree: root, office}
+}
+
+async function moveTo(address: string, tree: string, folder: string): Promise<string> {
+  const url = `${address}/people`
+  await using admin = openDatabase(`${address}/mysql`)
+  await admin.schema.createSchema('people').execute()
+  prepare(tree, url)
+  await copyInto(url, join(folder, 'mukda.db'))
+  await using db = openDatabase(url)
+  await updateStatistics(db, ...(await db.introspection.getTables()).map(({name}) => name))
+  return url
+}
+
+/** The allocator's setting in a version's command `mukda`, if it has one. */
+const allocatorOf = (tree: string) => ({
+  MALLOC_ARENA_MAX: /MALLOC_ARENA_MAX: '(\d+)'/.exec(fs.readFileSync(join(tree, 'bin', 'mukda.js'), 'utf8'))?.[1],
+})
+
+/** Starts the server, with one process unless `PROCESSES` says otherwise. */
+export async function start({tree, office}: Version, count: number, onMariadb = false) {
+  await using started = new AsyncDisposableStack()
+  const folder = started.use(fs.mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))).path
+  fs.cpSync(office, folder, {recursive: true})
+  const db = openDatabase(urlIn(folder))
+  const people = await db.transaction().execute((writer) => addPeople({db: writer, clock: clockOn(testDay)}, count))
+  await db.destroy()
+  const server = onMariadb ? started.adopt(await privateServer(), ({stop}) => stop()) : null
+  const url = server ? await moveTo(server.address, tree, folder) : urlIn(folder)
+  const settings = {DATA_DIR: folder, DATABASE_URL: url, PORT: '0', LOG_LEVEL: 'warn', LIBREOFFICE: 'off'}
+  const program = spawn(
+    process.execPath,
+    [...startFlagsOf(tree), ...process.execArgv, 'bench/people/server.ts', testDay],
+    {
+      cwd: tree,
+      env: {...allocatorOf(tree), PROCESSES: '1', ...process.env, ...settings},
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  )
+  started.defer(async () => void (program.kill() && (await once(program, 'exit'))))
+  const [output] = await once(program.stdout, 'data')
+  program.stdout.pipe(process.stderr)
+  const origin = /http:\S+/.exec(String(output))?.[0] ?? ''
+  return Object.assign(started.move(), {origin, people, pid: Number(program.pid), serverPid: server?.pid()})
+}
