@@ -1,5 +1,5 @@
 import Koa from 'koa'
-import {type Deps, isClusterSilent} from '#core'
+import {asReadingRequest, type Deps, isClusterSilent} from '#core'
 import {noteRequests} from '#modules/privacy'
 import {authenticate, signedIn} from '#services/accounts'
 import {bearer} from '#services/api'
@@ -61,6 +61,8 @@ export function createApp(
   app.use(sameOrigin(deps.config))
   app.use(portals(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
+  // after the session, so that the cache is never older than the reader's permissions
+  app.use((ctx, next) => (ctx.method === 'GET' ? asReadingRequest(next) : next()))
   app.use(body({fileMegabytes: uploadMegabytes}))
   if (countsTasks) app.use(showCounts(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))

@@ -1,6 +1,7 @@
 // One seed: the stories take their turns day by day, and on the first of each month everything is checked.
 import {isDeepStrictEqual} from 'node:util'
 import {amounts} from './checks/amounts.ts'
+import {cachedAnswers} from './checks/cached-answers.ts'
 import {duties} from './checks/duties.ts'
 import {formerPosts} from './checks/former-posts.ts'
 import {openMatters} from './checks/open-matters.ts'
@@ -42,7 +43,7 @@ const stories: Record<string, Story> = {
   operating,
 }
 
-const checks = [papers, openMatters, formerPosts, amounts, sameFigures, duties]
+const checks = [papers, openMatters, formerPosts, amounts, sameFigures, duties, cachedAnswers]
 
 type Options = {seed: number; years: number; everyNight: boolean; keepsGoing: boolean}
 type Failure = {day: Day; story: string; message: string}

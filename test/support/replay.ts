@@ -31,7 +31,7 @@ export function isReplayed(address: string): boolean {
 }
 
 /** Any request may write these, and a refused one takes its `submission` back. Seals and a pack's page numbers are written beside requests. */
-const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section'])
+const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section', 'table_change'])
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 

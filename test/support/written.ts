@@ -30,7 +30,7 @@ function partsOf(value: unknown): string[] {
 async function keepRows({db}: Pick<Deps, 'db'>): Promise<void> {
   const {rows} = await sql<{table: string; name: string}>`select t.name as "table", c.name
     from sqlite_schema t, pragma_table_info(t.name) c where t.type = 'table' and t.name not like 'sqlite%'
-    and t.name not like 'kysely%' and t.name <> 'migration_lease'`.execute(db)
+    and t.name not like 'kysely%' and t.name not in ('migration_lease', 'table_change')`.execute(db)
   await sql`create temp table written ("table", how, ids, columns)`.execute(db)
   const trigger = (table: string, after: string, how: string, ids: string, columns: string) =>
     sql

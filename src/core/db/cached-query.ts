@@ -1,9 +1,10 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
-import {type Compilable, CompiledQuery, type Kysely} from 'kysely'
-import {markReusable} from './cached-texts.ts'
+import type {Compilable} from 'kysely'
+import {cached, cachesStatements, noteRead} from './cache/cache.ts'
 import {camelCase} from './camel-case.ts'
-import type {Database, Reader} from './database.ts'
-import {isServer, readAtOnce} from './dialect.ts'
+import type {Reader} from './database.ts'
+import {isServer} from './dialect.ts'
+import {directReaders, rawQuery} from './raw-query.ts'
 import {SqlCondition} from './sql-condition.ts'
 
 const mark = '\u0000'
@@ -46,7 +47,7 @@ function placeholders(values: Values): Values {
 /**
  * Turns a query into a function of its values. `build` is called once for each kind of database and each shape of the
  * values: which are given, how long a list is, what a condition says. It gets placeholders, and must pass each one into
- * the query unchanged.
+ * the query unchanged. A request that only reads gets the rows from the cache.
  */
 export function cachedQuery<V extends Values, R>(
   build: (db: Reader, value: V) => Compilable<R>,
@@ -64,15 +65,22 @@ export function cachedQuery<V extends Values, R>(
     const all = ([] as unknown[]).concat(...Object.values(values).map(flattened))
     const parameters = [...found.parameters]
     for (const [index, place] of found.at) parameters[index] = all[place]
-    const read = readAtOnce(db)
-    if (read) return read<R>(found.sql, parameters, true)
-    const rows = await rawQuery<Row>(db, found.sql, parameters)
-    const [first] = rows
-    if (!first) return []
-    found.rowOf ??= inCamelCase<R>(Object.keys(first))
-    return rows.map(found.rowOf)
+    if (!cachesStatements(db)) return run(db, found, parameters)
+    return (await cachedRun(db, found, parameters)).map((row) => ({...(row as R)}))
   }
 }
+
+async function run<R>(db: Reader, query: Built<R>, parameters: unknown[]): Promise<R[]> {
+  const read = directReaders.get(db)
+  if (read) return noteRead(query.sql, await read<R>(query.sql, parameters, true))
+  const rows = await rawQuery<Row>(db, query.sql, parameters)
+  const [first] = rows
+  if (!first) return []
+  query.rowOf ??= inCamelCase<R>(Object.keys(first))
+  return rows.map(query.rowOf)
+}
+
+const cachedRun = cached(run<unknown>)
 
 /** A query's tree is not kept, because it is many times as large as its text. */
 function built<R>(compilable: Compilable<R>): Built<R> {
@@ -92,26 +100,4 @@ type Row = Record<string, unknown>
 function inCamelCase<R>(columns: readonly string[]): (row: Row) => R {
   const fields = columns.map((column) => `${JSON.stringify(camelCase(column))}: row[${JSON.stringify(column)}]`)
   return new Function('row', `return {${fields.join(', ')}}`) as (row: Row) => R
-}
-
-/**
- * Runs a handwritten statement that is used often. It must begin with `select ` and name its columns as the rows should
- * have them.
- */
-export async function rawQuery<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
-  markReusable(text)
-  const read = readAtOnce(db)
-  return read ? read(text, values) : (await plain(db).executeQuery<R>(CompiledQuery.raw(text, [...values]))).rows
-}
-
-const plainly = new WeakMap<object, Kysely<Database>>()
-
-/** The same database without plugins, which would process every query and row. */
-function plain(db: Reader): Kysely<Database> {
-  let found = plainly.get(db)
-  if (!found) {
-    found = (db as Kysely<Database>).withoutPlugins()
-    plainly.set(db, found)
-  }
-  return found
 }

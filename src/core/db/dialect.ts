@@ -1,7 +1,6 @@
 // Everything in which the embedded database and a server differ. Other code does not ask which one is in use.
 import {dirname} from 'node:path'
 import {
-  type Dialect,
   type Expression,
   type Insertable,
   Kysely,
@@ -12,13 +11,15 @@ import {
   type Updateable,
 } from 'kysely'
 import {makePrivateFolder} from '#lib'
+import {openCache} from './cache/cache.ts'
+import {tableChanges} from './cache/table-changes.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {announceLocks, type Lockable} from './mysql/cluster.ts'
 import {inCluster, serverDialect} from './mysql/dialect.ts'
 import {hostIsAway} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
-import type {ReadAtOnce} from './sqlite/committed-reads.ts'
+import {directReaders, rawQuery} from './raw-query.ts'
 import {type connect, embeddedDialect} from './sqlite/dialect.ts'
 
 export {withoutQueryTimeout}
@@ -26,25 +27,23 @@ export {withoutQueryTimeout}
 import {writingsOf} from '#thai'
 import {wholeTransactions} from './whole-transactions.ts'
 
-/** A duplicate key is the only error after which a transaction may go on. */
-const whole = (dialect: Dialect): Dialect => withSnakeCase(wholeTransactions(dialect, isDuplicate))
-
 /** Opens the database of a `sqlite:` or `mysql:` address. Close it with `destroy()`. */
 export function openDatabase(url: string, open?: typeof connect): Kysely<Database> {
-  const plugins = [camelCasePlugin]
-  if (!url.startsWith('sqlite:')) return new Kysely<Database>({dialect: whole(serverDialect(url)), plugins})
-  const file = url.slice('sqlite:'.length)
-  makePrivateFolder(dirname(file))
-  const {dialect, read} = embeddedDialect(file, open)
-  const db = new Kysely<Database>({dialect: whole(dialect), plugins})
-  readers.set(db, read)
+  const file = url.startsWith('sqlite:') ? url.slice('sqlite:'.length) : null
+  if (file !== null) makePrivateFolder(dirname(file))
+  const {dialect, read} = file === null ? {dialect: serverDialect(url), read: null} : embeddedDialect(file, open)
+  const changes = tableChanges({
+    read: (text, values) => rawQuery(db, text, values),
+    overwriting: (columns) => overwriting(db, 'id', columns),
+    isUnavailable: (error) => isNoTable(error) || isDenied(error),
+  })
+  // a duplicate key is the only error after which a transaction may go on
+  const whole = withSnakeCase(wholeTransactions(dialect, isDuplicate, changes))
+  const db: Kysely<Database> = new Kysely({dialect: whole, plugins: [camelCasePlugin]})
+  if (read) directReaders.set(db, read)
+  openCache(db, changes)
   return db
 }
-
-const readers = new WeakMap<object, ReadAtOnce>()
-
-/** Reads from the embedded database at once, outside transactions; undefined for a server or a transaction. */
-export const readAtOnce = (db: object): ReadAtOnce | undefined => readers.get(db)
 
 export const isServer = (db: Pick<Reader, 'getExecutor'>): boolean => db.getExecutor().adapter instanceof MysqlAdapter
 

@@ -15,7 +15,7 @@ export async function tablesOf(db: Reader): Promise<string[]> {
         from sqlite_master as those join pragma_table_info(those.name) as columns where those.type = 'table'`
   const {rows} = await query.execute(db)
   const tables = Map.groupBy(rows, ({t}) => t)
-  const own = [...tables.keys()].filter((name) => !/^(sqlite_|kysely_|migration_lease$)/.test(name))
+  const own = [...tables.keys()].filter((name) => !/^(sqlite_|kysely_|migration_lease$|table_change$)/.test(name))
   return own.sort().map((name) => [name, ...(tables.get(name) ?? []).map(({c}) => c).sort()].join(' '))
 }
 

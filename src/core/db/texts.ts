@@ -1,9 +1,9 @@
 // Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
 // the most requested page takes longer than finding the rows. One large value is read much faster.
 
-import {rawQuery} from './cached-query.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
+import {rawQuery} from './raw-query.ts'
 
 /** The unit separator. Nobody types it; if a pasted text contains one, the rows are read the usual way. */
 const separator = '\u001f'

@@ -1,7 +1,7 @@
 // The agencies an audit unit can audit: all units of the province's tree, from the personnel records.
 
 import type {Ability, Reader} from '#core'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import type {Option} from '#web'
 
 /**
@@ -23,7 +23,7 @@ const cache = new WeakMap<object, CachedAgencies>()
 
 /** Cached until the directory of units changes. */
 async function known(db: Reader, ability: Ability): Promise<CachedAgencies> {
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   let found = cache.get(directory)
   if (!found) {
     const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({

@@ -1,5 +1,5 @@
 // Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
-import {type Deps, system, transact} from '#core'
+import {clearTableChanges, type Deps, system, transact} from '#core'
 import {addMs, dayMs} from '#lib'
 import {removeEndedSessions, removeOldSubmissions} from './session.store.ts'
 import {removeOldFailures} from './sign-in-failure.store.ts'
@@ -9,6 +9,7 @@ const submissionDays = 30
 
 /** Removes them and returns how many of each. These tables need no events. */
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
+  await clearTableChanges(deps.db)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
   return transact(deps, caller, async ({db, now, today}) => {
     const before = addMs(now, -submissionDays * dayMs)

@@ -1,13 +1,13 @@
 // What the tables of opening balances share. Like the table of units, each is taken whole or not at all.
 import type {Ability, Reader} from '#core'
 import type {Column} from '#lib/tables'
-import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
+import {unitDirectory, unitsFor, unitVocabularies} from '#modules/personnel'
 import {universeForm} from '../planning/universe/universe-reading.ts'
 
 export const mostOpeningRows = 500
 
 /** The column of agencies, read as in the universe. */
 export async function agencyColumn(db: Reader, ability: Ability): Promise<Column[]> {
-  const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
+  const units = unitsFor((await unitDirectory(db)).values(), () => true)
   return universeForm(unitVocabularies(units).unit).columns.filter(({field}) => field === 'agencyId')
 }

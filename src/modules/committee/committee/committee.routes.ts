@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {directoryFor, isGroup} from '#modules/personnel'
+import {isGroup, unitDirectory} from '#modules/personnel'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
@@ -125,7 +125,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   if (!committee) throw notFound()
   const around = {
     asked: params,
-    office: (await directoryFor(deps.db, caller.ability)).get(row.unitId)?.label ?? null,
+    office: (await unitDirectory(deps.db)).get(row.unitId)?.label ?? null,
     panels: await panelsOf(deps, caller, {subject: 'Committee', id: row.id}, lang),
     history: await timelineFor(deps, caller, 'Committee', row.id, lang, maxShown),
   }
@@ -136,7 +136,7 @@ async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
 async function editableOffices(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', 'Committee')) throw forbidden()
-  return [...(await directoryFor(db, ability)).values()]
+  return [...(await unitDirectory(db)).values()]
     .filter((unit) => unit.closedOn === null && !isGroup(unit))
     .filter(({id}) => can(ability, 'edit', 'Committee', {unitId: id}))
 }

@@ -2,7 +2,7 @@
 
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {type Ctx, formModel, pageHead, pagerOf, queryOf, translatorFor, withQuery} from '#web'
 import {agencyKinds} from './letter.ts'
 import {type Bucket, buckets, linksOn} from './link.store.ts'
@@ -20,7 +20,7 @@ export async function loadList(ctx: Ctx, deps: Deps) {
   const isInside = canSome(ability, 'read', linkSubject)
   const offered = isInside ? buckets : forAgencies
   const bucket = offered.find((each) => each === query.show) ?? 'sent'
-  const units = isInside ? [...(await directoryFor(deps.db, ability)).values()] : []
+  const units = isInside ? [...(await unitDirectory(deps.db)).values()] : []
   const agencies = units.filter(({kind}) => agencyKinds.includes(kind))
   const agency = agencies.find(({id}) => id === query.agency)
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1

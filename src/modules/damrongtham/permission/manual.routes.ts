@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
@@ -32,7 +32,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   const shared = {
     fields: manualFields,
     widgets: async (_: unknown, __: Translate, {state}: Ctx) => ({
-      agency: {suggestions: [...(await directoryFor(deps.db, state.caller.ability)).values()].map(({label}) => label)},
+      agency: {suggestions: [...(await unitDirectory(deps.db)).values()].map(({label}) => label)},
     }),
     redirect: manualPath,
     created: true,

@@ -2,7 +2,7 @@
 
 import {type Ability, canSome, type Reader, type Translate, translator} from '#core'
 import {sum} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart, inThaiOrder} from '#thai'
 import {type PanelsFor, pageHead} from '#web'
 import {matterSubject} from '../matter/matter.ts'
@@ -24,7 +24,7 @@ const mostFirst = (one: Named, other: Named) => other.all - one.all || inThaiOrd
 
 /** What went to a group counts for its office. */
 export async function readAgencies(db: Reader, ability: Ability, days: Pick<Period, 'from' | 'until'>, t: Translate) {
-  const [groups, units] = await Promise.all([countByAgency(db, ability, days), directoryFor(db, ability)])
+  const [groups, units] = await Promise.all([countByAgency(db, ability, days), unitDirectory(db)])
   return [...Map.groupBy(groups, ({agencyId}) => units.get(agencyId ?? '')?.officeId ?? '')]
     .map(([id, own]) => ({
       id,

@@ -1,6 +1,6 @@
 import {type Caller, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
-import {directoryFor, officialPath, unitFilter} from '#modules/personnel'
+import {officialPath, unitDirectory, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
 import {
@@ -122,7 +122,7 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const query = queryOf(ctx)
   const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : thisYear(today)
   const view = views.find((each) => each === query.view) ?? (year < thisYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''

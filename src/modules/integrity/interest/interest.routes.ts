@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {deletedById, showDeleted} from '#services/disposal'
 import {filesFor} from '#services/files'
 import {removeScans, scanChoice, wrongScans} from '#services/from-paper'
@@ -260,7 +260,7 @@ async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
   return {
     ...pageHead(t('interest.of', {name: holder.name})),
     ...giftTabs(interestsPath, reader),
-    interests: interestsCard(holder, rows, await directoryFor(db, ability), reader),
+    interests: interestsCard(holder, rows, await unitDirectory(db), reader),
     changes: changes.map((change) => {
       const {tone, label: note} = badgeOf(change, rows, t)
       return {label: change.postTaken ?? change.postLeft, href: postChangePath(change.id), tone, note}
@@ -278,7 +278,7 @@ async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await ownInterests(db, [officialId])
   show(ctx, deps, 'integrity/interest/post-change', {
     ...postChangePage(change, rows, await giftLaw(deps, db), reader),
-    interests: interestsCard(change, rows, await directoryFor(db, reader.ability), reader, id),
+    interests: interestsCard(change, rows, await unitDirectory(db), reader, id),
     files: await filesFor(deps, postChangeSubject, id, reader.t),
     panels: await panelsOf(deps, caller, {subject: postChangeSubject, id}, lang),
     history: (await timelineFor(deps, caller, postChangeSubject, id, lang)).events,

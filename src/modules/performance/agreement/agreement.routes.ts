@@ -1,6 +1,6 @@
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, idsOf, notFound, once} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {paperEntriesOf} from '#services/from-paper'
@@ -122,7 +122,7 @@ const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
 async function draftable({db}: Deps, {ability, actor}: Caller) {
   const mayDraft = (level: Level, unitId: string, officialId: string | null = null) =>
     (officialId === null || isPersonal(level)) && can(ability, 'draft', 'Agreement', {unitId, level, officialId})
-  const units = [...(await directoryFor(db, ability)).values()]
+  const units = [...(await unitDirectory(db)).values()]
     .filter(({id, closedOn}) => closedOn === null && levels.some((level) => mayDraft(level, id)))
     .map(({id, label}) => ({value: id, label}))
   const kinds = agreementKinds.filter(

@@ -2,7 +2,7 @@
 
 import {type Ability, canSome, type Translate} from '#core'
 import {cachedCounts, idPattern} from '#lib'
-import type {directoryFor} from '#modules/personnel'
+import type {unitDirectory} from '#modules/personnel'
 import {withQuery} from '#web'
 import {appraisalsPath} from '../round/round.ts'
 import {type Step, steps} from './step.ts'
@@ -85,7 +85,7 @@ export function tabsOf(current: string, round: string, ability: Ability, {scores
   }
 }
 
-export type Directory = Awaited<ReturnType<typeof directoryFor>>
+export type Directory = Awaited<ReturnType<typeof unitDirectory>>
 
 /** The ids of an office and the groups within it. */
 export const unitsOfOffice = (directory: Directory, officeId: string): string[] =>

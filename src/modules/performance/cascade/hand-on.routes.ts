@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {forbidden, idsOf, notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
@@ -36,7 +36,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
     },
     adapt: ({below, asksRollUp}) => ({agreements: agreementsAmong(below), ...(!asksRollUp && {rollUp: null})}),
     async widgets({below}, _, ctx) {
-      const directory = await directoryFor(deps.db, ctx.state.caller.ability)
+      const directory = await unitDirectory(deps.db)
       const options = below.map(({id, unitId, officialId, makerName}) => ({
         value: id,
         label: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName,

@@ -2,7 +2,7 @@
 
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, type PersonalReader, queryOf, readerOf} from '#web'
 import {agreementsPath, shortName} from '../agreement/agreement.ts'
@@ -20,7 +20,7 @@ export async function yearReader(ctx: Ctx, deps: Deps): Promise<YearReader> {
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const yearParam = queryOf(ctx).year ?? ''
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   return {
     ...reader,
     year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),

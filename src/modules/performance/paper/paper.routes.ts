@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {showDocument, showIssued} from '#services/documents'
 import {type Ctx, idParam, type Routes, translatorFor} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
@@ -47,7 +47,7 @@ async function paperOf(ctx: Ctx, deps: Deps) {
   const seen = await visibleAgreement(deps.db, ability, id)
   const found = seen && (await agreementOnPaper(deps.db, id))
   if (!found) throw notFound()
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const {officialId, makerName, unitId} = found.agreement
   return {...found, unit: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName}
 }

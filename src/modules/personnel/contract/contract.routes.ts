@@ -11,7 +11,7 @@ import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
 import {orderPath, ordersPath, startPath} from '../order/order.ts'
-import {directoryFor, unitFilter} from '../unit/unit-directory.ts'
+import {unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {type ContractRow, contractRows, countContracts, noEnd} from './contract.store.ts'
 import {contractsPath, contractTabs, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
 
@@ -143,7 +143,7 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Official')) throw notFound()
   const filter = readContractFilter(queryOf(ctx))
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const today = deps.clock.today()
   return {ability, filter, directory, today, asked: {units, until: foreseenUntil(today)}}

@@ -14,7 +14,7 @@ import {datedKinds} from '../official/official-correction.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {statusOf} from '../official/official-status.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {mergeFiles, planMerger, planVoiding, requireClosable, versionOfBoth, voidFile} from './duplicate.actions.ts'
 import {accountIdOf, allNamesakes, documentIdsOf, filesLike, type Obstacles} from './duplicate.store.ts'
 import {
@@ -41,7 +41,7 @@ const mostFormer = 100
 /** With `of`, the files that are like this one; else all that share name and birthday, and those that have ended. */
 async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of: OfficialRow | null) {
   const t = translator(lang)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const groups = of ? [[of, ...(await filesLike(db, ability, of))]] : await allNamesakes(db, ability)
   const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
@@ -151,7 +151,7 @@ function valuesOf(deps: Deps, row: OfficialRow, contents: object, directory: Dir
 async function mergerPreview(deps: Deps, {caller, lang}: Reader, kept: OfficialRow, other: OfficialRow) {
   const {db, clock} = deps
   const t = translator(lang)
-  const directory = await directoryFor(db, caller.ability)
+  const directory = await unitDirectory(db)
   const plan = await planMerger(db, kept, other, {today: clock.today(), now: clock.now()})
   const mine = await contentsOf(deps, kept)
   const theirs = await contentsOf(deps, other)
@@ -188,7 +188,7 @@ async function mergerPreview(deps: Deps, {caller, lang}: Reader, kept: OfficialR
 }
 
 async function voidingPreview(deps: Deps, {caller, lang}: Reader, row: OfficialRow) {
-  const directory = await directoryFor(deps.db, caller.ability)
+  const directory = await unitDirectory(deps.db)
   const values = valuesOf(deps, row, await contentsOf(deps, row), directory, lang)
   return {
     ...noticesOf(await planVoiding(deps.db, row), 'voiding', translator(lang)),

@@ -7,7 +7,7 @@ import type {Holder, Responsibility, ResponsibilityKind, Setback} from '#service
 import {addDays, type Day, fullName, type Lang} from '#thai'
 import {readTimeline} from '../departure/departure.store.ts'
 import {type Departure, departuresOf} from '../departure/departure.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {accountsConcerned, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
 import {type HandoverNotice, noticeDays, pendingStates, type Succession} from './handover.ts'
 
@@ -89,7 +89,7 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     kindsFor(deps, caller),
     successionsOf(db, officialId),
     noticeOf(db, officialId),
-    directoryFor(db, caller.ability),
+    unitDirectory(db),
   ])
   const departures = departuresOf(await readTimeline(db, officialId, 'expected'))
   const departure = currentDeparture(departures, notice, today)

@@ -2,7 +2,7 @@
 
 import type {Caller, Deps, Translate} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {approverOf, approverTitle} from './approver.ts'
 import {balanceOf, factsOf, limitedKinds, limitOf, type Request} from './balance.ts'
 import {daysCounted, type Leave, partsOf, type Span, withGaps} from './days.ts'
@@ -38,7 +38,7 @@ export async function previewOf(
 ) {
   const {db} = deps
   const law = await leaveLaw(deps, db)
-  const directory = await directoryFor(db, caller.ability)
+  const directory = await unitDirectory(db)
   const approver = await approverOf(person, request, {db, actor: caller.actor, directory, law})
   const title = await approverTitle(deps, db, {approver, unitId: person.unitId}, directory)
   const year = fiscalYearOf(request.fromDay)

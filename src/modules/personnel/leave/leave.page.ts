@@ -9,7 +9,7 @@ import {callout, optionalFact} from '#web'
 import {nameEntriesOf} from '../entry/entry.store.ts'
 import {nameShown} from '../entry/name-borne.ts'
 import {postName} from '../official/official.ts'
-import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
+import {directoryOn, unitDirectory} from '../unit/unit-directory.ts'
 import {approverTitle, officeOver} from './approver.ts'
 import {longDay, printedForm} from './as-signed.ts'
 import {limitOf, storedFactsOf} from './balance.ts'
@@ -46,7 +46,7 @@ export const hasForm = ({kind}: LeaveRow) =>
   isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
 
 async function around(deps: Deps, caller: Caller, row: LeaveRow) {
-  const directory = await directoryFor(deps.db, caller.ability)
+  const directory = await unitDirectory(deps.db)
   const person = (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!
   const unitId = unitAtDecision(person, row.decidedOn)
   const then = row.decidedOn ? await directoryOn(deps.db, row.decidedOn) : directory

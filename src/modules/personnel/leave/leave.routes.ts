@@ -23,7 +23,7 @@ import {
   withQuery,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {previewOf, spanText} from './count.page.ts'
 import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {effectsOf} from './effects.ts'
@@ -175,7 +175,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
     const row = orNotFound(await visibleLeave(deps.db, ability, String(ctx.params.id)))
-    const directory = await directoryFor(deps.db, ability)
+    const directory = await unitDirectory(deps.db)
     return {
       ...row,
       asks: may(ability, 'ask', row),

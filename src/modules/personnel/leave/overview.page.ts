@@ -3,7 +3,7 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
 import {fact, type PersonalReader, pageHead, withQuery} from '#web'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {balanceOf, isRecorded, limitedKinds, vacationLeft, vacationOf} from './balance.ts'
 import {partsText} from './count.page.ts'
 import {daysCounted, partsOf, withGaps} from './days.ts'
@@ -85,7 +85,7 @@ export async function overviewPage(deps: Deps, reader: PersonalReader) {
   const {db} = deps
   const {ability, actor, today, t} = reader
   const law = await leaveLaw(deps, db)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const [self] = actor.officialId ? (await peopleOf(db, [actor.officialId])).values() : []
   const withName = (row: LeaveRow) => {
     const item = itemOf(row, law.calendar, reader)

@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, pageHead, queryOf, type Routes, readerOf, show, withQuery} from '#web'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {leaveOfPath, leavesPath, leaveYearPath} from './leave.ts'
 import {leaveTabs, overviewPage, personPage, seesOthers, yearLinks} from './overview.page.ts'
 import {filterOf, officeOptions, peopleTable, yearColumns, yearItems, yearSheet} from './people.page.ts'
@@ -36,7 +36,7 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
       const {ability, today, t} = reader
       const year = yearOf(ctx)
       const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: yearColumns}
-      const directory = await directoryFor(deps.db, ability)
+      const directory = await unitDirectory(deps.db)
       const offices = officeOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
       return {
         ...peopleTable(ctx, table, await yearItems(deps, ctx, year, true), offices, reader),

@@ -6,7 +6,7 @@ import type {Sheet} from '#services/lists'
 import {fiscalYearOf, formatNumber, fullName} from '#thai'
 import {type Ctx, formModel, listPage, type PageReader, pagerOf, queryOf, rowsBefore, withQuery} from '#web'
 import {pageSize} from '../official/list/list.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {balanceOf, daysUsed, isRecorded, type LimitedKind, limitedKinds, limitOf, vacationOf} from './balance.ts'
 import {sumOfDays} from './days.ts'
 import type {Contradiction} from './half-year.store.ts'
@@ -33,7 +33,7 @@ export const filterOf = (ctx: Ctx) => {
 export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
   const {ability} = ctx.state.caller
   const {q, unit} = filterOf(ctx)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const unitIds = unit ? [...directory.values()].filter(({officeId}) => officeId === unit).map(({id}) => id) : null
   const range = isPage ? {offset: rowsBefore(ctx), limit: pageSize + 1} : {offset: 0, limit: Number.MAX_SAFE_INTEGER}
   const rows = await peopleFound(db, ability, {q, unitIds, ...range})

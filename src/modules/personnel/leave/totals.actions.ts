@@ -12,7 +12,7 @@ import {optionalText, problemAt} from '#web/fields'
 import {officialsCalled} from '../official/called.store.ts'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
-import {directoryFor, directoryOn} from '../unit/unit-directory.ts'
+import {directoryOn, unitDirectory} from '../unit/unit-directory.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
 import {personColumns} from '../workbook/person-columns.ts'
 import {daysCounted} from './days.ts'
@@ -216,7 +216,7 @@ function figuresIn({values, written}: TableRow) {
 
 /** Nothing is taken while a cell is wrong. A missing column stays as it is. @throws Refusal forbidden */
 export async function totalsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const unit = [...directory.values()].find(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
   if (!unit) throw forbidden()
   const halfYearFrom = String(about.halfYear)

@@ -5,7 +5,7 @@ import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
 import {addMonths, fullName, isDay, yearOf} from '#thai'
 import {type Ctx, field, formGroup, pageHead, type Routes, readerOf, withQuery} from '#web'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import type {Period} from './days.ts'
 import {leaveInHalfYear, makersOf, statementsOf} from './half-year.store.ts'
 import {totalOf} from './leave.store.ts'
@@ -51,7 +51,7 @@ async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
   const {ability} = ctx.state.caller
   // the leave of a merged agency's last half-year stays its own, though its people are listed under the successor
   const since = action === 'record' ? halfOf(ctx).from : undefined
-  return officeOptions(await directoryFor(db, ability), (unit) => can(ability, action, 'OfficialLeave', unit), since)
+  return officeOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
 }
 
 async function totalsPage(deps: Deps, ctx: Ctx) {
@@ -82,7 +82,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const offices = await officesFor(deps, ctx, 'read')
   const stated = new Map((await statementsOf(deps.db, half.from)).map((row) => [row.unitId, makersOf(row)]))
   const makers = [...(await peopleOf(deps.db, [...stated.values()].flat())).values()]
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   function statedText({value, label}: (typeof offices)[number]) {
     const maker = makers.find(
       (each) =>

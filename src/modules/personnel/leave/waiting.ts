@@ -2,7 +2,7 @@
 
 import {type Ability, type Caller, can, canSome, type Reader} from '#core'
 import {isSameName} from '#thai'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {approverRoles, coversLeave} from './leave.abilities.ts'
 import {decidingAccount, type LeaveRow, undecidedLeave} from './leave.store.ts'
 import {type Approver, isIllness} from './leave.ts'
@@ -63,6 +63,6 @@ export async function waitingFor(db: Reader, {actor, ability}: Asker): Promise<L
   if (!canSome(ability, 'decide', 'OfficialLeave') && !canSome(ability, 'record', 'OfficialLeave')) return []
   const rows = await undecidedLeave(db, ability)
   if (rows.length === 0) return []
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   return rows.filter((row) => may(ability, 'record', row) || comesTo({actor, ability}, row, directory))
 }

@@ -25,7 +25,7 @@ import {
 } from '#web'
 import {choice, problemAt} from '#web/fields'
 import {confirmationFields, confirmingIfAsked} from '../official/unusual.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, differencesFor, openByComparison} from './comparison.store.ts'
 import {comparedFields, mostCompared} from './comparison.ts'
@@ -217,7 +217,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     withdrawal: isUntouched ? null : `${comparisonPath(id)}/withdrawal`,
     removal: isUntouched ? confirmButton({...removal, danger: true}, t) : null,
   }
-  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
   const items = rows.map((row) => {
     const {cells, ...who} = differenceRow(row, locale)
     const isOwn = row.officialId !== null && row.officialId === actor.officialId

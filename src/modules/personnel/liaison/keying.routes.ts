@@ -24,7 +24,7 @@ import {newPost} from '../order/paper/paper.page.ts'
 import {kindText, reinstatementsIn} from '../order/reinstatement.ts'
 import {renewalText} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {countDifferences, differencesFor, systemsOf} from './comparison.store.ts'
 import {isCompared, oursOf} from './comparison.ts'
 import {keyDifferences, keyingOf, keyLines, keyOrders} from './difference.actions.ts'
@@ -148,7 +148,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     deps.db,
     rows.map(({officialId}) => officialId),
   )
-  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
   const number = writtenOrder(order) ?? ''
   const {issuer, subject, effectiveOn} = order
   const place = {
@@ -205,7 +205,7 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     deps.db,
     rows.map(({comparisonId}) => comparisonId),
   )
-  const locale = {directory: await directoryFor(deps.db, ability), lang: ctx.state.lang, t}
+  const locale = {directory: await unitDirectory(deps.db), lang: ctx.state.lang, t}
   const place = {
     ...inSection(ctx, keyingOfDifferences, total, t),
     lead: t('liaison.keying.differencesLead'),

@@ -16,7 +16,7 @@ import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {answersRead, countUnread} from '../requests.store.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {aboutText, askPage, askPlace, stoodOf} from './ask.page.ts'
 import {abouts, askableFields, requestsPath} from './correction-request.ts'
 import {
@@ -166,7 +166,7 @@ async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
   if ((await countUnread(deps.db, row.id, deps.clock.now())) > 0)
     await recordSeen(deps, caller, async (tx) => tx.record({...answersRead(row.id), unitId: row.unitId}))
   const certified = await lastCertification(deps.db, row.id)
-  const above = unitsAbove(await directoryFor(deps.db, caller.ability), row.unitId)
+  const above = unitsAbove(await unitDirectory(deps.db), row.unitId)
   const looks = await looksAt(deps.db, row.id, above, caller.actor.accountId, mostShown)
   const roles = await rolesOfAccounts(
     deps.db,

@@ -6,7 +6,7 @@ import {listRoutes, type Sheet} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
 import {unitsWithin} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
-import {directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
+import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
 import {
   type EstablishmentFilter,
   establishmentDocument,
@@ -71,7 +71,7 @@ async function readTable(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const today = deps.clock.today()
   const rows = await establishmentRows(deps.db, ability, {units, kind: filter.kind}, today)
@@ -82,7 +82,7 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const filter = filterOf(ctx)
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const t = translatorFor(ctx)
   const fields = establishmentFields(filter)
   return {

@@ -2,7 +2,7 @@
 import {canSome, type Deps, type Tx, translator} from '#core'
 import {forbidden, invalidField, newId} from '#lib'
 import {field, formGroup, type Routes, rowField} from '#web'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {positionsPath} from './position.ts'
 import {departmentsWithoutPosts} from './position-fill.store.ts'
 import {savePreview} from './position-import.actions.ts'
@@ -44,7 +44,7 @@ async function preview(tx: Tx, named: {key: string; department: string | null}[]
     tx.db,
     rows.map(({number}) => number),
   )
-  const directory = await directoryFor(tx.db, tx.ability)
+  const directory = await unitDirectory(tx.db)
   const checked = checkPositionRows(
     {rows: rows.map((values, at) => ({place: at + 1, values, written: values, problems: []})), reading: {sheets: []}},
     {isUsed: (post) => used.has(postKey(post)), unitName: (id) => directory.get(id)?.label ?? ''},

@@ -1,7 +1,7 @@
 import {type Ability, can, type Reader} from '#core'
 import {leftService} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {departmentsOf} from './department.ts'
 
 const withoutPost = (db: Reader) =>
@@ -31,7 +31,7 @@ export async function departmentsWithoutPosts(db: Reader, ability: Ability) {
   const posts = await db.selectFrom('position').select(['unitId', 'department']).distinct().execute()
   const editable = officials.filter(({unitId}) => can(ability, 'edit', 'Position', {unitId}))
   const staff = Map.groupBy(editable, ({unitId}) => keys.get(unitId))
-  const units = [...(await directoryFor(db, ability)).values()].filter(({kind}) => kind !== 'province')
+  const units = [...(await unitDirectory(db)).values()].filter(({kind}) => kind !== 'province')
   return [...Map.groupBy(units, ({id}) => keys.get(id))].flatMap(([key, [office]]) => {
     const name = posts.find(({unitId}) => keys.get(unitId) === key)?.department ?? null
     const people = staff.get(key)

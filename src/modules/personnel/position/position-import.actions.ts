@@ -6,7 +6,7 @@ import {type Intake, noteRow, type Taken} from '#services/imports'
 import {isUnderWay, type JobRunner, jobProgress, planJob} from '#services/jobs'
 import {addYears, type Day} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {mostRows} from '../workbook/listed.ts'
 import {officeOfSender} from '../workbook/office.ts'
 import {everydayHeadings as everyday} from '../workbook/officials-form.ts'
@@ -131,7 +131,7 @@ const isAsStored = (post: object, stored: Record<string, unknown> | undefined): 
 export async function positionsIntake({db, clock}: Deps, {actor, ability}: Caller): Promise<Intake<PostField>> {
   if (!canSome(ability, 'edit', 'Position')) throw forbidden()
   const units = unitsFor(await allUnits(db), (unitId) => can(ability, 'edit', 'Position', {unitId}))
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   return {
     office: await officeOfSender(db, actor),
     from: {label: 'positionImport.title', href: positionImportsPath},

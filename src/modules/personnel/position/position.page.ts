@@ -7,7 +7,7 @@ import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
 import {unitsPath} from '../unit/unit.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {governorActs, governorGround, governorPower, governorPowerOver} from './governor-power.ts'
 import {type Holding, vacantSince} from './occupancy.ts'
 import {positions} from './position.store.ts'
@@ -151,7 +151,7 @@ export async function officialPost(
   if (row.status === leftService || !can(ability, 'read', 'Official', row, 'enteredOn')) return []
   const t = translator(lang)
   const post = row.positionId === null ? undefined : await positions.one(db, ability, row.positionId)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const unitOf = (id: string) => directory.get(id)?.label ?? t('position.otherUnit')
   const administration = (await ownAdministration(db, row.id, clock.today())) ?? post?.administration ?? null
   const params = {

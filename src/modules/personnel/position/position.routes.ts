@@ -8,7 +8,7 @@ import {type Ctx, correctionForm, formGroup, idParam, queryOf, type Routes, read
 import {problemAt} from '#web/fields'
 import {checkLatestChange, latestChange, latestChangeFields} from '../latest-change.ts'
 import {personnelTypes} from '../official/official.ts'
-import {type Directory, directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
+import {type Directory, exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
 import {
   abolishPosition,
   changePosition,
@@ -97,7 +97,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   })
   /** The open units in which the reader may keep posts, and the post's present one. */
   async function unitWidget({state: {caller}}: Ctx, present: string | null) {
-    const units = [...(await directoryFor(deps.db, caller.ability)).values()].filter(
+    const units = [...(await unitDirectory(deps.db)).values()].filter(
       ({id, closedOn}) =>
         id === present || (closedOn === null && can(caller.ability, 'edit', 'Position', {unitId: id})),
     )
@@ -226,7 +226,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     holdings,
     officials: await officialsNamed(deps.db, ability, ids),
     states: await statesOf(deps.db, row.id),
-    directory: await directoryFor(deps.db, ability),
+    directory: await unitDirectory(deps.db),
     history: await timelineFor(deps, caller, 'Position', row.id, lang),
   }
   show(ctx, deps, 'personnel/position/show', positionPage(details, readerOf(ctx, deps)))

@@ -3,7 +3,7 @@
 import type {Ability, Deps} from '#core'
 import {idsOf} from '#lib'
 import {type Query, unitsWithin} from '../official/list/list.ts'
-import {type Directory, directoryFor} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../unit/unit-directory.ts'
 import {vacantSince} from './occupancy.ts'
 import {holdersOf, holdingsOfPositions} from './position.store.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
@@ -17,7 +17,7 @@ type PositionsParams = {filter: PositionFilter; directory: Directory; asks: Posi
 
 export async function requestedPositions(deps: Deps, ability: Ability, query: Query): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   return {filter, directory, asks: {filter, units}}
 }

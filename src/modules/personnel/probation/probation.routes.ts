@@ -10,7 +10,7 @@ import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath, officialsPath, postName} from '../official/official.ts'
 import {ordersUnderWay, type UnderWay} from '../order/list/list.store.ts'
 import {orderPath, startPath} from '../order/order.ts'
-import {type Directory, directoryFor, unitFilter} from '../unit/unit-directory.ts'
+import {type Directory, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {onProbation, type ProbationRow} from './probation.store.ts'
 import {
   type Evaluations,
@@ -233,7 +233,7 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
   const {ability} = caller
   if (!canSome(ability, may, 'Official')) throw notFound()
   const filter = readProbationFilter(queryOf(ctx))
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const law = await probationLaw(deps)
   const today = deps.clock.today()
@@ -265,6 +265,6 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
     chosen: {unit: filter.unit},
     count: filter.unit ? 1 : 0,
     keep: [{name: 'tab', value: filter.tab}],
-    filters: [unitFilter(await directoryFor(deps.db, ability))],
+    filters: [unitFilter(await unitDirectory(deps.db))],
   }
 }

@@ -16,7 +16,7 @@ import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
 import {statusOf} from '../official/official-status.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
-import {directoryFor, labelOn} from '../unit/unit-directory.ts'
+import {labelOn, unitDirectory} from '../unit/unit-directory.ts'
 import {moveSection} from './move.paper.ts'
 import {keeperOfPost} from './official-record.store.ts'
 import {mayPrintMove, mayPrintRecord} from './official-record.ts'
@@ -156,7 +156,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
       row,
       entries,
       rows: await datedRowsOf(db, id),
-      directory: await directoryFor(db, ability),
+      directory: await unitDirectory(db),
       maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? maskedIdOf(deps, row) : null,
     },
     moment,

@@ -9,7 +9,7 @@ import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, tra
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
-import {directoryFor, exportEvent, unitTaken} from '../unit/unit-directory.ts'
+import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
 import {
   noticePath,
@@ -100,7 +100,7 @@ async function readRequest(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const years = yearsFrom(today)
   const filter = readRetirementFilter(queryOf(ctx), years)
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)
   const params = {span: spanOf(filter.from, filter.to), units, only: filter.only}
   return {ability, today, years, filter, directory, asked: params}

@@ -10,7 +10,7 @@ import {readableNationalId} from '../official/official-row.ts'
 import {isGone} from '../official/official-status.ts'
 import type {Place} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {type Choice, filtersOf, listFilterOf, unrecorded} from './choice.ts'
 import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
 import {
@@ -30,7 +30,7 @@ export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 
   const today = deps.clock.today()
   const day = choice.asOf ?? today
   const asOf = day === today ? null : day
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const may = fieldsReadable(ability)
   const filters = filtersOf(choice)
   const filtered = filters.map(({name}) => name)

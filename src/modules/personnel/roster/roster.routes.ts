@@ -18,7 +18,7 @@ import {
 } from '#web'
 import {exportRosterJob} from '../abilities.ts'
 import {readPlace} from '../official/list/list.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {choiceFields, choiceWidgets, queryOfChoice, rangeProblems, readChoice} from './choice.ts'
 import {listWithdrawal, saveList} from './roster.actions.ts'
 import {columnsUsed, rosterEvent, rosterSheet} from './roster.export.ts'
@@ -59,8 +59,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     path: choicePath,
     load: choiceAt,
     fields: {...choiceFields, name: field.text(120, {optional: true, help: true})},
-    widgets: async (_, t, {state: {caller}}) =>
-      choiceWidgets(caller.ability, await directoryFor(deps.db, caller.ability), t),
+    widgets: async (_, t, {state: {caller}}) => choiceWidgets(caller.ability, await unitDirectory(deps.db), t),
     values: (choice) => choice,
     check: rangeProblems,
     view: 'personnel/roster/choice',

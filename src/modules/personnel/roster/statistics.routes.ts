@@ -15,7 +15,7 @@ import {
 } from '#web'
 import {bars} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
-import {directoryFor} from '../unit/unit-directory.ts'
+import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   type Choice,
   choiceFields,
@@ -125,7 +125,7 @@ async function counted(ctx: Ctx, deps: Deps) {
 
 async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
   const {ability, t} = allowedReader(ctx, deps)
-  const widgets = choiceWidgets(ability, await directoryFor(deps.db, ability), t)
+  const widgets = choiceWidgets(ability, await unitDirectory(deps.db), t)
   const {visible} = widgetsOf(filterFields, 'roster', t, widgets)
   return {
     ...pageHead(t('staffStatistics.title'), {label: t('official.many'), href: officialsPath}),

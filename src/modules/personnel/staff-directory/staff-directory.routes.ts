@@ -11,13 +11,13 @@ import {countsOf} from '../official/search/index.ts'
 import {headRank} from '../position/head-title.ts'
 import {unitRows, visibleUnit} from '../unit/unit.store.ts'
 import {isGroup} from '../unit/unit.ts'
-import {type DirectoryUnit, directoryFor, unitFilter} from '../unit/unit-directory.ts'
+import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {colleagues, possibleHeads, unitPhones} from './staff-directory.store.ts'
 import {chartPath, readsStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
 
 /** The open units of the provinces in which the reader serves or reads files. */
 async function unitsFor(db: Reader, {ability, actor}: Caller) {
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const own = actor.officialId === null ? undefined : await visibleOfficial(db, ability, actor.officialId)
   const reached = [own?.unitId ?? '', ...(scopeOf(ability, 'read').units ?? [])]
   const provinces = new Set(reached.map((id) => directory.get(id)?.provinceId))

@@ -1,6 +1,6 @@
 // The names and trees of all units, kept in memory because lists of officials show them in every row.
 
-import type {Ability, Reader} from '#core'
+import {cached, type Reader} from '#core'
 import type {Sheet} from '#services/lists'
 import {type Day, inThaiOrder} from '#thai'
 import type {Filtered} from '#web'
@@ -16,29 +16,16 @@ export type DirectoryUnit = Unit & {label: string; officeId: string}
 /** Units by id, in tree order: each comes before those that belong to it, and siblings are in Thai order. */
 export type Directory = ReadonlyMap<string, DirectoryUnit>
 
-type CachedDirectory = {directory: Directory; source: string; met: WeakSet<Ability>}
-
-const cache = new WeakMap<object, CachedDirectory>()
 const histories = new WeakMap<Directory, Awaited<ReturnType<typeof changedStates>>>()
 
-/**
- * The directory, read again for each new ability object. A change of units renews all abilities (`renewAbilities`),
- * also in other programs on the same database, so an unknown ability means that the units may have changed.
- */
-export async function directoryFor(db: Reader, ability: Ability): Promise<Directory> {
-  const known = cache.get(db)
-  if (known?.met.has(ability)) return known.directory
-  const units = await allUnits(db)
-  const source = JSON.stringify(units)
-  const directory = known?.source === source ? known.directory : directoryOf(units)
+/** All units as they are now, with the earlier names that `labelOn` needs. */
+export const unitDirectory = cached(async (db): Promise<Directory> => {
+  const directory = directoryOf(await allUnits(db))
   histories.set(directory, await changedStates(db))
-  const met = cache.get(db)?.met ?? new WeakSet()
-  met.add(ability)
-  cache.set(db, {directory, source, met})
   return directory
-}
+})
 
-/** A unit's label on a day, in a directory from `directoryFor`. Null is the time before any recorded change. */
+/** A unit's label on a day, in a directory from `unitDirectory`. Null is the time before any recorded change. */
 export function labelOn(directory: Directory, unitId: string, day: Day | null): string | null {
   function stateOf(id: string | null) {
     const states = histories.get(directory)?.filter((state) => state.unitId === id) ?? []
@@ -55,8 +42,10 @@ export const unitTaken = (directory: Directory, requested: string): string =>
   directory.has(requested) ? requested : ([...directory.keys()][0] ?? '')
 
 /** All units as they are now, or were on a day. */
-export const directoryOn = async (db: Reader, on?: Day): Promise<Directory> =>
-  directoryOf(on === undefined ? await allUnits(db) : await unitsOn(db, on))
+export const directoryOn = cached(
+  async (db, on?: Day): Promise<Directory> =>
+    directoryOf(on === undefined ? await allUnits(db) : await unitsOn(db, on)),
+)
 
 /** The name of each unit as its letters have it at the top, or had it on a day. */
 export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>> {
@@ -66,7 +55,7 @@ export async function unitLetterheads(db: Reader, ids: string[], on?: Day): Prom
 
 /** The office that a group belongs to; for other units, the unit itself. */
 export const officeOfUnit = async (db: Reader, id: string): Promise<string> =>
-  directoryOf(await allUnits(db)).get(id)?.officeId ?? id
+  (await directoryOn(db)).get(id)?.officeId ?? id
 
 const kindOrder: readonly string[] = unitKinds
 

@@ -1,7 +1,7 @@
 // The letter that tells one person his result. Each is a page of its own, to be folded and sealed.
 
 import {type Ability, type Deps, translator} from '#core'
-import {directoryFor, postName, writtenOrder} from '#modules/personnel'
+import {postName, unitDirectory, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import {grievanceDays} from '../law.ts'
 import {arrearsTexts, type Issued, issuedResults, owedByOrders} from '../order/issued.ts'
@@ -28,7 +28,7 @@ export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRound
   const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await owedByOrders(db, round, amended)
-  const units = await directoryFor(db, ability)
+  const units = await unitDirectory(db)
   const letters = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)

@@ -1,6 +1,6 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {directoryFor, leaveTotalOfPath, officialPath, orderPath, postName, writtenOrder} from '#modules/personnel'
+import {leaveTotalOfPath, officialPath, orderPath, postName, unitDirectory, writtenOrder} from '#modules/personnel'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
@@ -230,7 +230,7 @@ async function showLine(ctx: Ctx, deps: Deps): Promise<void> {
   const line = await lineOf(ctx, deps)
   const more = {
     increase: increaseOfLine(line, termsOf(line.pool).rates, await lawOf(deps, db, line.round)),
-    unit: (await directoryFor(db, caller.ability)).get(line.unitId)?.label ?? '',
+    unit: (await unitDirectory(db)).get(line.unitId)?.label ?? '',
     orders: await ordersOfRound(db, line.roundId),
     editions: await editionsOf(db, line),
   }

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import type {Table} from '#lib/tables'
-import {directoryFor, unitsFor, unitVocabularies} from '#modules/personnel'
+import {unitDirectory, unitsFor, unitVocabularies} from '#modules/personnel'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
 import {agenciesById} from '../../agencies.ts'
 import {countYear} from '../../audit-year.store.ts'
@@ -43,7 +43,7 @@ const mostBytes = 12 * 1024 * 1024
 /** @throws Refusal forbidden */
 export async function universeIntake({db}: Deps, {ability}: Caller, {year}: About): Promise<Intake> {
   const {id: unitId} = await ownAuditUnit(db, ability, 'draft', 'Auditable')
-  const units = unitsFor((await directoryFor(db, ability)).values(), () => true)
+  const units = unitsFor((await unitDirectory(db)).values(), () => true)
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},

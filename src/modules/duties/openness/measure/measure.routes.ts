@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {directoryFor, isGroup} from '#modules/personnel'
+import {isGroup, unitDirectory} from '#modules/personnel'
 import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   type Ctx,
@@ -208,7 +208,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** The divisions of the Provincial Office. */
 async function divisionNames({state}: Ctx, {db}: Deps): Promise<string[]> {
-  const directory = await directoryFor(db, state.caller.ability)
+  const directory = await unitDirectory(db)
   return [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
     .map(({name}) => name)

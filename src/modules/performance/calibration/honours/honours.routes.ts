@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
@@ -78,7 +78,7 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
     grade,
     counts: honours || canEdit ? await honouredCounts(db, round.id) : new Map<string, number>(),
     rows: honours ? await honouredNames(db, {roundId: round.id, grade, after: after ?? null, limit: pageSize + 1}) : [],
-    directory: await directoryFor(db, ability),
+    directory: await unitDirectory(db),
   }
   return honoursPage(data, reading)
 }

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {listRoutes} from '#services/lists'
 import {daysBetween, grouped} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, withQuery} from '#web'
@@ -158,7 +158,7 @@ async function loadProgress(ctx: Ctx, deps: Deps) {
   const data = {
     round,
     counts: await countForms(db, ability, round.id),
-    directory: await directoryFor(db, ability),
+    directory: await unitDirectory(db),
     reminded: await lastReminders(db, round.id),
   }
   return progressPage(data, reading)

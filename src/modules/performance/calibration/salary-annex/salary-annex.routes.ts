@@ -3,7 +3,7 @@
 
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
-import {directoryFor, postName} from '#modules/personnel'
+import {postName, unitDirectory} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import {fullName} from '#thai'
 import type {Ctx, Routes} from '#web'
@@ -32,7 +32,7 @@ async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
   if (!can(ability, 'edit', roundSubject, round)) throw forbidden()
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
   const t = translator('th')
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const people = await toldWithPay(deps.db, ability, round.id)
   const rows = people.map((person) => [
     fullName(person),

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {forbidden} from '#lib'
-import {directoryFor, postName} from '#modules/personnel'
+import {postName, unitDirectory} from '#modules/personnel'
 import type {SheetOf} from '#services/lists'
 import {fullName} from '#thai'
 import {officeNamed, unitsOfOffice} from '../calibration.ts'
@@ -22,7 +22,7 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
   if (!knowsScores(ability, read)) throw forbidden()
   const {round, asked: params, screens} = read
   const t = translator(lang)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const {unit, grade} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const rows = stretches((last: ScoredRow | null, limit) =>

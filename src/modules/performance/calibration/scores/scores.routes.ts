@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {idsOf} from '#lib'
-import {directoryFor, postName} from '#modules/personnel'
+import {postName, unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
@@ -124,7 +124,7 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const reading = await readingOfScores(ctx, deps)
   const {round, asked: params, screens} = reading
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('scores', reading.reader)}
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const after = readCursor(queryOf(ctx).after)
   const {unit, grade} = params
   const rows = await listScores(db, scoresWithin(ability, screens), {

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {type Ctx, correctionReason, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
@@ -123,9 +123,7 @@ async function opinionSubject(ctx: Ctx, {db}: Deps, roundId: string) {
   const idIn = (value: unknown) => (typeof value === 'string' && idPattern.test(value) ? value : null)
   const form = idIn(params.form)
   const unit = idIn(params.unit)
-  const name = form
-    ? await nameOnForm(db, roundId, form)
-    : officeNamed(await directoryFor(db, ctx.state.caller.ability), unit)
+  const name = form ? await nameOnForm(db, roundId, form) : officeNamed(await unitDirectory(db), unit)
   if (form && name === undefined) throw notFound()
   return {name, hidden: Object.entries({form, unit}).map(([name, id]) => ({name, value: id ?? ''}))}
 }

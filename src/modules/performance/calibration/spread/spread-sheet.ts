@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import type {SheetOf} from '#services/lists'
 import {namesOf} from '../../appraisal/appraisal.store.ts'
 import {bandsOf} from '../../round/round.ts'
@@ -21,7 +21,7 @@ export const spreadSheet: SheetOf = async (deps, caller, {query, lang}) => {
   const t = translator(lang)
   const counts = await countScores(db, ability, {roundId: round?.id ?? '', by: params.by, all: screens})
   const assessors = params.by === 'assessor' ? counts.map(({who}) => who) : []
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const names = await namesOf(db, assessors, [])
   const groups = round ? groupsOf({round, counts, directory, names}, params.by, {t}) : []
   return {

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import type {Ctx, Routes} from '#web'
@@ -37,7 +37,7 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
   const of = {roundId: round.id, all: screens}
   const counts = await countScores(db, ability, {...of, by: params.by})
   const shown = params.by === 'assessor' ? assessorGroups(counts, bandsOf(round)).slice(0, mostAssessors) : []
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const read = {
     round,
     counts,

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {forbidden} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import type {SheetOf} from '#services/lists'
 import {fullName} from '#thai'
 import {officeNamed, unitsOfOffice} from '../calibration.ts'
@@ -20,7 +20,7 @@ export const waitingSheet: SheetOf = async (deps, caller, {query, lang}) => {
   if (!followsForms(ability)) throw forbidden()
   const {round, asked: params} = await readRound(deps, caller, query, 'progress')
   const t = translator(lang)
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const {step, unit} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const title = t(`calibration.progress.step.${step}`)

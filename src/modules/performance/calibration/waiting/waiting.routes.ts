@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, idsOf, notFound, once} from '#lib'
-import {directoryFor} from '#modules/personnel'
+import {unitDirectory} from '#modules/personnel'
 import {officialsWithAccount} from '#services/accounts'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
@@ -42,7 +42,7 @@ async function loadWaiting(ctx: Ctx, deps: Deps) {
   const reading = await readingOf(ctx, deps, 'progress')
   const {round, asked: params} = reading
   if (!round) return {view: 'performance/calibration/none', model: noRoundPage('waiting', reading.reader)}
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const {unit, step, after} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
   const rows = await formsWaitingAt(db, ability, {roundId: round.id, step, units, after, limit: pageSize + 1})
@@ -106,7 +106,7 @@ async function signing(ctx: Ctx, deps: Deps) {
   if (!round && ctx.method === 'POST') throw notFound()
   const {unit, after} = query
   const rows = once(async () => {
-    const units = unit === null ? null : unitsOfOffice(await directoryFor(deps.db, ability), unit)
+    const units = unit === null ? null : unitsOfOffice(await unitDirectory(deps.db), unit)
     return round ? formsToSign(deps.db, ability, {roundId: round.id, step, units, after, limit: pageSize}) : []
   })
   return {roundId: round?.id ?? null, step, unit, after, rows, reader}

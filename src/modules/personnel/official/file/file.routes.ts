@@ -22,7 +22,7 @@ import {withEducation} from '../../entry/education.ts'
 import {officialsByIds} from '../../order/order.store.ts'
 import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
-import {directoryFor} from '../../unit/unit-directory.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
   correctionPage,
   correctionSections,
@@ -219,7 +219,7 @@ async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Shown) {
 
 async function contextOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   return {ability, directory, lang: ctx.state.lang, today: deps.clock.today()}
 }
 

@@ -19,7 +19,7 @@ import {type OrderKnown, ordersKnown, ordersPanel} from '../../order/list/list.o
 import {ownRequests} from '../../owner/owner.page.ts'
 import {officialPost} from '../../position/position.page.ts'
 import {isPostShared} from '../../position/shared-post.store.ts'
-import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {lostRolesPanel} from '../forthcoming/index.ts'
 import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
@@ -71,7 +71,7 @@ export async function readOfficialSummary(
     orders: papers.has('order') ? await ordersKnown(db, ability, row) : [],
     certificates: papers.has('certificate') ? await certificatesKnown(db, ability, row) : [],
     former: papers.has('former') ? await formerFilesOf(db, ability, row) : [],
-    directory: await directoryFor(db, ability),
+    directory: await unitDirectory(db),
   }
 }
 

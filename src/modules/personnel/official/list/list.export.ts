@@ -8,7 +8,7 @@ import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {Moment} from '../../entry/entry.ts'
 import {importDirectory} from '../../import/import-directory.ts'
 import type {UnitNames} from '../../import/import-row.ts'
-import {type Directory, directoryFor, exportEvent} from '../../unit/unit-directory.ts'
+import {type Directory, exportEvent, unitDirectory} from '../../unit/unit-directory.ts'
 import {type ColumnField, columns, headingOf} from '../../workbook/columns.ts'
 import {readMoment} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, readableNationalId} from '../official-row.ts'
@@ -46,7 +46,7 @@ async function officialsOf(
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const filter = readFilter(query)
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const t = translator(lang)
   return {
     name: `${t('personnel.official.list.title')} ${formatDay(asOf, lang, 'short')}`,

@@ -4,7 +4,7 @@ import {fullName, readNationalId} from '#thai'
 import {nameEntriesOf} from '../../entry/entry.store.ts'
 import type {Moment} from '../../entry/entry.ts'
 import {nameOn} from '../../entry/name-borne.ts'
-import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
   bucketsFor,
@@ -49,7 +49,7 @@ type Register = Pick<Deps, 'db' | 'keys'>
 
 /** One page of the officials that an ability reaches. It takes one query, and now and then the counts. */
 export async function readOfficials({db, keys}: Register, ability: Ability, query: Query): Promise<OfficialsRead> {
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const filter = readFilter(query)
   const scope = scopeOf(ability, 'read')
   const narrowed = narrow(scope, filter, directory)
@@ -105,7 +105,7 @@ async function readPage<Row>(list: (place: PlaceQuery) => Promise<Row[]>, from: 
 export async function officialsToCorrect(db: Reader, ability: Ability, text: string, limit: number) {
   const scope = scopeOf(ability, 'correct')
   const filter = {text, unit: '', only: {}, key: ''}
-  const narrowed = narrow(scope, filter, await directoryFor(db, ability))
+  const narrowed = narrow(scope, filter, await unitDirectory(db))
   if (narrowed.text === '') return []
   const strategy = await readStrategy(db, scope, filter, narrowed)
   const rows = await listOfficials(db, {...narrowed, ...strategy, from: null, back: false, limit: limit + 1})
@@ -137,7 +137,7 @@ export async function readOfficialsOn(
   query: Query,
   moment: Moment,
 ): Promise<OfficialsRead> {
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const filter = readFilter(query)
   const params = await questionOn(db, scopeOf(ability, 'read'), filter, directory)
   const {from, back} = readPlace(query)

@@ -7,7 +7,7 @@ import {exportOfficialsJob} from '../../abilities.ts'
 import type {Moment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {reachesUnits} from '../../roster/roster.ts'
-import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {momentFields, readMoment} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPath, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
@@ -98,7 +98,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
-  const directory = await directoryFor(deps.db, ability)
+  const directory = await unitDirectory(deps.db)
   const {moment} = readMoment(queryOf(ctx), deps.clock.today())
   return officialFilters(readFilter(queryOf(ctx)), scopeOf(ability, 'read'), directory, moment, translatorFor(ctx))
 }

@@ -18,7 +18,7 @@ import {
   translatorFor,
 } from '#web'
 import {postName} from '../../official/official.ts'
-import {type Directory, directoryFor} from '../../unit/unit-directory.ts'
+import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {describeProblems, describeUnanswered, listFile, rowsShown, sendListPage} from '../../workbook/listed.page.ts'
 import type {Columns} from '../../workbook/listed.ts'
 import {warningText} from '../line/line.warnings.ts'
@@ -251,7 +251,7 @@ async function loadAnnex(ctx: Ctx, deps: Deps) {
     sheets: table.reading.sheets,
     version: versionOf(table),
     annex,
-    directory: await directoryFor(deps.db, caller.ability),
+    directory: await unitDirectory(deps.db),
   }
   return annexPage(order, seen, queryOf(ctx), translatorFor(ctx))
 }

@@ -6,7 +6,7 @@ import {visibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {leftService} from '../../official/official-status.ts'
 import type {Dated} from '../../tables.ts'
-import {directoryFor} from '../../unit/unit-directory.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
 import {appoints, binding} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 
@@ -20,7 +20,7 @@ const offered = 20
 
 /** The choices for a new line: officials found by part of a name, or the one with this id, and all open units. */
 export async function readFound({db}: Deps, ability: Ability, q: string, id: string | null = null) {
-  const directory = await directoryFor(db, ability)
+  const directory = await unitDirectory(db)
   const named = id === null ? null : await officialToOrder(db, ability, id)
   const rows = named ? [{...named, name: fullName(named)}] : await officialsToCorrect(db, ability, q, offered)
   return {

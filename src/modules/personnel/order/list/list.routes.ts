@@ -6,7 +6,7 @@ import {fullName} from '#thai'
 import {type Ctx, pageHead, pagerOf, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'
 import {cursorOf, type Place, readPlace} from '../../position/position-list.ts'
-import {directoryFor, exportEvent} from '../../unit/unit-directory.ts'
+import {exportEvent, unitDirectory} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
@@ -146,7 +146,7 @@ const columns = [
 async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
   const ability = allowedAbility(ctx)
   // the province, under which the export is recorded in the trail
-  const [unitId = ''] = (await directoryFor(db, ability)).keys()
+  const [unitId = ''] = (await unitDirectory(db)).keys()
   const filter = readOrderFilter(queryOf(ctx))
   const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {

@@ -6,7 +6,7 @@ import {type History, historyModel, timelineFor} from '#services/history'
 import {formatDay, fullName, type Lang, searchText} from '#thai'
 import {callout, confirmButton, fact, type Panel, pageHead, pagerOf, panelsOf, stagesOf, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {directoryFor} from '../../unit/unit-directory.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
 import {annexColumns, annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {problemsBefore} from '../effect/effect.ts'
@@ -244,7 +244,7 @@ export async function orderShown(
     reinstatements: await reinstatementsIn(db, [order]),
     belongings: await belongingsAfter(db, order, lines),
     listed: await isListed(db, order),
-    directory: await directoryFor(db, ability),
+    directory: await unitDirectory(db),
     aboutReader: await isAboutOneself(db, caller.actor, order),
     signerNote: (await signerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
     problems,

@@ -1,0 +1,171 @@
+import {setImmediate as nextTurn} from 'node:timers/promises'
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {sql} from 'kysely'
+import {
+  asReadingRequest,
+  cached,
+  cachedQuery,
+  clearTableChanges,
+  type Deps,
+  insertMany,
+  openDatabase,
+  type Reader,
+} from '#core'
+import {SqlCondition} from '#core/db/sql-condition.ts'
+import {newId} from '#lib'
+import {comparedAnswers} from '../../support/cached-answers.ts'
+import {freshDatabaseUrl, runs} from '../../support/database.ts'
+
+type Db = Deps['db']
+
+/** Two programs on one database. One sees the other's commit from its next turn on, as when a request arrives. */
+async function twoPrograms(t: ExecutionContext) {
+  const url = await freshDatabaseUrl()
+  const both = [openDatabase(url), openDatabase(url)] as const
+  t.teardown(async () => void (await Promise.all(both.map((db) => db.destroy()))))
+  return both
+}
+
+const rowOf = (subject: string) => ({id: newId(), subject, markedAt: '2027-01-15T03:00:00.000Z'})
+const add = (db: Db, subject: string) => db.insertInto('checkPending').values(rowOf(subject)).execute()
+const query = (db: Reader) => db.selectFrom('checkPending').select('subject').orderBy('subject')
+const subjectsIn = async (db: Reader) => (await query(db).execute()).map(({subject}) => subject)
+
+test('an answer is read once, until its table is written by this program or by another', async (t) => {
+  const [one, other] = await twoPrograms(t)
+  const subjects = cached(subjectsIn)
+  const [first, atOnce] = await Promise.all([subjects(one), subjects(one)])
+  t.is(atOnce, first)
+  await other.insertInto('checkCursor').values({subject: 'a', fingerprint: 'a', lastId: newId()}).execute()
+  await other.deleteFrom('checkPending').execute()
+  await nextTurn()
+  t.is(await subjects(one), first, 'neither another table nor a write of no rows ends it')
+  await add(one, 'a')
+  t.deepEqual(await subjects(one), ['a'])
+  await other.transaction().execute((db) => add(db, 'b'))
+  await nextTurn()
+  t.deepEqual(await subjects(one), ['a', 'b'])
+})
+
+const writes: ((db: Db) => Promise<unknown>)[] = [
+  (db) => add(db, 'a'),
+  (db) => Promise.all(['b', 'c'].map((subject) => db.transaction().execute((writer) => add(writer, subject)))),
+  (db) => db.transaction().execute((writer) => insertMany(writer, 'checkPending', [rowOf('d'), rowOf('e')])),
+  (db) => db.updateTable('checkPending').set({subject: 'f'}).where('subject', '<', 'c').execute(),
+  (db) => sql`\n  DELETE FROM check_pending`.execute(db),
+  (db) =>
+    db
+      .transaction()
+      .execute((writer) => add(writer, 'g').then(() => Promise.reject(new Error('undone'))))
+      .catch(String),
+  clearTableChanges,
+]
+
+test('whatever two programs write, both answer as the database does, also through another cached answer', async (t) => {
+  const both = await twoPrograms(t)
+  const rows = cachedQuery(query)
+  const inner = cached((db) => rows(db, {}))
+  const outer = cached((db) => inner(db))
+  const program = fc.constantFrom(...both)
+  const step = fc.tuple(fc.constantFrom(...writes), program, program)
+  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+    for (const [write, writer, reader] of steps) {
+      await write(writer)
+      await nextTurn()
+      const fresh = await query(reader).execute()
+      t.deepEqual(await asReadingRequest(() => rows(reader, {})), fresh)
+      t.deepEqual([await inner(reader), await outer(reader)], [fresh, fresh])
+    }
+  })
+  await fc.assert(property, {seed: 2570, numRuns: runs(50)})
+})
+
+test('who asks after a change does not get an answer that was being read before it', async (t) => {
+  const [one, other] = await twoPrograms(t)
+  const [hasRead, mayAnswer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  const subjects = cached((db) =>
+    subjectsIn(db)
+      .finally(hasRead.resolve)
+      .finally(() => mayAnswer.promise),
+  )
+  const early = subjects(one)
+  await hasRead.promise
+  await add(other, 'a')
+  await nextTurn()
+  const late = subjects(one)
+  setTimeout(mayAnswer.resolve, 20)
+  t.deepEqual([await early, await late, await subjects(one)], [[], ['a'], ['a']])
+})
+
+test('a reading request sees its own write, and may alter the rows of a query', async (t) => {
+  const [db] = await twoPrograms(t)
+  const rows = cachedQuery(query)
+  await asReadingRequest(async () => {
+    t.deepEqual(await rows(db, {}), [])
+    await add(db, 'a')
+    for (const row of await rows(db, {})) row.subject = 'altered'
+    t.deepEqual(await rows(db, {}), [{subject: 'a'}])
+  })
+  t.deepEqual(await comparedAnswers(db), [{tables: 'check_pending', isSame: true}])
+})
+
+test('a transaction neither uses the cache nor fills it', async (t) => {
+  const [db] = await twoPrograms(t)
+  const subjects = cached(subjectsIn)
+  const before = await subjects(db)
+  const undone = db.transaction().execute(async (writer) => {
+    await add(writer, 'a')
+    t.deepEqual(await subjects(writer), ['a'])
+    throw new Error('undone')
+  })
+  await t.throwsAsync(undone, {message: 'undone'})
+  t.is(await subjects(db), before)
+})
+
+test('arguments that only look alike have answers of their own', async (t) => {
+  const [db] = await twoPrograms(t)
+  const echo = cached(async (_, value: unknown) => ({value}))
+  const conditions = [new SqlCondition('a = ?', [1]), new SqlCondition('a = ?', [2])]
+  for (const value of [
+    1,
+    '1',
+    [1],
+    null,
+    'null',
+    undefined,
+    ['a,b'],
+    ['a', 'b'],
+    new Set([1]),
+    new Set([2]),
+    ...conditions,
+  ])
+    t.is((await echo(db, value)).value, value)
+  t.is((await echo(db, new SqlCondition('a = ?', [2]))).value, conditions[1])
+})
+
+test('neither a failure is kept nor what was read from sessions, and an altered answer is noticed', async (t) => {
+  const [db] = await twoPrograms(t)
+  let calls = 0
+  const failsFirst = cached((reader) => (++calls === 1 ? Promise.reject(new Error('away')) : subjectsIn(reader)))
+  await t.throwsAsync(failsFirst(db), {message: 'away'})
+  const sessions = cached((reader) => reader.selectFrom('session').select('id').execute())
+  t.not(await sessions(db), await sessions(db))
+  ;(await failsFirst(db)).push('altered')
+  t.deepEqual(await comparedAnswers(db), [{tables: 'check_pending', isSame: false}])
+})
+
+test('the oldest answers make room', async (t) => {
+  const [db] = await twoPrograms(t)
+  await db.transaction().execute((writer) =>
+    insertMany(
+      writer,
+      'checkPending',
+      Array.from({length: 2500}, () => rowOf('a')),
+    ),
+  )
+  const subjects = cached((reader, _nth: number) => subjectsIn(reader))
+  const answers = await Array.fromAsync({length: 45}, (_, nth) => subjects(db, nth))
+  t.true((await subjects(db, 44)) === answers[44])
+  t.false((await subjects(db, 0)) === answers[0])
+})
