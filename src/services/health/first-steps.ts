@@ -1,6 +1,6 @@
 // What a new installation still lacks, on the administrator's home page until all of it is done; and a failed backup.
 import {can} from '#core'
-import {holdersOf} from '#services/accounts'
+import {holdersOf, openUnits} from '#services/accounts'
 import {isKeyCopied, lastBackup, makeBackupJob} from '#services/backup'
 import {lastAttempt} from '#services/jobs'
 import {isSettingStored, startPath} from '#services/settings'
@@ -18,11 +18,15 @@ export const firstSteps: ReadTasks = async ({db, clock, config}, {ability}) => {
   ])
   const steps: [name: string, isDone: boolean, href: string][] = [
     ['office', isNamed, startPath],
-    ['administrator', administrators.length > 1, '/accounts/new'],
     ['key', isCopied, '/health'],
     [config.backupDir ? 'backupNow' : 'backup', backup !== null, '/health'],
-    ['hr', heads.length > 0, '/accounts/new'],
   ]
+  const accounts: typeof steps = [
+    ['hr', heads.length > 0, '/accounts/new'],
+    ['administrator', administrators.length > 1, '/accounts/new'],
+  ]
+  // after the units, because a role needs one; the head of HR first, because she confirms the others
+  if (accounts.some(([, isDone]) => !isDone) && (await openUnits(db, today)).length > 1) steps.push(...accounts)
   const tasks = steps.flatMap(([name, isDone, href]): Task[] =>
     isDone ? [] : [{label: {key: `health.first.${name}`}, about: {key: 'health.first.about'}, href}],
   )

@@ -11,13 +11,12 @@ test('a new installation tells its administrator all that is left to do, until i
     (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label)
   t.deepEqual(await next(), [
     'กรอกข้อมูลเริ่มต้นของสำนักงาน',
-    'สร้างบัญชีผู้ดูแลระบบคนที่สอง',
     'คัดลอกไฟล์กุญแจเข้ารหัสเก็บไว้อีกที่หนึ่ง',
     'กำหนดการสำรองข้อมูล',
-    'สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล',
     'นำเข้าหน่วยงานของจังหวัด',
   ])
   const {units} = await seededUnits(deps)
+  t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
   await person(deps, {roles: ['administrator']})
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
