@@ -36,6 +36,7 @@ import {savedLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 
+export {type Called, nameAndPost, officialsCalled} from '#services/accounts'
 export {
   departedAmong,
   goneBy,
@@ -54,7 +55,6 @@ export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} from './leave/leave.store.ts'
 export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
-export {type Called, nameAndPost, officialsCalled} from './official/called.store.ts'
 export {implausibleSalary} from './official/implausible-salary.ts'
 export {formerNameParts, formerOfficialNames} from './official/moment/moment.names.ts'
 export {type PostHeld, postedOn, postsHeldOn} from './official/moment/moment.store.ts'

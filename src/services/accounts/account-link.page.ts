@@ -4,11 +4,16 @@ import {type Ctx, pageHead, translatorFor} from '#web'
 import {accountsCrumb} from './account.page.ts'
 import {visibleAccount} from './account.store.ts'
 import type {MadeLink} from './account-link.actions.ts'
+import {personById} from './person.store.ts'
+import {grantRows} from './role-grant.page.ts'
+import {visibleGrantsOf} from './role-grant.store.ts'
 
 /** The page that shows a new link, once. The address is the one under which people reach this installation. */
 export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string; made: MadeLink}) {
   const t = translatorFor(ctx)
-  const account = orNotFound(await visibleAccount(deps.db, ctx.state.caller.ability, id))
+  const {ability} = ctx.state.caller
+  const account = orNotFound(await visibleAccount(deps.db, ability, id))
+  const grants = await grantRows(deps, ability, await visibleGrantsOf(deps.db, ability, id), ctx.state.lang)
   const {token, expiresAt, waits} = made
   return {
     ...pageHead(t('identity.link.madeTitle'), accountsCrumb(t), {label: account.name, href: `/accounts/${id}`}),
@@ -17,6 +22,8 @@ export async function madeLinkPage(ctx: Ctx, deps: Deps, {id, made}: {id: string
     grant: `/accounts/${id}/grants/new`,
     accountName: account.accountName,
     name: account.name,
+    person: account.officialId === null ? null : await personById(deps.db, account.officialId),
+    roles: grants.filter(({over}) => !over).map(({role, where, state}) => ({role, where, state})),
     link: `${publicUrl(ctx, deps)}/links/${token}`,
     expiresAt,
     waits,

@@ -1,5 +1,5 @@
-import {type Alert, isDuplicate, type Tx} from '#core'
-import {conflict, invalidField, newId, orNotFound} from '#lib'
+import {type Alert, isDuplicate, type Reader, type Tx} from '#core'
+import {conflict, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Lang} from '#thai'
 import {accountById, changeAccount, changeOwn, insertAccount, visibleAccount} from './account.store.ts'
 import {endLinks} from './account-link.store.ts'
@@ -57,12 +57,16 @@ async function insertNamed(tx: Tx, account: Parameters<typeof insertAccount>[1])
   }
 }
 
+export async function personProblems(db: Reader, officialId: string, field = 'officialId'): Promise<Problem[]> {
+  const person = await personById(db, officialId)
+  if (!person) return [{field, message: {key: 'identity.account.personUnknown'}}]
+  const name = person.accountName
+  return name === null ? [] : [{field, message: {key: 'identity.account.personTaken', values: {name}}}]
+}
+
 async function refusePerson(tx: Tx, officialId: string | null): Promise<void> {
-  if (officialId === null) return
-  const person = await personById(tx.db, officialId)
-  if (!person) throw invalidField('officialId', 'identity.account.personUnknown')
-  if (person.accountName !== null)
-    throw invalidField('officialId', 'identity.account.personTaken', {name: person.accountName})
+  const problems = officialId === null ? [] : await personProblems(tx.db, officialId)
+  if (problems.length > 0) throw invalid(problems)
 }
 
 const load = async (tx: Tx, id: string) => {

@@ -3,14 +3,13 @@ import {forbidden, newId, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {cleanText} from '#thai'
 import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
-import {closeAccount, makeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
+import {closeAccount, renameAccount, reopenAccount, tieAccount} from './account.actions.ts'
 import {nameField, newAccountFields, removalFields, removalWidgets} from './account.fields.ts'
-import {accountCrumbs, accountPage, accountsCrumb} from './account.page.ts'
+import {accountCrumbs, accountPage} from './account.page.ts'
 import {type Account, visibleAccount} from './account.store.ts'
 import {accountSearch} from './account.ts'
-import {linkFor, type MadeLink, writeLink} from './account-link.actions.ts'
+import {linkFor, type MadeLink} from './account-link.actions.ts'
 import {madeLinkPage} from './account-link.page.ts'
-import {linkEnd} from './account-link.ts'
 import {accountsPage} from './account-list.page.ts'
 import {formView, refusedNotice} from './form-page.ts'
 import {findPeople, personById} from './person.store.ts'
@@ -26,28 +25,6 @@ export function accountRoutes(router: Routes, deps: Deps): void {
       const search = accountSearch.parse({...ctx.query})
       return accountsPage(ctx, deps, search)
     },
-  })
-  const official = async (id: unknown) => (typeof id === 'string' && id !== '' ? personById(deps.db, id) : null)
-  formGroup(router, deps, {messages: 'identity.account', load: administers})('new', {
-    path: '/accounts/new',
-    postTo: '/accounts',
-    fields: newAccountFields,
-    values: async (_, ctx) => ({lang: 'th', name: (await official(ctx.query.official))?.name}),
-    view: 'accounts/account/form',
-    async model(_, shown, ctx) {
-      const t = translatorFor(ctx)
-      return {
-        ...formView(t('identity.account.new'), [accountsCrumb(t)], shown, t),
-        person: await official(shown.state.values ? shown.state.values.officialId : ctx.query.official),
-        submit: t('identity.account.newSubmit'),
-      }
-    },
-    async run(tx, _, input) {
-      const id = await makeAccount(tx, input)
-      return {id, made: await writeLink(tx, id, linkEnd(tx.now))}
-    },
-    redirect: ({id}) => `/accounts/${id}`,
-    respond: (link, _, ctx) => showLink(ctx, deps, link, 201),
   })
   router.get('/accounts/:id', async (ctx) => {
     if (isOwn(ctx)) return ctx.redirect('/account')
@@ -125,7 +102,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
 const mayAdminister = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'create', 'Account', {})
 
 /** These pages are the administrator's; one's own account is at `/account`. */
-function administers(ctx: Ctx): void {
+export function administers(ctx: Ctx): void {
   if (!mayAdminister(ctx)) throw forbidden()
 }
 
@@ -140,7 +117,12 @@ export async function accountOf(ctx: Ctx, deps: Deps, action: Action<'Account'> 
 }
 
 /** The only page that ever shows a link. Submitted again, the form leads to the account. */
-async function showLink(ctx: Ctx, deps: Deps, link: {id: string; made: MadeLink}, status: number): Promise<void> {
+export async function showLink(
+  ctx: Ctx,
+  deps: Deps,
+  link: {id: string; made: MadeLink},
+  status: number,
+): Promise<void> {
   show(ctx, deps, 'accounts/account-link/made', await madeLinkPage(ctx, deps, link), status)
 }
 

@@ -45,6 +45,11 @@ export async function findPeople(db: Reader, words: string[]): Promise<Person[]>
   return (await query.execute()).map(toPerson)
 }
 
+export const peopleByIds = async (db: Reader, ids: string[]): Promise<Person[]> =>
+  ids.length === 0
+    ? []
+    : (await people(db).where('official.id', 'in', ids).orderBy('official.id').execute()).map(toPerson)
+
 export async function personById(db: Reader, id: string): Promise<Person | null> {
   const row = await people(db).where('official.id', '=', id).executeTakeFirst()
   return row ? toPerson(row) : null

@@ -1,6 +1,6 @@
-import {can, type Deps, type Translate} from '#core'
-import {forbidden, invalid, orNotFound} from '#lib'
-import {type Ctx, field, formGroup, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
+import {can, type Deps, type Translate, type Tx} from '#core'
+import {forbidden, idsOf, invalid, orNotFound} from '#lib'
+import {type Ctx, field, formGroup, type Input, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {reasonField, removalFields, removalWidgets} from './account.fields.ts'
 import {accountCrumbs} from './account.page.ts'
@@ -23,7 +23,7 @@ const roleOptions = (t: Translate) =>
     label: t(isPowerful(role) ? 'identity.grant.powerfulRole' : 'identity.grant.plainRole', {role: t(`role.${role}`)}),
   }))
 
-const grantFields = {
+export const grantFields = {
   role: field.select(grantedRoles, 'role', {
     label: 'identity.grant.role',
     help: 'identity.grant.roleHelp',
@@ -35,6 +35,19 @@ const grantFields = {
   reason: field.textarea(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', rows: 3}),
 }
 
+export async function unitWidget({db, clock}: Deps) {
+  const options = (await openUnits(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
+  return {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'}
+}
+
+export async function grantFromForm(tx: Tx, accountId: string, input: Input<typeof grantFields>): Promise<void> {
+  const problems = grantProblems(input, idsOf(await openUnits(tx.db, tx.today)))
+  if (problems.length > 0) throw invalid(problems)
+  const {unitId, ...grant} = input
+  const scopeKind = scopeKindOf(grant.role)
+  await grantRole(tx, accountId, {...grant, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null})
+}
+
 /** The pages for granting a role, and for deciding about a grant. */
 export function roleGrantRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'identity.grant'})('new', {
@@ -42,22 +55,12 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     postTo: '/accounts/:id/grants',
     load: (ctx) => grantee(ctx, deps),
     fields: grantFields,
-    async widgets() {
-      const options = (await openUnits(deps.db, deps.clock.today())).map(({id, name}) => ({value: id, label: name}))
-      return {unitId: {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'}}
-    },
+    widgets: async () => ({unitId: await unitWidget(deps)}),
     values: () => ({fromDay: deps.clock.today()}),
     questions: ({id}, input) => twoHoldersWarnings(deps.db, {...input, accountId: id, scopeId: input.unitId}),
     view: 'accounts/role-grant/form',
     model: (account, shown, ctx) => newGrantPage(ctx, deps, account, shown),
-    async run(tx, {id}, input) {
-      const unitIds = (await openUnits(tx.db, tx.today)).map((unit) => unit.id)
-      const problems = grantProblems(input, unitIds)
-      if (problems.length > 0) throw invalid(problems)
-      const {unitId, ...grant} = input
-      const scopeKind = scopeKindOf(grant.role)
-      await grantRole(tx, id, {...grant, scopeKind, scopeId: scopeKind === 'unit' ? unitId : null})
-    },
+    run: (tx, {id}, input) => grantFromForm(tx, id, input),
     redirect: (_, {id}) => `/accounts/${id}`,
     flash: (_, {name}) => ({key: 'identity.grant.said.made', values: {name}}),
     created: true,

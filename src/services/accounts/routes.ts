@@ -2,6 +2,7 @@ import type {DefinePages} from '#web'
 import {accountRoutes} from './account.routes.ts'
 import {confirmationRoutes} from './confirmation.routes.ts'
 import {invitationRoutes} from './invitation/invitation.routes.ts'
+import {newAccountRoutes} from './new-account.routes.ts'
 import {ownAccountRoutes} from './own-account.routes.ts'
 import {roleGrantRoutes} from './role-grant.routes.ts'
 import {sessionRoutes} from './session.routes.ts'
@@ -13,5 +14,6 @@ export const routes: DefinePages = (router, deps) => {
   confirmationRoutes(router, deps)
   invitationRoutes(router, deps)
   roleGrantRoutes(router, deps)
+  newAccountRoutes(router, deps)
   accountRoutes(router, deps)
 }

@@ -7,7 +7,7 @@ const account = (pattern: string) =>
 export const pictures: Pictures = {
   start: {as, path: '/start', mark: '[name=letterPrefix]'},
   units: {as, path: '/personnel/units/import', mark: 'main a[href$="example.csv"]'},
-  role: {as, path: account('/accounts/:id/grants/new')},
+  role: {as, path: '/accounts/new'},
   invite: {as, path: '/accounts/from-register'},
   password: {as, path: account('/accounts/:id'), mark: 'details:has(form[action$="/links"])'},
   setting: {as, path: '/settings/office.phone', mark: '[name=value]'},

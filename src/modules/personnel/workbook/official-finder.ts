@@ -1,9 +1,9 @@
 import type {Reader} from '#core'
 import type {Keys, Problem} from '#lib'
 import type {TableRow} from '#lib/tables'
+import {officialsCalled} from '#services/accounts'
 import {isSameName} from '#thai'
 import {problemAt} from '#web/fields'
-import {officialsCalled} from '../official/called.store.ts'
 import {officialOf} from '../official/official-batch.store.ts'
 import {nameInRow} from './person-columns.ts'
 

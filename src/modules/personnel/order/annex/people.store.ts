@@ -1,8 +1,8 @@
 // Finds the officials that the rows of an annex mean: by national id, or by name when only one official has it.
 import {type Ability, can, type Reader, readInBatches} from '#core'
 import type {Keys} from '#lib'
+import {officialsCalled} from '#services/accounts'
 import {fullName, isSameName} from '#thai'
-import {officialsCalled} from '../../official/called.store.ts'
 import {nationalIdIndex} from '../../official/official-row.ts'
 import type {RowProblem} from '../../workbook/listed.ts'
 import {type AnnexRow, annexHeadings, nameIn, type PersonNamed} from './annex.ts'
