@@ -46,7 +46,6 @@ const names = (slips: Slip[]) => slips.map(({name}) => name.replace(/^นาย|
 test('one form gives an office and its groups accounts and slips, and its head and contact their roles', async (t) => {
   const {deps, client, province, office, head, clerk, admin, slips, grants} = await register(t)
   await person(deps, {roles: ['governor'], unitId: province})
-  t.regex((await admin.get(path)).text, new RegExp(`value="${head}" selected`))
   const form = {[`take-${office}`]: 'yes', [`head-${office}`]: head, [`contact-${office}`]: clerk}
   const made = await slips(admin, {...form, contactRoles: ['auditee-contact']})
   t.deepEqual(names(made), ['มาลี', 'สมพร', 'หัวหน้า'])
@@ -56,6 +55,27 @@ test('one form gives an office and its groups accounts and slips, and its head a
     {officialId: head, role: 'unit-head', scopeId: office, awaitsSecond: 1},
   ])
   t.is((await client.post(new URL(made[2]?.link ?? '').pathname, password)).status, 303)
+})
+
+test('the form names only the likely head, and finds a typed name within its office', async (t) => {
+  const {deps, office, treasury, head, admin, slips, grants} = await register(t)
+  await officialIn(deps, office, {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'รองปลัดจังหวัด'})
+  await officialIn(deps, treasury, {firstName: 'มาลี', positionNumber: '77'})
+  const namesake = await officialIn(deps, office, {firstName: 'มาลี', positionNumber: '77'})
+  const page = await admin.getJson(path)
+  t.notRegex(page.text, /มาลี/)
+  t.regex(page.json().items[0].count, /5\D+5/)
+  const form = {
+    [`take-${office}`]: 'yes',
+    [`head-${office}`]: page.json().items[0].head.value,
+    contactRoles: ['auditee-contact'],
+  }
+  t.regex((await admin.postJson(path, {...form, [`contact-${office}`]: 'มาลี ใจดี'})).text, /มีหลายคน.*\(77\)/)
+  await slips(admin, {...form, [`contact-${office}`]: 'มาลี ใจดี (77)'})
+  t.like(await grants(), [{officialId: namesake}, {officialId: head}])
+  t.is((await admin.getJson(path)).json().items[0].head.value, '')
+  const {items, act} = (await admin.getJson(`${path}/${office}?from=3`)).json()
+  t.deepEqual([items.length, act.total], [2, 5])
 })
 
 test('a second round leaves the slips that are on their way, and a lost one is replaced by ticking its owner', async (t) => {

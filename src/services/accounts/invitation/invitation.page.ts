@@ -3,19 +3,17 @@ import {qrPicture} from '#lib'
 import {type Ctx, pageHead, rowField, rowsBefore, type ShownForm, tickPage, translatorFor} from '#web'
 import {publicUrl} from '../account-link.page.ts'
 import type {Invited} from './invitation.actions.ts'
-import {type Invitee, invitationsPath, needsLink, type Office} from './invitation.ts'
-
-export type Staff = {office: Office; people: Invitee[]}
+import {type Invitee, invitationsPath, type Office, type Staff} from './invitation.ts'
 
 /** `GET /accounts/from-register`: a row for each office, with its head and its contact for whoever grants roles. */
 export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown: ShownForm) {
   const t = translatorFor(ctx)
   const page = await shown.page()
   const fieldOf = (part: string, {id}: Office) => page.form.fields[rowField(part, id)] ?? null
-  const items = offices.map(({office, people}) => ({
+  const items = offices.map(({office, all, needingLink}) => ({
     name: office.name,
     href: `${invitationsPath}/${office.id}`,
-    count: t('invitation.count', {count: people.filter(needsLink).length, all: people.length}),
+    count: t('invitation.count', {count: needingLink, all}),
     take: fieldOf('take', office),
     head: fieldOf('head', office),
     contact: fieldOf('contact', office),
@@ -30,11 +28,11 @@ export async function officesPage(ctx: Ctx, deps: Deps, offices: Staff[], shown:
   }
 }
 
-/** `GET /accounts/from-register/:id`: the people of one office. Whoever has never signed in can be ticked. */
-export function peoplePage(ctx: Ctx, {office, people}: Staff, shown: ShownForm) {
+/** `GET /accounts/from-register/:id`: a page of the people of one office. Whoever has never signed in can be ticked. */
+export function peoplePage(ctx: Ctx, {office, unused}: Staff, people: Invitee[], shown: ShownForm) {
   const t = translatorFor(ctx)
   const before = rowsBefore(ctx)
-  const rows = people.slice(before).map(({id, name, post, accountName, state}) => ({
+  const rows = people.map(({id, name, post, accountName, state}) => ({
     id: state === 'used' ? null : id,
     name,
     href: null,
@@ -48,7 +46,7 @@ export function peoplePage(ctx: Ctx, {office, people}: Staff, shown: ShownForm) 
     tabs: [],
     heads: ['identity.account.name', 'identity.account.accountName', 'identity.account.state.label'],
     none: t('invitation.none'),
-    act: {verb: t('invitation.form.offices.submit'), total: people.filter(({state}) => state !== 'used').length},
+    act: {verb: t('invitation.form.offices.submit'), total: unused},
   }
   return tickPage(place, rows, before, shown, t)
 }

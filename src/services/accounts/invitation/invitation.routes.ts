@@ -1,5 +1,5 @@
-import {type Caller, can, canSome, type Deps, type Reader, type Role} from '#core'
-import {forbidden, idsOf, orNotFound, type Problem} from '#lib'
+import {can, canSome, type Deps, type Role} from '#core'
+import {forbidden, idsOf, invalid, orNotFound, type Problem} from '#lib'
 import {hasMail} from '#services/mail'
 import {
   type Ctx,
@@ -8,30 +8,28 @@ import {
   formGroup,
   type Routes,
   rowField,
+  rowsBefore,
   show,
   tickedAmong,
   tickFields,
   ticksOf,
+  ticksShown,
 } from '#web'
-import {optionalChoice} from '#web/fields'
+import {optionalChoice, problemAt} from '#web/fields'
 import {accountsCrumb} from '../account.page.ts'
+import {type Called, officialsCalled} from '../called.store.ts'
 import {type Chosen, type Invited, invite} from './invitation.actions.ts'
-import {officesPage, peoplePage, type Staff, slipsPage} from './invitation.page.ts'
-import {invitees} from './invitation.store.ts'
-import {contactRoles, deliveries, hasUnitHead, invitationsPath, likelyHead, needsLink} from './invitation.ts'
+import {officesPage, peoplePage, slipsPage} from './invitation.page.ts'
+import {allOffices, countStaff, type Inviter, invitees, suggestedHeads} from './invitation.store.ts'
+import {contactRoles, deliveries, hasUnitHead, invitationsPath, needsLink, type Staff} from './invitation.ts'
 
 const grantsRoles = (ctx: Ctx): boolean => can(ctx.state.caller.ability, 'grant', 'RoleGrant', {})
 
-/** The choice of a head or a contact, which for those who may not make it is hidden and has no valid value. */
-function personField(part: string, staff: Staff | undefined, isOffered: boolean) {
-  const people = isOffered ? (staff?.people ?? []) : []
-  const options = people.map(({id, name, post}) => ({value: id, label: post ? `${name} · ${post}` : name}))
-  const kind = people.length > 0 ? 'select' : 'hidden'
-  return field.custom(
-    {kind, label: `invitation.field.${part}`, blank: 'invitation.nobody', options},
-    optionalChoice(idsOf(people)),
-  )
-}
+/** The name or id of a head or a contact. For those who may not choose one it is hidden and has no valid value. */
+const personField = (part: string, isOffered: boolean) =>
+  isOffered
+    ? field.text(240, {label: `invitation.field.${part}`, help: 'invitation.help.person', optional: true})
+    : field.hidden<string | null>(optionalChoice([]))
 
 const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
   field.rows({
@@ -40,8 +38,8 @@ const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
       const staff = offices.find(({office}) => office.id === key)
       return {
         take: field.checkbox({label: 'invitation.field.take', values: {name: staff?.office.name ?? ''}}),
-        head: personField('head', staff, withRoles && staff !== undefined && hasUnitHead(staff.office)),
-        contact: personField('contact', staff, withRoles),
+        head: personField('head', withRoles && staff !== undefined && hasUnitHead(staff.office)),
+        contact: personField('contact', withRoles),
       }
     },
   })
@@ -68,39 +66,67 @@ function choiceProblems(choice: Partial<Choice>): Problem[] {
   return lacksRole ? [{field: 'contactRoles', message: {key: 'invitation.problem.noContactRole'}}] : []
 }
 
-const chosenIn = (offices: readonly Staff[], choice: Choice): Chosen[] =>
-  takenRows(choice).flatMap(({key, head, contact}) =>
-    (offices.find(({office}) => office.id === key)?.people ?? [])
-      .map((person) => ({
-        person,
-        roles: [
-          ...(person.id === head ? ['unit-head' as const] : []),
-          ...(person.id === contact ? (choice.contactRoles ?? []) : []),
-        ],
-      }))
-      .filter(({person, roles}) => needsLink(person) || roles.length > 0),
-  )
+const withPost = ({name, positionNumber}: Pick<Called, 'name' | 'positionNumber'>) =>
+  positionNumber ? `${name} (${positionNumber})` : name
 
-async function staffFor(db: Reader, {ability, actor}: Caller, now: string): Promise<Staff[]> {
-  if (!canSome(ability, 'make', 'Invitation')) throw forbidden()
-  const people = await invitees(db, ability, actor.officialId, now)
-  return [...Map.groupBy(people, ({office}) => office)].map(([office, own]) => ({office, people: own}))
+/** The ids of the heads and contacts of the ticked offices, by field. */
+async function findNamed(inviter: Inviter, offices: readonly Staff[], choice: Partial<Choice>) {
+  const typed = takenRows(choice).flatMap((row) =>
+    (['head', 'contact'] as const).flatMap((part) => {
+      const name = row[part]
+      return name ? [{at: rowField(part, row.key), name, office: staffOf(offices, row.key).office}] : []
+    }),
+  )
+  const called = await officialsCalled(
+    inviter.db,
+    null,
+    typed.map(({name}) => name),
+  )
+  const ids = new Map<string, string>()
+  const problems: Problem[] = []
+  for (const {at, name, office} of typed) {
+    const namesakes = called.get(name) ?? []
+    const found = idsOf(
+      await invitees(inviter, office, {ids: [...idsOf(namesakes), /^\w{26}$/.test(name) ? name : '']}),
+    )
+    const posts = namesakes
+      .filter(({id}) => found.includes(id))
+      .map(withPost)
+      .join(', ')
+    if (found.length > 1) problems.push(problemAt(at, 'invitation.problem.severalCalled', {name, posts}))
+    else if (found[0]) ids.set(at, found[0])
+    else problems.push(problemAt(at, 'invitation.problem.notInOffice', {name}))
+  }
+  return {ids, problems}
+}
+
+async function chosenIn(inviter: Inviter, offices: readonly Staff[], choice: Choice): Promise<Chosen[]> {
+  const {ids, problems} = await findNamed(inviter, offices, choice)
+  if (problems.length > 0) throw invalid(problems)
+  const chosen: Chosen[] = []
+  for (const {key} of takenRows(choice))
+    for (const person of await invitees(inviter, staffOf(offices, key).office)) {
+      const roles = [
+        ...(person.id === ids.get(rowField('head', key)) ? ['unit-head' as const] : []),
+        ...(person.id === ids.get(rowField('contact', key)) ? (choice.contactRoles ?? []) : []),
+      ]
+      if (needsLink(person) || roles.length > 0) chosen.push({person, roles})
+    }
+  return chosen
 }
 
 function staffOf(offices: readonly Staff[], id: string | undefined): Staff {
   return orNotFound(offices.find(({office}) => office.id === id))
 }
 
-/** Heads are suggested only while they have no link, so that a second round does not end the slips of the first. */
-const suggestedHeads = (offices: readonly Staff[]) =>
-  offices.flatMap(({office, people}) => {
-    const head = hasUnitHead(office) ? likelyHead(people) : null
-    return head && needsLink(head) ? [[rowField('head', office.id), head.id]] : []
-  })
-
 /** Accounts from the register: for whole offices, or for ticked people of one. */
 export function invitationRoutes(router: Routes, deps: Deps): void {
-  const load = (ctx: Ctx) => staffFor(deps.db, ctx.state.caller, deps.clock.now())
+  const inviter = (ctx: Ctx): Inviter => ({db: deps.db, caller: ctx.state.caller, now: deps.clock.now()})
+  async function load(ctx: Ctx) {
+    if (!canSome(ctx.state.caller.ability, 'make', 'Invitation')) throw forbidden()
+    const offices = (await allOffices(deps.db)).filter(({id}) => !ctx.params.id || id === ctx.params.id)
+    return countStaff(inviter(ctx), offices)
+  }
   const form = formGroup(router, deps, {messages: 'invitation', back: () => invitationsPath})
   const byMail = () => (hasMail(deps) ? {} : {delivery: null})
   const respond = (invited: Invited[], _: unknown, ctx: Ctx) =>
@@ -114,13 +140,23 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
       ...byMail(),
       ...(grantsRoles(ctx) ? {} : {contactRoles: null, reason: null}),
     }),
-    suggest: (offices) => ({...Object.fromEntries(suggestedHeads(offices)), contactRoles, delivery: 'slips'}),
+    async suggest(offices, ctx) {
+      const headed = grantsRoles(ctx) ? offices.map(({office}) => office).filter(hasUnitHead) : []
+      const heads = (await suggestedHeads(inviter(ctx), headed)).map((head) => [
+        rowField('head', head.unitId),
+        withPost(head),
+      ])
+      return {...Object.fromEntries(heads), contactRoles, delivery: 'slips'}
+    },
     page: (_, t, ctx) => (grantsRoles(ctx) ? {above: [accountsCrumb(t)]} : {lead: t('invitation.leadForHr')}),
     view: 'accounts/invitation/offices',
     model: (offices, shown, ctx) => officesPage(ctx, deps, offices, shown),
-    check: choiceProblems,
-    async run(tx, _, input) {
-      const chosen = chosenIn(await staffFor(tx.db, tx.caller, tx.now), input)
+    check: async (input, offices, ctx) => [
+      ...(await findNamed(inviter(ctx), offices, input)).problems,
+      ...choiceProblems(input),
+    ],
+    async run(tx, offices, input) {
+      const chosen = await chosenIn(tx, offices, input)
       return invite(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: input.reason})
     },
     respond,
@@ -132,10 +168,13 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
     adapt: byMail,
     suggest: () => ({delivery: 'slips'}),
     view: 'ticks',
-    model: (staff, shown, ctx) => peoplePage(ctx, staff, shown),
+    async model(staff, shown, ctx) {
+      const page = {offset: rowsBefore(ctx), limit: ticksShown + 1}
+      return peoplePage(ctx, staff, await invitees(inviter(ctx), staff.office, {page}), shown)
+    },
     check: checkTicks,
     async run(tx, {office}, input) {
-      const {people} = staffOf(await staffFor(tx.db, tx.caller, tx.now), office.id)
+      const people = await invitees(tx, office)
       const unused = people.filter(({state}) => state !== 'used')
       const chosen = tickedAmong(unused, ticksOf(input)).map((person) => ({person, roles: []}))
       return invite(tx, deps, chosen, {byMail: input.delivery === 'mail', reason: null})

@@ -1,7 +1,9 @@
 // Who of the register has an account, read from the published tables of officials and units.
-import {type Ability, can, type Reader} from '#core'
+import {sql} from 'kysely'
+import {type Caller, type Reader, visible} from '#core'
+import {idsOf} from '#lib'
 import {fullName, inThaiOrder} from '#thai'
-import type {Invitee, Office} from './invitation.ts'
+import {type Invitee, needsLink, type Office, type Staff} from './invitation.ts'
 
 const directing = ['บริหาร', 'อำนวยการ']
 
@@ -21,54 +23,106 @@ export async function takenAccountNames(db: Reader): Promise<Set<string>> {
   return new Set(rows.map(({accountName}) => accountName))
 }
 
-/** For each unit, the office that it is or is a group of. */
-async function officesByUnit(db: Reader): Promise<Map<string, Office>> {
+/** In Thai order, each with its groups. */
+export async function allOffices(db: Reader): Promise<Office[]> {
   const units = await db.selectFrom('unit').select(['id', 'name', 'kind', 'parentId']).execute()
   const byId = new Map(units.map((unit) => [unit.id, unit]))
-  function officeOf(unit: (typeof units)[number]): Office {
+  function officeOf(unit: (typeof units)[number]): typeof unit {
     const above = ['group', 'audit-unit'].includes(unit.kind) ? byId.get(unit.parentId ?? '') : undefined
     return above ? officeOf(above) : unit
   }
-  return new Map(units.map((unit) => [unit.id, officeOf(unit)]))
+  return [...Map.groupBy(units, officeOf)]
+    .map(([{id, name, kind}, own]) => ({id, name, kind, unitIds: idsOf(own)}))
+    .sort((a, b) => inThaiOrder(a.name, b.name))
 }
 
-const accountIdsIn = async (query: {execute(): Promise<{accountId: string}[]>}) =>
-  new Set((await query.execute()).map(({accountId}) => accountId))
+export type Inviter = {db: Reader; caller: Caller; now: string}
 
-/** All whom this ability may invite, by office and name; never the reader himself. */
-export async function invitees(db: Reader, ability: Ability, ownId: string | null, now: string): Promise<Invitee[]> {
-  const rows = await inService(db)
-    .select(['unitId', 'positionTitle', 'positionType', 'account.id as accountId', 'accountName', 'lastSignInAt'])
+/** Those of these units whom the reader may invite; never himself. */
+function invitable({db, caller: {ability, actor}, now}: Inviter, unitIds: string[]) {
+  const empowered = db.selectFrom('roleGrant').select('accountId').union(db.selectFrom('mandate').select('accountId'))
+  const invited = db
+    .selectFrom('accountLink')
+    .select('accountId')
+    .where('usedAt', 'is', null)
+    .where('endedAt', 'is', null)
+    .where('expiresAt', '>', now)
+  const people = inService(db)
+    .select([
+      'unitId',
+      'sortKey',
+      'positionTitle',
+      'positionType',
+      'positionNumber',
+      'account.id as accountId',
+      'accountName',
+    ])
+    .select([
+      sql<number>`case when position_type in (${sql.join(directing)}) then 0 when account.id is null then 1
+        when account.id in ${empowered} then 0 else 1 end`.as('isPlain'),
+      sql<Invitee['state']>`case when account.id is null then 'none' when last_sign_in_at is not null then 'used'
+        when account.id in ${invited} then 'invited' else 'lapsed' end`.as('state'),
+    ])
+    .where('unitId', 'in', unitIds.length > 0 ? unitIds : [''])
     .where('account.closedAt', 'is', null)
-    .orderBy('official.sortKey')
-    .orderBy('official.id')
+    .where('official.id', '<>', actor.officialId ?? '')
+  return db.selectFrom(people.as('invitee')).where(visible(ability, 'make', 'Invitation', 'invitee'))
+}
+
+/** Leaves out the offices in which the reader can invite nobody. */
+export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
+  const rows = await invitable(
+    inviter,
+    offices.flatMap(({unitIds}) => unitIds),
+  )
+    .select([
+      'unitId',
+      sql<number>`count(*)`.as('all'),
+      sql<number>`sum(state <> 'used')`.as('unused'),
+      sql<number>`sum(state in ('none', 'lapsed'))`.as('needingLink'),
+    ])
+    .groupBy('unitId')
     .execute()
-  const offices = await officesByUnit(db)
-  const empowered = await accountIdsIn(
-    db.selectFrom('roleGrant').select('accountId').union(db.selectFrom('mandate').select('accountId')),
-  )
-  const invited = await accountIdsIn(
-    db
-      .selectFrom('accountLink')
-      .select('accountId')
-      .where('usedAt', 'is', null)
-      .where('endedAt', 'is', null)
-      .where('expiresAt', '>', now),
-  )
-  function stateOf({accountId, lastSignInAt}: (typeof rows)[number]): Invitee['state'] {
-    if (accountId === null) return 'none'
-    if (lastSignInAt !== null) return 'used'
-    return invited.has(accountId) ? 'invited' : 'lapsed'
-  }
-  return rows
-    .flatMap((row): Invitee[] => {
-      const {id, email, unitId, accountId, accountName} = row
-      const office = offices.get(unitId)
-      const directs = directing.includes(row.positionType ?? '')
-      const isPlain = !directs && !empowered.has(accountId ?? '')
-      if (!office || id === ownId || !can(ability, 'make', 'Invitation', {unitId, isPlain})) return []
-      const person = {id, name: fullName(row), post: row.positionTitle, email, unitId, office}
-      return [{...person, directs, isPlain, accountId, accountName, state: stateOf(row)}]
-    })
-    .sort((a, b) => (a.office === b.office ? 0 : inThaiOrder(a.office.name, b.office.name)))
+  return offices.flatMap((office) => {
+    const own = rows.filter(({unitId}) => office.unitIds.includes(unitId))
+    const sum = (count: Exclude<keyof Staff, 'office'>) => own.reduce((total, row) => total + Number(row[count]), 0)
+    return own.length > 0 ? [{office, all: sum('all'), unused: sum('unused'), needingLink: sum('needingLink')}] : []
+  })
+}
+
+/** By name: everybody, a page, or those with these ids. */
+export async function invitees(
+  inviter: Inviter,
+  office: Office,
+  {page, ids}: {page?: {offset: number; limit: number}; ids?: string[]} = {},
+): Promise<Invitee[]> {
+  let query = invitable(inviter, office.unitIds).selectAll().orderBy('sortKey').orderBy('id')
+  if (page) query = query.limit(page.limit).offset(page.offset)
+  if (ids) query = query.where('id', 'in', ids)
+  return (await query.execute()).map((row) => {
+    const {id, email, unitId, accountId, accountName, state} = row
+    const person = {id, name: fullName(row), post: row.positionTitle, email, unitId, office}
+    return {...person, isPlain: Number(row.isPlain) === 1, accountId, accountName, state}
+  })
+}
+
+/**
+ * Of each office the one who directs it and is nobody's deputy, where that is one person. He is suggested only while he
+ * has no link, so that a second round does not end the slips of the first.
+ */
+export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
+  const heads = await invitable(inviter, idsOf(offices))
+    .select(({fn}) => fn.min<string>('id').as('id'))
+    .where('positionType', 'in', directing)
+    .where((where) =>
+      where.and(
+        ['รอง%', 'ผู้ช่วย%'].map((deputy) => where(sql<string>`coalesce(position_title, '')`, 'not like', deputy)),
+      ),
+    )
+    .groupBy('unitId')
+    .having(sql<number>`count(*)`, '=', 1)
+    .execute()
+  if (heads.length === 0) return []
+  const rows = await invitable(inviter, idsOf(offices)).selectAll().where('id', 'in', idsOf(heads)).execute()
+  return rows.filter(needsLink).map((row) => ({...row, name: fullName(row)}))
 }

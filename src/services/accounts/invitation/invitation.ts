@@ -23,7 +23,6 @@ export type Invitee = {
   unitId: string
   /** The agency or office that his unit is, or is a group of. */
   office: Office
-  directs: boolean
   /** He neither directs a unit nor ever had a role or a mandate, so his account opens only what is his own. */
   isPlain: boolean
   accountId: string | null
@@ -31,21 +30,16 @@ export type Invitee = {
   state: 'none' | 'lapsed' | 'invited' | 'used'
 }
 
-export type Office = {id: string; name: string; kind: string}
+export type Office = {id: string; name: string; kind: string; unitIds: string[]}
+
+/** How many of an office the reader may invite: in all, who have never signed in, and who need a link. */
+export type Staff = {office: Office; all: number; unused: number; needingLink: number}
 
 /** Whole offices are invited without those whose slip is still on its way. */
-export const needsLink = ({state}: Invitee): boolean => state === 'none' || state === 'lapsed'
+export const needsLink = ({state}: Pick<Invitee, 'state'>): boolean => state === 'none' || state === 'lapsed'
 
 /** The heads of the province and of its own office have roles of their own, which are given one by one. */
 export const hasUnitHead = ({kind}: Office): boolean => kind === 'agency' || kind === 'district-office'
-
-/** The one who directs an office and is nobody's deputy; null where that is not one person. */
-export function likelyHead(staff: readonly Invitee[]): Invitee | null {
-  const [head, other] = staff.filter(
-    ({directs, unitId, office, post}) => directs && unitId === office.id && !/^(รอง|ผู้ช่วย)/.test(post ?? ''),
-  )
-  return head && !other ? head : null
-}
 
 /** A free account name: the beginning of the mail address where that will do, else `user` and a number. */
 export function freeAccountName(email: string | null, taken: ReadonlySet<string>): string {
