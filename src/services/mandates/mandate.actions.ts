@@ -1,10 +1,10 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
-import {invalidateAbility, type MandateTable, openUnits} from '#services/accounts'
+import {accountById, invalidateAbility, type MandateTable, openUnits} from '#services/accounts'
 import {orderRegister, typedNumberProblem} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
-import {mandates, openAccounts} from './mandate.store.ts'
+import {mandates} from './mandate.store.ts'
 import {endAlert} from './mandate-by-order.ts'
 
 /**
@@ -30,11 +30,11 @@ export async function recordMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: 
 
 async function assertKnown(tx: Tx, deps: Pick<Deps, 'modules'>, input: NewMandate): Promise<void> {
   const units = new Set((await openUnits(tx.db, tx.today)).map(({id}) => id))
-  const accounts = new Set((await openAccounts(tx.db)).map(({id}) => id))
+  const account = await accountById(tx.db, input.accountId)
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
   if (!units.has(input.unitId)) wrong('unitId', 'form.choiceUnknown')
-  if (!accounts.has(input.accountId)) wrong('accountId', 'form.choiceUnknown')
+  if (account?.closedAt !== null) wrong('accountId', 'form.choiceUnknown')
   const reached = await reachOf(tx, deps, input.unitId)
   if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')

@@ -23,7 +23,7 @@ export const mandateFields = (matters: readonly string[]) => ({
   }),
   office: field.radios(offices.toReversed(), 'decision.office', texts('office')),
   unitId: field.reference(texts('unit')),
-  accountId: field.reference(texts('account')),
+  accountId: field.text(300, texts('account')),
   position: field.text(200, texts('position')),
   orderNumber: field.text(100, texts('orderNumber')),
   orderedOn: field.actDay({label: 'mandate.orderedOn'}),

@@ -6,10 +6,18 @@ import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
 import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
 import {mandatePage, mandatesPage, type Reading} from './mandate.page.ts'
-import {type MandateRow, officeUnits, openAccounts, visibleMandate, visibleMandates} from './mandate.store.ts'
+import {
+  findAccount,
+  likelySigners,
+  type MandateRow,
+  officeUnits,
+  visibleMandate,
+  visibleMandates,
+} from './mandate.store.ts'
 import {mandatePath, mandatesPath} from './mandate.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
@@ -33,21 +41,20 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     adapt: ({kinds}) => mandateFields([...kinds.keys()]),
     async widgets({units, kinds}, t, ctx) {
       const options = units.map(({id, label}) => ({value: id, label}))
-      const accounts = (await openAccounts(deps.db)).filter(({id}) => id !== ctx.state.caller.actor.accountId)
+      const accounts = (await likelySigners(deps.db)).filter(({id}) => id !== ctx.state.caller.actor.accountId)
       return {
         unitId: {options},
-        accountId: {
-          options: accounts.map(({id, name, accountName}) => ({value: id, label: `${name} (${accountName})`})),
-        },
+        accountId: {suggestions: accounts.map(withAccountName)},
         matters: {options: [...kinds].map(([value, {label}]) => ({value, label: t(label)}))},
         agencies: {options},
       }
     },
     values: ({units}) => ({unitId: units.find(({province}) => province)?.id}),
     page: (_, t) => ({title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}),
-    check: checkMandate,
+    check: async (input) => [...(await signerProblems(deps, input.accountId)), ...checkMandate(input)],
     async run(tx, _, {scan, ...input}) {
-      const id = await recordMandate(tx, deps, input)
+      const {meant} = await findAccount(tx.db, input.accountId)
+      const id = await recordMandate(tx, deps, {...input, accountId: meant?.id ?? ''})
       const owner = {subject: 'Mandate', subjectId: id, unitId: input.unitId} as const
       if (scan) await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: scans, field: 'scan'})
       return id
@@ -77,6 +84,16 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => endMandate(tx, id, {...input, version}),
   })
+}
+
+const withAccountName = ({name, accountName}: {name: string; accountName: string}) => `${name} (${accountName})`
+
+async function signerProblems({db}: Deps, name: string | undefined) {
+  if (!name) return []
+  const {meant, found} = await findAccount(db, name)
+  if (meant) return []
+  if (found.length === 0) return [problemAt('accountId', 'mandate.problem.noAccount', {name})]
+  return [problemAt('accountId', 'mandate.problem.whichAccount', {names: found.map(withAccountName).join(', ')})]
 }
 
 async function readingOf(ctx: Ctx, deps: Deps): Promise<Reading> {

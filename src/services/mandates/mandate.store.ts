@@ -1,6 +1,6 @@
-import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, entity, matches, offices, type Reader, type SqlCondition, visible} from '#core'
 import type {MandateTable} from '#services/accounts'
-import {inThaiOrder} from '#thai'
+import {bareName, inThaiOrder, isSameName} from '#thai'
 import {mandatePath} from './mandate.ts'
 
 export const mandates = entity('mandate', {
@@ -69,11 +69,34 @@ export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]
     }))
 }
 
-/** Accounts to which a mandate may be given: the open ones, by name. */
-export const openAccounts = (db: Reader): Promise<{id: string; name: string; accountName: string}[]> =>
-  db
-    .selectFrom('account')
-    .select(['id', 'name', 'accountName'])
-    .where('closedAt', 'is', null)
-    .orderBy('accountName')
+const openAccounts = (db: Reader) =>
+  db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
+
+/** Those who usually sign for another: the holders of an office, and whoever has had a mandate. */
+export function likelySigners(db: Reader) {
+  const holders = db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where('role', 'in', [...offices, 'deputy-governor', 'unit-head'])
+    .where('revokedAt', 'is', null)
+  return openAccounts(db)
+    .where('id', 'in', holders.union(db.selectFrom('mandate').select('accountId')))
     .execute()
+}
+
+/**
+ * `meant` is the open account with this id or account name, which may stand in brackets after a name, or the only one
+ * with this name. `found` are some whose names contain the text.
+ */
+export async function findAccount(db: Reader, text: string) {
+  const key = /(?:^|\()([\w.-]+)\)?$/.exec(text)?.[1] ?? ''
+  const exact = await openAccounts(db)
+    .where((where) => where.or({id: key, accountName: key.toLowerCase()}))
+    .executeTakeFirst()
+  if (exact) return {meant: exact, found: []}
+  const found = await openAccounts(db)
+    .where(({ref}) => matches(ref('name'), bareName(text)))
+    .limit(10)
+    .execute()
+  return {meant: found.length === 1 ? found.find(({name}) => isSameName(name, text)) : undefined, found}
+}

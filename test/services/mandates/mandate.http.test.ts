@@ -67,6 +67,24 @@ test('what the governor records of her own power is in force at once; of another
   t.is((await read(office.governor, theirs.location ?? '')).badge.label, 'รอยืนยัน')
 })
 
+test('the signer is found by his name, and only other holders of an office are suggested', async (t) => {
+  const office = await paperOffice(t)
+  const clerk = await office.staff(null, 'นายมานะ ใจดี')
+  const deputy = await office.staff('deputy-governor', 'นายปิติ ใจดี')
+  const suggested = async (who: Staff): Promise<string[]> =>
+    (await read(who, '/mandates/new')).form.fields.accountId.suggestions
+  const own = await suggested(office.governor)
+  t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
+  t.notRegex(own.join(), /มานะ/)
+  const record = (accountId = '') => office.governor.client.post('/mandates', order(office, clerk, {accountId}))
+  t.regex((await record('ใจดี')).text, /ในวงเล็บ: .*นายมานะ ใจดี/)
+  t.regex((await record('ไม่มี ตัวตน')).text, /ไม่พบบัญชี/)
+  await record('มานะ ใจดี')
+  await record(own.find((name) => name.includes('ปิติ')))
+  const rows = await office.deps.db.selectFrom('mandate').select('accountId').orderBy('id').execute()
+  t.deepEqual(rows, [{accountId: clerk.accountId}, {accountId: deputy.accountId}])
+})
+
 test('nobody records an order for himself, or confirms one', async (t) => {
   const office = await paperOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
@@ -74,7 +92,6 @@ test('nobody records an order for himself, or confirms one', async (t) => {
   const own = await front.client.post('/mandates', order(office, front))
   t.is(own.status, 422)
   t.regex(own.text, /บันทึกอำนาจให้ตนเองไม่ได้/)
-  t.false((await front.client.get('/mandates/new')).text.includes(`value="${front.accountId}"`))
   const made = await front.client.post('/mandates', order(office, deputy))
   const path = made.location ?? ''
   t.is((await read(deputy, path)).confirm, null)
