@@ -1,5 +1,5 @@
 // The people whose leave is kept, with all that their balances follow from.
-import {type Ability, inBatches, lockRow, type Reader, type Tx, visible} from '#core'
+import {type Ability, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
 import {type Day, endOfTime, fullName, searchText} from '#thai'
 import {leftService, servesElsewhere} from '../official/official-status.ts'
 import {isFoundNow} from '../official/search/index.ts'
@@ -28,8 +28,11 @@ type Sought = {q: string; unitIds: string[] | null; offset: number; limit: numbe
 
 /** By name. Those who have left are found only by their name. */
 export const peopleFound = (db: Reader, ability: Ability, {q, unitIds, offset, limit}: Sought) =>
-  readablePeople(db, ability)
-    .select(['title', 'firstName', 'surname', 'unitId'])
+  db
+    .selectFrom('official')
+    // read in the order of names until the page is full, instead of sorting everybody
+    .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
+    .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
     .$if(q === '', (all) => all.where('status', '<>', leftService))
     .$if(q !== '', (all) => all.where(isFoundNow(searchText(q))))
     .$if(unitIds !== null, (all) => all.where('unitId', 'in', ['', ...(unitIds ?? [])]))

@@ -1,6 +1,6 @@
 // What the owner of a file has said about it, and who looked at it.
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, type Reader, visible, withEvents, withoutIndex} from '#core'
 import type {CertificationTable} from './tables.ts'
 
 export const certifications = withEvents('officialCertification', {
@@ -97,7 +97,7 @@ const requests = (db: Reader, ability: Ability) =>
     .innerJoin('official', 'official.id', 'correctionRequest.officialId')
     .selectAll('correctionRequest')
     .select(['title', 'firstName', 'surname', 'unitId'])
-    .where(visible(ability, 'read', 'CorrectionRequest', 'official'))
+    .where(withoutIndex(visible(ability, 'read', 'CorrectionRequest', 'official')))
 
 export type RequestRow = Awaited<ReturnType<typeof requestsShown>>[number]
 
