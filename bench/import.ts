@@ -20,9 +20,7 @@ import {median, report, startFlags} from './ratio.ts'
 const rounds = 5
 const small = 10_000
 const large = 100_000
-const units = await readUnits(
-  readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)),
-)
+const units = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
 
 type Run = {ms: number; mb: number}
 

@@ -86,6 +86,23 @@ test('no files import each other in a circle', (t) => {
   t.is(circlesOf(eager, String), '')
 })
 
+/** The files and packages that are loaded with these files. */
+function loadedWith(...files: string[]): string[] {
+  const importsOf = new Map(sources.map(({path, imports}) => [path, imports]))
+  const loaded = new Set(files)
+  for (const path of loaded)
+    for (const {target, kind} of importsOf.get(path) ?? []) if (kind === 'value') loaded.add(target)
+  return [...loaded]
+}
+
+test('a start imports no heavy library', (t) => {
+  const packages = loadedWith('src/main.ts', 'src/cli.ts').filter((name) => !/^(src\/|rules\/|node:)/.test(name))
+  t.is(
+    packages.sort().join(' '),
+    '@casl/ability d3-scale d3-shape i18next ical-generator koa koa-helmet kysely otpauth pino qr ulid yauzl yazl zod',
+  )
+})
+
 /** Which modules each may know. */
 const mayKnow: Record<string, string[]> = {
   personnel: [],

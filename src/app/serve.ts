@@ -15,7 +15,7 @@ import {prepare} from './prepare.ts'
 import {warmUp} from './warm-up.ts'
 import {workersOf} from './workers.ts'
 
-/** Reading the rules loads much of the program, so it is delayed to let the first request be answered before. */
+/** Reading the rules takes a while, so it is delayed to let the first request be answered before. */
 const firstPageMs = 300
 
 /** `listening`: a server that has the port already. It is taken over, so that no connection is refused in between. */
@@ -51,7 +51,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   const code = config.demo ? null : await firstRunCode(deps)
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
-  await loadRules(deps)
+  loadRules(deps)
   workers.start()
   warmUp(deps).catch((err) => deps.log.error({err}, 'warm-up'))
   return path

@@ -24,7 +24,7 @@ const deps = createDeps({...config, metricsToken: null, trustedProxies: ['127.0.
 const stopWatching = await watchClock(deps)
 const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
-await loadRules(deps)
+loadRules(deps)
 // the main process keeps the time limits
 const server = createServer({requestTimeout: 0, keepAliveTimeout: 0}, createApp(deps, {shedsLoad: true}).callback())
 await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -52,7 +52,7 @@ export type Tx = {
 /** Runs in the same transaction after events were recorded, for instance to plan a check. */
 export type Listener = EventFilter & {listen(tx: Tx, events: readonly Recorded[]): Promise<void> | void}
 
-/** The subjects whose changes a listener handles; by default every event. For others its code is neither run nor loaded. */
+/** The subjects whose changes a listener handles; by default every event. */
 export type EventFilter = {hears?: readonly string[]}
 
 export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): readonly Recorded[] =>

@@ -14,7 +14,7 @@ export async function seedProvince(program: Deps): Promise<void> {
   // the example office was set up years ago, so no alert of its first day is left
   const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
   const installer = await callerOf(deps, consoleActor('demo'))
-  await transact(deps, installer, async (tx) => seedUnits(tx, await readUnits(readFileSync(shippedUnits))))
+  await transact(deps, installer, (tx) => seedUnits(tx, readUnits(readFileSync(shippedUnits))))
   await importOfficials(deps, installer, readFileSync(workbook), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)

@@ -17,7 +17,6 @@ export {
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
 export {blindIndex, openBytes, seal, sealBytes, unseal} from './encryption.ts'
 export {codeOf, idPattern, idsOf, newId} from './ids.ts'
-export {lazy} from './lazy.ts'
 export {useLittleMemory} from './little-memory.ts'
 export {hinted, isMailAddress, longestAddress, pastedAddress, pastedAddresses} from './mail-address.ts'
 export {networkOf} from './network.ts'

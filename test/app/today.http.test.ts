@@ -141,17 +141,17 @@ test('the first page has the counts without a visit to Today, and no other reque
   t.is(reads, 1)
 })
 
-test('a source is not loaded for somebody whom it cannot concern', async (t) => {
-  const loaded: string[] = []
+test('a source is not asked for somebody whom it cannot concern', async (t) => {
+  const asked: string[] = []
   const source = (action: 'read' | 'change') =>
     tasksFor(whoCan(action, 'Holiday'), async () => {
-      loaded.push(action)
-      return async () => []
+      asked.push(action)
+      return []
     })
   const tasks = [source('read'), source('change')]
   const {client} = await opened(t, {name: 'one', abilities: ({allow}) => allow('read', 'Holiday'), tasks})
   await client.get('/')
-  t.deepEqual(loaded, ['read'])
+  t.deepEqual(asked, ['read'])
 })
 
 test('the governor is shown his papers by name, and a secret one without it', async (t) => {

@@ -1,36 +1,54 @@
 // Internal audit: the charter, plans, engagements with their working papers, findings, follow-up and reports.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {exportJob} from '#services/exports'
 import {counting} from '#services/live-pages'
 import {abilities} from './abilities.ts'
+import {testLedger} from './analytics/analysis/analysis.actions.ts'
 import {exportHitsJob, exportRankingJob, testLedgerJob} from './analytics/analysis/analysis.ts'
+import {countCoverage} from './analytics/analysis/coverage.job.ts'
+import {hitsSheetOf} from './analytics/analysis/hits.sheet.ts'
+import {rankingSheetOf} from './analytics/analysis/ranking.sheet.ts'
+import {ledgerIntake} from './analytics/ledger/ledger.actions.ts'
+import {readLedger} from './analytics/ledger/ledger.job.ts'
 import {readLedgerJob} from './analytics/ledger/ledger.ts'
+import {ticksIntake} from './analytics/sampling/tick-workbook.ts'
 import {auditPath} from './audit-tabs.ts'
 import {stampOnAudits} from './audit-year.store.ts'
+import {briefingNews} from './briefing.store.ts'
+import {auditEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
+import {overview} from './cards.ts'
 import {auditorRuleSubject, auditUnitRuleSubject} from './facts.ts'
 import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
+import {populationIntake} from './fieldwork/paper/sample.actions.ts'
 import {reportMatter} from './fieldwork/report/report.ts'
 import {teamAbilities} from './fieldwork/team/team.abilities.ts'
+import {firstSteps} from './first-steps.ts'
 import {annualReportMatter} from './follow-up/annual-report/annual-report.ts'
+import {auditResults} from './follow-up/annual-report/live.ts'
 import {noticesPath} from './follow-up/auditee/notice.ts'
 import {forgetFindingCounts} from './follow-up/finding/board/board.counts.store.ts'
+import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
 import {editionMatter} from './follow-up/finding/edition/edition.ts'
 import {offeredFindings} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
 import {renewTortTies, tortTies} from './follow-up/tort/tort.ties.ts'
+import {findingsIntake} from './from-paper/finding-import.actions.ts'
+import {planItemsIntake} from './from-paper/plan-import.actions.ts'
+import {panels} from './panels.ts'
 import {charterMatter} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
 import {longTermMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {planMatter} from './planning/plan/annual-audit-plan.ts'
 import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
+import {universeIntake} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
 import {auditRecords} from './records-begin.store.ts'
+import {renewAuditKeys} from './renew-keys.ts'
 import {taskSources} from './task-sources.ts'
 import {auditDeadline} from './tasks/deadline.ts'
 
@@ -60,10 +78,9 @@ export {
   auditUnits,
   presentAuditorIds,
 } from './planning/auditor/auditor.store.ts'
+export {newYearProgress} from './planning/new-year/new-year.store.ts'
 export {requireAuditors} from './set-up.ts'
 export {standings} from './standing.ts'
-
-export const newYearProgress = lazy(async () => (await import('./planning/new-year/new-year.store.ts')).newYearProgress)
 
 export const audit: Module = {
   name: 'audit',
@@ -124,24 +141,21 @@ export const audit: Module = {
   },
   records,
   imports: {
-    'plan-items': lazy(async () => (await import('./from-paper/plan-import.actions.ts')).planItemsIntake),
-    'earlier-findings': lazy(async () => (await import('./from-paper/finding-import.actions.ts')).findingsIntake),
-    universe: lazy(async () => (await import('./planning/universe/universe-import.actions.ts')).universeIntake),
-    ledger: lazy(async () => (await import('./analytics/ledger/ledger.actions.ts')).ledgerIntake),
-    population: lazy(async () => (await import('./fieldwork/paper/sample.actions.ts')).populationIntake),
-    ticks: lazy(async () => (await import('./analytics/sampling/tick-workbook.ts')).ticksIntake),
+    'plan-items': planItemsIntake,
+    'earlier-findings': findingsIntake,
+    universe: universeIntake,
+    ledger: ledgerIntake,
+    population: populationIntake,
+    ticks: ticksIntake,
   },
-  calendar: {deadline: auditDeadline, entries: lazy(async () => (await import('./calendar.ts')).auditEntries)},
-  firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
+  calendar: {deadline: auditDeadline, entries: auditEntries},
+  firstSteps,
   tasks: taskSources,
-  briefing: lazy(async () => (await import('./briefing.store.ts')).briefingNews),
-  overview: lazy(async () => (await import('./cards.ts')).overview),
-  panels: lazy(async () => (await import('./panels.ts')).panels),
+  briefing: briefingNews,
+  overview,
+  panels,
   livePages: {
-    'audit-results': counting(
-      auditRecords,
-      lazy(async () => (await import('./follow-up/annual-report/live.ts')).auditResults),
-    ),
+    'audit-results': counting(auditRecords, auditResults),
   },
   search: {
     hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
@@ -151,17 +165,13 @@ export const audit: Module = {
   offers: {Finding: offeredFindings},
   listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
   jobs: {
-    'audit.renew-keys': lazy(async () => (await import('./renew-keys.ts')).renewAuditKeys),
-    [readLedgerJob]: lazy(async () => (await import('./analytics/ledger/ledger.job.ts')).readLedger),
-    [testLedgerJob]: lazy(async () => (await import('./analytics/analysis/analysis.actions.ts')).testLedger),
-    'audit.count-coverage': lazy(async () => (await import('./analytics/analysis/coverage.job.ts')).countCoverage),
-    [exportRankingJob]: exportJob(
-      lazy(async () => (await import('./analytics/analysis/ranking.sheet.ts')).rankingSheetOf),
-    ),
-    [exportHitsJob]: exportJob(lazy(async () => (await import('./analytics/analysis/hits.sheet.ts')).hitsSheetOf)),
-    [exportFindingsJob]: exportJob(
-      lazy(async () => (await import('./follow-up/finding/board/board.sheet.ts')).findingsSheet),
-    ),
+    'audit.renew-keys': renewAuditKeys,
+    [readLedgerJob]: readLedger,
+    [testLedgerJob]: testLedger,
+    'audit.count-coverage': countCoverage,
+    [exportRankingJob]: exportJob(rankingSheetOf),
+    [exportHitsJob]: exportJob(hitsSheetOf),
+    [exportFindingsJob]: exportJob(findingsSheet),
   },
   ruleSubjects: [
     auditorRuleSubject,

@@ -1,20 +1,17 @@
 import {type TaskSource, tasksFor, whoCan} from '#services/tasks'
+import {reviewTasks} from './fieldwork/paper/review.tasks.ts'
+import {agencyCountTasks, agencyTasks} from './follow-up/auditee/tasks.ts'
+import {followUpTasks} from './follow-up/finding/board/board.tasks.ts'
+import {urgentTasks} from './follow-up/finding/urgent/urgent.tasks.ts'
+import {scheduleTasks} from './planning/schedule/schedule.tasks.ts'
+import {auditorTasks} from './tasks/tasks.ts'
 
 export const taskSources: TaskSource[] = [
-  tasksFor(
-    whoCan('issue', 'Finding'),
-    async () => (await import('./follow-up/finding/urgent/urgent.tasks.ts')).urgentTasks,
-  ),
-  tasksFor(whoCan('read', 'AuditNotice'), async () => (await import('./follow-up/auditee/tasks.ts')).agencyCountTasks),
-  tasksFor(
-    whoCan('inspect', 'Finding'),
-    async () => (await import('./follow-up/finding/board/board.tasks.ts')).followUpTasks,
-  ),
-  tasksFor(whoCan('review', 'Engagement'), async () => (await import('./fieldwork/paper/review.tasks.ts')).reviewTasks),
-  tasksFor(
-    whoCan('work', 'Engagement'),
-    async () => (await import('./planning/schedule/schedule.tasks.ts')).scheduleTasks,
-  ),
-  tasksFor(whoCan('work', 'Engagement'), async () => (await import('./tasks/tasks.ts')).auditorTasks),
-  tasksFor(whoCan('read', 'AuditNotice'), async () => (await import('./follow-up/auditee/tasks.ts')).agencyTasks),
+  tasksFor(whoCan('issue', 'Finding'), urgentTasks),
+  tasksFor(whoCan('read', 'AuditNotice'), agencyCountTasks),
+  tasksFor(whoCan('inspect', 'Finding'), followUpTasks),
+  tasksFor(whoCan('review', 'Engagement'), reviewTasks),
+  tasksFor(whoCan('work', 'Engagement'), scheduleTasks),
+  tasksFor(whoCan('work', 'Engagement'), auditorTasks),
+  tasksFor(whoCan('read', 'AuditNotice'), agencyTasks),
 ]

@@ -1,28 +1,45 @@
 // Committees: their members, meetings, agendas, minutes and resolutions, and their oversight of projects.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {abilities} from './abilities.ts'
 import {items} from './agenda/agenda-item.store.ts'
 import {itemSubject, readEnclosuresJob} from './agenda/agenda-item.ts'
+import {numberedName} from './agenda/download-name.ts'
+import {planReading} from './agenda/enclosure.ts'
+import {libreOfficeCheck} from './agenda/enclosure-check.ts'
 import {noteRecord} from './agenda/item-note.store.ts'
+import {followAttachments, upgradeAttachments} from './agenda/upgrade-papers.ts'
 import {assignmentAbilities, assignmentTies} from './assignment/assignment.abilities.ts'
 import {assignmentRecords} from './assignment/assignment.store.ts'
 import {assignmentsPath, letterSubject, taskSubject} from './assignment/assignment.ts'
+import {committeeEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, followSeatsJob} from './committee/committee.ts'
+import {followSeats, hearOfficials} from './committee/member-access.actions.ts'
+import {firstSteps} from './first-steps.ts'
+import {followUpChanges} from './follow-up/follow-up.listener.ts'
+import {membersIntake} from './from-paper/member-import.actions.ts'
+import {resolutionsIntake} from './from-paper/resolution-import.actions.ts'
+import {archiveChangedAgenda} from './meeting/agenda-archive.ts'
+import {briefingNews} from './meeting/briefing.ts'
 import {meetingRuleSubject} from './meeting/meeting.rule-subject.ts'
 import {meetings} from './meeting/meeting.store.ts'
 import {meetingSubject, meetingsPath} from './meeting/meeting.ts'
+import {archiveSentMinutes} from './minutes/archive-sent.ts'
 import {allMinutes} from './minutes/minutes.store.ts'
 import {minutesSubject} from './minutes/minutes.ts'
+import {redrawChanged} from './minutes/redraw.ts'
 import {proposalRecord} from './offer/proposal.store.ts'
+import {hearOrders} from './offer/secret-order.ts'
 import {oversightRecords, remarkRecord} from './oversight/oversight.store.ts'
 import {oversightPath} from './oversight/oversight.ts'
+import {numberChangedPack, readNewEnclosures} from './pack/pack.jobs.ts'
+import {planNumbering} from './pack/pack.listener.ts'
 import {numberPackJob} from './pack/pack.ts'
+import {panels} from './panels.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -31,21 +48,20 @@ import {taskSources} from './task-sources.ts'
 import {committeeTies} from './ties.ts'
 
 export {conflictsOf} from './agenda/recusal.ts'
+export {meetingEntry} from './meeting/meeting.calendar.ts'
 export type {Reached} from './offer/source.actions.ts'
+export {
+  addParties,
+  makeSecret,
+  offerSecret,
+  peopleReached,
+  placePastSecretary,
+  takeBack,
+} from './offer/source.actions.ts'
 export {committeeOfProvince, itemBefore, type Matter, mattersOf, meetingsAhead} from './offer/source.store.ts'
 export {decidedIn} from './resolution/decided.ts'
 export {noPenalty, type Penalty, penalties, penaltiesIn} from './resolution/penalty.ts'
 export {committeeNamed, committeesOfKind, meetingsHeld} from './screened.store.ts'
-
-export const meetingEntry = lazy(async () => (await import('./meeting/meeting.calendar.ts')).meetingEntry)
-
-const source = () => import('./offer/source.actions.ts')
-export const offerSecret = lazy(async () => (await source()).offerSecret)
-export const peopleReached = lazy(async () => (await source()).peopleReached)
-export const addParties = lazy(async () => (await source()).addParties)
-export const makeSecret = lazy(async () => (await source()).makeSecret)
-export const takeBack = lazy(async () => (await source()).takeBack)
-export const placePastSecretary = lazy(async () => (await source()).placePastSecretary)
 
 export const committee: Module = {
   name: 'committee',
@@ -70,7 +86,7 @@ export const committee: Module = {
     MemberProposal: proposalRecord,
     VisitRemark: remarkRecord,
     ...meetings.record,
-    ...items.record,
+    [itemSubject]: {...items.record[itemSubject]!, downloadName: numberedName},
     ...resolutions.record,
     ...allMinutes.record,
     ...oversightRecords,
@@ -82,49 +98,29 @@ export const committee: Module = {
     'resolution-answered': async () => (await import('./register/register.actions.ts')).resolutionAnswered,
   },
   imports: {
-    'committee-members': lazy(async () => (await import('./from-paper/member-import.actions.ts')).membersIntake),
-    'committee-resolutions': lazy(
-      async () => (await import('./from-paper/resolution-import.actions.ts')).resolutionsIntake,
-    ),
+    'committee-members': membersIntake,
+    'committee-resolutions': resolutionsIntake,
   },
   search: {
     hears: [meetingSubject, itemSubject, 'Committee', resolutionSubject, 'OversightProject'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
-  panels: lazy(async () => (await import('./panels.ts')).panels),
-  firstSteps: lazy(async () => (await import('./first-steps.ts')).firstSteps),
+  panels,
+  firstSteps,
   tasks: taskSources,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
-  calendar: {deadline: plainDeadline, entries: lazy(async () => (await import('./calendar.ts')).committeeEntries)},
-  briefing: lazy(async () => (await import('./meeting/briefing.ts')).briefingNews),
+  calendar: {deadline: plainDeadline, entries: committeeEntries},
+  briefing: briefingNews,
   listeners: (deps) => [
-    {
-      hears: [itemSubject, resolutionSubject, meetingSubject],
-      listen: lazy(async () => (await import('./minutes/redraw.ts')).redrawChanged(deps)),
-    },
-    {
-      hears: [itemSubject],
-      listen: lazy(async () => (await import('./meeting/agenda-archive.ts')).archiveChangedAgenda(deps)),
-    },
-    {
-      hears: [itemSubject],
-      listen: lazy(async () => (await import('./agenda/upgrade-papers.ts')).followAttachments(deps)),
-    },
-    {hears: [itemSubject], listen: lazy(async () => (await import('./agenda/enclosure.ts')).planReading)},
-    {
-      hears: [itemSubject, resolutionSubject, meetingSubject, 'OversightProject'],
-      listen: lazy(async () => (await import('./follow-up/follow-up.listener.ts')).followUpChanges(deps)),
-    },
-    {
-      hears: [itemSubject, resolutionSubject, meetingSubject, minutesSubject],
-      listen: lazy(async () => (await import('./pack/pack.listener.ts')).planNumbering),
-    },
-    {
-      hears: ['Official'],
-      listen: lazy(async () => (await import('./committee/member-access.actions.ts')).hearOfficials),
-    },
-    {hears: ['Order'], listen: lazy(async () => (await import('./offer/secret-order.ts')).hearOrders)},
+    {hears: [itemSubject, resolutionSubject, meetingSubject], listen: redrawChanged(deps)},
+    {hears: [itemSubject], listen: archiveChangedAgenda(deps)},
+    {hears: [itemSubject], listen: followAttachments(deps)},
+    {hears: [itemSubject], listen: planReading},
+    {hears: [itemSubject, resolutionSubject, meetingSubject, 'OversightProject'], listen: followUpChanges(deps)},
+    {hears: [itemSubject, resolutionSubject, meetingSubject, minutesSubject], listen: planNumbering},
+    {hears: ['Official'], listen: hearOfficials},
+    {hears: ['Order'], listen: hearOrders},
   ],
   issuedDocuments: async () => [
     (await import('./meeting/agenda.paper.ts')).agenda,
@@ -135,13 +131,13 @@ export const committee: Module = {
     [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,
     [resolutionSubject]: async () => (await import('./resolution/resolution-letter.mail.ts')).resolutionMail,
   },
-  healthChecks: {libreoffice: lazy(async () => (await import('./agenda/enclosure-check.ts')).libreOfficeCheck)},
+  healthChecks: {libreoffice: libreOfficeCheck},
   jobs: {
-    [numberPackJob]: lazy(async () => (await import('./pack/pack.jobs.ts')).numberChangedPack),
-    [followSeatsJob]: lazy(async () => (await import('./committee/member-access.actions.ts')).followSeats),
-    [readEnclosuresJob]: lazy(async () => (await import('./pack/pack.jobs.ts')).readNewEnclosures),
-    'committee.upgrade-papers': lazy(async () => (await import('./agenda/upgrade-papers.ts')).upgradeAttachments),
-    'committee.keep-sent-minutes': lazy(async () => (await import('./minutes/archive-sent.ts')).archiveSentMinutes),
+    [numberPackJob]: numberChangedPack,
+    [followSeatsJob]: followSeats,
+    [readEnclosuresJob]: readNewEnclosures,
+    'committee.upgrade-papers': upgradeAttachments,
+    'committee.keep-sent-minutes': archiveSentMinutes,
   },
   nav: [
     {

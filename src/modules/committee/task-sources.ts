@@ -1,33 +1,32 @@
 import {hasRole} from '#core'
 import {anyOf, type TaskSource, tasksFor, whoCan} from '#services/tasks'
+import {changeTasks} from './agenda/agenda-change.ts'
+import {assignmentTasks} from './assignment/assignment.tasks.ts'
+import {committeeTasks} from './committee/committee.tasks.ts'
+import {leaverTasks} from './meeting/leaver.mail.ts'
+import {meetingTasks} from './meeting/meeting.tasks.ts'
+import {minutesToRead, remarksToAnswer} from './minutes/minutes.tasks.ts'
+import {offerTasks, proposalTasks} from './offer/offer.panel.ts'
+import {oversightTasks} from './oversight/oversight.tasks.ts'
+import {questionTasks} from './question/question.tasks.ts'
+import {registerTasks} from './register/register.tasks.ts'
+import {letterTasks} from './resolution/resolution-letter.panel.ts'
 
 export const taskSources: TaskSource[] = [
-  tasksFor(whoCan('read', 'Meeting'), async () => (await import('./meeting/meeting.tasks.ts')).meetingTasks),
-  tasksFor(
-    ({actor}) => hasRole(actor, 'committee-member'),
-    async () => (await import('./agenda/agenda-change.ts')).changeTasks,
-  ),
-  tasksFor(whoCan('edit', 'Minutes'), async () => (await import('./minutes/minutes.tasks.ts')).remarksToAnswer),
-  tasksFor(whoCan('comment', 'Minutes'), async () => (await import('./minutes/minutes.tasks.ts')).minutesToRead),
-  tasksFor(
-    whoCan('edit', 'Resolution'),
-    async () => (await import('./resolution/resolution-letter.panel.ts')).letterTasks,
-  ),
-  tasksFor(whoCan('place', 'AgendaOffer'), async () => (await import('./offer/offer.panel.ts')).offerTasks),
-  tasksFor(whoCan('edit', 'Committee'), async () => (await import('./committee/committee.tasks.ts')).committeeTasks),
-  tasksFor(whoCan('edit', 'Resolution'), async () => (await import('./register/register.tasks.ts')).registerTasks),
-  tasksFor(
-    whoCan('read', 'OversightProject'),
-    async () => (await import('./oversight/oversight.tasks.ts')).oversightTasks,
-  ),
-  tasksFor(
-    anyOf(whoCan('edit', 'AgendaItem'), whoCan('answer', 'Meeting')),
-    async () => (await import('./question/question.tasks.ts')).questionTasks,
-  ),
-  tasksFor(whoCan('read', 'MemberProposal'), async () => (await import('./offer/offer.panel.ts')).proposalTasks),
-  tasksFor(whoCan('edit', 'Meeting'), async () => (await import('./meeting/leaver.mail.ts')).leaverTasks),
+  tasksFor(whoCan('read', 'Meeting'), meetingTasks),
+  tasksFor(({actor}) => hasRole(actor, 'committee-member'), changeTasks),
+  tasksFor(whoCan('edit', 'Minutes'), remarksToAnswer),
+  tasksFor(whoCan('comment', 'Minutes'), minutesToRead),
+  tasksFor(whoCan('edit', 'Resolution'), letterTasks),
+  tasksFor(whoCan('place', 'AgendaOffer'), offerTasks),
+  tasksFor(whoCan('edit', 'Committee'), committeeTasks),
+  tasksFor(whoCan('edit', 'Resolution'), registerTasks),
+  tasksFor(whoCan('read', 'OversightProject'), oversightTasks),
+  tasksFor(anyOf(whoCan('edit', 'AgendaItem'), whoCan('answer', 'Meeting')), questionTasks),
+  tasksFor(whoCan('read', 'MemberProposal'), proposalTasks),
+  tasksFor(whoCan('edit', 'Meeting'), leaverTasks),
   tasksFor(
     anyOf(whoCan('answer', 'ResolutionTask'), whoCan('answer', 'OversightLetter'), whoCan('edit', 'OversightProject')),
-    async () => (await import('./assignment/assignment.tasks.ts')).assignmentTasks,
+    assignmentTasks,
   ),
 ]

@@ -1,22 +1,20 @@
 // Internal control and risk management: what agencies assess, auditors review and the governor certifies.
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {dutySubject} from '#modules/duties'
 import {plainDeadline} from '#services/calendar'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
+import {briefingNews as lateNews} from './assessment/briefing.ts'
 import {completions} from './completions.ts'
 import {assessmentSubject, controlPath, matters, reportSubject} from './control.ts'
+import {livePages} from './live.ts'
+import {briefingNews as riskNews} from './plan/briefing.ts'
 import {plans} from './plan/plan.store.ts'
 import {reports, reviews} from './report/report.store.ts'
+import {yearPanels} from './routes.ts'
 import {planDuty, reportDuty, reportRuleSubject} from './rule-subject.ts'
-
-const live = ['control-report', 'risk-plan', 'corruption-risks', 'corruption-risk-report'] as const
-
-const yearPanels = lazy(async () => (await import('./routes.ts')).yearPanels)
-const lateNews = lazy(async () => (await import('./assessment/briefing.ts')).briefingNews)
-const riskNews = lazy(async () => (await import('./plan/briefing.ts')).briefingNews)
+import {assessmentTasks, planTasks, reportTasks} from './tasks.ts'
 
 export const control: Module = {
   name: 'control',
@@ -36,12 +34,9 @@ export const control: Module = {
   ruleSubjects: [reportRuleSubject, reportDuty, planDuty],
   calendar: {deadline: plainDeadline},
   tasks: [
-    tasksFor(whoCan('write', 'ControlAssessment'), async () => (await import('./tasks.ts')).assessmentTasks),
-    tasksFor(
-      anyOf(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')),
-      async () => (await import('./tasks.ts')).reportTasks,
-    ),
-    tasksFor(whoCan('edit', 'RiskPlan'), async () => (await import('./tasks.ts')).planTasks),
+    tasksFor(whoCan('write', 'ControlAssessment'), assessmentTasks),
+    tasksFor(anyOf(whoCan('write', 'ControlReview'), whoCan('edit', 'ControlReport')), reportTasks),
+    tasksFor(whoCan('edit', 'RiskPlan'), planTasks),
   ],
   briefing: async (...args) => (await Promise.all([lateNews(...args), riskNews(...args)])).flat(),
   async panels(deps, caller, of, lang) {
@@ -49,9 +44,7 @@ export const control: Module = {
       return [{view: 'control/_recalled', model: {}}]
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
-  livePages: Object.fromEntries(
-    live.map((name) => [name, lazy(async () => (await import('./live.ts')).livePages[name])]),
-  ),
+  livePages,
   completions,
   approvalKinds: {
     [matters.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,

@@ -1,31 +1,44 @@
 // The Damrongtham centre: takes the public's complaints and requests, forwards them and tracks their deadlines.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {barAbilities, barTies} from './concern/abilities.ts'
+import {barStored, followBars} from './concern/follow.ts'
+import {mattersCheck} from './concern/readers.ts'
 import {offeredDisputes} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
 import {disputeRecords} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
+import {counterTasks} from './counter/tasks.ts'
+import {overview} from './desk/cards.ts'
 import {handedOverAbilities, handedOverTies, offeredMatters, takeBackHandedOver} from './field/hard-case.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {docketListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
+import {linkCountTasks, linkTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {deskPath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
+import {openingIntake} from './opening/opening.actions.ts'
 import {layouts} from './outside/outside.store.ts'
+import {outsideIntake} from './outside/outside-import.actions.ts'
 import {requestRuleSubject} from './permission/permission.rule-subject.ts'
 import {manuals, requests} from './permission/permission.store.ts'
+import {renewPetitionerKeys} from './petitioner/petitioner.actions.ts'
+import {protectPetitioners} from './petitioner/protect.job.ts'
 import {centreRecords} from './records-begin.store.ts'
+import {riskPanels} from './report/agencies.page.ts'
+import {complaintTimes} from './report/live.ts'
 import {reportingRecord, reportingSubject, sentReports} from './report/reporting.store.ts'
 import {reportingRuleSubject} from './report/rule-subject.ts'
+import {updateStandings} from './report/standing.store.ts'
 import {tellPortal} from './tell/tell.portal.ts'
+import {matterByReceipt} from './tell/tell.store.ts'
 import {resultListener} from './telling/listener.ts'
 import {mattersRuleSubject} from './telling/rule-subject.ts'
+import {tellingTasks} from './telling/tasks.ts'
 
 export const damrongtham: Module = {
   name: 'damrongtham',
@@ -47,7 +60,7 @@ export const damrongtham: Module = {
   pages: {under: ['damrongtham'], read: async () => (await import('./routes.ts')).routes},
   portal: {
     ...tellPortal,
-    senderOf: lazy(async () => (await import('./tell/tell.store.ts')).matterByReceipt),
+    senderOf: matterByReceipt,
     read: async () => (await import('./tell/tell.routes.ts')).tellRoutes,
   },
   records: {
@@ -67,12 +80,12 @@ export const damrongtham: Module = {
     resultListener,
     takeBackHandedOver,
     ...link.linkListeners,
-    {hears: [matterSubject, 'AgendaItem'], listen: lazy(async () => (await import('./concern/follow.ts')).followBars)},
-    {hears: [matterSubject], listen: lazy(async () => (await import('./report/standing.store.ts')).updateStandings)},
+    {hears: [matterSubject, 'AgendaItem'], listen: followBars},
+    {hears: [matterSubject], listen: updateStandings},
   ],
   imports: {
-    outside: lazy(async () => (await import('./outside/outside-import.actions.ts')).outsideIntake),
-    'open-matters': lazy(async () => (await import('./opening/opening.actions.ts')).openingIntake),
+    outside: outsideIntake,
+    'open-matters': openingIntake,
   },
   paperActs: {
     'matter-received': async () => ({label: 'matter.field.receivedOn', subject: matterSubject}),
@@ -82,7 +95,7 @@ export const damrongtham: Module = {
   },
   panels: async (deps, caller, of, lang) =>
     ['RiskAssessment', 'AuditedAgency'].includes(of.subject)
-      ? (await import('./report/agencies.page.ts')).riskPanels(deps, caller, of, lang)
+      ? riskPanels(deps, caller, of, lang)
       : link.linkPanels(deps, caller, of, lang),
   ruleSubjects: [
     disputeRuleSubject,
@@ -94,10 +107,7 @@ export const damrongtham: Module = {
   search: {hears: [matterSubject, link.linkSubject], sources: async () => (await import('./search.store.ts')).sources},
   offers: {[matterSubject]: offeredMatters, [disputeSubject]: offeredDisputes},
   livePages: {
-    'complaint-times': counting(
-      centreRecords,
-      lazy(async () => (await import('./report/live.ts')).complaintTimes),
-    ),
+    'complaint-times': counting(centreRecords, complaintTimes),
   },
   ties: async (...whose) => Object.assign({}, ...(await Promise.all([handedOverTies(...whose), barTies(...whose)]))),
   abilities(define) {
@@ -120,31 +130,24 @@ export const damrongtham: Module = {
   // the day of a count may be that of a secret matter
   calendar: {deadline: (task) => (task.count === undefined ? plainDeadline(task) : null)},
   discreet: true,
-  healthChecks: {matters: lazy(async () => (await import('./concern/readers.ts')).mattersCheck)},
+  healthChecks: {matters: mattersCheck},
   tasks: [
-    tasksFor(whoCan('open', 'Link'), async () => (await import('./link/tasks.ts')).linkCountTasks),
-    tasksFor(whoCan('edit', 'Matter'), async () => (await import('./counter/tasks.ts')).counterTasks),
-    tasksFor(
-      anyOf(whoCan('answer', 'Link'), whoCan('edit', 'Link')),
-      async () => (await import('./link/tasks.ts')).linkTasks,
-    ),
-    tasksFor(whoCan('edit', 'Matter'), async () => (await import('./telling/tasks.ts')).tellingTasks),
+    tasksFor(whoCan('open', 'Link'), linkCountTasks),
+    tasksFor(whoCan('edit', 'Matter'), counterTasks),
+    tasksFor(anyOf(whoCan('answer', 'Link'), whoCan('edit', 'Link')), linkTasks),
+    tasksFor(whoCan('edit', 'Matter'), tellingTasks),
   ],
   briefing: link.linkBriefing,
-  overview: lazy(async () => (await import('./desk/cards.ts')).overview),
+  overview,
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
   },
   jobs: {
     ...link.linkJobs,
-    'damrongtham.protect-petitioners': lazy(
-      async () => (await import('./petitioner/protect.job.ts')).protectPetitioners,
-    ),
-    'damrongtham.renew-keys': lazy(
-      async () => (await import('./petitioner/petitioner.actions.ts')).renewPetitionerKeys,
-    ),
-    'damrongtham.bar-stored': lazy(async () => (await import('./concern/follow.ts')).barStored),
+    'damrongtham.protect-petitioners': protectPetitioners,
+    'damrongtham.renew-keys': renewPetitionerKeys,
+    'damrongtham.bar-stored': barStored,
   },
   approvalKinds: link.linkApprovals,
   dispatches: link.linkDispatches,

@@ -1,33 +1,30 @@
 // The office's yearly duties: one shared list of items for each year, with ethics, openness and PMQA built on it.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {everybody, tasksFor, whoCan} from '#services/tasks'
+import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsCompletions} from './ethics/completions.ts'
+import {adviceTasks, breachPanel} from './ethics/elsewhere.ts'
 import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
 import {breachSubject, ethicsPath} from './ethics/ethics.ts'
+import {ethicsCode, ethicsReport} from './ethics/report.ts'
 import {completionsOf} from './item/completion.ts'
+import {followEvents, followRecords} from './item/item.actions.ts'
+import {listIntake} from './list/list.actions.ts'
 import {calendarDuties} from './office-year.ts'
 import {openness} from './openness/index.ts'
+import {scorePage} from './pmqa/pmqa.paper.ts'
 import {pmqaMatter} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
+import {briefingNews, itemTasks, laggingTasks} from './tasks.ts'
 
 export {dutyById, dutyOfYear, insiders, itemsOf, provinceFor} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
 export type {Completion} from './item/completion.ts'
-
-export const openDuty = lazy(async () => (await import('./year/year.actions.ts')).openDuty)
-
-const breachPanel = lazy(async () => (await import('./ethics/elsewhere.ts')).breachPanel)
-
-const ethicsPage = (name: 'ethicsCode' | 'ethicsReport') =>
-  Object.assign(
-    lazy(async () => (await import('./ethics/report.ts'))[name]),
-    {alsoCounts: ethicsRecordSource},
-  )
+export {openDuty} from './year/year.actions.ts'
 
 export const duties: Module = {
   name: 'duties',
@@ -64,29 +61,26 @@ export const duties: Module = {
     },
   },
   tasks: [
-    tasksFor(whoCan('edit', 'DutyItem'), async () => (await import('./tasks.ts')).laggingTasks),
-    tasksFor(everybody, async () => (await import('./tasks.ts')).itemTasks),
-    tasksFor(whoCan('answer', 'EthicsQuestion'), async () => (await import('./ethics/elsewhere.ts')).adviceTasks),
+    tasksFor(whoCan('edit', 'DutyItem'), laggingTasks),
+    tasksFor(everybody, itemTasks),
+    tasksFor(whoCan('answer', 'EthicsQuestion'), adviceTasks),
     ...openness.tasks,
   ],
-  briefing: lazy(async () => (await import('./tasks.ts')).briefingNews),
-  firstPage: lazy(async () => (await import('./calendar/calendar.ts')).calendarPanel),
+  briefing: briefingNews,
+  firstPage: calendarPanel,
   panels: async (deps, caller, of, lang) => (of.subject === 'Official' ? breachPanel(deps, caller, of, lang) : []),
   livePages: {
     ...openness.livePages,
-    'ethics-code': ethicsPage('ethicsCode'),
-    'ethics-report': ethicsPage('ethicsReport'),
-    'pmqa-score': lazy(async () => (await import('./pmqa/pmqa.paper.ts')).scorePage),
+    'ethics-code': Object.assign(ethicsCode, {alsoCounts: ethicsRecordSource}),
+    'ethics-report': Object.assign(ethicsReport, {alsoCounts: ethicsRecordSource}),
+    'pmqa-score': scorePage,
   },
-  imports: {'duty-list': lazy(async () => (await import('./list/list.actions.ts')).listIntake)},
+  imports: {'duty-list': listIntake},
   completions: ethicsCompletions,
   listeners: (deps) => [
-    {
-      hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)],
-      listen: lazy(async () => (await import('./item/item.actions.ts')).followEvents(deps)),
-    },
+    {hears: [dutySubject, ...completionsOf(deps.modules).flatMap(([, {hears}]) => hears)], listen: followEvents(deps)},
   ],
-  jobs: {'duties.follow-records': lazy(async () => (await import('./item/item.actions.ts')).followRecords)},
+  jobs: {'duties.follow-records': followRecords},
   ruleSubjects: [...calendarDuties, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableYears,

@@ -2,10 +2,10 @@
 
 import type {Reader} from '#core'
 import type {Subject} from '#core/rules'
-import {lazy} from '#lib'
 import {calendarDuty} from '#modules/compliance'
 import {dutiesOfKind} from './duty.store.ts'
 import {type DutyKind, dutiesPath, dutyPath, dutySubject, itemSubject} from './duty.ts'
+import {disclosureFacts, ethicsFacts, submissionFacts} from './office-year.store.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
 
 const subject: Subject = {
@@ -36,8 +36,6 @@ const subject: Subject = {
   terms: {},
 }
 
-const store = () => import('./office-year.store.ts')
-
 const yearOf = (kind: DutyKind) =>
   ({
     owedBy: 'province',
@@ -53,7 +51,6 @@ const yearOf = (kind: DutyKind) =>
 
 const giftRule = 'anti-corruption/gift-policy-yearly'
 const disclosureRule = 'anti-corruption/disclosure-items-published'
-const ethicsFacts = lazy(async () => (await store()).ethicsFacts)
 
 export const calendarDuties = [
   calendarDuty({
@@ -77,7 +74,7 @@ export const calendarDuties = [
     rule: disclosureRule,
     subject,
     name: 'openness-year',
-    facts: lazy(async () => (await store()).disclosureFacts),
+    facts: disclosureFacts,
     task: 'calendarDuty.task.openness',
   }),
   calendarDuty({
@@ -85,7 +82,7 @@ export const calendarDuties = [
     rule: 'public-sector-development/pmqa-submitted',
     subject: pmqaRuleSubject.subject,
     name: 'pmqa-year',
-    facts: lazy(async () => (await store()).submissionFacts),
+    facts: submissionFacts,
     task: 'calendarDuty.task.pmqa',
   }),
 ]

@@ -1,43 +1,52 @@
 // Complaints against officials, discipline, gifts and private interests.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {planJob} from '#services/jobs'
 import {counting} from '#services/live-pages'
 import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {unsealingTasks} from './complainant/complainant.store.ts'
+import {clockTasks} from './clock/tasks.ts'
+import {complainantByReceipt, unsealingTasks} from './complainant/complainant.store.ts'
 import {maySome} from './docket/access.store.ts'
 import {anyForSecondReader, docketRecords} from './docket/docket.store.ts'
 import {complaintsPath, disciplineMatter, docketSubject, stepSubject} from './docket/docket.ts'
+import {admissionTasks, custodianTasks} from './docket/people/people.tasks.ts'
+import {casesCheck} from './docket/readers.store.ts'
 import {hasLists} from './docket/tabs.ts'
+import {followChanges, guardAll} from './docket/watch/watch.ts'
 import {gifts, policies} from './gift/gift.store.ts'
 import {giftSubject, giftsPath, policyMatter} from './gift/gift.ts'
+import {policyPage, reportPage} from './gift/live.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
+import {giftTasks} from './gift/tasks.ts'
+import {followNightly} from './inquiry/follow.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
 import {interestsPath} from './interest/interest.ts'
+import {followOrders} from './interest/listener.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
+import {tiedByGiftOrInterest} from './interest/tied.ts'
+import {ownTasks} from './own/own.tasks.ts'
 import {ownPath} from './own/own.ts'
 import {complaintRecords, giftRecords} from './records-begin.store.ts'
 import {reportPortal} from './report/report.portal.ts'
 import {matterListener} from './resolution/listener.ts'
+import {itemPanels} from './resolution/resolution.panel.ts'
 import {matterTies} from './resolution/withheld.ts'
 import {docketRuleSubjects, ruleSubjectRecords} from './rule-subject/rule-subject.ts'
 import {subjects} from './rule-subject/subjects.ts'
+import {complaintChannel, complaintProcedure, complaintStatistics} from './statistics/live.ts'
 import {mayCount, statisticsPath} from './statistics/statistics.ts'
 import {integrityTies} from './ties.ts'
 
 export type {Handed} from './centre/centre.ts'
+export {newsForCentre, partForCentre, takeFromCentre} from './centre/centre.ts'
 export {namesPost, standsIn} from './docket/concern.ts'
 export {categories, docketSubject, lineOfCommand} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/gift.store.ts'
+export {officialMeant} from './step/ask.ts'
 
 export const complaintSubject = subjects.complaint
-export const officialMeant = lazy(async () => (await import('./step/ask.ts')).officialMeant)
-export const takeFromCentre = lazy(async () => (await import('./centre/centre.ts')).takeFromCentre)
-export const newsForCentre = lazy(async () => (await import('./centre/centre.ts')).newsForCentre)
-export const partForCentre = lazy(async () => (await import('./centre/centre.ts')).partForCentre)
 
 export const integrity: Module = {
   name: 'integrity',
@@ -54,7 +63,7 @@ export const integrity: Module = {
   },
   portal: {
     ...reportPortal,
-    senderOf: lazy(async () => (await import('./complainant/complainant.store.ts')).complainantByReceipt),
+    senderOf: complainantByReceipt,
     read: async () => (await import('./report/report.routes.ts')).reportRoutes,
   },
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
@@ -100,51 +109,33 @@ export const integrity: Module = {
   responsibilities: async () => (await import('./docket/people/people.responsibilities.ts')).responsibilities,
   discreet: true,
   tasks: [
-    tasksFor(
-      ({ability}) => maySome(ability, 'assign'),
-      async () => (await import('./docket/people/people.tasks.ts')).admissionTasks,
-    ),
-    tasksFor(whoCan('assign', 'Docket'), async () => (await import('./docket/people/people.tasks.ts')).custodianTasks),
-    tasksFor(anyOfficial, async () => (await import('./own/own.tasks.ts')).ownTasks),
+    tasksFor(({ability}) => maySome(ability, 'assign'), admissionTasks),
+    tasksFor(whoCan('assign', 'Docket'), custodianTasks),
+    tasksFor(anyOfficial, ownTasks),
     {concerns: whoCan('assign', 'Docket'), read: unsealingTasks},
-    tasksFor(
-      ({ability}) => maySome(ability),
-      async () => (await import('./clock/tasks.ts')).clockTasks,
-    ),
-    tasksFor(
-      anyOf(whoCan('read', 'Gift'), whoCan('read', 'PostChange')),
-      async () => (await import('./gift/tasks.ts')).giftTasks,
-    ),
+    tasksFor(({ability}) => maySome(ability), clockTasks),
+    tasksFor(anyOf(whoCan('read', 'Gift'), whoCan('read', 'PostChange')), giftTasks),
   ],
   listeners: (deps) => [
-    {
-      hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'],
-      listen: lazy(async () => (await import('./docket/watch/watch.ts')).followChanges),
-    },
+    {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: followChanges},
     matterListener(deps),
-    {hears: ['Order'], listen: lazy(async () => (await import('./interest/listener.ts')).followOrders)},
+    {hears: ['Order'], listen: followOrders},
   ],
-  healthChecks: {cases: lazy(async () => (await import('./docket/readers.store.ts')).casesCheck)},
+  healthChecks: {cases: casesCheck},
   async start({db}) {
     // an earlier release had no second reader to give these to, or to close them to
     if (await anyForSecondReader(db)) await planJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },
   jobs: {
-    'integrity.guard': lazy(async () => (await import('./docket/watch/watch.ts')).guardAll),
-    'integrity.follow-members': lazy(async () => (await import('./inquiry/follow.ts')).followNightly),
+    'integrity.guard': guardAll,
+    'integrity.follow-members': followNightly,
   },
   livePages: {
-    'gift-policy': lazy(async () => (await import('./gift/live.ts')).policyPage),
-    'gift-report': counting(
-      giftRecords,
-      lazy(async () => (await import('./gift/live.ts')).reportPage),
-    ),
-    'complaint-procedure': lazy(async () => (await import('./statistics/live.ts')).complaintProcedure),
-    'complaint-channel': lazy(async () => (await import('./statistics/live.ts')).complaintChannel),
-    'complaint-statistics': counting(
-      complaintRecords,
-      lazy(async () => (await import('./statistics/live.ts')).complaintStatistics),
-    ),
+    'gift-policy': policyPage,
+    'gift-report': counting(giftRecords, reportPage),
+    'complaint-procedure': complaintProcedure,
+    'complaint-channel': complaintChannel,
+    'complaint-statistics': counting(complaintRecords, complaintStatistics),
   },
   approvalKinds: {
     [disciplineMatter]: async () => (await import('./step/proposal.ts')).proposedStep,
@@ -162,12 +153,10 @@ export const integrity: Module = {
     gift: async () => (await import('./gift/disposable.store.ts')).disposableGifts,
     interest: async () => (await import('./interest/disposable.store.ts')).disposableInterests,
   },
-  tiedTo: lazy(async () => (await import('./interest/tied.ts')).tiedByGiftOrInterest),
+  tiedTo: tiedByGiftOrInterest,
   async panels(deps, caller, of, lang) {
     if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
-    return of.subject === 'AgendaItem'
-      ? (await import('./resolution/resolution.panel.ts')).itemPanels(deps, caller, of, lang)
-      : []
+    return of.subject === 'AgendaItem' ? itemPanels(deps, caller, of, lang) : []
   },
   issuedDocuments: async () => [
     (await import('./step/paper.ts')).stepTemplate,

@@ -2,12 +2,12 @@ import {firstYearDeleted} from '#services/disposal'
 import {firstDaysIn, type RecordSource} from '#services/settings'
 import {fiscalYearStart} from '#thai'
 import {giftSubject} from './gift/gift.ts'
+import {notClosed} from './statistics/statistics.store.ts'
 
 /** A docket that is closed to a reader of the statistics does not count, or its month would tell him of it. */
 export const complaintRecords: RecordSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {
-    const {notClosed} = await import('./statistics/statistics.store.ts')
     return firstDaysIn((await notClosed(db, today)).dockets.where('docket.kind', '=', 'complaint'), 'receivedOn')
   },
 }

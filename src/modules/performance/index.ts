@@ -1,42 +1,50 @@
 // Performance agreements with their indicators, and the rounds in which officials are appraised.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {exportJob} from '#services/exports'
 import {anyOf, anyOfficial, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
+import {agreementTasks} from './agreement/agreement.tasks.ts'
 import {agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
 import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
+import {appraisalEntries} from './appraisal/appraisal.calendar.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
+import {appraisalTasks} from './appraisal/appraisal.tasks.ts'
 import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
+import {followOfficials, makeForms} from './appraisal/forms.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
 import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
+import {scoresSheet} from './calibration/scores/index.ts'
+import {spreadSheet} from './calibration/spread/index.ts'
+import {waitingSheet} from './calibration/waiting/index.ts'
+import {briefingNews} from './dashboard/briefing.ts'
+import {overview} from './dashboard/dashboard.page.ts'
+import {agreementIntake} from './import/agreement-import.actions.ts'
 import {indicatorsPath} from './indicator/result.ts'
+import {archiveSigned} from './paper/agreement-archive.ts'
+import {followRemovedForms, scoresIntake} from './paper-scores/paper-scores.actions.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 import {performanceTies} from './ties.store.ts'
 
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
+export {reportYearlyResult} from './indicator/yearly.actions.ts'
+export {yearlyIndicators} from './indicator/yearly.store.ts'
+export {openForScores} from './paper-scores/paper-scores.actions.ts'
+export {renewalProgress} from './renewal/renewal.store.ts'
+export {areFinalReportsSent} from './report/report.store.ts'
+export {appraisalsEndingOn, screeningCommittees, toldScores} from './round/results.store.ts'
+export {ownBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
 export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
 export {servingOfficial} from './ties.store.ts'
-
-export const appraisalsEndingOn = lazy(async () => (await import('./round/results.store.ts')).appraisalsEndingOn)
-export const areFinalReportsSent = lazy(async () => (await import('./report/report.store.ts')).areFinalReportsSent)
-export const openForScores = lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).openForScores)
-export const ownBands = lazy(async () => (await import('./round/round.actions.ts')).ownBands)
-export const renewalProgress = lazy(async () => (await import('./renewal/renewal.store.ts')).renewalProgress)
-export const screeningCommittees = lazy(async () => (await import('./round/results.store.ts')).screeningCommittees)
-export const toldScores = lazy(async () => (await import('./round/results.store.ts')).toldScores)
-export const yearlyIndicators = lazy(async () => (await import('./indicator/yearly.store.ts')).yearlyIndicators)
-export const reportYearlyResult = lazy(async () => (await import('./indicator/yearly.actions.ts')).reportYearlyResult)
 
 export const performance: Module = {
   name: 'performance',
@@ -74,21 +82,18 @@ export const performance: Module = {
   },
   records: {...agreementRecords, ...appraisalRecords},
   imports: {
-    agreement: lazy(async () => (await import('./import/agreement-import.actions.ts')).agreementIntake),
-    'appraisal-scores': lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresIntake),
+    agreement: agreementIntake,
+    'appraisal-scores': scoresIntake,
   },
   ruleSubjects: [agreementRuleSubject, appraisalRuleSubject, ...calendarDuties],
   disposables: {appraisal: async () => (await import('./round/disposable.store.ts')).disposableRounds},
   offers: {Agreement: offeredAgreements},
   calendar: {
     deadline: plainDeadline,
-    entries: lazy(async () => (await import('./appraisal/appraisal.calendar.ts')).appraisalEntries),
+    entries: appraisalEntries,
   },
   tasks: [
-    tasksFor(
-      anyOf(whoCan('read', 'Agreement'), anyOfficial),
-      async () => (await import('./agreement/agreement.tasks.ts')).agreementTasks,
-    ),
+    tasksFor(anyOf(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
     tasksFor(
       anyOf(
         whoCan('assess', 'AppraisalShare'),
@@ -96,17 +101,17 @@ export const performance: Module = {
         whoCan('review', 'Appraisal'),
         whoCan('edit', 'AppraisalRound'),
       ),
-      async () => (await import('./appraisal/appraisal.tasks.ts')).appraisalTasks,
+      appraisalTasks,
     ),
   ],
-  briefing: lazy(async () => (await import('./dashboard/briefing.ts')).briefingNews),
-  overview: lazy(async () => (await import('./dashboard/dashboard.page.ts')).overview),
+  briefing: briefingNews,
+  overview,
   jobs: {
-    [makeFormsJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).makeForms),
-    [followJob]: lazy(async () => (await import('./appraisal/forms.actions.ts')).followOfficials),
-    [exportWaitingJob]: exportJob(lazy(async () => (await import('./calibration/waiting/index.ts')).waitingSheet)),
-    [exportScoresJob]: exportJob(lazy(async () => (await import('./calibration/scores/index.ts')).scoresSheet)),
-    [exportSpreadJob]: exportJob(lazy(async () => (await import('./calibration/spread/index.ts')).spreadSheet)),
+    [makeFormsJob]: makeForms,
+    [followJob]: followOfficials,
+    [exportWaitingJob]: exportJob(waitingSheet),
+    [exportScoresJob]: exportJob(scoresSheet),
+    [exportSpreadJob]: exportJob(spreadSheet),
   },
   issuedDocuments: async () => [
     (await import('./paper/agreement.paper.ts')).agreementSheet,
@@ -116,14 +121,8 @@ export const performance: Module = {
   ],
   listeners: (deps) => [
     {hears: [...Object.keys(appraisalRecords), 'FormerFile'], listen: forgetCounts},
-    {
-      hears: ['FormerFile'],
-      listen: lazy(async () => (await import('./paper-scores/paper-scores.actions.ts')).followRemovedForms),
-    },
-    {
-      hears: [agreementSubject],
-      listen: lazy(async () => (await import('./paper/agreement-archive.ts')).archiveSigned(deps)),
-    },
+    {hears: ['FormerFile'], listen: followRemovedForms},
+    {hears: [agreementSubject], listen: archiveSigned(deps)},
   ],
   nav: [
     {

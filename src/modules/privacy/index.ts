@@ -1,18 +1,19 @@
 // Personal data: what is kept and why, for how long, requests of those concerned, and breaches.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {counting} from '#services/live-pages'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {activities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
+import {privacyReport, processingRecord} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecords} from './records-begin.store.ts'
 import {requests} from './request/request.store.ts'
 import {ownDataLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
+import {privacyTasks} from './tasks.ts'
 
 export {retention} from './retention/index.ts'
 export {traffic} from './traffic/index.ts'
@@ -34,12 +35,7 @@ export const privacy: Module = {
   records: {...activities.record, ...requests.record, ...breaches.record},
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: plainDeadline},
-  tasks: [
-    tasksFor(
-      anyOf(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')),
-      async () => (await import('./tasks.ts')).privacyTasks,
-    ),
-  ],
+  tasks: [tasksFor(anyOf(whoCan('know', 'DataRequest'), whoCan('edit', 'DataBreach')), privacyTasks)],
   panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
   disposables: {
@@ -47,11 +43,8 @@ export const privacy: Module = {
     'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
   },
   livePages: {
-    'processing-record': lazy(async () => (await import('./live.store.ts')).processingRecord),
-    'privacy-report': counting(
-      privacyRecords,
-      lazy(async () => (await import('./live.store.ts')).privacyReport),
-    ),
+    'processing-record': processingRecord,
+    'privacy-report': counting(privacyRecords, privacyReport),
   },
   async issuedDocuments() {
     const {noticeTemplate: noticePaper, tellingTemplate: tellingPaper} = await import('./breach/breach.papers.ts')

@@ -1,7 +1,6 @@
 // Quality assurance of internal audit: self-assessments, external assessments, their evidence and improvement plans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {lazy} from '#lib'
 import {plainDeadline} from '#services/calendar'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
@@ -9,16 +8,21 @@ import {assessments} from './assessment/assessment.store.ts'
 import {assessmentMatter} from './assessment/assessment.ts'
 import {externalAssessmentRuleSubject} from './assessment/external-assessment.rule-subject.ts'
 import {assessorAbilities} from './assessor/assessor.abilities.ts'
+import {assessorPanels} from './assessor/assessor.panel.ts'
 import {assessors} from './assessor/assessor.store.ts'
+import {assessorTasks} from './assessor/assessor.tasks.ts'
 import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
 import {assessmentScope} from './assessor/reach.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
+import {overview} from './cards.ts'
 import {evidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
 import {programmeRecord, programmeRuleSubject} from './programme/quality-programme.rule-subject.ts'
+import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
 import {renewPercent} from './readiness/cached-percent.ts'
+import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 export const quality: Module = {
   name: 'quality',
@@ -60,19 +64,16 @@ export const quality: Module = {
       (await import('./assessment/assessment.actions.ts')).assessmentCompleted,
   },
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
-  panels: lazy(async () => (await import('./assessor/assessor.panel.ts')).assessorPanels),
+  panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline},
   tasks: [
-    tasksFor(whoCan('read', 'ImprovementAction'), async () => (await import('./quality.tasks.ts')).qualityTasks),
+    tasksFor(whoCan('read', 'ImprovementAction'), qualityTasks),
     tasksFor(
       anyOf(whoCan('edit', 'QualityAssessment'), ({actor}) => hasRole(actor, 'external-assessor')),
-      async () => (await import('./assessor/assessor.tasks.ts')).assessorTasks,
+      assessorTasks,
     ),
-    tasksFor(
-      whoCan('read', 'StandardEvidence'),
-      async () => (await import('./readiness/readiness.tasks.ts')).readinessTasks,
-    ),
+    tasksFor(whoCan('read', 'StandardEvidence'), readinessTasks),
   ],
-  overview: lazy(async () => (await import('./cards.ts')).overview),
+  overview,
 }

@@ -1,16 +1,20 @@
 // The rounds of salary increases: who is raised, by how much, within which budget, and the orders that follow.
 
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {leaveEventSubjects} from '#modules/personnel'
 import {tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
+import {planRecheck, recheck} from './amendment/amendment.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {lines} from './line/line.store.ts'
+import {scoresIntake} from './line/scores.actions.ts'
+import {followOrders} from './order/settle.actions.ts'
+import {salaryPanels} from './panel.ts'
 import {rounds} from './round/round.store.ts'
 import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
+import {salaryTasks} from './tasks.ts'
 
 /** What a result is worked out from. Changes of posts, units and rules are found at night. */
 const sources = [...leaveEventSubjects, 'OfficialEntry', 'Order', 'Appraisal', 'AppraisalRound', 'SalaryTable']
@@ -23,16 +27,16 @@ export const salary: Module = {
   paperActs: {'own-increase-answered': async () => ({label: 'salaryLine.ownAnswers', subject: 'SalaryLine'})},
   records: {...salaryTables.record, ...rounds.record, ...lines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
-  imports: {'salary-scores': lazy(async () => (await import('./line/scores.actions.ts')).scoresIntake)},
+  imports: {'salary-scores': scoresIntake},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
   listeners: [
-    {hears: ['Order'], listen: lazy(async () => (await import('./order/settle.actions.ts')).followOrders)},
-    {hears: sources, listen: lazy(async () => (await import('./amendment/amendment.actions.ts')).planRecheck)},
+    {hears: ['Order'], listen: followOrders},
+    {hears: sources, listen: planRecheck},
   ],
-  jobs: {[recheckJob]: lazy(async () => (await import('./amendment/amendment.actions.ts')).recheck)},
+  jobs: {[recheckJob]: recheck},
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,
-  tasks: [tasksFor(whoCan('edit', 'SalaryRound'), async () => (await import('./tasks.ts')).salaryTasks)],
-  panels: lazy(async () => (await import('./panel.ts')).salaryPanels),
+  tasks: [tasksFor(whoCan('edit', 'SalaryRound'), salaryTasks)],
+  panels: salaryPanels,
   nav: [
     {
       label: 'salaryRound.many',

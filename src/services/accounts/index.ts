@@ -16,6 +16,7 @@ import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
 import {twoHoldersTasks} from './two-holders.ts'
 import {undonePanels, undoneTasks} from './undone.ts'
+import {untiedTasks} from './untied.tasks.ts'
 
 export {makeAccount, tieAlert} from './account.actions.ts'
 export {newAccountFields} from './account.fields.ts'
@@ -141,10 +142,7 @@ export const accounts: Module = {
     {concerns: whoCan('confirm', 'RoleGrant'), read: confirmationTasks},
     {concerns: whoCan('replace', 'RoleGrant'), read: undoneTasks},
     {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: twoHoldersTasks},
-    tasksFor(
-      ({actor}) => hasRole(actor, 'administrator', 'chief-auditor'),
-      async () => (await import('./untied.tasks.ts')).untiedTasks,
-    ),
+    tasksFor(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), untiedTasks),
   ],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   panels: undonePanels,

@@ -1,10 +1,8 @@
 import type {Deps} from '#core'
-import {lazy} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {type Ctx, cookieOf, type Middleware} from '#web'
+import {admit} from './admit.ts'
 import {tokenPrefix} from './token.ts'
-
-const admit = lazy(async () => (await import('./admit.ts')).admit)
 
 /**
  * A request with a token is answered in JSON, and no cookie is read or set. A proxy may add a bearer token of its own

@@ -1,9 +1,10 @@
 // The API for other programs: bearer tokens and the OpenAPI description.
 
 import type {Module} from '#core'
-import {lazy, once} from '#lib'
+import {once} from '#lib'
 import {countTask, everybody, type ReadTasks} from '#services/tasks'
 import {descriptionPath} from './reach.ts'
+import {endWithAccount, endWithoutFactor} from './token.actions.ts'
 import {unknownTokensOf} from './token.store.ts'
 import {tokens, tokensPath} from './token.ts'
 
@@ -30,8 +31,8 @@ export const api: Module = {
   pages: {under: ['account', 'api'], read: async () => (await import('./token.routes.ts')).tokenRoutes},
   records: tokens.record,
   listeners: [
-    {hears: ['Account'], listen: lazy(async () => (await import('./token.actions.ts')).endWithAccount)},
-    {hears: ['RoleGrant', 'Setting'], listen: lazy(async () => (await import('./token.actions.ts')).endWithoutFactor)},
+    {hears: ['Account'], listen: endWithAccount},
+    {hears: ['RoleGrant', 'Setting'], listen: endWithoutFactor},
   ],
   tasks: [{concerns: everybody, read: tokenTasks}],
 }

@@ -1,9 +1,9 @@
 // Approval requests: plans, orders, reports and minutes are all submitted and decided the same way.
 import {canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {countTask, everybody, type ReadTasks, type Task} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionPath, decisionsPath} from './decision.ts'
+import {overview, requestsToSign} from './inbox.briefing.ts'
 import {listPath} from './inbox.page.ts'
 import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.store.ts'
 import {records} from './records.ts'
@@ -22,7 +22,9 @@ export {decisionsOf, knownDecision, lastRemarks, openDecision, stepsOf, unarchiv
 export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedState, namesOf} from './decision.ts'
 export {assertNoDifferences, changedLines, differencesNotice, differencesOf, missingLines} from './differences.ts'
 export {type HoldersSought, type OfficeHolder, penHolders} from './holders.ts'
+export {requestsToSign} from './inbox.briefing.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
+export {recordOnPaper} from './on-paper.actions.ts'
 export {isAuthor, isRequestFor} from './own-requests.store.ts'
 export {
   type ApprovalKind,
@@ -45,16 +47,12 @@ export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './pow
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
 export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
+export {correctSignedDay, penApproval} from './signed-day.actions.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
 export {holderName, holderOn, likelySigner, type Signer, signersOf} from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withCorrection} from './text-correction.routes.ts'
-
-export const recordOnPaper = lazy(async () => (await import('./on-paper.actions.ts')).recordOnPaper)
-export const penApproval = lazy(async () => (await import('./signed-day.actions.ts')).penApproval)
-export const correctSignedDay = lazy(async () => (await import('./signed-day.actions.ts')).correctSignedDay)
-export const requestsToSign = lazy(async () => (await import('./inbox.briefing.ts')).requestsToSign)
 
 const inboxTasks: ReadTasks = async ({db, modules}, {ability, actor}) => {
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
@@ -102,7 +100,7 @@ export const approvals: Module = {
     {concerns: everybody, read: amendmentTasks},
   ],
   briefing: requestsToSign,
-  overview: lazy(async () => (await import('./inbox.briefing.ts')).overview),
+  overview,
   nav: [
     {
       label: 'decision.nav',

@@ -1,6 +1,6 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
-import {lazy} from '#lib'
+import {makeNightly} from './backup.job.ts'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
@@ -29,5 +29,5 @@ export const backup: Module = {
       readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? backupsMade(db) : null),
     },
   },
-  jobs: {[makeBackupJob]: lazy(async () => (await import('./backup.job.ts')).makeNightly)},
+  jobs: {[makeBackupJob]: makeNightly},
 }

@@ -1,8 +1,8 @@
 // The province on one screen, and its printed form, the weekly briefing: one A4 of what to sign, what is late, the worst
 // risks and the week's meetings.
 import {can, type Module} from '#core'
-import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
+import {mailBriefing, wishPanel} from './briefing.mail.ts'
 
 export {asText, type BriefingNews, lateByAgency, mostLines} from './briefing.ts'
 export {beforeRecords, type Card, card, unrecordedCard} from './overview.ts'
@@ -31,7 +31,7 @@ export const briefing: Module = {
   ],
   panels: async (deps, caller, {subject, id}) =>
     subject === 'Account' && id === caller.actor.accountId && hasMail(deps) && can(caller.ability, 'read', 'Monday', {})
-      ? [await (await import('./briefing.mail.ts')).wishPanel(deps, id)]
+      ? [await wishPanel(deps, id)]
       : [],
-  jobs: {'monday.mail': lazy(async () => (await import('./briefing.mail.ts')).mailBriefing)},
+  jobs: {'monday.mail': mailBriefing},
 }

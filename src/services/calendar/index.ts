@@ -1,15 +1,12 @@
 // A calendar feed of each person's meetings, audits and deadlines, for the calendar program that he already uses.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 import {accountsWithResetAccess} from '#services/accounts'
+import {revokeFeed} from './feed.actions.ts'
+import {sendFeed} from './feed.routes.ts'
 
 export {type CalendarEntry, type Days, plainDeadline} from './entry.ts'
-
-export const entryForMail = lazy(async () => (await import('./ics.ts')).entryForMail)
-
-const sendFeed = lazy(async () => (await import('./feed.routes.ts')).sendFeed)
-const revokeFeed = lazy(async () => (await import('./feed.actions.ts')).revokeFeed)
+export {entryForMail} from './ics.ts'
 
 export const calendar: Module = {
   name: 'calendar',

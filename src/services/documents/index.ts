@@ -1,6 +1,8 @@
 // Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
 import type {Module} from '#core'
+import {archiveEarlier} from './archive-earlier.ts'
+import {showCheck} from './check.routes.ts'
 import {checkPath} from './check-code.ts'
 
 export {qrPicture} from '#lib'
@@ -25,9 +27,9 @@ export {filledIn, modelReadBy, withheld} from './withheld.ts'
 export const documents: Module = {
   name: 'documents',
   publicRoutes(router, deps) {
-    router.get(checkPath(':code'), async (ctx) => (await import('./check.routes.ts')).showCheck(ctx, deps))
+    router.get(checkPath(':code'), (ctx) => showCheck(ctx, deps))
   },
   jobs: {
-    'documents.keep-earlier': async (deps, run) => (await import('./archive-earlier.ts')).archiveEarlier(deps, run),
+    'documents.keep-earlier': archiveEarlier,
   },
 }

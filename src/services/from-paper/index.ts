@@ -1,11 +1,11 @@
 // Acts that were done on paper before anybody typed them: their true day, number, signer and scans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {lazy} from '#lib'
 import {keepForComparison, requireComparison} from './comparison.actions.ts'
 import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
 import {comparers, comparisonsPath, usualComparers} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
+import {paperPanels} from './paper-record.panel.ts'
 import {anyPaperOf} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
@@ -39,8 +39,6 @@ export {
   type Stake,
   type Typing,
 } from './signer.ts'
-
-const paperPanels = lazy(async () => (await import('./paper-record.panel.ts')).paperPanels)
 
 export const fromPaper: Module = {
   name: 'from-paper',

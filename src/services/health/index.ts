@@ -1,11 +1,12 @@
 // Health checks of the installation, for the administrator's page and the command line.
 
 import {canSome, type Deps, hasRole, type Module} from '#core'
-import {lazy} from '#lib'
+import {once} from '#lib'
 import {tasksFor, whoCan} from '#services/tasks'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './checks.ts'
 import {confirmations} from './clock.store.ts'
+import {firstSteps} from './first-steps.ts'
 
 declare module '#core' {
   interface Module {
@@ -21,8 +22,11 @@ export {doctor, folderTroubles, type HealthCheck, needsAttention, readersAnswer}
 export {confirmDate} from './clock.actions.ts'
 export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
 
-export const metrics = (deps: Deps, token: string): Middleware =>
-  lazy(async () => (await import('./metrics.ts')).measure(deps, token))
+/** prom-client is loaded only where metrics are switched on. */
+export function metrics(deps: Deps, token: string): Middleware {
+  const middleware = once(async () => (await import('./metrics.ts')).measure(deps, token))
+  return async (ctx, next) => (await middleware())(ctx, next)
+}
 
 export const health: Module = {
   name: 'health',
@@ -37,7 +41,7 @@ export const health: Module = {
       readable: (db, ability) => (canSome(ability, 'read', 'Health') ? confirmations(db) : null),
     },
   },
-  tasks: [tasksFor(whoCan('read', 'Health'), async () => (await import('./first-steps.ts')).firstSteps)],
+  tasks: [tasksFor(whoCan('read', 'Health'), firstSteps)],
   nav: [
     {
       label: 'health.nav',

@@ -1,7 +1,7 @@
 // Mail: the outbox, and the addresses of accounts. No other code talks to the mail server.
 import {canSome, type Deps, type Module} from '#core'
-import {lazy} from '#lib'
 import type {ReadTasks, Task, Tone} from '#services/tasks'
+import {addressCard} from './address.page.ts'
 import {addressesOf} from './address.store.ts'
 import {mailCheck} from './check.ts'
 import {startMailSender} from './keep-sending.ts'
@@ -11,11 +11,9 @@ import {forgetOldMail} from './outbox.store.ts'
 export {addressField} from './address.fields.ts'
 export {accountOfConfirmedAddress, addressesOf, putAddress, withoutAddress} from './address.store.ts'
 export {mailCheck} from './check.ts'
-export {sendDue} from './keep-sending.ts'
 export {forgetMailAbout, mailAbout, queueMail, stopMail} from './mail.store.ts'
 export {asRestored, hasMail, type Mail, mailLink, mostMailBytes} from './mail.ts'
-
-const addressCard = lazy(async () => (await import('./address.page.ts')).addressCard)
+export {sendDue} from './send.ts'
 
 const mailTasks: ReadTasks = async (deps, {actor: {accountId}, ability}) => {
   if (!hasMail(deps)) return []

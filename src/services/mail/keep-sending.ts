@@ -1,10 +1,9 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, isNoTable, isRestoring} from '#core'
-import {hasClockLeapt, lazy} from '#lib'
+import {hasClockLeapt} from '#lib'
 import {dueMail} from './outbox.store.ts'
-
-export const sendDue = lazy(async () => (await import('./send.ts')).sendDue)
+import {sendDue} from './send.ts'
 
 /** Throttles sending so that pages stay fast: 5,000 mails take four minutes. */
 export const apartMs = 48

@@ -34,7 +34,7 @@ export async function sendDue(
   let restMs = perMinute ? (1.05 * minuteMs) / perMinute : 0
   const stop = AbortSignal.any([lease.lost, closing ?? lease.lost])
   const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity}
-  const row = config.mail ? openConnection(config.mail, patienceMs) : nowhere
+  const row = config.mail ? await openConnection(config.mail, patienceMs) : nowhere
   const cut = new AbortController()
   const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
   closing?.addEventListener('abort', cutSoon)

@@ -1,6 +1,5 @@
 // The only place that talks to the mail server.
 import {createSecureContext, getCACertificates, type SecureContext} from 'node:tls'
-import {createTransport} from 'nodemailer'
 import type {MailConfig} from '#core'
 import type {Content, Why} from './mail.ts'
 import {accessToken, forgetToken, NoToken} from './oauth.ts'
@@ -18,10 +17,11 @@ const trusting = (ca: string) =>
   contexts.getOrInsertComputed(ca, () => createSecureContext({ca: [...getCACertificates(), ca]}))
 
 /** Opens a pool of SMTP connections. `patienceMs` is the timeout for a silent server. */
-export function openConnection(
+export async function openConnection(
   {host, port, tls, auth, oauth, ca, from, site, connections}: MailConfig,
   patienceMs: number,
-): SmtpConnection {
+): Promise<SmtpConnection> {
+  const {createTransport} = await import('nodemailer')
   const transport = createTransport({
     pool: true,
     maxConnections: connections,

@@ -6,6 +6,7 @@ import {anyOf, countTask, type ReadTasks, tasksFor, whoCan} from '#services/task
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandateState, mandatesPath} from './mandate.ts'
+import {roleOrderTasks} from './role-order.tasks.ts'
 import {orderedAct} from './role-order.ts'
 
 export {confirmMandate, reachOf, recordMandate} from './mandate.actions.ts'
@@ -47,7 +48,7 @@ export const mandates: Module = {
     {concerns: whoCan('confirm', 'Mandate'), read: mandateTasks},
     tasksFor(
       anyOf(whoCan('record', 'RoleGrant'), ({actor}) => hasRole(actor, ...signersOffice)),
-      async () => (await import('./role-order.tasks.ts')).roleOrderTasks,
+      roleOrderTasks,
     ),
   ],
   paperActs: {

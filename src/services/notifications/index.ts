@@ -1,9 +1,9 @@
 // Notifications: a person's tasks reach him by mail, or as two lines to paste into LINE.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 import {hasMail} from '#services/mail'
 import {choices} from './notice.store.ts'
+import {notifyOfChanges, sendDigests} from './notify.ts'
 import {digestJob, lookJob, noteChanges, planDigests} from './planning.ts'
 
 export {linePath} from './notice.ts'
@@ -16,8 +16,8 @@ export const notifications: Module = {
     subject === 'OwnAccount' && hasMail(deps) ? [{view: 'notice/_card', model: {}}] : [],
   listeners: (deps) => [noteChanges(deps)],
   jobs: {
-    [lookJob]: lazy(async () => (await import('./notify.ts')).notifyOfChanges),
-    [digestJob]: lazy(async () => (await import('./notify.ts')).sendDigests),
+    [lookJob]: notifyOfChanges,
+    [digestJob]: sendDigests,
   },
   start: planDigests,
 }

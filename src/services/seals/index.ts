@@ -1,7 +1,7 @@
 // Seals of the audit trail: making them, handing them out, and verifying the trail by them.
 import type {Deps, Module} from '#core'
-import {lazy} from '#lib'
 import {keepSealing} from './seal.actions.ts'
+import {mailSeal, verifyNow} from './seal.jobs.ts'
 import {readableIds, recipients, sealsPath, verifyJob} from './seal.store.ts'
 
 declare module '#core' {
@@ -34,8 +34,8 @@ export const seals: Module = {
     Seal: {label: 'seal.title', messages: 'seal', href: () => sealsPath, readable: readableIds('Seal')},
   },
   jobs: {
-    [verifyJob]: lazy(async () => (await import('./seal.jobs.ts')).verifyNow),
-    'trail.mail-seal': lazy(async () => (await import('./seal.jobs.ts')).mailSeal),
+    [verifyJob]: verifyNow,
+    'trail.mail-seal': mailSeal,
   },
   start: async (deps) => void stops.set(deps, keepSealing(deps)),
   stop: async (deps) => stops.get(deps)?.(),

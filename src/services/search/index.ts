@@ -1,7 +1,8 @@
 // One search over the records of all modules. Each module declares what can be found, and by whom.
 
 import type {Listener, Module} from '#core'
-import {lazy, once} from '#lib'
+import {once} from '#lib'
+import {indexAll} from './sources.ts'
 
 export {indexed} from './entry.store.ts'
 export {leadingOf, startOf} from './search.ts'
@@ -23,5 +24,5 @@ export const search: Module = {
   name: 'search',
   pages: {under: ['search'], read: async () => (await import('./search.routes.ts')).searchRoutes},
   listeners: ({modules}) => listenersOf(modules),
-  jobs: {'search.index': lazy(async () => (await import('./sources.ts')).indexAll)},
+  jobs: {'search.index': indexAll},
 }

@@ -2,6 +2,7 @@
 import {canSome, hasRole, type Module, translator} from '#core'
 import {tasksFor, whoCan} from '#services/tasks'
 import {formatDay, isDay} from '#thai'
+import {holidayTasks} from './holiday.tasks.ts'
 import {settingLabel} from './setting.page.ts'
 import {isSettingKey, startPath} from './setting.ts'
 
@@ -45,7 +46,7 @@ export const settings: Module = {
     if (hasRole(actor, 'administrator', 'hr-head')) allow('change', 'Holiday')
     if (hasRole(actor, 'administrator') || actor.kind === 'console') allow(['read', 'change'], 'Setting')
   },
-  tasks: [tasksFor(whoCan('change', 'Holiday'), async () => (await import('./holiday.tasks.ts')).holidayTasks)],
+  tasks: [tasksFor(whoCan('change', 'Holiday'), holidayTasks)],
   nav: [
     {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
     {

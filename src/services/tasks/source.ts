@@ -1,5 +1,4 @@
 import {type Action, type Caller, canSome, type Deps, type Subject} from '#core'
-import {lazy} from '#lib'
 import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {Task} from './task.ts'
@@ -10,14 +9,10 @@ export type ReadTasks = (deps: Deps, caller: AccountCaller) => Promise<Task[]>
 
 type Concerns = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 
-/** `concerns` spares all others the source's code and queries. It is no permission: `read` must find nothing for them. */
+/** `concerns` spares all others the source's queries. It is no permission: `read` must find nothing for them. */
 export type TaskSource = {concerns: Concerns; read: ReadTasks}
 
-/** A source that is loaded for the first person whom it concerns. */
-export const tasksFor = (concerns: Concerns, load: () => Promise<ReadTasks>): TaskSource => ({
-  concerns,
-  read: lazy(load),
-})
+export const tasksFor = (concerns: Concerns, read: ReadTasks): TaskSource => ({concerns, read})
 
 export const everybody: Concerns = () => true
 

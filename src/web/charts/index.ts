@@ -1,5 +1,5 @@
 // Charts as view models for `views/partials/chart`. Widths are percents and heights pixels, so labels keep their size on
-// a phone. The folder has an alias of its own, so that d3 is loaded only with a page that draws.
+// a phone.
 import type {bars, gauges} from './bars.ts'
 import type {columns, timeline, trend} from './over-time.ts'
 

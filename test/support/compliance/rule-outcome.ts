@@ -5,7 +5,7 @@ import type {Client} from '../app.ts'
 
 /** The outcomes of a rule on each of these days, by what is recorded now. */
 export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
-  const name = (await loadRules(deps)).rules.get(rule)?.subject.name
+  const name = loadRules(deps).rules.get(rule)?.subject.name
   const all = ruleSubjectsOf(deps.modules)
   const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!
   const {evaluate} = await lawNumbers(deps, rule)

@@ -13,7 +13,7 @@ const shipped = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv'
 export async function seededUnits(deps: Deps, table?: string): Promise<SeededUnits> {
   const caller = await consoleCaller(deps)
   const bytes = table === undefined ? readFileSync(shipped) : Buffer.from(table)
-  await transact(deps, caller, async (tx) => seedUnits(tx, await readUnits(bytes)))
+  await transact(deps, caller, (tx) => seedUnits(tx, readUnits(bytes)))
   const units = await allUnits(deps.db)
   const named = (name: string, parent?: string) => {
     const above = parent === undefined ? undefined : units.find((unit) => unit.name === parent)?.id

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
-import {lazy, newId} from '#lib'
+import {newId} from '#lib'
 import type {Concerned} from '#services/agenda-offers'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
@@ -19,7 +19,6 @@ export const items = entity('agendaItem', {
     messages: 'agenda',
     table: 'agenda_item',
     confidential: true,
-    downloadName: lazy(async () => (await import('./download-name.ts')).numberedName),
     fields: (ability, {subjectId, unitId}) => {
       const canEdit = can(ability, 'edit', itemSubject, {id: subjectId, unitId})
       return (field) => canEdit || !forKeepers.has(field)

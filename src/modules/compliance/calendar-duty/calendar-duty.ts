@@ -1,6 +1,6 @@
 // A duty that the calendar brings. Each of its periods is judged, whether or not anybody has begun a record.
-import {type Action, can, type Deps, type Permissions, type Reader} from '#core'
-import type {Bilingual, Facts, RuleSubject, Subject} from '#core/rules'
+import type {Action, Deps, Permissions, Reader} from '#core'
+import type {Bilingual, Facts, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
@@ -46,26 +46,6 @@ export type CalendarDuty<Row = DutyRow> = {
   recordHref?: ((id: string) => string) | null
   /** The message of its task on Today. */
   task: string
-}
-
-/** `name`: given where `subject` is that of another rule subject, which `leaves` the rule to this one. */
-type Declared<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
-  Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
-
-export function calendarDuty<Row extends DutyRow, S extends keyof Permissions>(
-  duty: CalendarDuty<Row> & Declared<S>,
-): RuleSubject {
-  const {name, record, keeper, leaves = [], hears = []} = duty
-  const subject = name ? {...duty.subject, name} : duty.subject
-  return {
-    ...{subject, record, keeper, leaves, duty},
-    ...(name && {borrows: [duty.rule]}),
-    facts: async (deps, which, on) => (await import('./periods.ts')).owedPeriods(deps, subject, duty, which, on),
-    mend: (id) => duty.href(periodOfId(duty, id)),
-    mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
-    // periods are few, and what is no id marks them all
-    touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},
-  }
 }
 
 export function periodOf({months: length}: Pick<CalendarDuty, 'months'>, day: Day) {

@@ -10,9 +10,11 @@ import {type Query, readFilter, resultQueryOf} from '../result-list.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {exceptedAmong, marksOf} from './follow-up.store.ts'
 import {keyOf} from './follow-up.ts'
-import {findingFromResultsPath, mostInFinding} from './index.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultKey} from './tables.ts'
+
+export const findingFromResultsPath = '/audit/findings/from-results'
+export const mostInFinding = 500
 
 export const findingHref = (ability: Ability, query: [string, string][]): string | null =>
   canSome(ability, 'draft', 'Finding') ? withQuery(findingFromResultsPath, query) : null

@@ -1,6 +1,5 @@
 // The life of a result: it is assigned, explained, put right, excepted, or made an audit finding.
 import type {Listener, RecordKind} from '#core'
-import {lazy} from '#lib'
 import {paths} from '../addresses.ts'
 import {
   followUpById,
@@ -10,12 +9,11 @@ import {
   resultsOf,
 } from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject} from './follow-up.ts'
+import {followFormerFiles} from './forget.store.ts'
+import {hidesEvidence, isSecretResult} from './record.store.ts'
 
-export const findingFromResultsPath = '/audit/findings/from-results'
-export const mostInFinding = 500
-export const breachesForFinding = lazy(async () => (await import('./finding.store.ts')).breachesForFinding)
-export const linkFinding = lazy(async () => (await import('./finding.store.ts')).linkFinding)
-export const forgetFollowUps = lazy(async () => (await import('./forget.store.ts')).forgetFollowUps)
+export {breachesForFinding, findingFromResultsPath, linkFinding, mostInFinding} from './finding.store.ts'
+export {forgetFollowUps} from './forget.store.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {
   [followUpSubject]: {
@@ -35,9 +33,9 @@ export const followUpRecords: Record<string, RecordKind> = {
     },
     async isSecret(deps, id) {
       const followUp = await followUpById(deps.db, id)
-      return !followUp || (await import('./record.store.ts')).isSecretResult(deps, followUp)
+      return !followUp || isSecretResult(deps, followUp)
     },
-    hidesFiles: lazy(async () => (await import('./record.store.ts')).hidesEvidence),
+    hidesFiles: hidesEvidence,
     // whoever may not read a secret one may be its accused, so not even auditors learn of its late entries
     isBarred: async () => true,
   },
@@ -50,7 +48,4 @@ export const followUpRecords: Record<string, RecordKind> = {
   },
 }
 
-export const followMergers: Listener = {
-  hears: ['FormerFile'],
-  listen: lazy(async () => (await import('./forget.store.ts')).followFormerFiles),
-}
+export const followMergers: Listener = {hears: ['FormerFile'], listen: followFormerFiles}

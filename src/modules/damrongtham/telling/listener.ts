@@ -1,5 +1,6 @@
 import type {Listener} from '#core'
 import {matterSubject} from '../matter/matter.ts'
+import {lapseResults} from './telling.actions.ts'
 
 const idle = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
 
@@ -7,6 +8,6 @@ export const resultListener: Listener = {
   hears: [matterSubject],
   async listen(tx, events) {
     const ids = new Set(events.filter(({type}) => !idle.test(type)).map(({subjectId}) => subjectId))
-    if (ids.size > 0) await (await import('./telling.actions.ts')).lapseResults(tx, [...ids])
+    if (ids.size > 0) await lapseResults(tx, [...ids])
   },
 }

@@ -1,11 +1,12 @@
 // Openness: what the office publishes for ITA, and its measures for integrity.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 import {whoCan} from '#services/tasks'
+import {antiCorruptionPlan, antiCorruptionReport, integrityMeasures, integrityReport} from './measure/measure.live.ts'
 import {measures, measureTasks, results} from './measure/measure.ts'
+import {hasPublished} from './open.routes.ts'
 
-export const opennessFacts = lazy(async () => (await import('./year-facts.ts')).opennessFacts)
+export {opennessFacts} from './year-facts.ts'
 
 export const openness = {
   records: {...measures.record, ...results.record},
@@ -13,13 +14,13 @@ export const openness = {
   portal: {
     under: 'open',
     label: 'openness.public.title',
-    isOpen: lazy(async () => (await import('./open.routes.ts')).hasPublished),
+    isOpen: hasPublished,
     read: async () => (await import('./open.routes.ts')).openRoutes,
   },
   livePages: {
-    'anti-corruption-plan': lazy(async () => (await import('./measure/measure.live.ts')).antiCorruptionPlan),
-    'anti-corruption-report': lazy(async () => (await import('./measure/measure.live.ts')).antiCorruptionReport),
-    'integrity-measures': lazy(async () => (await import('./measure/measure.live.ts')).integrityMeasures),
-    'integrity-measures-report': lazy(async () => (await import('./measure/measure.live.ts')).integrityReport),
+    'anti-corruption-plan': antiCorruptionPlan,
+    'anti-corruption-report': antiCorruptionReport,
+    'integrity-measures': integrityMeasures,
+    'integrity-measures-report': integrityReport,
   },
 } satisfies Partial<Module>

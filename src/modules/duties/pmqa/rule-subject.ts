@@ -3,8 +3,7 @@ import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemSubject} from '../duty.ts'
-
-const store = () => import('./pmqa.store.ts')
+import {standingsOf, yearsOfItems, yearsToJudge} from './pmqa.store.ts'
 
 /** A check for another day uses today's answers. */
 export const pmqaRuleSubject: RuleSubject = {
@@ -25,7 +24,6 @@ export const pmqaRuleSubject: RuleSubject = {
   record: dutySubject,
   keeper: 'hr-head',
   async facts({db}, which) {
-    const {standingsOf, yearsToJudge} = await store()
     const all = await standingsOf(db, await yearsToJudge(db, which))
     return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, final}) => ({
       id: duty.id,
@@ -46,6 +44,6 @@ export const pmqaRuleSubject: RuleSubject = {
   mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'pmqa'}),
   touchedBy: {
     hears: [itemSubject],
-    ids: async (db, events) => (await store()).yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),
+    ids: (db, events) => yearsOfItems(db, [...new Set(events.map(({subjectId}) => subjectId))]),
   },
 }

@@ -1,5 +1,5 @@
 // The papers that amend or revoke a signed one. Both stay in the docket.
-import {idsOf, lazy, type Problem} from '#lib'
+import {idsOf, type Problem} from '#lib'
 import {lines, text} from '#services/approvals'
 import {cleanText} from '#thai'
 import {stepById} from '../docket/docket.store.ts'
@@ -14,7 +14,7 @@ import {type At, type Now, possible, type StepDocument, type StepKind, stepKind}
 
 // both need the list of kinds, of which these two are a part
 const corrections = () => import('./correction.ts')
-const takeOut = lazy(async () => (await import('./correction.actions.ts')).takeOut)
+const actions = () => import('./correction.actions.ts')
 
 const cited = (step: Step) => `${thai(`docket.step.${step.kind}`)} ${citedAs(step)}`
 const stepIn = ({steps}: Now, id: string | undefined) => steps.find((step) => step.id === id) as Step
@@ -126,9 +126,9 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
       ],
       closing: 'ทั้งนี้ ให้มีผลตั้งแต่วันที่ได้ดำเนินการนั้น',
     }),
-    done(tx, at, {details, words: reason}) {
+    async done(tx, at, {details, words: reason}) {
       const falling = details.stepIds.map((id) => stepIn(at, id))
-      return takeOut(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})
+      return (await actions()).takeOut(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})
     },
   })
   return [amended, revoked]

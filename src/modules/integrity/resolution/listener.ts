@@ -1,5 +1,6 @@
 import type {Deps, Listener} from '#core'
 import {docketSubject, stepSubject} from '../docket/docket.ts'
+import {syncResolutions} from './in-step.ts'
 import {docketsTouched} from './resolution.store.ts'
 
 /** Reading and signing in change nothing, a new docket has no matter yet, and notes are saved while they are typed. */
@@ -22,6 +23,6 @@ export const matterListener = (deps: Deps): Listener => ({
   async listen(tx, events) {
     const changes = events.filter(({type}) => !idle.test(type))
     const ids = changes.length === 0 ? [] : await docketsTouched(tx.db, changes)
-    if (ids.length > 0) await (await import('./in-step.ts')).syncResolutions(tx, deps, ids)
+    if (ids.length > 0) await syncResolutions(tx, deps, ids)
   },
 })

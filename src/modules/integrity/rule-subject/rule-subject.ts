@@ -2,9 +2,10 @@
 
 import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {idsOf, lazy} from '#lib'
+import {idsOf} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
 import {docketPath, docketSubject} from '../docket/docket.ts'
+import {records} from './records.ts'
 import {accusedIn, stepDaysOfAccused, stepDaysOfDockets} from './rule-subject.store.ts'
 import {subjects} from './subjects.ts'
 
@@ -34,7 +35,7 @@ const byDocket = (name: keyof typeof subjects): RuleSubject => ({
   record: docketSubject,
   keeper: 'hr-head',
   secret: true,
-  facts: lazy(async () => (await import('./records.ts')).records[name]),
+  facts: records[name],
   turningDays: stepDaysOfDockets,
   mend: docketPath,
 })

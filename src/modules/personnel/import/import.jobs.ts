@@ -4,15 +4,15 @@ import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {disposeOf} from './import.actions.ts'
 import {expiredImports} from './import.store.ts'
+import {applyImport} from './import-apply.ts'
+import {previewImport} from './import-preview.ts'
+import {reverseImport} from './import-reverse.ts'
 
-const preview: JobRunner = async (deps, run) =>
-  (await import('./import-preview.ts')).previewImport(deps, run, String(run.payload.importId))
+const preview: JobRunner = (deps, run) => previewImport(deps, run, String(run.payload.importId))
 
-const apply: JobRunner = async (deps, run) =>
-  (await import('./import-apply.ts')).applyImport(deps, run, String(run.payload.importId))
+const apply: JobRunner = (deps, run) => applyImport(deps, run, String(run.payload.importId))
 
-const reverse: JobRunner = async (deps, run) =>
-  (await import('./import-reverse.ts')).reverseImport(deps, run, String(run.payload.importId))
+const reverse: JobRunner = (deps, run) => reverseImport(deps, run, String(run.payload.importId))
 
 const atOnce = 10
 

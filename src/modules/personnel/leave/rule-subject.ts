@@ -3,9 +3,11 @@
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
+import {storedFactsOf} from './balance.ts'
 import {leaveLaw} from './law.ts'
 import {leaveEventSubjects, leaveToJudge, leaveTouched} from './leave.store.ts'
 import {capacities, leaveKinds, leavePath, returnGrounds} from './leave.ts'
+import {peopleOf} from './person.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
 const number = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
@@ -57,8 +59,6 @@ export const leaveRuleSubject: RuleSubject = {
   async facts(deps, which, on) {
     const rows = await leaveToJudge(deps.db, which, on ?? deps.clock.today())
     if (rows.length === 0) return []
-    const {storedFactsOf} = await import('./balance.ts')
-    const {peopleOf} = await import('./person.store.ts')
     const law = await leaveLaw(deps, deps.db)
     const ids = rows.map(({officialId}) => officialId)
     const people = await peopleOf(deps.db, ids)

@@ -1,6 +1,6 @@
 import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
-import {lazy} from '#lib'
 import {proposerActions} from '#services/approvals'
+import {hidesPay} from './hidden-pay.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
 import {linePath, orderMatter, orderPath} from './order.ts'
 import {readableLineIds} from './rule-subject/rule-subject.store.ts'
@@ -36,10 +36,8 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
   }
 }
 
-const hidesFiles = lazy(async () => (await import('./hidden-pay.ts')).hidesPay)
-
 export const orderRecords: Record<string, RecordKind> = {
-  Order: {...(orders.record.Order as RecordKind), hidesFiles},
+  Order: {...(orders.record.Order as RecordKind), hidesFiles: hidesPay},
   /** A line of an order, as the results of rules name it. Its events are recorded with the order. */
   OrderLine: {
     label: 'order.oneLine',
@@ -51,7 +49,7 @@ export const orderRecords: Record<string, RecordKind> = {
         .select('orderId')
         .where('id', '=', id)
         .executeTakeFirst()
-      return !line || hidesFiles(deps, ability, line.orderId)
+      return !line || hidesPay(deps, ability, line.orderId)
     },
   },
   /** The workbooks sent for the annex of an order. Those who make orders may read them. */
@@ -61,6 +59,6 @@ export const orderRecords: Record<string, RecordKind> = {
     href: orderPath,
     names: orders.names,
     confidential: true,
-    hidesFiles,
+    hidesFiles: hidesPay,
   },
 }

@@ -1,7 +1,7 @@
 // How long records are kept, and their destruction by approved lists.
 import {can, canSome, type Module} from '#core'
-import {lazy} from '#lib'
 import {type ReadTasks, whoCan} from '#services/tasks'
+import {destroyListed} from './disposal.actions.ts'
 import {approvedLists, disposals, holds, periods} from './retention.store.ts'
 import {
   destroyJob,
@@ -30,7 +30,7 @@ export const retention: Module = {
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
   records: {...periods.record, ...disposals.record, ...holds.record},
   approvalKinds: {[disposalMatter]: async () => (await import('./disposal.paper.ts')).proposedList},
-  jobs: {[destroyJob]: lazy(async () => (await import('./disposal.actions.ts')).destroyListed)},
+  jobs: {[destroyJob]: destroyListed},
   nav: [
     {
       label: 'retention.nav',

@@ -2,9 +2,9 @@
 
 import {canSome, type Module} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {lazy} from '#lib'
 import {daysBetween} from '#thai'
 import {startTrafficWriter, writeTraffic} from './recorder.ts'
+import {forgetTraffic} from './traffic.actions.ts'
 import {logs, theLog, wholeSince} from './traffic.store.ts'
 import {dayNow, logSubject, trafficPath} from './traffic.ts'
 
@@ -45,7 +45,7 @@ export const traffic: Module = {
   pages: {under: ['traffic'], read: async () => (await import('./traffic.routes.ts')).trafficRoutes},
   records: logs.record,
   ruleSubjects: [logRuleSubject],
-  jobs: {[forgetJob]: lazy(async () => (await import('./traffic.actions.ts')).forgetTraffic)},
+  jobs: {[forgetJob]: forgetTraffic},
   nav: [
     {
       label: 'traffic.nav',

@@ -178,7 +178,6 @@ export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<v
 
 export const recheck: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
-  const {resultsToAmend} = await import('./amendment.ts')
   const found = (await resultsToAmend(deps, deps.db, {officialIds})).map(({was}) => was)
   const flagged = await flaggedLines(deps.db)
     .select(['id', 'roundId'])

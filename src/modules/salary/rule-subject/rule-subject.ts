@@ -1,10 +1,10 @@
 // Results are judged from their draft order on. While a round is tried out, its own page says what is wrong.
 import {can} from '#core'
 import type {Fact, RuleSubject, Subject, Term} from '#core/rules'
-import {lazy} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {type Increase, increaseOf} from '../increase.ts'
 import {employees, linePath, officials, roundPath} from '../round/round.ts'
+import {lineRecords, linesTouched, roundRecords, roundsTouched} from './rule-subject.store.ts'
 
 const number = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
 const count = (th: string, en: string): Fact => ({type: 'int', label: {th, en}})
@@ -106,16 +106,14 @@ const employeeRise: Subject = {
   terms,
 }
 
-const read = () => import('./rule-subject.store.ts')
-
 const ofLines = (subject: Subject, staffKind: string): RuleSubject => ({
   subject,
   record: 'SalaryLine',
   keeper: 'hr-head',
-  facts: async (deps, which) => (await read()).lineRecords(deps, staffKind, which),
+  facts: (deps, which) => lineRecords(deps, staffKind, which),
   mend: linePath,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
-  touchedBy: {hears: ['SalaryRound', 'SalaryTable'], ids: lazy(async () => (await read()).linesTouched)},
+  touchedBy: {hears: ['SalaryRound', 'SalaryTable'], ids: linesTouched},
 })
 
 export const ruleSubjects: RuleSubject[] = [
@@ -125,9 +123,9 @@ export const ruleSubjects: RuleSubject[] = [
     subject: payRiseRound,
     record: 'SalaryRound',
     keeper: 'hr-head',
-    facts: async (deps, which) => (await read()).roundRecords(deps, which),
+    facts: roundRecords,
     mend: roundPath,
     mayMend: (ability, record) => can(ability, 'edit', 'SalaryRound', record),
-    touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: lazy(async () => (await read()).roundsTouched)},
+    touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: roundsTouched},
   },
 ]

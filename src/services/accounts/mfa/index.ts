@@ -1,11 +1,10 @@
 // Multi-factor authentication: one check on every session, however it was opened.
 
 import type {Module} from '#core'
-import {lazy} from '#lib'
 import {formRoute} from '#web'
 import {paths} from './mfa.ts'
 
-export const resetFactor = lazy(async () => (await import('./reset.actions.ts')).resetFactor)
+export {resetFactor} from './reset.actions.ts'
 
 const steps = async () => (await import('./step.routes.ts')).steps
 

@@ -1,10 +1,9 @@
 // Signing in through a provider of OpenID Connect. Its library is loaded when somebody first goes there.
 import {canSome, type Module, signOnProvider} from '#core'
-import {lazy} from '#lib'
 import {formRoute} from '#web'
+import {endLinksOfEmpowered, endLinksOfHandedOver} from './sign-on.actions.ts'
 
 const routes = () => import('./sign-on.routes.ts')
-const actions = () => import('./sign-on.actions.ts')
 const ownLink = () => import('./own-link.routes.ts')
 
 export const signOn: Module = {
@@ -43,8 +42,8 @@ export const signOn: Module = {
     return [await (await ownLink()).ownLinkCard(deps, provider, id, lang)]
   },
   listeners: [
-    {hears: ['Account'], listen: lazy(async () => (await actions()).endLinksOfHandedOver)},
+    {hears: ['Account'], listen: endLinksOfHandedOver},
     // This runs without a provider too, because a command may run without the server's environment.
-    {hears: ['RoleGrant', 'Mandate'], listen: lazy(async () => (await actions()).endLinksOfEmpowered)},
+    {hears: ['RoleGrant', 'Mandate'], listen: endLinksOfEmpowered},
   ],
 }

@@ -1,0 +1,24 @@
+import {type Action, can, type Permissions} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {type CalendarDuty, type DutyRow, periodOfId} from './calendar-duty.ts'
+import {owedPeriods} from './periods.ts'
+
+/** `name`: given where `subject` is that of another rule subject, which `leaves` the rule to this one. */
+type Declared<S extends keyof Permissions> = Pick<RuleSubject, 'subject' | 'leaves'> &
+  Required<Pick<RuleSubject, 'keeper'>> & {name?: string; record: S; action: Action<S>; hears?: readonly string[]}
+
+export function calendarDuty<Row extends DutyRow, S extends keyof Permissions>(
+  duty: CalendarDuty<Row> & Declared<S>,
+): RuleSubject {
+  const {name, record, keeper, leaves = [], hears = []} = duty
+  const subject = name ? {...duty.subject, name} : duty.subject
+  return {
+    ...{subject, record, keeper, leaves, duty},
+    ...(name && {borrows: [duty.rule]}),
+    facts: (deps, which, on) => owedPeriods(deps, subject, duty, which, on),
+    mend: (id) => duty.href(periodOfId(duty, id)),
+    mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
+    // periods are few, and what is no id marks them all
+    touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},
+  }
+}
