@@ -43,6 +43,7 @@ const figuresOf = (one: Run): Record<string, number> => ({
   ...figuresOfPhase('steady', one.steady),
   'both: processor ms a click': (one.first.processorMs + one.steady.processorMs) / clicksOf(one).length,
   'peak memory, MB': one.megabytes,
+  'list of officials, pages a second': one.listsPerSecond,
 })
 
 /** A figure for each version, and the ratio of the second to the first. */

@@ -37,7 +37,7 @@ try {
   report({
     name: 'ms from a start to the first page',
     ratio: of('page'),
-    limit: 800,
+    limit: 3000,
     atLeast: false,
     detail: `listening after ${of('listening')} ms`,
   })

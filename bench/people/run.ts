@@ -2,6 +2,7 @@
 import {existsSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
+import {load} from '../officials-list/load.ts'
 import {kindsRepeat} from './office.ts'
 import {browserOf, type Click, planWalk, work} from './person.ts'
 import {peakMegabytes, processorClock, withChildren} from './usage.ts'
@@ -10,11 +11,13 @@ import {start, type Version} from './version.ts'
 export type Load = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
 export type Phase = {clicks: Click[]; processorMs: number}
 /** `alone`: further clicks, made one at a time so that the processor's time can be put down to them. */
-export type Run = {first: Phase; steady: Phase; megabytes: number; alone: Click[]}
+export type Run = {first: Phase; steady: Phase; megabytes: number; alone: Click[]; listsPerSecond: number}
 
 const afterStartMs = 5000
 const firstMs = 30_000
 const walkLength = 14
+
+const list = `/personnel/officials?${new URLSearchParams({kind: 'ข้าราชการ', status: 'ปฏิบัติราชการ'})}`
 
 /** Further people take the walks of those of their kind. */
 const maxWalks = 4 * kindsRepeat
@@ -57,5 +60,9 @@ export async function run(version: Version, {count, walks, seconds, onMariadb, b
       alone.push({...(await browser.click(step)), ms: used() - before})
     }
   }
-  return {first, steady, megabytes, alone}
+  const officers = people.flatMap(({like, cookie}) => (like === 'hr-officer' ? cookie : [])).slice(0, 16)
+  const lists = () => load(Number(new URL(origin).port), [list], officers, 3000)
+  // the first round warms the code up
+  const {perSecond} = await lists().then(lists)
+  return {first, steady, megabytes, alone, listsPerSecond: perSecond}
 }
