@@ -2,6 +2,7 @@
 import {assemble, type Leaf} from './assemble.ts'
 import {type Book, type BoundBook, band, type Section, side, sizeFor, types} from './book.ts'
 import {type Drawing, drawingsOf, openPdf} from './foreign-page.ts'
+import {loadPdf} from './load.ts'
 import {
   addPicture,
   bufferOf,
@@ -20,18 +21,15 @@ type Content = {lines: Line[]} | {drawing: Drawing} | {picture: Uint8Array}
 
 const minNumberWidth = 26
 
-/** Only measures. A sheet remembers the widths of its words, and counting and binding measure the same ones. */
-const ruler = newSheet()
-
 export async function bind(book: Book, files: Uint8Array[], progress: (done: number) => void): Promise<BoundBook> {
   const sheet = newSheet({info: {Title: book.title, Creator: 'Mukda'}, displayTitle: true})
   const labelsOf = new Map<string, string[]>()
   const contents = new Map<Section, Content[]>()
   let next = 1
   for (const section of book.sections) {
-    const labels = section.labels ?? Array.from({length: countOf(section.content)}, (_, at) => String(next + at))
+    const labels = section.labels ?? Array.from({length: countOf(sheet, section.content)}, (_, at) => String(next + at))
     labelsOf.set(section.id, labels)
-    contents.set(section, (await pagesOf(section, files)).slice(0, labels.length))
+    contents.set(section, (await pagesOf(sheet, section, files)).slice(0, labels.length))
     next += labels.length
     progress((0.6 * contents.size) / book.sections.length)
   }
@@ -70,21 +68,24 @@ export async function bind(book: Book, files: Uint8Array[], progress: (done: num
     write(sheet, sign, types.pageNumber, 0, 0)
   }
   progress(0.8)
-  return assemble(await openPdf(await bytesOf(sheet)), leaves, signs)
+  return assemble(await loadPdf(await bytesOf(sheet)), leaves, signs)
 }
 
-const countOf = (content: Section['content']): number =>
-  'blocks' in content ? paginate(ruler, content.blocks).length : 'pages' in content ? content.pages : 1
+const countOf = (sheet: Sheet, content: Section['content']): number =>
+  'blocks' in content ? paginate(sheet, content.blocks).length : 'pages' in content ? content.pages : 1
 
-export const pageCounts = (contents: readonly Section['content'][]): number[] => contents.map(countOf)
+export function pageCounts(contents: readonly Section['content'][]): number[] {
+  const sheet = newSheet()
+  return contents.map((content) => countOf(sheet, content))
+}
 
-async function pagesOf({content, instead, labels}: Section, files: Uint8Array[]): Promise<Content[]> {
+async function pagesOf(sheet: Sheet, {content, instead, labels}: Section, files: Uint8Array[]): Promise<Content[]> {
   if (instead?.length === 0) return []
   if (instead) {
-    const pages = paginate(ruler, instead)
+    const pages = paginate(sheet, instead)
     return Array.from({length: labels?.length ?? pages.length}, (_, at) => ({lines: pages[at] ?? []}))
   }
-  if ('blocks' in content) return paginate(ruler, content.blocks).map((lines) => ({lines}))
+  if ('blocks' in content) return paginate(sheet, content.blocks).map((lines) => ({lines}))
   const bytes = files['pdf' in content ? content.pdf : content.picture] ?? new Uint8Array()
   if ('picture' in content) return [{picture: bytes}]
   return drawingsOf(await openPdf(bytes)).map((drawing) => ({drawing}))

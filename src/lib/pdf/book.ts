@@ -39,7 +39,7 @@ export type Book = {
 }
 
 /** The end of a PDF as it is known before it is written: where each object begins, by its number, and two of them. */
-export type OpenEnd = {offsets: [number, number][]; length: number; root: number; info: number}
+export type OpenEnd = {offsets: (number | undefined)[]; length: number; root: number; info: number}
 
 /** A stamp that pages draw, and the number of the object that they expect it in. */
 export type Blank = {stamp: string; isWide: boolean; object: number}

@@ -1,10 +1,25 @@
 // The fonts of a book: Sarabun, and DejaVu Sans for the symbols and scripts that Sarabun lacks.
 import {readFileSync} from 'node:fs'
-import {create, type Font} from 'fontkit'
+import {create, type Font, type GlyphRun} from 'fontkit'
 import {withoutPrivateUse} from '#thai'
 
-/** Opened once for all sheets, since reading a font's tables takes longer than setting a page. */
-const fontFile = (path: string) => create(readFileSync(new URL(import.meta.resolve(path)))) as Font
+const maxShapedWords = 5000
+
+/** Opened once for all sheets, which also share its shaped words: both take longer than setting a page. */
+function fontFile(path: string): Font {
+  const font = create(readFileSync(new URL(import.meta.resolve(path)))) as Font
+  const layout = font.layout.bind(font)
+  const shaped = new Map<string, GlyphRun>()
+  font.layout = (word) => {
+    if (shaped.size > maxShapedWords) shaped.clear()
+    const run = shaped.getOrInsertComputed(word, layout)
+    // PDFKit scales the positions in place
+    return Object.assign(Object.create(Object.getPrototypeOf(run)), run, {
+      positions: run.positions.map((each) => ({...each})),
+    })
+  }
+  return font
+}
 
 export const fonts = {
   regular: fontFile('@expo-google-fonts/sarabun/400Regular/Sarabun_400Regular.ttf'),

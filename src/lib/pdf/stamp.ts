@@ -1,21 +1,24 @@
 // The end of one copy of a book: its stamps, each at the head of a page and faintly across it.
 import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
 import {type BoundBook, type Stamps, side, sizeFor, types} from './book.ts'
-import {drawingsOf, openPdf} from './foreign-page.ts'
+import {drawingsOf} from './foreign-page.ts'
+import {loadPdf} from './load.ts'
 import {bytesOf, newSheet, type Sheet, shortened, widthOf, write} from './typeset.ts'
 import {writeEnd} from './write-pdf.ts'
 
 /** @throws Error if a stamp is missing, so that no page goes out without its own */
 export async function stampedEnd({end, blanks}: Omit<BoundBook, 'body'>, stamps: Stamps) {
   const context = PDFContext.create()
-  context.largestObjectNumber = Math.max(end.offsets.at(-1)?.[0] ?? 0, ...blanks.map(({object}) => object))
-  const sheet = newSheet()
+  if (blanks.length === 0) return writeEnd(context, end)
+  context.largestObjectNumber = Math.max(end.offsets.length - 1, ...blanks.map(({object}) => object))
+  // only its drawings are taken, and for a later version PDFKit would write metadata too
+  const sheet = newSheet({pdfVersion: '1.3'})
   for (const {stamp, isWide} of blanks) {
     const text = stamps[stamp]
     if (!text) throw new Error(`The stamp ${stamp} is missing`)
     addStamp(sheet, text, isWide)
   }
-  const drawings = drawingsOf(await openPdf(await bytesOf(sheet)))
+  const drawings = drawingsOf(await loadPdf(await bytesOf(sheet)))
   for (const [at, {formIn}] of drawings.entries()) context.assign(PDFRef.of(blanks[at]?.object ?? 0), formIn(context))
   return writeEnd(context, end)
 }

@@ -1,5 +1,4 @@
 // Sets Thai text on A4 pages. PDFKit shapes the letters, but breaks lines only at spaces, which Thai does not put between words.
-import {buffer} from 'node:stream/consumers'
 import PdfKit from 'pdfkit'
 import {pastedBlocks, type TableBlock} from '#thai'
 import {a4, type Block, band, type Style, sizeFor} from './book.ts'
@@ -8,14 +7,15 @@ import {fonts, runsOf} from './fonts.ts'
 export type Sheet = PDFKit.PDFDocument
 
 export function newSheet(options: PDFKit.PDFDocumentOptions = {}): Sheet {
-  const sheet = new PdfKit({autoFirstPage: false, lang: 'th', pdfVersion: '1.7', ...options})
+  // without `font`, each sheet would load Helvetica
+  const sheet = new PdfKit({autoFirstPage: false, font: '', lang: 'th', pdfVersion: '1.7', ...options})
   for (const [name, font] of Object.entries(fonts)) sheet.registerFont(name, font as unknown as Buffer)
   return sheet
 }
 
-export function bytesOf(sheet: Sheet): Promise<Buffer> {
+export async function bytesOf(sheet: Sheet): Promise<Buffer> {
   sheet.end()
-  return buffer(sheet)
+  return Buffer.concat(await Array.fromAsync(sheet as AsyncIterable<Buffer>))
 }
 
 export const bufferOf = (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)

@@ -1,6 +1,6 @@
 // Writes a PDF in two parts, so that many copies can share all but their last few objects. pdf-lib writes only whole
 // files, and an update appended to one could be cut off again, with the stamps in it.
-import {type PDFContext, PDFCrossRefSection, PDFRef, PDFTrailer, PDFTrailerDict} from '@cantoo/pdf-lib'
+import {type PDFContext, PDFRef, PDFTrailer, PDFTrailerDict} from '@cantoo/pdf-lib'
 import type {OpenEnd} from './book.ts'
 
 type Writable = {sizeInBytes(): number; copyBytesInto(buffer: Uint8Array, offset: number): number}
@@ -13,7 +13,7 @@ function partsOf(context: PDFContext, start: number, offsets: OpenEnd['offsets']
   const parts: Part[] = []
   let length = start
   for (const [{objectNumber}, object] of context.enumerateIndirectObjects()) {
-    offsets.push([objectNumber, length])
+    offsets[objectNumber] = length
     const own = [`${objectNumber} 0 obj\n`, object, '\nendobj\n']
     parts.push(...own)
     for (const part of own) length += sizeOf(part)
@@ -37,19 +37,32 @@ export function writeBody(context: PDFContext): {body: Uint8Array<ArrayBuffer>; 
   const {Root, Info} = context.trailerInfo as {Root: PDFRef; Info: PDFRef}
   return {
     body: joined([header, ...parts], length),
-    end: {offsets, length, root: Root.objectNumber, info: Info.objectNumber},
+    // a list with holes is slow to send between threads
+    end: {offsets: [...offsets], length, root: Root.objectNumber, info: Info.objectNumber},
   }
+}
+
+/** Each run of numbers that are in use has a heading of its own. */
+function tableOf(offsets: OpenEnd['offsets']): string {
+  let table = 'xref\n'
+  let run = ['0000000000 65535 f \n']
+  for (let number = 1; number <= offsets.length; number += 1) {
+    if (offsets[number]) run.push(`${String(offsets[number]).padStart(10, '0')} 00000 n \n`)
+    else if (run.length > 0) {
+      table += `${number - run.length} ${run.length}\n${run.join('')}`
+      run = []
+    }
+  }
+  return table
 }
 
 /** The objects of `context`, whose numbers the body must not have, and the table of all objects. */
 export function writeEnd(context: PDFContext, end: OpenEnd): Uint8Array<ArrayBuffer> {
   const offsets = [...end.offsets]
   const {parts, length} = partsOf(context, end.length, offsets)
-  const table = PDFCrossRefSection.create()
-  for (const [number, offset] of offsets.sort(([a], [b]) => a - b)) table.addEntry(PDFRef.of(number), offset)
-  const Size = (offsets.at(-1)?.[0] ?? 0) + 1
+  const Size = offsets.length
   const trailer = PDFTrailerDict.of(context.obj({Size, Root: PDFRef.of(end.root), Info: PDFRef.of(end.info)}))
-  const last = [table, '\n', trailer, '\n', PDFTrailer.forLastCrossRefSectionOffset(length), '\n']
+  const last = [tableOf(offsets), '\n', trailer, '\n', PDFTrailer.forLastCrossRefSectionOffset(length), '\n']
   return joined(
     [...parts, ...last],
     last.reduce((sum, part) => sum + sizeOf(part), length - end.length),

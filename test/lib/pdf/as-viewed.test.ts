@@ -69,7 +69,7 @@ test('a file that is locked only against editing is bound, with its strings and 
   const value = 'a) \\n 1,250'
   const files: Uint8Array[] = []
   for (const pdfVersion of ['1.3', '1.4', '1.7', '1.7ext3'] as const) {
-    const sheet = newSheet({pdfVersion, ownerPassword: 'owner', info: {Title: value}})
+    const sheet = newSheet({pdfVersion, font: 'Helvetica', ownerPassword: 'owner', info: {Title: value}})
     const file = await bytesOf(sheet.addPage({size}).fontSize(20).text('Amount:', 60, 60))
     const {context} = await loadPdf(file)
     t.is(stringOf(entryOf(context.lookup(context.trailerInfo.Info), 'Title')), value)
