@@ -14,10 +14,20 @@ import {type PackOrder, readPack} from './read-pack.ts'
 export type NumberedPack = Pack & {history: Revision[]}
 
 /** The pack as it is now. It is read again if it was numbered elsewhere meanwhile, perhaps in a later state. */
-export async function numberPack(deps: Deps, order: PackOrder): Promise<NumberedPack> {
+export async function numberPack(
+  deps: Deps,
+  order: PackOrder,
+  progress = (_done: number) => {},
+): Promise<NumberedPack> {
   const {id} = order.row
   const stored = await revisionsOf(deps.db, id)
-  const pack = await readPack(deps, {...order, row: orNotFound(await meetingById(deps.db, id))})
+  let hasWaited = false
+  const pack = await readPack(deps, {...order, row: orNotFound(await meetingById(deps.db, id))}, (done) => {
+    hasWaited = true
+    progress(done)
+  })
+  // reading enclosures can take a minute, in which the agenda may change
+  if (hasWaited) return numberPack(deps, order)
   const history = await nextHistory(stored, wholeOf(pack))
   const numbered = {...pack, history, edition: history.at(-1)?.edition || pack.edition}
   if (isFromPaper(pack.row) || isDeepStrictEqual(history, stored)) return numbered
@@ -74,19 +84,22 @@ async function revised(earlier: Revision[], pack: Pack): Promise<Revision[]> {
 const hashOf = (value: unknown): string => hash('sha256', JSON.stringify(value))
 
 /** By the hash of a content. Stored counts would not do: another version of the program may set a text differently. */
-const counted = new Map<string, number>()
+const counted = new Map<string, Promise<number | undefined>>()
 const maxCounted = 5000
 
 async function pageCounts(sections: readonly PackSection[]): Promise<Map<string, number>> {
-  const pages = new Map(sections.map(({id, content}) => [id, counted.get(hashOf(content)) ?? 0]))
-  const unknown = sections.filter(({id}) => pages.get(id) === 0)
-  if (unknown.length === 0) return pages
-  const counts = await countPages(unknown.map(({content}) => content))
   if (counted.size > maxCounted) counted.clear()
-  for (const [at, {id, content}] of unknown.entries()) {
-    const count = counts[at] || 1
-    counted.set(hashOf(content), count)
-    pages.set(id, count)
+  const texts = sections.flatMap(({id, content}) => ('blocks' in content ? {id, content, key: hashOf(content)} : []))
+  const unknown = new Map(texts.filter(({key}) => !counted.has(key)).map(({key, content}) => [key, content]))
+  if (unknown.size > 0) {
+    const counting = countPages([...unknown.values()])
+    counting.catch(() => counted.clear())
+    for (const [at, key] of [...unknown.keys()].entries())
+      counted.set(
+        key,
+        counting.then((counts) => counts[at]),
+      )
   }
-  return pages
+  const counts = new Map(await Promise.all(texts.map(async ({id, key}) => [id, await counted.get(key)] as const)))
+  return new Map(sections.map(({id, content}) => [id, ('pages' in content ? content.pages : counts.get(id)) || 1]))
 }

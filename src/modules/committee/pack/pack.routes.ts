@@ -17,7 +17,7 @@ import {enclosuresIn} from './pack.paper.ts'
 import {editionsOf} from './pack.store.ts'
 import {packFilePath, packPath} from './pack.ts'
 import {bookOf} from './pack-edition.paper.ts'
-import {editionOf, type PackOrder, readAllEnclosures} from './read-pack.ts'
+import {editionOf, type PackOrder} from './read-pack.ts'
 
 // Makes packs. They hold secret pages, so they are never stored: the latest stay in memory for a while, and members who
 // may read the same share the work, apart from their stamps.
@@ -32,8 +32,7 @@ let last: Promise<unknown> = Promise.resolve()
 
 /** What the reader may read is decided anew each time; only the binding is cached. @returns the PDF in pieces */
 async function makePack(deps: Deps, order: PackOrder, progress = (_done: number) => {}) {
-  await readAllEnclosures(deps, order, (done) => progress(done / 2))
-  const pack = await numberPack(deps, order)
+  const pack = await numberPack(deps, order, (done) => progress(done / 2))
   const book = bookOf(pack, order.since, new Set())
   const secret = secretItemsIn(pack, book)
   const stamps = await stampsOf(deps, order, secret)

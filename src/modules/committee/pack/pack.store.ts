@@ -1,4 +1,4 @@
-import {insertMany, type Reader, type Writer} from '#core'
+import {cachedQuery, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import {compareLabels, type Revision, sectionsAt} from './page-numbers.ts'
 
@@ -11,14 +11,17 @@ declare module '#core' {
 /** A row for each edition in which a section changed; 0 is the draft that was last made. Spaces part the `labels`. */
 type PackSectionTable = Omit<Revision, 'labels'> & {id: string; meetingId: string; labels: string}
 
-export async function revisionsOf(db: Reader, meetingId: string): Promise<Revision[]> {
-  const rows = await db
+const sectionRows = cachedQuery((db, {meetingId}: {meetingId: string}) =>
+  db
     .selectFrom('packSection')
     .select(['sectionId', 'labels', 'fingerprint', 'edition'])
     .where('meetingId', '=', meetingId)
     .orderBy('edition')
-    .orderBy('id')
-    .execute()
+    .orderBy('id'),
+)
+
+export async function revisionsOf(db: Reader, meetingId: string): Promise<Revision[]> {
+  const rows = await sectionRows(db, {meetingId})
   return rows.map((row) => ({...row, labels: row.labels.split(' ').filter(Boolean)}))
 }
 

@@ -20,6 +20,8 @@ const labelOf = (levels: number[]): string =>
     .slice(1)
 
 export function compareLabels(a = '0', b = '0'): number {
+  const byPage = Number.parseInt(a, 10) - Number.parseInt(b, 10)
+  if (byPage) return byPage
   const left = levelsOf(a)
   const right = levelsOf(b)
   return left.map((level, at) => level - (right[at] ?? 0)).find(Boolean) ?? left.length - right.length

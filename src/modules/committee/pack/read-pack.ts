@@ -44,11 +44,6 @@ async function announcedEdition({db}: Pick<Deps, 'db'>, {id}: MeetingRow): Promi
 export const editionOf = async (deps: Pick<Deps, 'db'>, row: MeetingRow): Promise<number> =>
   Math.max(await announcedEdition(deps, row), ...(await editionsOf(deps.db, row.id)))
 
-/** Reading enclosures can take a minute, in which the agenda may change, so they are read first. */
-export async function readAllEnclosures(deps: Deps, {row, caller}: PackOrder, progress: (done: number) => void) {
-  await readEnclosures(deps, caller, (await agendaOf(deps, row)).files, progress)
-}
-
 async function agendaOf({db}: Deps, row: MeetingRow) {
   const all = await allItems(db, row.id)
   const numbers = itemNumbers(all)
@@ -62,10 +57,11 @@ async function agendaOf({db}: Deps, row: MeetingRow) {
   return {items, numbers, versions, files: [...currentFiles(versions), ...scans]}
 }
 
-export async function readPack(deps: Deps, order: PackOrder): Promise<Pack> {
+/** `progress` is called only if enclosures had to be read first. */
+export async function readPack(deps: Deps, order: PackOrder, progress: (done: number) => void): Promise<Pack> {
   const {row, caller} = order
   const {items, numbers, versions, files} = await agendaOf(deps, row)
-  const renditions = await readEnclosures(deps, caller, files)
+  const renditions = await readEnclosures(deps, caller, files, progress)
   const leftOut = await leftOutOf(deps, order, row.id, files)
   let room = packMegabytes * 1024 * 1024
   const enclosuresOf = (item: AgendaItemTable, number: string) =>
