@@ -1,7 +1,6 @@
 // Handlebars' runtime, and its compiler, which is loaded only for a template that no earlier start has compiled.
 import {createRequire} from 'node:module'
 import type Handlebars from 'handlebars'
-import {once} from '#lib'
 import {cachedText} from './cached-text.ts'
 
 const require = createRequire(import.meta.url)
@@ -10,20 +9,6 @@ export const runtime = require('handlebars/runtime') as typeof Handlebars
 
 /** Built-in helpers that our templates may not use. */
 export const refusedHelpers = ['with', 'lookup', 'log', 'helperMissing', 'blockHelperMissing']
-
-const compiler = once(() => {
-  // Handlebars' way to change the code it writes, which its types leave out
-  const whole = require('handlebars') as typeof Handlebars & {JavaScriptCompiler: new () => object}
-  /** Reads a model's values directly. Handlebars' own lookup guards against templates of strangers. */
-  class DirectCompiler extends whole.JavaScriptCompiler {
-    compiler = DirectCompiler
-    nameLookup = (parent: unknown, name: string) => [parent, `[${JSON.stringify(name)}]`]
-  }
-  return Object.assign(whole.create(), {JavaScriptCompiler: DirectCompiler})
-})
-
-/** They make three objects for each value shown, and count the lines of an assembled source that is no file. */
-const sourcePositions = /(,"loc":|, )\{"start":\{"line":\d+,"column":\d+\},"end":\{"line":\d+,"column":\d+\}\}/g
 
 function compile(source: string, helpers: readonly string[]): string {
   const known = [...refusedHelpers.map((name) => [name, false]), ...helpers.map((name) => [name, true])]
@@ -35,7 +20,8 @@ function compile(source: string, helpers: readonly string[]): string {
     data: false,
     preventIndent: true,
   }
-  return String(compiler().precompile(source, options)).replace(sourcePositions, '')
+  const compiler = require('handlebars') as typeof Handlebars
+  return String(compiler.precompile(source, options))
 }
 
 /** Compiling takes ten times as long as reading what an earlier start has compiled, so that is cached under `name`. */

@@ -22,6 +22,9 @@ export const trustedHtml = (html: string) => ({toHTML: () => html, toJSON: () =>
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
 type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 
+/** Every template is our own, so it may read what a value inherits, such as the size of a set. */
+const runtimeOptions = {allowProtoPropertiesByDefault: true}
+
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
   const handlebars = runtime.create()
@@ -35,7 +38,7 @@ function templatesIn(lang: Lang, sources: ReadonlyMap<string, string>): Map<stri
       const name = `${path.replaceAll('/', '.')}.${lang}.js`
       return handlebars.template(precompiled(name, compose(source, sources, t), Object.keys(helpers)))
     })
-    templates.set(path, (model, input: RenderOptions = {}) => {
+    templates.set(path, (model, input: RenderOptions = runtimeOptions) => {
       for (const name in input.hash) present(input.hash[name], `> ${path} ${name}`)
       return template()(model, input)
     })
