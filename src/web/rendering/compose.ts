@@ -49,20 +49,8 @@ function withPartials(source: string, sources: Sources, depth: number): string {
   })
 }
 
-const smallPart = /\{\{> ([\w-]+(?:\/[\w-]+)+) (\w+(?:\.\w+)*)\}\}/g
-const value = /\{\{(\w+)\}\}/g
-
-/** Writes out partials that only show values of one object, such as a badge, because every row of a list has one. */
-const withSmallPartials = (source: string, sources: Sources): string =>
-  source.replace(smallPart, (call, path, name) => {
-    const part = sources.get(path)
-    if (name === 'this' || part === undefined || part.replace(value, '').includes('{{') || part.includes('{{this}}'))
-      return call
-    return part.replace(value, (_, field) => `{{${name}.${field}}}`)
-  })
-
 /** The source of one template in one language, ready to compile. */
 export const compose = (source: string, sources: Sources, t: Translate): string =>
-  withSmallPartials(withPartials(inLayout(withOther(source, sources), sources), sources, 5), sources)
+  withPartials(inLayout(withOther(source, sources), sources), sources, 5)
     .replace(fixedWord, (_, key) => runtime.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))
