@@ -1,6 +1,6 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import type {Compilable} from 'kysely'
-import {cached, cachesStatements, noteRead} from './cache/cache.ts'
+import {cachedRows, noteRead} from './cache/cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
@@ -65,8 +65,7 @@ export function cachedQuery<V extends Values, R>(
     const all = ([] as unknown[]).concat(...Object.values(values).map(flattened))
     const parameters = [...found.parameters]
     for (const [index, place] of found.at) parameters[index] = all[place]
-    if (!cachesStatements(db)) return run(db, found, parameters)
-    return (await cachedRun(db, found, parameters)).map((row) => ({...(row as R)}))
+    return cachedRun(db, found, parameters)
   }
 }
 
@@ -80,7 +79,7 @@ async function run<R>(db: Reader, query: Built<R>, parameters: unknown[]): Promi
   return rows.map(query.rowOf)
 }
 
-const cachedRun = cached(run<unknown>)
+const cachedRun = cachedRows(run)
 
 /** A query's tree is not kept, because it is many times as large as its text. */
 function built<R>(compilable: Compilable<R>): Built<R> {

@@ -47,10 +47,6 @@ export function asReadingRequest<T>(act: () => Promise<T>): Promise<T> {
   return currentRequest.run(request, act).finally(() => Object.assign(request, {isOver: true}))
 }
 
-/** Elsewhere, looking for changes would cost as much as a single statement. */
-export const cachesStatements = (db: Reader): boolean =>
-  currentRequest.getStore()?.isOver === false && !currentReading.getStore() && cacheOf(db)?.db === db
-
 function catchUp({changes}: Cache): Promise<boolean> {
   const now = performance.now()
   const request = currentRequest.getStore()
@@ -115,7 +111,9 @@ function keyOf(value: unknown): string {
  * another kind. Texts, numbers, lists and conditions count by their value, other objects by identity. All who ask get the
  * same answer, so none may alter it.
  */
-export function cached<Given extends unknown[], T>(read: (db: Reader, ...args: Given) => Promise<T>): typeof read {
+export function cached<Given extends unknown[], T>(
+  read: (db: Reader, ...args: Given) => Promise<T>,
+): (db: Reader, ...args: Given) => Promise<T> {
   return async (db, ...args) => {
     const cache = cacheOf(db)
     if (!cache || !(await catchUp(cache))) return read(db, ...args)
@@ -127,6 +125,20 @@ export function cached<Given extends unknown[], T>(read: (db: Reader, ...args: G
       const outer = currentReading.getStore()
       if (outer) for (const table of reading.tables) outer.tables.add(table)
     }
+  }
+}
+
+/**
+ * For a single statement, whose rows each caller gets as copies. Only a reading request takes them from the cache:
+ * elsewhere, looking for changes would cost as much as the statement. Plugins may change rows, so they pass it by too.
+ */
+export function cachedRows<Given extends unknown[], R>(
+  read: (db: Reader, ...args: Given) => Promise<R[]>,
+): (db: Reader, ...args: Given) => Promise<R[]> {
+  const kept = cached(read)
+  return async (db, ...args) => {
+    const pays = currentRequest.getStore()?.isOver === false && !currentReading.getStore()
+    return pays && cacheOf(db)?.db === db ? (await kept(db, ...args)).map((row) => ({...row})) : read(db, ...args)
   }
 }
 
