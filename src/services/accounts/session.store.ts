@@ -1,6 +1,6 @@
 // Sessions are rows, so that any number of programs can serve the same people.
 import type {Kysely} from 'kysely'
-import {cachedQuery, type Database, type Reader, together, type Writer} from '#core'
+import {cachedQuery, type Database, inBatches, type Reader, together, type Writer} from '#core'
 import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
 import {readSetting, settingFrom, storedSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -100,8 +100,33 @@ export function sessionFinder(deps: {db: Reader; clock: Clock}) {
 export const wasSeenRecently = (lastSeenAt: string, now: string): boolean =>
   Math.abs(Date.parse(now) - Date.parse(lastSeenAt)) < 60_000
 
-export async function touchSession(db: Kysely<Database>, sessionId: string, now: string): Promise<void> {
-  await db.updateTable('session').set({lastSeenAt: now}).where('id', '=', sessionId).execute()
+/** Far less than the shortest idle time, so that no session ends while its use waits to be written. */
+const activeMs = 10 * 60_000
+const gatherMs = 5000
+
+/**
+ * Records the use of sessions. Those in steady use share one write a moment later, because every commit waits for the
+ * disk. A failed write is ignored, so pages still load while the database cannot be written.
+ */
+export function sessionToucher({db}: {db: Kysely<Database>}) {
+  const waiting = new Set<string>()
+  const touch = (now: string) => db.updateTable('session').set({lastSeenAt: now})
+  function writeWaiting(now: string): void {
+    const all = [...waiting]
+    waiting.clear()
+    inBatches(all, (ids) => touch(now).where('id', 'in', ids).where('lastSeenAt', '<', now).execute()).catch(() => {})
+  }
+  return async ({sessionId, lastSeenAt}: {sessionId: string; lastSeenAt: string}, now: string): Promise<void> => {
+    const idleMs = Date.parse(now) - Date.parse(lastSeenAt)
+    if (idleMs > 0 && idleMs < activeMs) {
+      if (waiting.size === 0) setTimeout(writeWaiting, gatherMs, now).unref()
+      waiting.add(sessionId)
+    } else
+      await touch(now)
+        .where('id', '=', sessionId)
+        .execute()
+        .catch(() => {})
+  }
 }
 
 /** The open accounts of the sessions that were used last, the latest first. */

@@ -6,13 +6,14 @@ import {Refusal} from '#lib'
 import {chosenLang, cookieOf, type Middleware} from '#web'
 import {cachedCaller} from './account-actor.ts'
 import {gateMinutes, isWithin} from './mfa/mfa.ts'
-import {sessionFinder, touchSession, wasSeenRecently} from './session.store.ts'
+import {sessionFinder, sessionToucher, wasSeenRecently} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'
 
 /** Sets `state.account` and `state.caller` from the session cookie; without one, nobody is signed in. */
 export function authenticate(deps: Deps): Middleware {
   const sessionOf = sessionFinder(deps)
+  const touch = sessionToucher(deps)
   return async function findCaller(ctx, next) {
     const token = cookieOf(ctx, sessionCookie)
     if (!token) return next()
@@ -25,12 +26,7 @@ export function authenticate(deps: Deps): Middleware {
       ctx.state.lang = chosenLang(ctx) ?? session.lang
       return next()
     }
-    // A failed write is ignored, so pages still load while the database cannot be written.
-    if (!wasSeenRecently(session.lastSeenAt, now))
-      await awaitBriefly(
-        deps,
-        touchSession(deps.db, session.sessionId, now).catch(() => {}),
-      )
+    if (!wasSeenRecently(session.lastSeenAt, now)) await awaitBriefly(deps, touch(session, now))
     const {id, name, lang, officialId, sessionId} = session
     const found = await cachedCaller(deps, session, today)
     ctx.state.account = {id, name, lang, officialId, sessionId}

@@ -1,0 +1,25 @@
+import {mock} from 'node:test'
+import test from 'ava'
+import {addMs} from '#lib'
+import {sessionToucher} from '#services/accounts/session.store.ts'
+import {testDeps} from '../../support/app.ts'
+import {person} from '../../support/people.ts'
+
+test('steady use of a session is written a moment later, and use after a pause at once', async (t) => {
+  const deps = await testDeps(t)
+  await person(deps)
+  const read = () => deps.db.selectFrom('session').select(['id as sessionId', 'lastSeenAt']).executeTakeFirstOrThrow()
+  const touch = sessionToucher(deps)
+  const afterPause = addMs(deps.clock.now(), 30 * 60_000)
+  await touch(await read(), afterPause)
+  t.like(await read(), {lastSeenAt: afterPause})
+
+  const soon = addMs(afterPause, 2 * 60_000)
+  mock.timers.enable({apis: ['setTimeout']})
+  await touch(await read(), soon)
+  t.like(await read(), {lastSeenAt: afterPause})
+  mock.timers.runAll()
+  mock.timers.reset()
+  while ((await read()).lastSeenAt === afterPause) await new Promise(setImmediate)
+  t.like(await read(), {lastSeenAt: soon})
+})
