@@ -1,6 +1,6 @@
 // The first page, 'Today'. It collects the tasks of all modules through their hooks.
 
-import {type Ability, type Caller, type Deps, type Module, modulesFor} from '#core'
+import {type Deps, type Module, modulesFor} from '#core'
 import {decisionsPath, requestsToSign} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {availableTasks, openFirstSteps} from '#services/tasks'
@@ -18,15 +18,9 @@ export const home: Module = {
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
 }
 
-/** By ability, because abilities are built anew when that day is set. */
-const newOffices = new WeakMap<Ability, boolean>()
-
 /** An office that has named the day on which its records begin. Others were at work before there were first steps. */
-async function isNewOffice({db, clock}: Deps, {ability}: Caller): Promise<boolean> {
-  const isNew = newOffices.get(ability) ?? (await readSetting(db, 'records.office', clock.today())) !== ''
-  newOffices.set(ability, isNew)
-  return isNew
-}
+const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
+  (await readSetting(db, 'records.office', clock.today())) !== ''
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
@@ -35,7 +29,7 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const [toSign = null] = signs ? await requestsToSign(deps, caller) : []
   const entries = entriesFor(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-  const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps, caller), reader.t)
+  const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps), reader.t)
   const hasYearCalendar = modulesFor(deps, caller).some(({name}) => name === 'duties')
   const page = {...todayPage({...found, toSign, entries, firstSteps}, reader), hasYearCalendar}
   if (wantsJson(ctx)) return show(ctx, deps, 'home', {...page, ...(await fieldsForPrograms(ctx, deps, found.tasks))})

@@ -1,7 +1,7 @@
 // Loads and exercises the program after a start, so that people do not queue while each page's code is loaded and
 // their permissions are worked out.
 import {flushCompileCache} from 'node:module'
-import type {Deps} from '#core'
+import {asReadingRequest, type Deps} from '#core'
 import {cachedCaller, mostCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {availableTasks} from '#services/tasks'
 import {entriesFor, pagesFirst, preloadPages} from '#web'
@@ -27,7 +27,9 @@ export async function warmUp(deps: Deps): Promise<void> {
   if (accounts.length === 0) return
   const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
   for (const account of accounts.slice(0, accountsToTry)) {
-    await availableTasks(deps, {...(await callerOf(account)), address: null, requestId: null})
+    await asReadingRequest(async () =>
+      availableTasks(deps, {...(await callerOf(account)), address: null, requestId: null}),
+    )
     await stepAside()
   }
   await preloadPages(deps, stepAside)

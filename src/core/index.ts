@@ -97,6 +97,7 @@ export {
 export {always, type ConditionSource} from './permissions/conditions.ts'
 export {type Mandate, type MandateKind, mandateKinds, type Office, offices, placeOf} from './permissions/mandate.ts'
 export {branches, branchesOf, hasId, reaches, visible, withoutIndex} from './permissions/visible.ts'
+export {whoHas} from './permissions/who-has.ts'
 export {allRecorded, awaitBriefly, recordSeen} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {actorText} from './trail/actor-name.ts'

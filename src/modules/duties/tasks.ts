@@ -3,10 +3,11 @@ import {type Caller, canSome, type Deps} from '#core'
 import {asText, type BriefingNews} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {itemPath, itemSubject} from './duty.ts'
-import {lagging, openItemsOf} from './item/standing.store.ts'
+import {hasOpenItems, lagging, openItemsOf} from './item/standing.store.ts'
 import {latePath} from './tabs.ts'
 
 export const itemTasks: ReadTasks = async ({db}, {actor}) => {
+  if (!(await hasOpenItems(db, {ownerId: actor.accountId}))) return []
   return (await openItemsOf(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
     label: {key: 'dutyItem.task', values: {code}},
     about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},

@@ -1,5 +1,5 @@
 // What officials ask of HR: certificates, and corrections of their files. Both tables say who asked, and who answered.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import {addDays} from '#thai'
 import {fileSubject} from './official/official.ts'
 import {newsDays} from './owner/correction-request.ts'
@@ -61,10 +61,18 @@ const unreadIn = (table: RequestTable) =>
 
 const unread = [unreadIn('correctionRequest'), unreadIn('certificate')]
 
+const answered = (db: Reader, table: RequestTable, since: string) =>
+  db.selectFrom(table).select('officialId').where('answeredAt', '>=', since)
+
+const hasAnswers = whoHas((db, since) =>
+  answered(db, 'correctionRequest', since).union(answered(db, 'certificate', since)),
+)
+
 /** The number of recent answers that an official has not seen. */
 export async function countUnread(db: Reader, officialId: string, now: string): Promise<number> {
   // instants use the real time, even when the legal day is fixed
   const since = addDays(now.slice(0, 10), -newsDays)
+  if (!(await hasAnswers(db, {officialId}, since))) return 0
   const counts = await Promise.all(unread.map((count) => count(db, {officialId, since})))
   return counts.reduce((sum, [row]) => sum + Number(row?.count ?? 0), 0)
 }

@@ -21,7 +21,6 @@ import {notes} from './note/assessor-note.store.ts'
 import {programmeRecord, programmeRuleSubject} from './programme/quality-programme.rule-subject.ts'
 import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
-import {renewPercent} from './readiness/cached-percent.ts'
 import {readinessTasks} from './readiness/readiness.tasks.ts'
 
 export const quality: Module = {
@@ -31,7 +30,6 @@ export const quality: Module = {
     assessorAbilities(define)
   },
   scopes: {'quality-assessment': assessmentScope},
-  listeners: [renewPercent],
   middleware: assessorsSeen,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [

@@ -1,5 +1,5 @@
 // All queries on `account_link`. It holds only hashes of tokens.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
 import {hashToken} from '#lib'
 import type {AccountLinkTable} from './tables.ts'
 
@@ -45,9 +45,19 @@ const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; n
     .orderBy('accountLink.id'),
 )
 
+const hasUnconfirmed = whoHas((db, day) =>
+  db
+    .selectFrom('accountLink')
+    .select('confirmRole')
+    .where(({and}) => and({awaitsSecond: 1, confirmedAt: null}))
+    .where('expiresAt', '>', day),
+)
+
 /** Links that wait for this ability's confirmation, oldest first. */
-export const linksToConfirm = (db: Reader, ability: Ability, now: string) =>
-  unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
+export const linksToConfirm = async (db: Reader, ability: Ability, now: string) =>
+  (await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))
+    ? unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
+    : []
 
 export const insertLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
 

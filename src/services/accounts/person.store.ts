@@ -2,7 +2,7 @@
 // else is read of them.
 
 import {sql} from 'kysely'
-import {matches, type Reader} from '#core'
+import {cachedQuery, matches, type Reader} from '#core'
 import {idsOf} from '#lib'
 import {inThaiOrder} from '#thai'
 
@@ -50,8 +50,10 @@ export const peopleByIds = async (db: Reader, ids: string[]): Promise<Person[]> 
     ? []
     : (await people(db).where('official.id', 'in', ids).orderBy('official.id').execute()).map(toPerson)
 
+const peopleById = cachedQuery((db: Reader, {id}: {id: string}) => people(db).where('official.id', '=', id))
+
 export async function personById(db: Reader, id: string): Promise<Person | null> {
-  const row = await people(db).where('official.id', '=', id).executeTakeFirst()
+  const [row] = await peopleById(db, {id})
   return row ? toPerson(row) : null
 }
 

@@ -12,6 +12,7 @@ import {
   type SqlCondition,
   visible,
   type Writer,
+  whoHas,
 } from '#core'
 import {isHeldOn} from './role-grant.ts'
 import type {RoleGrantTable} from './tables.ts'
@@ -106,15 +107,13 @@ export async function rolesOf(db: Reader, accountIds: string[], day: string): Pr
   return roles
 }
 
+const grantsAmong = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
+  db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).where(rows).orderBy('id', 'desc'),
+)
+
 /** All grants of an account that this ability may read, newest first. */
 export const visibleGrantsOf = (db: Reader, ability: Ability, accountId: string) =>
-  db
-    .selectFrom('roleGrant')
-    .selectAll()
-    .where('accountId', '=', accountId)
-    .where(visible(ability, 'read', 'RoleGrant', 'roleGrant'))
-    .orderBy('id', 'desc')
-    .execute()
+  grantsAmong(db, {rows: visible(ability, 'read', 'RoleGrant', 'roleGrant'), accountId})
 
 export const visibleGrant = (db: Reader, ability: Ability, id: string) =>
   db
@@ -145,9 +144,18 @@ const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; d
 /** `record`: from a signed order. */
 export type Confirming = 'confirm' | 'record'
 
+const hasUnconfirmed = whoHas((db) =>
+  db
+    .selectFrom('roleGrant')
+    .select('role')
+    .where(({and}) => and({awaitsSecond: 1, confirmedAt: null, revokedAt: null})),
+)
+
 /** Grants that wait for confirmation by this ability on a day, oldest first. */
-export const grantsToConfirm = (db: Reader, ability: Ability, day: string, how: Confirming = 'confirm') =>
-  unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
+export const grantsToConfirm = async (db: Reader, ability: Ability, day: string, how: Confirming = 'confirm') =>
+  (await hasUnconfirmed(db, ability.rulesFor(how, 'RoleGrant')))
+    ? unconfirmed(db, {rows: visible(ability, how, 'RoleGrant', 'roleGrant'), day})
+    : []
 
 /** Grants that were confirmed from a signed order, the latest first. */
 export const grantsByOrder = (db: Reader, ability: Ability) =>
@@ -187,7 +195,10 @@ const unfilled = cachedQuery((db: Reader, {since, day}: {since: string; day: str
  * undone until somebody else has the role.
  */
 export async function rolesOfNobody(db: Reader, since: string, day: string): Promise<RoleGrantTable[]> {
-  const rows = await unfilled(db, {since, day})
+  // asked by the day, so that the answer can be cached
+  const rows = (await unfilled(db, {since: since.slice(0, 10), day})).filter(
+    ({revokedAt, toDay}) => (revokedAt ?? '') >= since || (toDay !== null && toDay >= since && toDay < day),
+  )
   return [...new Map(rows.toReversed().map((row) => [`${row.role} ${row.scopeId}`, row])).values()].toReversed()
 }
 

@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, type Deps, type Reader} from '#core'
+import {type Ability, cachedQuery, type Deps, type Reader, whoHas} from '#core'
 import {hashToken} from '#lib'
 import type {Day} from '#thai'
 import {tokens} from './token.ts'
@@ -48,4 +48,7 @@ const unknownTokens = cachedQuery((db: Reader, {accountId}: {accountId: string})
   db.selectFrom('apiToken').select('id').where('accountId', '=', accountId).where('knownAt', 'is', null),
 )
 
-export const unknownTokensOf = (db: Reader, accountId: string) => unknownTokens(db, {accountId})
+const hasUnknown = whoHas((db) => db.selectFrom('apiToken').select('accountId').where('knownAt', 'is', null))
+
+export const unknownTokensOf = async (db: Reader, accountId: string) =>
+  (await hasUnknown(db, {accountId})) ? unknownTokens(db, {accountId}) : []

@@ -9,6 +9,7 @@ import {
   type Reader,
   type SqlCondition,
   visible,
+  whoHas,
   withoutIndex,
 } from '#core'
 import {requestsToAmend} from './decision.store.ts'
@@ -147,6 +148,8 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
     .groupBy('state'),
 )
 
+const hasUnsettled = whoHas((db) => unsettled(db, undefined).select('decision.proposedBy').distinct())
+
 /** Counts the open and the returned requests of the reader's office. Without a role he has only those he wrote. */
 export async function countUnsettled(
   db: Reader,
@@ -155,7 +158,8 @@ export async function countUnsettled(
 ) {
   const me = actor.accountId ?? ''
   const author = actor.grants.length > 0 ? undefined : me
-  const subjects = (await unsettledSubjects(db, {author})).map(({subject}) => subject)
+  const mayHave = author === undefined || (await hasUnsettled(db, {proposedBy: author}))
+  const subjects = mayHave ? (await unsettledSubjects(db, {author})).map(({subject}) => subject) : []
   if (subjects.length === 0) return {open: noRequests, returned: noRequests}
   const decides = visible(ability, 'decide', 'DecisionStep', 'step')
   const rows = await unsettledCounts(db, {author, me, own: ownRequests(db, ability, subjects), decides, secrets})

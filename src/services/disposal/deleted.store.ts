@@ -3,6 +3,7 @@
 import {
   type Ability,
   anyTable,
+  cached,
   lockRow,
   type Reader,
   type RowOf,
@@ -79,17 +80,19 @@ const deleted = (db: Reader, subject: string) => db.selectFrom('deletedRecord').
 export const deletedById = (db: Reader, subject: string, id: string) =>
   deleted(db, subject).selectAll().where('id', '=', id).executeTakeFirst()
 
-export async function firstYearDeleted(db: Reader, subject: string): Promise<number | undefined> {
+export const firstYearDeleted = cached(async (db, subject: string): Promise<number | undefined> => {
   const counted = deleted(db, subject).select('fiscalYear').where('fiscalYear', 'is not', null)
   return (await counted.orderBy('fiscalYear').limit(1).executeTakeFirst())?.fiscalYear ?? undefined
-}
+})
 
 /** How many deleted records are missing from a year's figures. */
-export async function deletedOfYear(db: Reader, subject: string, unitId: string, fiscalYear: number): Promise<number> {
-  const {count} = await deleted(db, subject)
-    .select(({fn}) => fn.countAll().as('count'))
-    .where('fiscalYear', '=', fiscalYear)
-    .where('unitId', '=', unitId)
-    .executeTakeFirstOrThrow()
-  return Number(count)
-}
+export const deletedOfYear = cached(
+  async (db, subject: string, unitId: string, fiscalYear: number): Promise<number> => {
+    const {count} = await deleted(db, subject)
+      .select(({fn}) => fn.countAll().as('count'))
+      .where('fiscalYear', '=', fiscalYear)
+      .where('unitId', '=', unitId)
+      .executeTakeFirstOrThrow()
+    return Number(count)
+  },
+)

@@ -1,6 +1,6 @@
 // What pages and the health checks read of the jobs.
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 
 const shown = ['id', 'kind', 'state', 'accountId', 'progress', 'createdAt', 'runAt', 'finishedAt'] as const
 
@@ -17,16 +17,20 @@ export const jobForReader = (db: Reader, ability: Ability, id: string) =>
 export const jobStanding = (db: Reader, id: string) =>
   db.selectFrom('job').select(['id', 'state', 'progress', 'said', 'error']).where('id', '=', id).executeTakeFirst()
 
+const latestJobs = cachedQuery(
+  (db: Reader, {rows, before, limit}: {rows: SqlCondition; before: string | undefined; limit: number}) =>
+    db
+      .selectFrom('job')
+      .select([...shown])
+      .where(rows)
+      .$if(before !== undefined, (query) => query.where('id', '<', before ?? ''))
+      .orderBy('id', 'desc')
+      .limit(limit),
+)
+
 /** One's own jobs, newest first, from below the id `before`. */
 export const jobsOf = (db: Reader, ability: Ability, before: string | null, limit: number) =>
-  db
-    .selectFrom('job')
-    .select([...shown])
-    .where(visible(ability, 'read', 'Job', 'job'))
-    .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
-    .orderBy('id', 'desc')
-    .limit(sql.lit(limit))
-    .execute()
+  latestJobs(db, {rows: visible(ability, 'read', 'Job', 'job'), before: before ?? undefined, limit})
 
 /** Hides `-secret` jobs from the administrator, because they would reveal that a secret record has changed. */
 const openJobs = (db: Reader) => db.selectFrom('job').where('kind', 'not like', '%-secret')

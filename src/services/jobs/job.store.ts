@@ -2,7 +2,7 @@
 import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
-import {type Database, isDuplicate, type Reader, tryAgain, type Writer} from '#core'
+import {cachedQuery, type Database, isDuplicate, type Reader, tryAgain, type Writer} from '#core'
 import {addMs, clockDriftMs, type Message, newId} from '#lib'
 import type {JobPlan, JobResult} from './job.ts'
 import type {JobTable} from './tables.ts'
@@ -76,7 +76,7 @@ export async function takeJob(
 ): Promise<TakenJob | null> {
   if (kinds.length === 0) return null
   for (;;) {
-    const next = await nextJob(db, kinds, lease.now)
+    const [next] = await nextJob(db, {kinds, now: lease.now})
     if (!next) return null
     const attempts = next.attempts + 1
     const {numUpdatedRows} = await tryAgain(() =>
@@ -94,7 +94,7 @@ export async function takeJob(
   }
 }
 
-const nextJob = (db: Reader, kinds: string[], now: string) =>
+const nextJob = cachedQuery((db: Reader, {kinds, now}: {kinds: string[]; now: string}) =>
   db
     .selectFrom('job')
     .select(['id', 'kind', 'payload', 'accountId', 'attempts', 'state'])
@@ -107,8 +107,8 @@ const nextJob = (db: Reader, kinds: string[], now: string) =>
     .where('kind', 'in', kinds)
     .orderBy('runAt')
     .orderBy('id')
-    .limit(sql.lit(1))
-    .executeTakeFirst()
+    .limit(sql.lit(1)),
+)
 
 /** Updates a job under this lease; false when another worker has taken it, or when it is over. */
 async function update(

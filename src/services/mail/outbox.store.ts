@@ -1,21 +1,23 @@
 // The sender's queries on the outbox. A process takes a mail by a conditional update, so only one holds it.
 import type {Kysely} from 'kysely'
-import {type Database, type Reader, tryAgain} from '#core'
+import {cachedQuery, type Database, type Reader, tryAgain} from '#core'
 import {addMs, dayMs} from '#lib'
 import {pauseAfter, serverWhys, type Why} from './mail.ts'
 import type {MailTable} from './tables.ts'
 
 type Db = Kysely<Database>
 
-export const dueMail = (db: Reader, now: string) =>
+const dueBy = cachedQuery((db: Reader, {now}: {now: string}) =>
   db
     .selectFrom('mail')
     .select(['id', 'accountId', 'address', 'once', 'attempts', 'why', 'queuedAt', 'dueAt', 'giveUpAt', 'usefulUntil'])
     .where('state', '=', 'waiting')
     .where('dueAt', '<=', now)
     .orderBy('dueAt')
-    .limit(200)
-    .execute()
+    .limit(200),
+)
+
+export const dueMail = (db: Reader, now: string) => dueBy(db, {now})
 
 export type Due = Awaited<ReturnType<typeof dueMail>>[number]
 

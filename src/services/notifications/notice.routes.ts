@@ -1,5 +1,5 @@
 import {type Deps, differs, insertOrRefuse} from '#core'
-import {conflict, notFound} from '#lib'
+import {cacheFor, conflict, notFound} from '#lib'
 import {ownerOf} from '#services/accounts'
 import {qrPicture} from '#services/documents'
 import {addressesOf, hasMail} from '#services/mail'
@@ -53,6 +53,9 @@ function requestedItem(query: Record<string, string>): NoticeItem {
 
 const mostLines = 30
 
+/** Many people have the same links, and drawing them takes longer than the rest of the page. */
+const cachedPicture = cacheFor<Deps, string>(100)
+
 async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
   const t = translatorFor(ctx)
   const query = queryOf(ctx)
@@ -69,7 +72,7 @@ async function showLines(ctx: Ctx, deps: Deps): Promise<void> {
       id: `line-${at}`,
       words: text,
       text: `${text}\n${site}${href}`,
-      qr: qrPicture(site + href),
+      qr: cachedPicture(deps, site + href, () => qrPicture(site + href)),
     })),
     more: lines.length > mostLines,
   })

@@ -1,5 +1,5 @@
 // The two jobs that notify people: soon after a change, and each morning.
-import {type Deps, inBatches, transact} from '#core'
+import {asReadingRequest, type Deps, inBatches, transact} from '#core'
 import {actorOn} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {hasMail, mailLink, queueMail} from '#services/mail'
@@ -56,7 +56,7 @@ async function notify(deps: Deps, {caller}: JobRun, people: readonly Addressee[]
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
   const found = new Map<string, Waiting[] | null>()
-  for (const person of people) found.set(person.id, await lookAt(deps, person))
+  for (const person of people) found.set(person.id, await asReadingRequest(() => lookAt(deps, person)))
   const chosen = await choicesOf(deps.db, ids)
   await transact(deps, caller, async (tx) => {
     const rows = await lockNotified(tx.db, ids)

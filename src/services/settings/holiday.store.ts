@@ -1,6 +1,6 @@
 // The office's changes to the holidays, and the calendar with which deadlines are counted.
 import {sql} from 'kysely'
-import {cachedQuery, type Reader, type Writer} from '#core'
+import {cached, cachedQuery, type Reader, type Writer} from '#core'
 import {type Calendar, calendarOf, type Day, shippedHolidays, shippedYears, yearOf} from '#thai'
 import {type HolidayEntry, holidayEntries, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -23,16 +23,16 @@ export const changesOfDay = (db: Reader, day: Day): Promise<HolidayChangeTable[]
   db.selectFrom('holidayChange').selectAll().where('day', '=', day).orderBy('version', 'desc').execute()
 
 /** The holidays of a Gregorian year as the office knows them. */
-export async function holidaysOf(db: Reader, year: number): Promise<HolidayEntry[]> {
+export const holidaysOf = cached(async (db, year: number): Promise<HolidayEntry[]> => {
   const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
   return holidayEntries(shipped, await officeHolidays(db, year))
-}
+})
 
 /** The Gregorian years with a table, shipped or the office's own. */
-export async function holidayYears(db: Reader): Promise<number[]> {
+export const holidayYears = cached(async (db): Promise<number[]> => {
   const own = await db.selectFrom('holidayYear').select('year').distinct().execute()
   return [...new Set([...shippedYears(), ...own.map(({year}) => year)])].sort()
-}
+})
 
 /** @throws a duplicate error when somebody else has changed one of these days meanwhile */
 export const addChanges = (db: Writer, rows: HolidayChangeTable[]) =>
@@ -51,6 +51,7 @@ const stampOf = cachedQuery((db: Reader) =>
     .select(sql<string | null>`(select max(id) from holiday_year)`.as('year')),
 )
 
+/** Not `cached`, because transactions ask for the calendar in loops. The stamp reads both its tables. */
 const cache = new WeakMap<object, {stamp: string; calendar: Calendar}>()
 
 /** The office's calendar. One small query each time; the calendar is rebuilt only after a change. */

@@ -46,6 +46,14 @@ onceOf(test)('a source has nothing for those whom it says it cannot concern', as
   t.deepEqual(lost, [])
 })
 
+onceOf(test)('everybody has the same tasks in a transaction, which uses neither the cache nor `whoHas`', async (t) => {
+  const {deps, people} = await exampleAccounts(t)
+  for (const {name, caller} of people) {
+    const fresh = await deps.db.transaction().execute((db) => collectTasks({...deps, db}, caller))
+    t.deepEqual(await collectTasks(deps, caller), fresh, name)
+  }
+})
+
 onceOf(test)('Today, navigation, briefing, calendar and notifications show everybody the same work', async (t) => {
   const {deps, today, people} = await exampleAccounts(t)
   const nobody = await serve(t, deps, {countsTasks: true})

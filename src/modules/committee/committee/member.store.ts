@@ -1,7 +1,7 @@
 // Who sits on committees on a day: people by name, and whoever holds the post of an ex officio seat.
 
 import {sql} from 'kysely'
-import {cachedQuery, inBatches, type Reader} from '#core'
+import {cached, cachedQuery, inBatches, type Reader} from '#core'
 import {departureDay, officeHolders, type PostOnDay, postsOnDay, timelines} from '#modules/personnel'
 import {grantsHeldOn, wasOpenOn} from '#services/accounts'
 import {mandatesBetween} from '#services/mandates'
@@ -51,7 +51,7 @@ function untilDeparture(seat: SeatRow, day: Day | null): SeatRow {
 }
 
 /** All seats of these committees, past ones included. */
-export async function seatsOf(db: Reader, committeeIds: readonly string[]): Promise<SeatRow[]> {
+export const seatsOf = cached(async (db, committeeIds: readonly string[]): Promise<SeatRow[]> => {
   const found: SeatRow[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
   const timelineOf = await timelines(
@@ -63,16 +63,16 @@ export async function seatsOf(db: Reader, committeeIds: readonly string[]): Prom
     .filter((seat) => !isWithdrawn(seat))
     .map((seat) => untilDeparture(seat, departureDay(timelineOf(seat.officialId), {since: seat.fromDay})))
     .sort(bySeat)
-}
+})
 
 /**
  * All seats of these committees with their holders on a day, in the order of seats. The number of queries does not grow
  * with the number of committees.
  */
-export async function membersOn(db: Reader, committeeIds: readonly string[], day: Day): Promise<Seated[]> {
+export const membersOn = cached(async (db, committeeIds: readonly string[], day: Day): Promise<Seated[]> => {
   const seats = (await seatsOf(db, committeeIds)).filter((seat) => sitsOn(seat, day))
   return seatedOn(db, seats, day)
-}
+})
 
 /** The same for seats that were already read. */
 export async function seatedOn(db: Reader, seats: readonly SeatRow[], day: Day): Promise<Seated[]> {

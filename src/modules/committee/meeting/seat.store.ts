@@ -1,6 +1,6 @@
 // Who has a seat on the committee on the day of a meeting, and who was mailed about it.
 
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {formerOfficialNames} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {type Seated, seatedOn, seatsOf} from '../committee/member.store.ts'
@@ -17,12 +17,9 @@ export type Seat = Pick<Seated, 'id' | 'committeeId' | 'capacity' | 'post' | 'of
  * The chair comes first and secretaries last. Vacant seats are left out.
  * @param there the seats of those who came to the meeting; they were members, whatever was recorded of them afterwards
  */
-export async function seatsOn(
-  db: Reader,
-  committeeId: string,
-  day: Day,
-  there: readonly string[] = [],
-): Promise<Seat[]> {
+export const seatsOn = cached(readSeats)
+
+async function readSeats(db: Reader, committeeId: string, day: Day, there: readonly string[] = []): Promise<Seat[]> {
   const all = await seatsOf(db, [committeeId])
   const seats = await seatedOn(
     db,

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService, provinceOfUnit, unitNameOn, yearEndOf} from '#modules/personnel'
 import {deletedWhole, textsIn, wipe} from '#services/disposal'
@@ -108,8 +108,17 @@ const waitingPlans = cachedQuery(
   },
 )
 
+const hasPlans = whoHas((db) =>
+  db
+    .selectFrom('individualPlan')
+    .select(['officialId', 'superiorId', 'unitId'])
+    .where((is) => is('officialAgreedOn', 'is', null).or('state', 'in', ['proposed', 'agreed'])),
+)
+
 /** Plans that wait for the reader's word, or whose activities he has to follow up; `dueOn` is the earliest of these. */
-export function plansWaiting(db: Reader, ability: Ability, today: Day) {
+export async function plansWaiting(db: Reader, ability: Ability, today: Day) {
+  const rules = [...ability.rulesFor('accept', planSubject), ...ability.rulesFor('approve', planSubject)]
+  if (!(await hasPlans(db, rules))) return []
   const may = (action: Action<'IndividualPlan'>) => visible(ability, action, planSubject, 'individualPlan')
   return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})
 }

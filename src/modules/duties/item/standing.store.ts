@@ -1,5 +1,5 @@
 // Items with their owners and the number of their evidence, in one query.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import type {Day} from '#thai'
 import {itemSubject} from '../duty.ts'
 import {hasLeft} from './owner.store.ts'
@@ -32,6 +32,10 @@ export const standingOfItem = (db: Reader, id: string) =>
 export type Standing = Awaited<ReturnType<typeof standingOfItem>>
 
 const open = (db: Reader) => standing(db).where('dutyItem.state', '=', 'open').orderBy('dueOn').orderBy('dutyItem.id')
+
+export const hasOpenItems = whoHas((db) =>
+  db.selectFrom('dutyItem').select('ownerId').distinct().where('state', '=', 'open'),
+)
 
 export const openItemsOf = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   open(db).where('ownerId', '=', accountId),

@@ -1,4 +1,14 @@
-import {type Ability, cachedQuery, entity, namesFrom, type Reader, rowById, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  entity,
+  namesFrom,
+  type Reader,
+  rowById,
+  type SqlCondition,
+  visible,
+  whoHas,
+} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
 import {giftName, giftPath, giftSubject, itemsOf, policyPath, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
@@ -15,16 +25,24 @@ export const gifts = entity('gift', {
   page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 
+const allOpen = (db: Reader) => db.selectFrom('gift').where('state', 'in', ['reported', 'decided'])
+const hasOpen = whoHas((db) => allOpen(db).select(['accountId', 'officialId', 'unitId']))
+
 const openRows = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  db.selectFrom('gift').selectAll().where(rows).where('state', 'in', ['reported', 'decided']).orderBy('id'),
+  allOpen(db).selectAll().where(rows).orderBy('id'),
 )
 
-export const openGifts = (db: Reader, ability: Ability) =>
-  openRows(db, {rows: visible(ability, 'read', giftSubject, 'gift')})
+export const openGifts = async (db: Reader, ability: Ability) =>
+  (await hasOpen(db, ability.rulesFor('read', giftSubject)))
+    ? openRows(db, {rows: visible(ability, 'read', giftSubject, 'gift')})
+    : []
+
+const hasAny = whoHas((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
 
 /** Those received in a year, and all that are not closed; the latest first. */
-export const giftsListed = (db: Reader, ability: Ability, fiscalYear: number) =>
-  gifts
+export async function giftsListed(db: Reader, ability: Ability, fiscalYear: number) {
+  if (!(await hasAny(db, ability.rulesFor('read', giftSubject)))) return []
+  return gifts
     .all(db, ability)
     .where((where) =>
       where.or([
@@ -35,9 +53,12 @@ export const giftsListed = (db: Reader, ability: Ability, fiscalYear: number) =>
     .orderBy('receivedOn', 'desc')
     .orderBy('id', 'desc')
     .execute()
+}
 
-export const firstGiftOn = async (db: Reader, ability: Ability): Promise<Day | undefined> =>
-  (await gifts.all(db, ability).orderBy('receivedOn').limit(1).executeTakeFirst())?.receivedOn
+export async function firstGiftOn(db: Reader, ability: Ability): Promise<Day | undefined> {
+  if (!(await hasAny(db, ability.rulesFor('read', giftSubject)))) return undefined
+  return (await gifts.all(db, ability).orderBy('receivedOn').limit(1).executeTakeFirst())?.receivedOn
+}
 
 export const standingGifts = (db: Reader) => db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
 

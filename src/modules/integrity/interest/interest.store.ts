@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import {fullName} from '#thai'
 import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
@@ -49,9 +49,13 @@ const openChanges = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondi
     .orderBy('id'),
 )
 
+const hasChanges = whoHas((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
+
 /** Those about which something is left to do, and all of the reader's own. */
-export const openPostChanges = (db: Reader, ability: Ability, officialId: string | null) =>
-  openChanges(db, {rows: visible(ability, 'read', postChangeSubject, 'postChange'), officialId: officialId ?? ''})
+export const openPostChanges = async (db: Reader, ability: Ability, officialId: string | null) =>
+  (await hasChanges(db, ability.rulesFor('read', postChangeSubject)))
+    ? openChanges(db, {rows: visible(ability, 'read', postChangeSubject, 'postChange'), officialId: officialId ?? ''})
+    : []
 
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
   db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()

@@ -11,7 +11,7 @@ import type {Dossier, Step} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {lawOf} from '../law.ts'
 import {amendmentNotes, stepTemplate} from '../step/paper.ts'
-import {servedOn, withDocuments} from './own.store.ts'
+import {isServed, servedOn, withDocuments} from './own.store.ts'
 import {type Own, ownPath, ownSteps} from './own.ts'
 
 /** `due`: the last days of what he may still do. */
@@ -54,6 +54,7 @@ async function servedOf(ctx: Ctx, deps: Deps): Promise<Served[]> {
   const {db} = deps
   const today = deps.clock.today()
   const {actor} = ctx.state.caller
+  if (!(await isServed(db, actor))) return []
   const rows = await servedOn(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
   const [dossiers, law, calendar] = await Promise.all([dossiersOf(db, rows), lawOf({deps, db}), holidayCalendar(db)])
   const dueOf = (dossier: Dossier, id: string) =>

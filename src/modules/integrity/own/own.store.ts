@@ -1,4 +1,4 @@
-import {type Actor, cachedQuery, type Reader} from '#core'
+import {type Actor, cachedQuery, type Reader, whoHas} from '#core'
 import {services} from './own.ts'
 
 type Whose = Pick<Actor, 'accountId' | 'officialId'>
@@ -22,7 +22,11 @@ export const servedOn = (db: Reader, {accountId, officialId}: Whose) =>
       ),
     )
 
-export const firstServed = cachedQuery((db: Reader, whose: Whose) => servedOn(db, whose).select('accused.id').limit(1))
+const mayBeAccused = whoHas((db) => db.selectFrom('accused').select('accountId').where('accountId', 'is not', null))
+const firstServed = cachedQuery((db: Reader, whose: Whose) => servedOn(db, whose).select('accused.id').limit(1))
+
+export const isServed = async (db: Reader, {accountId, officialId}: Whose): Promise<boolean> =>
+  (await mayBeAccused(db, {accountId})) && (await firstServed(db, {accountId, officialId})).length > 0
 
 export async function withDocuments(db: Reader, ids: string[]): Promise<Set<string>> {
   if (ids.length === 0) return new Set()

@@ -1,11 +1,10 @@
 import type {Caller, Deps} from '#core'
 import type {Task} from '#services/tasks'
-import {firstServed} from './own.store.ts'
+import {isServed} from './own.store.ts'
 import {ownPath} from './own.ts'
 
 /** A quiet link: others may be looking at his screen. */
 export async function ownTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
-  const {accountId, officialId} = actor
-  if (officialId === null || (await firstServed(db, {accountId, officialId})).length === 0) return []
+  if (actor.officialId === null || !(await isServed(db, actor))) return []
   return [{label: {key: 'dockets.own.title'}, href: ownPath, tone: 'neutral', icon: 'mail'}]
 }

@@ -1,6 +1,17 @@
 // Forms and shares that wait for a reader, and the reader's own forms.
 import {sql} from 'kysely'
-import {type Ability, type Action, type Caller, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  type Action,
+  always,
+  type Caller,
+  cachedQuery,
+  can,
+  type Reader,
+  type SqlCondition,
+  visible,
+  whoHas,
+} from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, appraisalsWithNames} from './appraisal.store.ts'
 import type {AppraisalShareTable} from './tables.ts'
@@ -91,16 +102,23 @@ const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[
 
 type ShareCount = {state: string; count: number | string | bigint; agreedBy: string | null; scoredBy: string | null}
 
-/** Shares that are being agreed or whose time is over, counted by their state. */
-const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+/** Shares that are being agreed or whose time is over. */
+const openShares = (db: Reader, rows: SqlCondition, today: Day) =>
   shares(db, rows)
+    .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
+    .where((is) => is('appraisalShare.state', '=', 'agreeing').or('appraisalShare.endsOn', '<=', today))
+
+const hasOpenShares = whoHas((db, today) =>
+  openShares(db, always, today).select(['appraisalShare.officialId', 'appraisalShare.assessorId']),
+)
+
+const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  openShares(db, rows, today)
     .select(({fn}) => ['appraisalShare.state', fn.countAll().as('count')])
     .select(({fn}) => [
       fn.min('appraisalRound.agreedBy').as('agreedBy'),
       fn.min('appraisalRound.scoredBy').as('scoredBy'),
     ])
-    .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
-    .where((is) => is('appraisalShare.state', '=', 'agreeing').or('appraisalShare.endsOn', '<=', today))
     .groupBy('appraisalShare.state')
 
 function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
@@ -112,8 +130,10 @@ function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
 const openToAssessor = cachedQuery(countOpen)
 
 /** Shares whose indicators the assessor has yet to settle, and those that he can score. */
-export const assessorsShares = (db: Reader, ability: Ability, today: Day) =>
-  openToAssessor(db, {rows: sharesFor(ability, 'assess'), today}).then(byStep)
+export async function assessorsShares(db: Reader, ability: Ability, today: Day) {
+  if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return byStep([])
+  return byStep(await openToAssessor(db, {rows: sharesFor(ability, 'assess'), today}))
+}
 
 const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
   // shares have no index by official, so one's own are found through one's forms
@@ -134,8 +154,11 @@ const openToOfficial = cachedQuery((db: Reader, values: {rows: SqlCondition; tod
 })
 
 /** Shares whose indicators the official has yet to write, and those in which he has yet to assess himself. */
-export const ownShares = (db: Reader, {ability, actor}: Caller, today: Day) =>
-  openToOfficial(db, {rows: sharesFor(ability, 'self-assess'), today, officialId: actor.officialId ?? ''}).then(byStep)
+export async function ownShares(db: Reader, {ability, actor}: Caller, today: Day) {
+  const officialId = actor.officialId ?? ''
+  if (!(await hasOpenShares(db, {officialId}, today))) return byStep([])
+  return byStep(await openToOfficial(db, {rows: sharesFor(ability, 'self-assess'), today, officialId}))
+}
 
 const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
   cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
@@ -148,9 +171,18 @@ const formsDueBy = (day: 'reviewedBy' | 'acknowledgedBy') =>
 
 const formsDue = {review: formsDueBy('reviewedBy'), acknowledge: formsDueBy('acknowledgedBy')}
 
+const hasFormsDue = whoHas((db) =>
+  db
+    .selectFrom('appraisal')
+    .select(['state', 'officialId', 'reviewerId', 'upperId'])
+    .where('state', 'in', ['scored', 'forwarded', 'told']),
+)
+
 /** Forms that wait for the reader's review or acknowledgement. */
-export const formsWaiting = (db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> =>
-  formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}).then(waiting)
+export async function formsWaiting(db: Reader, ability: Ability, action: 'review' | 'acknowledge'): Promise<Waiting> {
+  if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return waiting([])
+  return waiting(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
+}
 
 /** How many forms of a round are in each state. */
 export async function formCounts(db: Reader, ability: Ability, roundId: string): Promise<Map<string, number>> {

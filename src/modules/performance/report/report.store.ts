@@ -1,11 +1,14 @@
 import {
   type Ability,
+  always,
+  cached,
   cachedQuery,
   lockRow,
   type Reader,
   type SqlCondition,
   visible,
   type Writer,
+  whoHas,
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
@@ -135,9 +138,15 @@ const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
   ]),
 )
 
+const hasOverdue = whoHas((db, today) =>
+  overdue(db, always, today).select(['agreement.officialId', 'agreement.unitId']),
+)
+
 /** How many overdue reports the reader may send (or read), how many of them were returned, and the id of one agreement they belong to. */
 export async function reportsMissing(db: Reader, ability: Ability, today: Day, may: 'report' | 'read' = 'report') {
-  const [row] = await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
+  const [row] = (await hasOverdue(db, ability.rulesFor(may, 'Agreement'), today))
+    ? await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
+    : []
   return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
 
@@ -178,8 +187,16 @@ const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCon
     .where('indicatorResult.id', 'is', null),
 )
 
+const hasIndicatorsDue = whoHas((db, today) =>
+  overdue(db, always, today)
+    .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
+    .select('indicator.ownerOfficialId')
+    .distinct(),
+)
+
 /** How many indicators of an official lack a result for a period that is over and not reported. */
 export async function resultsMissing(db: Reader, ability: Ability, today: Day): Promise<number> {
+  if (!(await hasIndicatorsDue(db, ability.rulesFor('report', 'Indicator'), today))) return 0
   const [row] = await countWithoutResult(db, {rows: visible(ability, 'report', 'Indicator', 'indicator'), today})
   return Number(row?.count ?? 0)
 }
@@ -218,11 +235,10 @@ async function compared(db: Reader, query: ReturnType<typeof resting>): Promise<
 export const outdatedReports = async (db: Reader, agreements: readonly {id: string}[]): Promise<Outdated[]> =>
   compared(db, resting(db).where('agreement.id', 'in', ['', ...agreements.map(({id}) => id)]))
 
+const outdatedSince = cached((db, rows: SqlCondition, fiscalYear: number) =>
+  compared(db, resting(db).where('agreement.fiscalYear', '>=', fiscalYear).where(rows)),
+)
+
 /** Those of this fiscal year and the last, whose final report is sent after it has ended. */
 export const recentlyOutdated = (db: Reader, ability: Ability, action: 'read' | 'reopen', today: Day) =>
-  compared(
-    db,
-    resting(db)
-      .where('agreement.fiscalYear', '>=', fiscalYearOf(today) - 1)
-      .where(visible(ability, action, 'Agreement', 'agreement')),
-  )
+  outdatedSince(db, visible(ability, action, 'Agreement', 'agreement'), fiscalYearOf(today) - 1)

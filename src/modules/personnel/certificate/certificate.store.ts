@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, type Reader, visible, withEvents} from '#core'
 import type {CertificateState} from './tables.ts'
 
 export const certificates = withEvents('certificate', {
@@ -26,13 +26,12 @@ export type CertificateRow = Awaited<ReturnType<typeof certificatesOf>>[number]
 /** How many certificates an official's file shows. */
 const mostOfOne = 50
 
+const latestOfOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
+  allCertificates(db).where('officialId', '=', officialId).orderBy('certificate.id', 'desc').limit(sql.lit(mostOfOne)),
+)
+
 /** The newest certificates of one official. The caller must check that the reader may see them. */
-export const certificatesOf = (db: Reader, officialId: string) =>
-  allCertificates(db)
-    .where('officialId', '=', officialId)
-    .orderBy('certificate.id', 'desc')
-    .limit(sql.lit(mostOfOne))
-    .execute()
+export const certificatesOf = (db: Reader, officialId: string) => latestOfOfficial(db, {officialId})
 
 /** The certificates in a state, newest first, beginning after a place. */
 export const certificatesIn = (

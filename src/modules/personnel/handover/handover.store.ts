@@ -1,4 +1,4 @@
-import {cachedQuery, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
+import {cached, canSome, type Grant, type Reader, type RecordKind, visible, type Writer, withEvents} from '#core'
 import {addDays, type Day} from '#thai'
 import {officialNames} from '../official/official-records.store.ts'
 import {emptiesPost, orderActions} from '../order/order.ts'
@@ -106,13 +106,13 @@ export async function replaceNotice(db: Writer, officialId: string, notice: Hand
   if (notice) await db.insertInto('handoverNotice').values(notice).execute()
 }
 
-export const openNotices = cachedQuery((db: Reader, {pattern}: {pattern: string}) =>
+export const openNotices = cached((db) =>
   db
     .selectFrom('handoverNotice')
     .innerJoin('official', 'official.id', 'handoverNotice.officialId')
     .select(['officialId', 'departsOn', 'steps', 'title', 'firstName', 'surname'])
     .where('isOpen', '=', 1)
-    .where('steps', 'like', pattern),
+    .execute(),
 )
 
 /** Whether one of these orders was issued and may move somebody. */

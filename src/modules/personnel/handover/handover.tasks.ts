@@ -6,26 +6,27 @@ import {anyMovingOrder, openNotices} from './handover.store.ts'
 import {handoverJob, handoverPath, type Step} from './handover.ts'
 
 export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}) =>
-  (await openNotices(db, {pattern: `%${accountId}%`})).map(({officialId, departsOn, steps, ...name}): Task => {
-    const step = (JSON.parse(steps) as Record<string, Step>)[accountId]
-    const isAhead = departsOn !== null && departsOn > clock.today()
-    return {
-      label: {key: `succession.task.${step}`},
-      about: {
-        key: isAhead ? 'succession.task.ahead' : 'succession.task.about',
-        values: {name: fullName(name), day: departsOn ?? ''},
-      },
-      href: handoverPath(officialId),
-      // it may be there only for a secret
-      unlisted: true,
-      ...(step === 'waiting' && {tone: 'info'}),
-    }
-  })
+  (await openNotices(db))
+    .filter(({steps}) => steps.includes(accountId))
+    .map(({officialId, departsOn, steps, ...name}): Task => {
+      const step = (JSON.parse(steps) as Record<string, Step>)[accountId]
+      const isAhead = departsOn !== null && departsOn > clock.today()
+      return {
+        label: {key: `succession.task.${step}`},
+        about: {
+          key: isAhead ? 'succession.task.ahead' : 'succession.task.about',
+          values: {name: fullName(name), day: departsOn ?? ''},
+        },
+        href: handoverPath(officialId),
+        // it may be there only for a secret
+        unlisted: true,
+        ...(step === 'waiting' && {tone: 'info'}),
+      }
+    })
 
 /** An order changes who goes, and a role who is told of it. */
 export async function planHandovers({db}: Tx, events: readonly Recorded[]): Promise<void> {
   const orders = [...new Set(events.flatMap(({subject, subjectId}) => (subject === 'Order' ? subjectId : [])))]
-  const isDue =
-    orders.length > 0 ? await anyMovingOrder(db, orders) : (await openNotices(db, {pattern: '%'})).length > 0
+  const isDue = orders.length > 0 ? await anyMovingOrder(db, orders) : (await openNotices(db)).length > 0
   if (isDue) await planJob(db, {kind: handoverJob, slot: handoverJob})
 }

@@ -10,6 +10,7 @@ import {
   type SqlCondition,
   type Tx,
   visible,
+  whoHas,
   withEvents,
   withoutIndex,
 } from '#core'
@@ -192,10 +193,23 @@ const eventsSince = cachedQuery((db, {officialId, since}: {officialId: string; s
 
 const newsDays = 30
 
+const refusals = ['personnel.leave.refused', 'personnel.leave.cancellation-refused']
+
+const hasRefusals = whoHas((db, since) =>
+  db
+    .selectFrom('event')
+    .leftJoin('officialLeave', 'officialLeave.id', 'event.subjectId')
+    .select('officialLeave.officialId')
+    .where('event.type', 'in', refusals)
+    .where('event.at', '>=', since),
+)
+
 /** Recent refusals, of leave or of its cancellation, after which he has not opened it. */
 export async function unreadRefusals(db: Reader, officialId: string, now: string) {
-  const events = await eventsSince(db, {officialId, since: addDays(now.slice(0, 10), -newsDays)})
+  const since = addDays(now.slice(0, 10), -newsDays)
+  if (!(await hasRefusals(db, {officialId}, since))) return []
+  const events = await eventsSince(db, {officialId, since})
   return [...new Map(events.map((event) => [event.subjectId, event])).values()].filter(({type}) =>
-    type.endsWith('refused'),
+    refusals.includes(type),
   )
 }

@@ -1,6 +1,6 @@
 // What the owner of a file has said about it, and who looked at it.
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible, withEvents, withoutIndex} from '#core'
+import {type Ability, cachedQuery, type Reader, visible, withEvents, withoutIndex} from '#core'
 import type {CertificationTable} from './tables.ts'
 
 export const certifications = withEvents('officialCertification', {
@@ -21,14 +21,17 @@ export const correctionRequests = withEvents('correctionRequest', {
   unlogged: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
 })
 
-export const lastCertification = (db: Reader, officialId: string): Promise<CertificationTable | undefined> =>
+const latestCertification = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
   db
     .selectFrom('officialCertification')
     .selectAll()
     .where('officialId', '=', officialId)
     .orderBy('certifiedAt', 'desc')
-    .limit(sql.lit(1))
-    .executeTakeFirst()
+    .limit(sql.lit(1)),
+)
+
+export const lastCertification = async (db: Reader, officialId: string): Promise<CertificationTable | undefined> =>
+  (await latestCertification(db, {officialId}))[0]
 
 /** The number of changes to a file after an instant, counted by events. */
 export async function changesSince(db: Reader, officialId: string, at: string): Promise<number> {
@@ -62,34 +65,46 @@ const looking = [
   'files.file.downloaded',
 ]
 
+const latestLooks = cachedQuery(
+  (
+    db: Reader,
+    {
+      officialId,
+      unitIds,
+      own,
+      most,
+    }: {officialId: string; unitIds: readonly string[]; own: string | undefined; most: number},
+  ) =>
+    db
+      .selectFrom('event')
+      .select(['id', 'at', 'type', 'accountId'])
+      .where((where) =>
+        where.or([
+          where.and([
+            where('subject', 'in', ['Official', 'OfficialDocument', 'OfficialFile']),
+            where('subjectId', '=', officialId),
+            where('type', 'in', looking),
+          ]),
+          where.and([
+            where('subject', '=', 'Unit'),
+            where('subjectId', 'in', unitIds),
+            where('type', '=', 'personnel.official.exported'),
+          ]),
+        ]),
+      )
+      .$if(own !== undefined, (query) =>
+        query.where((where) => where.or([where('accountId', 'is', null), where('accountId', '<>', own ?? '')])),
+      )
+      .orderBy('id', 'desc')
+      .limit(most),
+)
+
 /**
  * The latest times that others looked at a file: at its confidential parts and documents, or by exporting the units
  * it belongs to.
  */
 export const looksAt = (db: Reader, officialId: string, unitIds: readonly string[], own: string | null, most: number) =>
-  db
-    .selectFrom('event')
-    .select(['id', 'at', 'type', 'accountId'])
-    .where((where) =>
-      where.or([
-        where.and([
-          where('subject', 'in', ['Official', 'OfficialDocument', 'OfficialFile']),
-          where('subjectId', '=', officialId),
-          where('type', 'in', looking),
-        ]),
-        where.and([
-          where('subject', '=', 'Unit'),
-          where('subjectId', 'in', unitIds),
-          where('type', '=', 'personnel.official.exported'),
-        ]),
-      ]),
-    )
-    .$if(own !== null, (query) =>
-      query.where((where) => where.or([where('accountId', 'is', null), where('accountId', '<>', own ?? '')])),
-    )
-    .orderBy('id', 'desc')
-    .limit(sql.lit(most))
-    .execute()
+  latestLooks(db, {officialId, unitIds, own: own ?? undefined, most})
 
 const requests = (db: Reader, ability: Ability) =>
   db

@@ -10,6 +10,7 @@ import {
   type SqlCondition,
   translator,
   visible,
+  whoHas,
 } from '#core'
 import {requestPath, requestSubject} from './request.ts'
 
@@ -50,20 +51,24 @@ export const requests = entity('dataRequest', {
   },
 })
 
-const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+const allUnderWay = (db: Reader) =>
   db
     .selectFrom('dataRequest')
-    .selectAll()
-    .where(rows)
     .where(({or, and}) =>
       or([and({state: 'waiting'}), and({state: 'granted', kind: 'see'}).and('copiedOn', 'is', null)]),
     )
-    .orderBy('dueOn'),
+
+const hasUnderWay = whoHas((db) => allUnderWay(db).select(['officialId', 'unitId']))
+
+const underWay = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  allUnderWay(db).selectAll().where(rows).orderBy('dueOn'),
 )
 
 /** Those that wait for an answer, or whose copy was not taken. */
-export const requestsUnderWay = (db: Reader, ability: Ability) =>
-  underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
+export const requestsUnderWay = async (db: Reader, ability: Ability) =>
+  (await hasUnderWay(db, ability.rulesFor('know', requestSubject)))
+    ? underWay(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
+    : []
 
 export const requestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
 

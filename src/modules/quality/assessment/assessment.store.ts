@@ -46,15 +46,18 @@ export const visibleAssessments = (db: Reader, ability: Ability): Promise<Qualit
 export const assessmentById = (db: Reader, id: string): Promise<QualityAssessmentTable | undefined> =>
   rowById(db, 'qualityAssessment', id)
 
-/** All assessments of an audit unit, whoever asks. The latest year comes first. */
-export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
+const assessmentsOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =>
   db
     .selectFrom('qualityAssessment')
     .selectAll()
     .where('unitId', '=', unitId)
     .orderBy('fiscalYear', 'desc')
-    .orderBy('id', 'desc')
-    .execute()
+    .orderBy('id', 'desc'),
+)
+
+/** All assessments of an audit unit, whoever asks. The latest year comes first. */
+export const assessmentsOf = (db: Reader, unitId: string): Promise<QualityAssessmentTable[]> =>
+  assessmentsOfUnit(db, {unitId})
 
 /** The latest self-assessment that the unit completed by this edition. */
 export const latestSelfAssessment = (

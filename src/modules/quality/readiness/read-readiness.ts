@@ -1,6 +1,6 @@
 // Reads everything that readiness is worked out from. The number of queries does not depend on the number of days.
 
-import type {Deps} from '#core'
+import {cached, type Deps} from '#core'
 import {conductOn, conductRows} from '#modules/audit'
 import {deadlines} from '#modules/compliance'
 import {addYears, type Day} from '#thai'
@@ -32,12 +32,29 @@ export async function readGrounds(deps: Deps, unitId: string, spans: readonly Sp
   }))
 }
 
+/** What changes within `deps`, and so has to be an argument of a cached answer. */
+type Moment = [today: Day, changes: Deps['officeLaw']['changes'], lawDay: Day]
+
+const readinessBy = cached(
+  async (db, deps: Deps, [today, changes, lawDay]: Moment, unitId: string, days: readonly Day[], years: number) => {
+    const fixed = {...deps, clock: {...deps.clock, today: () => today}, officeLaw: {changes, today: lawDay}}
+    const spans = days.map((to) => ({from: addYears(to, -years), to}))
+    const [grounds, evidence] = await Promise.all([readGrounds(fixed, unitId, spans), evidenceOf(db, unitId)])
+    return new Map(grounds.map((each) => [each.conduct.day, readinessOn(each, evidence)]))
+  },
+)
+
 /** How ready the unit was on each of these days, by the records of the `years` before it. */
-export async function readReadiness(
+export function readReadiness(
   deps: Deps,
   {unitId, days, years}: {unitId: string; days: readonly Day[]; years: number},
 ): Promise<Map<Day, Readiness>> {
-  const spans = days.map((to) => ({from: addYears(to, -years), to}))
-  const [grounds, evidence] = await Promise.all([readGrounds(deps, unitId, spans), evidenceOf(deps.db, unitId)])
-  return new Map(grounds.map((each) => [each.conduct.day, readinessOn(each, evidence)]))
+  return readinessBy(
+    deps.db,
+    deps,
+    [deps.clock.today(), deps.officeLaw.changes, deps.officeLaw.today],
+    unitId,
+    days,
+    years,
+  )
 }

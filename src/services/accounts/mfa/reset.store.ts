@@ -1,5 +1,5 @@
 // All queries on `account_factor_reset`.
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
 import {addMs, dayMs} from '#lib'
 import type {Reset} from './tables.ts'
 
@@ -22,9 +22,19 @@ const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; n
     .orderBy('accountFactorReset.id'),
 )
 
+const hasUnconfirmed = whoHas((db, day) =>
+  db
+    .selectFrom('accountFactorReset')
+    .select('confirmRole')
+    .where(({and}) => and({awaitsSecond: 1, confirmedAt: null}))
+    .where('expiresAt', '>', day),
+)
+
 /** Resets that wait for this ability's confirmation, oldest first. */
-export const resetsToConfirm = (db: Reader, ability: Ability, now: string) =>
-  unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
+export const resetsToConfirm = async (db: Reader, ability: Ability, now: string) =>
+  (await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))
+    ? unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
+    : []
 
 export const visibleReset = (db: Reader, ability: Ability, id: string) =>
   resets(db)

@@ -101,8 +101,9 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   if (!givesRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
   const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
-  for (const grant of await revokedBeforeCorrection(db, {since, day: clock.today()})) {
-    if (officialId && grant.officialId !== officialId) continue
+  // asked by the day, so that the answer can be cached
+  for (const grant of await revokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
+    if ((grant.revokedAt ?? '') < since || (officialId && grant.officialId !== officialId)) continue
     const maySee = givesRoles(ability) || (await keepsFile(db, ability, grant.officialId))
     if (maySee && (await hasLostItsCause(db, grant, clock.today()))) lost.push(grant)
   }

@@ -1,0 +1,54 @@
+// Most people have no gift to report, no request under way, and so on. One statement for everybody tells who may have.
+import type {SelectQueryBuilder} from 'kysely'
+import {cached} from '../db/cache/cache.ts'
+import {cachedQuery} from '../db/cached-query.ts'
+import type {Reader, Writer} from '../db/database.ts'
+import type {Ability} from './ability.ts'
+import {type Condition, type ConditionSource, readCondition} from './conditions.ts'
+
+/** With more rows, reading them after every change would cost more than it saves. */
+const maxRows = 1000
+
+/** The values that occur in each column. */
+type Columns = Map<string, Set<unknown>>
+
+/** From `ability.rulesFor`, or a condition such as `{accountId}`. */
+type Who = ReturnType<Ability['rulesFor']> | ConditionSource
+
+/**
+ * Makes a test that spares somebody a query which would find nothing. `everybodys` finds at least that query's rows for
+ * all people, with the columns that tell whose they are; it must pass `day` on unchanged. False is certain. True only
+ * means that the query has to be run, and is no permission.
+ */
+export function whoHas<Tables, From extends keyof Tables, Row>(
+  everybodys: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
+): (db: Reader, who: Who, day?: string) => Promise<boolean> {
+  const rowsOn = cachedQuery((db: Reader, {day}: {day: string}) => everybodys(db, day).limit(maxRows + 1))
+  const columnsOn = cached(async (db, day: string) => columnsOf((await rowsOn(db, {day})) as object[]))
+  return async (db, who, day = '') => {
+    if ((db as Writer).isTransaction) return true
+    const columns = await columnsOn(db, day)
+    if (!columns) return false
+    const sources = Array.isArray(who) ? who.flatMap((rule) => (rule.inverted ? [] : (rule.conditions ?? {}))) : [who]
+    return sources.some((source) => mayHold(readCondition(source as ConditionSource), columns))
+  }
+}
+
+function columnsOf(rows: object[]): Columns | null {
+  if (rows.length === 0) return null
+  const columns: Columns = new Map()
+  if (rows.length > maxRows) return columns
+  for (const [name, value] of rows.flatMap((row) => Object.entries(row)))
+    columns.getOrInsertComputed(name, () => new Set()).add(value)
+  return columns
+}
+
+/** Only a demand for texts that do not occur rules a condition out. */
+function mayHold(condition: Condition, columns: Columns): boolean {
+  if (condition.kind === 'and') return condition.of.every((part) => mayHold(part, columns))
+  if (condition.kind === 'or') return condition.of.some((part) => mayHold(part, columns))
+  if (condition.kind !== 'compare' || (condition.operator !== 'eq' && condition.operator !== 'in')) return true
+  const occurring = columns.get(condition.field)
+  const wanted = Array.isArray(condition.value) ? condition.value : [condition.value]
+  return wanted.some((value) => !occurring || typeof value !== 'string' || occurring.has(value))
+}
