@@ -29,8 +29,8 @@ export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCond
     ([] as unknown[]).concat(...all.map(({values}) => values)),
   )
 
-/** A large condition as text, so that the queries that use it do not each go through its tree. */
-export function compiledCondition(db: Reader, condition: Expression<SqlBool>): SqlCondition {
+/** A large condition or subquery as text, so that the queries that use it do not each go through its tree. */
+export function compiledCondition(db: Reader, condition: Expression<unknown>): SqlCondition {
   const compiled = sql`${condition}`.compile(db as Kysely<Database>)
   return new SqlCondition(compiled.sql, compiled.parameters)
 }

@@ -1,6 +1,7 @@
 // The changes of an event, field by field, as far as this reader may see them.
 import {
   type Ability,
+  cached,
   type EventTable,
   type NewEvent,
   type Payload,
@@ -46,6 +47,11 @@ export function reasonFor({event, payload}: EventWithPayload, kind: RecordKind, 
   return payload?.reason && fields.every(may) ? payload.reason : null
 }
 
+/** Ids and names of records, whoever may read them. */
+export const recordNames = cached(
+  async (db, kind: RecordKind | undefined, ids: string[], lang: Lang) => (await kind?.names?.(db, ids, lang)) ?? [],
+)
+
 /**
  * The names of the records mentioned in these payloads, where the reader may see them: one query for all, and one for
  * each kind.
@@ -71,8 +77,7 @@ export async function namesIn(
   for (const {subject} of lookups) {
     const ids = seen.filter((each) => each.subject === subject).map(({subjectId}) => subjectId)
     if (ids.length === 0) continue
-    for (const [id, name] of (await kinds.get(subject)?.names?.(db, ids, lang)) ?? [])
-      names.set(`${subject} ${id}`, name)
+    for (const [id, name] of await recordNames(db, kinds.get(subject), ids, lang)) names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
 }

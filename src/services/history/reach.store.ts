@@ -1,8 +1,17 @@
 // What a reader may see of the trail: the events of every record he may read.
 
-import {type Expression, sql} from 'kysely'
-import type {Ability, Deps, Reader, RecordKind} from '#core'
-import {recordKinds} from '#core'
+import type {Expression} from 'kysely'
+import {
+  type Ability,
+  compiledCondition,
+  type Deps,
+  isServer,
+  type Reader,
+  type RecordKind,
+  rawQuery,
+  recordKinds,
+  type SqlCondition,
+} from '#core'
 
 /** A kind of record of which this reader may read some: their ids as a subquery, and as a list when they are few. */
 export type Reached = {subject: string; kind: RecordKind; readable: Expression<string>; few: string[] | null}
@@ -14,30 +23,43 @@ export function readableOf(db: Reader, ability: Ability, kind: RecordKind | unde
   return (kind?.readable(db, ability) as Expression<string> | null | undefined) ?? null
 }
 
-/**
- * One small query for each kind. Readers of few records are answered from these records' events, readers of many from
- * the newest events.
- */
+/** Readers of few records are answered from these records' events, readers of many from the newest events. */
 export async function reachOf(
   deps: Pick<Deps, 'modules' | 'db'>,
   ability: Ability,
   only: string | null = null,
 ): Promise<Reached[]> {
   const kinds = [...recordKinds(deps)].filter(([subject]) => only === null || subject === only)
-  const all = await Promise.all(
-    kinds.map(async ([subject, kind]): Promise<Reached | null> => {
-      const readable = readableOf(deps.db, ability, kind)
-      return readable && {subject, kind, readable, few: await spelt(deps.db, readable)}
-    }),
-  )
-  return all.filter((each) => each !== null)
+  const reached = kinds.flatMap(([subject, kind]) => {
+    const readable = readableOf(deps.db, ability, kind)
+    return readable ? {subject, kind, readable} : []
+  })
+  const queries = reached.map(({readable}) => compiledCondition(deps.db, readable))
+  const ids: string[][] = []
+  for (const batch of batchesOf(deps.db, queries)) ids.push(...(await firstIds(deps.db, batch)))
+  return reached.map((each, at) => ({...each, few: ids[at]!.length > fewAre ? null : ids[at]!}))
 }
 
-async function spelt(db: Reader, readable: Expression<string>): Promise<string[] | null> {
-  const rows = await db
-    .selectFrom(sql<{id: string}>`${readable}`.as('readable'))
-    .selectAll()
-    .limit(sql.lit(fewAre + 1))
-    .execute()
-  return rows.length > fewAre ? null : rows.map(({id}) => id)
+const maxValues = 2000
+
+/** On a server each statement is costly. The embedded database is quicker with short ones, which readers share. */
+function batchesOf(db: Reader, queries: SqlCondition[]): Iterable<SqlCondition[]> {
+  if (!isServer(db)) return queries.map((query) => [query])
+  let values = 0
+  return Map.groupBy(queries, (query) => {
+    values += query.values.length
+    return Math.floor(values / maxValues)
+  }).values()
+}
+
+/** Enough ids of each query to tell whether they are few. */
+async function firstIds(db: Reader, queries: SqlCondition[]): Promise<string[][]> {
+  const selects = queries.map(
+    ({text}, at) => `select ${at} as place, id from (select id from ${text} as readable limit ${fewAre + 1}) as few`,
+  )
+  const values = ([] as unknown[]).concat(...queries.map((query) => query.values))
+  const ids = queries.map((): string[] => [])
+  for (const {place, id} of await rawQuery<{place: number; id: string}>(db, selects.join(' union all '), values))
+    ids[place]?.push(id)
+  return ids
 }

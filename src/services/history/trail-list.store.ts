@@ -8,7 +8,7 @@ import {readingTypes} from './text.ts'
 
 // Events of viewing or copying a record are shown only to their actor and to those responsible for the record.
 
-const readingList = once(() => sql.join(readingTypes().map((type) => sql.lit(type))))
+const readingList = once(() => sql.raw(`'${readingTypes().join("', '")}'`))
 
 /**
  * The events that this reader may see of a record that he may read. Modules name those responsible for their records

@@ -104,10 +104,14 @@ const optionsOf = (values: string[], textOf: (value: string) => string, lang: La
 
 /** Some three hundred types of events, the same for everybody. */
 const cachedTypes = cacheFor<Kinds, Option[]>(2)
+const cachedSubjects = cacheFor<Kinds, Option[]>(2)
 
 function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
   const types = cachedTypes(kinds, lang, () =>
     optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang),
+  )
+  const allSubjects = cachedSubjects(kinds, lang, () =>
+    optionsOf([...kinds.keys()], (subject) => t(kinds.get(subject)?.label ?? ''), lang),
   )
   const form = formModel(
     {
@@ -119,7 +123,7 @@ function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Tran
           label: 'trail.kind',
           blank: 'list.all',
           optional: true,
-          options: optionsOf(subjects, (subject) => t(kinds.get(subject)?.label ?? ''), lang),
+          options: allSubjects.filter(({value}) => subjects.includes(value)),
         },
         {
           name: 'type',

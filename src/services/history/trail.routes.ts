@@ -2,7 +2,7 @@ import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKin
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, type Routes, show} from '#web'
-import {changesOf, namesIn, reasonFor} from './changes.ts'
+import {changesOf, namesIn, reasonFor, recordNames} from './changes.ts'
 import {dropWithheldNames} from './file-names.store.ts'
 import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
 import {type Reached, reachOf, readableOf} from './reach.store.ts'
@@ -66,10 +66,10 @@ async function namesOf(
   ctx: Ctx,
 ): Promise<RecordNames> {
   const names = new Map<string, string>()
-  for (const [subject, kind] of kinds) {
-    const ids = new Set(events.filter((event) => event.subject === subject).map((event) => event.subjectId))
-    if (ids.size === 0 || !kind.names) continue
-    for (const [id, name] of await kind.names(deps.db, [...ids], ctx.state.lang)) names.set(`${subject} ${id}`, name)
+  for (const [subject, some] of Map.groupBy(events, (event) => event.subject)) {
+    const ids = [...new Set(some.map((event) => event.subjectId))]
+    for (const [id, name] of await recordNames(deps.db, kinds.get(subject), ids, ctx.state.lang))
+      names.set(`${subject} ${id}`, name)
   }
   return (subject, id) => names.get(`${subject} ${id}`) ?? null
 }
