@@ -1,22 +1,24 @@
 // What the cards of an overview draw: the breaches of past days.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import type {Reader} from '#core'
+import {type Reader, withoutIndex} from '#core'
 import type {Day} from '#thai'
 import {urgenciesOf} from './result.ts'
 import {notMissed} from './result-list.store.ts'
+import {ResultIds} from './visible-results.store.ts'
 
 const count = sql<number | string>`count(*)`.as('count')
 const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${notMissed}`
 
 /** Breaches that stand or ended after a day, counted by the days on which they were found and ended. */
-export async function breachSpans(db: Reader, visible: Expression<SqlBool>, after: Day) {
+export async function breachSpans(db: Reader, visible: Expression<SqlBool>, after: Day, current = visible) {
+  const isUrgent = sql<SqlBool>`urgency in (${sql.join(urgenciesOf('breached'))})`
   const [standing, ended] = await Promise.all([
     db
       .selectFrom('ruleResult')
       .select(['asOf', count])
-      .where('urgency', 'in', urgenciesOf('breached'))
+      .where(current instanceof ResultIds ? withoutIndex(isUrgent) : isUrgent)
       .where(notMissed)
-      .where(visible)
+      .where(current)
       .groupBy('asOf')
       .execute(),
     db

@@ -1,5 +1,4 @@
-import type {Expression, SqlBool} from 'kysely'
-import type {Deps, Module, Reader, Translate} from '#core'
+import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
 import {type Card, card, unrecordedCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
 import {type PageReader, withQuery} from '#web'
@@ -11,10 +10,10 @@ import {checkedDays} from './day-result.store.ts'
 import {byWeek, knownForecast} from './forecast/forecast.page.ts'
 import {usualDays} from './forecast/forecast.ts'
 import {readingOf} from './reading.ts'
-import {cachedWhileUnchanged, countOf, knownCounts} from './result-counts.store.ts'
+import {countOf, resultCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 const weeksBack = 13
 
@@ -33,17 +32,13 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
   const {asOf, firstOn, forecastUntil} = await checkState(db)
   if (asOf === null) return [unrecordedCard(breaches, t('compliance.overview.never'), t)]
   const until = addDays(today, usualDays)
-  const weeksAhead = async () =>
+  const coming =
     until <= (forecastUntil ?? '')
       ? byWeek(await knownForecast(deps, readingOf(deps, ability, lang), today, until), today, until)
       : null
-  const [counts, [past, coming]] = await Promise.all([
-    knownCounts(db, deps, ability),
-    cachedWhileUnchanged(db, ability, `cards ${today}`, () => {
-      const visible = visibleResults(db, deps, ability)
-      return Promise.all([pastBreaches(db, visible, firstOn ?? asOf, asOf), weeksAhead()])
-    }),
-  ])
+  const current = await visibleCurrentResults(db, deps, ability)
+  const counts = await resultCounts(db, current)
+  const past = await pastBreaches(db, visibleResults(db, deps, ability), current, firstOn ?? asOf, asOf)
   const breached = countOf(counts, {outcome: 'breached', missed: 'no'})
   const chart = trend(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
   return [
@@ -71,23 +66,19 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
 }
 
 /** A day of each week since results are kept, and before that the days that were checked separately. None is guessed. */
-async function pastBreaches(db: Reader, visible: Expression<SqlBool>, firstOn: Day, asOf: Day) {
+const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
-  const [spans, ofDays, checked] = await Promise.all([
-    breachSpans(db, visible, from),
-    breachesOfDays(db, visible, from, firstOn),
-    checkedDays(db),
-  ])
+  const checked = (await checkedDays(db)).filter(({day}) => from <= day && day < firstOn)
+  const ofDays = checked.length > 0 ? await breachesOfDays(db, visible, from, firstOn) : []
+  const spans = await breachSpans(db, visible, from, current)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
   const standingOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
   return [
-    ...checked
-      .filter(({day}) => from <= day && day < firstOn)
-      .map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
+    ...checked.map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
     ...earlierDays.map((day) => ({day, count: total(standingOn(day))})),
   ]
-}
+})
 
 type OutcomeCount = {name: string; label: string; count: number; href: string | null}
 

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
+import {cachedQuery, inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {OfRecords} from './result-list.store.ts'
@@ -30,8 +30,10 @@ const never: CheckState = {
   forecastUntil: null,
 }
 
+const stateRows = cachedQuery((db) => db.selectFrom('checkState').selectAll().where('name', '=', everything))
+
 export async function checkState(db: Reader): Promise<CheckState> {
-  const row = await db.selectFrom('checkState').selectAll().where('name', '=', everything).executeTakeFirst()
+  const [row] = await stateRows(db, {})
   if (!row) return never
   const {name: _, turn: __, law, ...state} = row
   return {law: JSON.parse(law) as CheckState['law'], ...state}
@@ -45,10 +47,7 @@ export async function saveCheckState(db: Writer, {law, ...state}: Partial<CheckS
     .execute()
 }
 
-/**
- * Makes checks write one after another, so that none overwrites a later result with facts read before it; also marks
- * that results may have changed.
- */
+/** Makes checks write one after another, so that none overwrites a later result with facts read before it. */
 export const takeTurn = (db: Writer) =>
   db
     .updateTable('checkState')
@@ -73,9 +72,11 @@ export async function markPending({db, now, actor}: Tx, marks: {subject: string;
 export const pendingOf = (db: Reader, subject: string) =>
   db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
 
+const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select('id').limit(sql.lit(1)))
+
 /** Whether some of these records wait for a check. */
 export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Promise<boolean> {
-  const marks = await db.selectFrom('checkPending').select('id').limit(sql.lit(1)).execute()
+  const marks = await firstMark(db, {})
   if (marks.length === 0) return false
   for (const {known, ids} of records) {
     const found = await db

@@ -1,11 +1,11 @@
 import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {byIndex, cachedQuery, type Database, matches, type Reader} from '#core'
+import {byIndex, cached, cachedQuery, type Database, matches, type Reader, type SqlCondition, withoutIndex} from '#core'
 import type {Outcome} from '#core/rules'
-import {cacheFor} from '#lib'
 import {addDays, type Day} from '#thai'
 import {urgenciesOf} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
+import {ResultIds} from './visible-results.store.ts'
 
 /** Which results are wanted. Empty: all the reader may know of. With an empty list of rules: none. */
 export type ResultListQuery = {
@@ -32,19 +32,22 @@ const joined = (db: Reader) =>
     .select('unit.name as unitName')
 
 /**
- * Reads results along one index, whatever the reader's scope. No other plan is as good for both the widest and the
- * narrowest scope, and without statistics the database would start with every record he may read.
+ * Reads results along one index, unless their ids are known. Without statistics the database would start with every
+ * record that the reader may read.
  */
 async function walk(
   db: Reader,
   index: string,
+  visible: Expression<SqlBool>,
   where: readonly Expression<SqlBool>[],
   order: Expression<unknown>,
   limit: number,
 ): Promise<ResultRow[]> {
+  const byId = visible instanceof ResultIds
+  const conditions = [...(byId ? where.map(withoutIndex) : where), visible]
   const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
-    from rule_result${sql.raw(byIndex(db, index))} left join unit on unit.id = rule_result.unit_id
-    where ${sql.join(where, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
+    from rule_result${sql.raw(byId ? '' : byIndex(db, index))} left join unit on unit.id = rule_result.unit_id
+    where ${sql.join(conditions, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
   return (await query.execute(db as Kysely<Database>)).rows
 }
 
@@ -61,7 +64,8 @@ export const listResults = (
   walk(
     db,
     wanted.text ? 'rule_result_counted' : 'rule_result_by_urgency',
-    [...filtered(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : []), visible],
+    visible,
+    [...filtered(wanted, wanted.text ? 'outcome' : 'urgency'), ...(from ? [after(from)] : [])],
     sql`${sql.ref('ruleResult.urgency')}, ${sql.ref('ruleResult.since')} desc, ${sql.ref('ruleResult.id')}`,
     limit,
   )
@@ -71,11 +75,11 @@ export const comingResults = (db: Reader, visible: Expression<SqlBool>, until: D
   walk(
     db,
     'rule_result_again',
+    visible,
     [
       sql`${sql.ref('ruleResult.againOn')} <= ${until}`,
       sql`(${sql.ref('ruleResult.outcome')} = 'due' and ${sql.ref('ruleResult.dueOn')} < ${until}
         or ${sql.ref('ruleResult.outcome')} = 'met' and ${sql.ref('ruleResult.nextOn')} < ${until})`,
-      visible,
     ],
     sql`${sql.ref('ruleResult.againOn')}, ${sql.ref('ruleResult.id')}`,
     limit,
@@ -126,12 +130,15 @@ export async function countResults(db: Reader, visible: Expression<SqlBool>, wan
   return Number(row?.count ?? 0)
 }
 
+export const subjectOfResult = (db: Reader, id: string) =>
+  db.selectFrom('ruleResult').select('subject').where('id', '=', id).executeTakeFirst()
+
 /** One result the reader may know of. */
 export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string): Promise<ResultRow | undefined> =>
   joined(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
 
 /** Results of some subjects, as far as a reader may know of them. */
-export type Knowable = {subjects: readonly string[]; visible: Expression<SqlBool>}
+export type Knowable = {subjects: readonly string[]; visible: SqlCondition}
 
 /** Records of some subjects: one, or those of a subquery. */
 export type OfRecords = {known: Knowable; ids: string | Expression<unknown>}
@@ -148,13 +155,16 @@ const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
     .orderBy('ruleResult.ruleId')
     .limit(sql.lit(mostOfRecords))
 
-const ofOne = cacheFor<Knowable, (db: Reader, values: {id: string}) => Promise<ResultRow[]>>(1)
+const ofOne = cachedQuery((db, {id, ...known}: Knowable & {id: string}) =>
+  mostUrgent(db, known).where('ruleResult.subjectId', '=', id),
+)
 
-function resultsOf(db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> {
-  const among = (db: Reader, ids: unknown) => mostUrgent(db, known).where('ruleResult.subjectId', 'in', ids as string[])
-  if (typeof ids !== 'string') return among(db, ids).execute()
-  return ofOne(known, '', () => cachedQuery((db, {id}) => among(db, [id])))(db, {id: ids})
-}
+const resultsOf = (db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> =>
+  typeof ids === 'string'
+    ? ofOne(db, {...known, id: ids})
+    : mostUrgent(db, known)
+        .where('ruleResult.subjectId', 'in', ids as Expression<string>)
+        .execute()
 
 /** Results of these records, the most urgent first; for a single record, all of them. */
 export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]): Promise<ResultRow[]> {
@@ -163,11 +173,11 @@ export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]
   return found.sort((one, other) => one.urgency - other.urgency).slice(0, mostOfRecords)
 }
 
-export const unitNames = async (db: Reader, ids: readonly string[]): Promise<Map<string, string>> => {
+export const unitNames = cached(async (db, ids: readonly string[]): Promise<ReadonlyMap<string, string>> => {
   if (ids.length === 0) return new Map()
   const rows = await db.selectFrom('unit').select(['id', 'name']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, name}) => [id, name]))
-}
+})
 
 /** Earlier results of a rule for a record, latest first. */
 export const pastResults = (db: Reader, {subject, subjectId, ruleId}: RuleResultTable, limit: number) =>

@@ -1,8 +1,8 @@
-import type {Deps} from '#core'
+import {cached, type Deps, type SqlCondition} from '#core'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
-import {addDays, fiscalYearOf} from '#thai'
+import {addDays, type Day, fiscalYearOf} from '#thai'
 import {type Ctx, idParam, type Routes, readerOf, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {paths} from './addresses.ts'
@@ -14,12 +14,20 @@ import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.stor
 import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
 import {resultPage} from './result.page.ts'
-import {countOf, knownCounts} from './result-counts.store.ts'
+import {countOf, resultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
-import {comingResults, countResults, listResults, pastResults, resultById, unitNames} from './result-list.store.ts'
+import {
+  comingResults,
+  countResults,
+  listResults,
+  pastResults,
+  resultById,
+  subjectOfResult,
+  unitNames,
+} from './result-list.store.ts'
 import {mostCounted, pageSize, readFilter, readPlace, resultQueryOf} from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
-import {visibleResults} from './visible-results.store.ts'
+import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance', (ctx) => showOverview(ctx, deps))
@@ -41,7 +49,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const today = deps.clock.today()
-  const known = visibleResults(deps.db, deps, ability)
+  const known = await visibleCurrentResults(deps.db, deps, ability)
   const filter = readFilter(ctx.query, catalogueOf(deps))
   const visible = filter.excepted ? exceptedAmong(known, today) : known
   const params = resultQueryOf(filter, catalogueOf(deps))
@@ -52,7 +60,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
       ? rows.length > pageSize || from
         ? await countResults(deps.db, visible, params, mostCounted + 1)
         : rows.length
-      : countOf(await knownCounts(deps.db, deps, ability), params)
+      : countOf(await resultCounts(deps.db, known), params)
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(deps, ability, ctx.state.lang)
@@ -64,9 +72,9 @@ const mostPast = 50
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
-  const id = idParam(ctx)
-  const visible = visibleResults(deps.db, deps, ability)
-  const row = orNotFound(await resultById(deps.db, visible, (await resultIdBehind(deps.db, id)) ?? id))
+  const id = (await resultIdBehind(deps.db, idParam(ctx))) ?? idParam(ctx)
+  const {subject} = orNotFound(await subjectOfResult(deps.db, id))
+  const row = orNotFound(await resultById(deps.db, visibleResults(deps.db, deps, ability, [subject]), id))
   const past = await pastResults(deps.db, row, mostPast)
   show(ctx, deps, 'compliance/result/show', {
     ...resultPage(deps, readingOf(deps, ability, ctx.state.lang), row, past),
@@ -74,19 +82,23 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
+const shortLists = cached(async (db, visible: SqlCondition, until: Day) => ({
+  breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList * 3}),
+  coming: await comingResults(db, visible, until, shortList * 3),
+}))
+
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const visible = visibleResults(db, deps, ability)
-  const counts = await knownCounts(db, deps, ability)
+  const visible = await visibleCurrentResults(db, deps, ability)
+  const counts = await resultCounts(db, visible)
   const today = deps.clock.today()
   const until = addDays(today, daysAhead + 1)
   const model = overviewPage(readingOf(deps, ability, ctx.state.lang), {
     state: await checkState(db),
     counts,
     units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
-    breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList * 3}),
-    coming: await comingResults(db, visible, until, shortList * 3),
+    ...(await shortLists(db, visible, until)),
     year: fiscalYearOf(today),
   })
   const reader = readerOf(ctx, deps)

@@ -1,6 +1,16 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {inBatches, insertMany, overwriteMany, type Reader, readInBatches, type Writer} from '#core'
+import {
+  byIndex,
+  cached,
+  inBatches,
+  insertMany,
+  overwriteMany,
+  type Reader,
+  rawQuery,
+  readInBatches,
+  type Writer,
+} from '#core'
 import type {Outcome} from '#core/rules'
 import {idsOf, newId} from '#lib'
 import type {Day} from '#thai'
@@ -107,20 +117,16 @@ function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): 
 
 /** Records with a result that time may have changed by this day. */
 export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
-  const rows = await db
-    .selectFrom('ruleResult')
-    .select('subjectId')
-    .distinct()
-    .where('againOn', '<=', asOf)
-    .where('subject', '=', subject)
-    .where('ruleId', 'in', rules)
-    .execute()
+  const query = `select distinct subject_id as subjectId from rule_result${byIndex(db, 'rule_result_again')}
+    where again_on <= ? and subject = ? and rule_id in (${rules.map(() => '?')})`
+  const rows = await rawQuery<{subjectId: string}>(db, query, [asOf, subject, ...rules])
   return rows.map(({subjectId}) => subjectId)
 }
 
 /** All pairs of subject and rule with stored results. */
-export const evaluatedPairs = (db: Reader) =>
-  db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute()
+export const evaluatedPairs = cached((db) =>
+  db.selectFrom('ruleResult').select(['subject', 'ruleId']).distinct().execute(),
+)
 
 /** Ids of at most `limit` results of a rule that no longer judges this subject. */
 export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: string; ruleId: string}, limit: number) {
@@ -135,7 +141,7 @@ export async function resultsOfPair(db: Reader, {subject, ruleId}: {subject: str
 }
 
 /** How many current results have each outcome, for one rule or for all, and for how many records. */
-export async function standingCounts(db: Reader, rule: string | null, without: string[]) {
+export const standingCounts = cached(async (db, rule: string | null, without: string[]) => {
   const outcomes = await db
     .selectFrom('ruleResult')
     .select(['outcome', 'missed', (select) => select.fn.countAll<number | string>().as('count')])
@@ -154,4 +160,4 @@ export async function standingCounts(db: Reader, rule: string | null, without: s
     outcomes: outcomes.map((row) => ({...row, count: Number(row.count)})),
     subjects: records.reduce((sum, {count}) => sum + Number(count), 0),
   }
-}
+})

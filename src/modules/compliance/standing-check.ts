@@ -69,7 +69,8 @@ export async function checkSubject(check: Check, ruleSubject: RuleSubject): Prom
   const isResumed = anew.length > 0 && (await walkOrResume(check, ruleSubject, anew, marksOfAll))
   if (!all || isResumed) await lookAt(check, ruleSubject, rules, marked)
   await renewForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
-  if (!options.rule && !stopped(check)) await transact(deps, check.caller, ({db}) => forgetPending(db, idsOf(pending)))
+  if (pending.length > 0 && !options.rule && !stopped(check))
+    await transact(deps, check.caller, ({db}) => forgetPending(db, idsOf(pending)))
   return anew.length > 0
 }
 

@@ -1,7 +1,16 @@
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import type {Ability, Reader, RecordKind} from '#core'
-import {compiledCondition, hasId, recordKinds, type SqlCondition} from '#core'
+import {
+  type Ability,
+  cached,
+  compiledCondition,
+  hasId,
+  type Reader,
+  type RecordKind,
+  rawQuery,
+  recordKinds,
+  SqlCondition,
+} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {cacheFor, idsOf} from '#lib'
@@ -9,8 +18,6 @@ import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
 import {catalogueOf, type LawDeps, rulesOf, shippedCatalogue} from './catalogue.ts'
 import {demandedFacts, usedFacts} from './rule-facts.ts'
 import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
-
-const nothing = sql<SqlBool>`(1 = 0)`
 
 /** For so many results, looking up each one's record is quicker than listing all records that the reader may read. */
 const mostOneByOne = 500
@@ -27,24 +34,50 @@ export function visibleResults(
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
-): Expression<SqlBool> {
-  const build = () => conditionOf(db, deps, ability, among, counts)
-  return among || counts ? build() : cachedWhole(ability, catalogueOf(deps).stamp, () => compiledCondition(db, build()))
+): SqlCondition {
+  const parts = among ? partsOf(db, deps, ability, among, counts) : keptParts(db, deps, ability, counts)
+  return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
 }
 
 export const mayKnowRule = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
-  conditionOf(db, deps, ability, undefined, new Map([[ruleId, 0]])) !== nothing
+  partsOf(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
 
-/** It has up to 20,000 characters, and one page uses it in six queries. */
-const cachedWhole = cacheFor<Ability, SqlCondition>(1)
+/** A condition that names results by their ids. A query with it should use no other index. */
+export class ResultIds extends SqlCondition {}
 
-function conditionOf(
+const maxIds = 500
+
+/** As `visibleResults`, for current results only. It spares a reader of few the way through everybody else's. */
+export const visibleCurrentResults = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
+  (await fewResults(db, keptParts(db, deps, ability))) ?? visibleResults(db, deps, ability)
+
+/** A server would go through all results if the parts were joined by `or`. */
+const fewResults = cached(async (db, parts: SqlCondition[]) => {
+  if (parts.length === 0) return null
+  const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
+  const rows = await rawQuery<{id: string}>(db, `${selects.join(' union all ')} limit ${maxIds + 1}`, valuesOf(parts))
+  if (rows.length > maxIds) return null
+  return new ResultIds(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', idsOf(rows))
+})
+
+const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))
+
+/** They have up to 20,000 characters, and one page uses them in several queries. */
+const cachedParts = cacheFor<Ability, SqlCondition[]>(4)
+
+const keptParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: ReadonlyMap<string, number>) =>
+  cachedParts(ability, `${catalogueOf(deps).stamp} ${counts && [...counts]}`, () =>
+    partsOf(db, deps, ability, undefined, counts),
+  )
+
+/** No result meets two of them. */
+function partsOf(
   db: Reader,
   deps: LawDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
-): Expression<SqlBool> {
+): SqlCondition[] {
   const catalogue = catalogueOf(deps)
   const kinds = recordKinds(deps)
   const parts = ruleSubjectsOf(deps.modules).flatMap((ruleSubject) => {
@@ -56,7 +89,7 @@ function conditionOf(
       : among !== undefined
     return ofSubject(db, ability, ruleSubject, kind, rules, {oneByOne, shipped: shippedCatalogue(deps)})
   })
-  return parts.length > 0 ? sql<SqlBool>`(${sql.join(parts, sql` or `)})` : nothing
+  return parts.map((part) => compiledCondition(db, part))
 }
 
 /** One condition for all rules whose fields this reader may see on the same records; usually one covers them all. */

@@ -1,12 +1,12 @@
-import type {Deps} from '#core'
+import {cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
-import {fiscalYearStart} from '#thai'
+import {type Day, fiscalYearStart} from '#thai'
 import {type Ctx, type Routes, show} from '#web'
 import {breachSpans} from './cards.store.ts'
 import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
 import {readingOf} from './reading.ts'
-import {cachedWhileUnchanged, knownCounts} from './result-counts.store.ts'
+import {resultCounts} from './result-counts.store.ts'
 import {columns, yearFigures} from './statement/statement.ts'
 import {visibleResults} from './visible-results.store.ts'
 import {changesShown, type YearRead, yearPage} from './year.page.ts'
@@ -27,7 +27,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const reach = {firstOn, days: await checkedDays(deps.db), today}
   const known = yearFrom(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
-  const read = await readOf(ctx, deps, year)
+  const read = await readOf(deps.db, visibleResults(deps.db, deps, ability), year.year, year.asOf, year.source)
   const reading = readingOf(deps, ability, ctx.state.lang, known.asOf)
   const figures = year.source === 'none' ? null : await yearFigures(deps, reading, known)
   show(ctx, deps, 'compliance/year/show', {
@@ -51,12 +51,9 @@ const nothing: YearRead = {
   mended: {counts: [], rows: []},
 }
 
-async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise<YearRead> {
-  const {db} = deps
-  const {ability} = ctx.state.caller
-  if (source === 'none') return nothing
-  return cachedWhileUnchanged(db, ability, `year ${year} ${source}`, async () => {
-    const visible = visibleResults(db, deps, ability)
+const readOf = cached(
+  async (db, visible: SqlCondition, year: number, asOf: Day, source: Year['source']): Promise<YearRead> => {
+    if (source === 'none') return nothing
     if (source === 'checked')
       return {
         ...nothing,
@@ -65,11 +62,11 @@ async function readOf(ctx: Ctx, deps: Deps, {year, asOf, source}: Year): Promise
       }
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
-      counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await knownCounts(db, deps, ability),
+      counts: source === 'kept' ? await countsOn(db, visible, asOf, source) : await resultCounts(db, visible),
       breaches: source === 'kept' ? await breachesOn(db, visible, asOf, source, changesShown) : [],
       spans: await breachSpans(db, visible, fiscalYearStart(year)),
       begun: await begun(db, visible, days, changesShown),
       mended: await mended(db, visible, days, changesShown),
     }
-  })
-}
+  },
+)

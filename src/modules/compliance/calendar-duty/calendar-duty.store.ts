@@ -1,5 +1,16 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, canSome, type Reader, type Subject, visible} from '#core'
+import {
+  type Ability,
+  cached,
+  canSome,
+  compiledCondition,
+  isServer,
+  type Reader,
+  type SqlCondition,
+  type Subject,
+  visible,
+} from '#core'
+import {cacheFor} from '#lib'
 import type {Day} from '#thai'
 import type {CalendarDuty} from './calendar-duty.ts'
 
@@ -28,18 +39,22 @@ export function isReadablePeriod(
 ) {
   if (!canSome(ability, 'read', record)) return null
   const asked = new Set(ability.rulesFor('read', record).flatMap(({conditions}) => columnsIn(conditions)))
-  const blanks = [...asked.difference(new Set(['id', 'unitId']))].map((name) =>
-    sql.lit(duty.columns?.[name] ?? null).as(name),
-  )
+  const names = [...asked.difference(new Set(['id', 'unitId']))]
+  const blanks = cachedBlanks(duty, `${isServer(db)} ${names}`, () => {
+    const columns = names.map((name) => sql.lit(duty.columns?.[name] ?? null).as(name))
+    return compiledCondition(db, ownersOf(db, duty).select(['id', 'unitId']).select(columns))
+  })
   return sql<SqlBool>`substr(${id}, 7) in (select substr(blank.id, 7)
-    from ${ownersOf(db, duty).select(['id', 'unitId']).select(blanks)} as blank where ${visible(ability, 'read', record, 'blank')})`
+    from ${blanks} as blank where ${visible(ability, 'read', record, 'blank')})`
 }
+
+const cachedBlanks = cacheFor<CalendarDuty, SqlCondition>(20)
 
 const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
 
 /** One that was due before `from` is among them until a later period is met or breached. */
-export const openPeriods = (db: Reader, subjects: string[], rules: string[], from: Day, until: Day) =>
+export const openPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()
@@ -60,4 +75,5 @@ export const openPeriods = (db: Reader, subjects: string[], rules: string[], fro
     .where('dueOn', '<=', until)
     .orderBy('dueOn')
     .orderBy('ruleId')
-    .execute()
+    .execute(),
+)

@@ -2,8 +2,10 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
   always,
+  cached,
   cachedQuery,
   canSome,
+  compiledCondition,
   hasId,
   inBatches,
   type Module,
@@ -37,8 +39,15 @@ export const followUpById = (db: Reader, id: string) => all(db).where('id', '=',
 export const followUpsOfRecords = (db: Reader, ids: readonly string[]): Promise<FollowUp[]> =>
   readInBatches(new Set(ids), (some) => all(db).where('subjectId', 'in', some))
 
-export const assignedTo = (db: Reader, accountId: string) =>
-  all(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
+const assignees = cached(async (db) => {
+  const rows = await db.selectFrom('resultFollowUp').select('assigneeId').distinct().execute()
+  return new Set(rows.map(({assigneeId}) => assigneeId))
+})
+
+export const assignedTo = async (db: Reader, accountId: string) =>
+  (await assignees(db)).has(accountId)
+    ? all(db).where('assigneeId', '=', accountId).where('correctedOn', 'is', null).execute()
+    : []
 
 export const exceptionById = (db: Reader, id: string) => rowById(db, 'resultException', id)
 
@@ -84,7 +93,7 @@ export const exceptedAmong = (results: Expression<SqlBool>, day: Day) =>
     join result_exception on result_exception.follow_up_id = result_follow_up.id
     where ${sameResult} and ${holds(day)}) and ${results}`
 
-export const approvedExceptions = (db: Reader) =>
+export const approvedExceptions = cached((db) =>
   db
     .selectFrom('resultException')
     .innerJoin('resultFollowUp', 'resultFollowUp.id', 'resultException.followUpId')
@@ -94,7 +103,8 @@ export const approvedExceptions = (db: Reader) =>
     .where('state', '=', 'approved')
     .orderBy('untilOn', 'desc')
     .orderBy('resultException.id')
-    .execute()
+    .execute(),
+)
 
 /** Follow-ups with their exceptions, and the day on which the records showed their assignment as done. */
 export async function withProgress(db: Reader, followUps: readonly FollowUp[]) {
@@ -124,11 +134,10 @@ async function progressOf(db: Reader, followUps: FollowUp[]) {
   }))
 }
 
-async function progressByResult(db: Reader, rows: readonly ResultKey[]) {
-  const ids = rows.map(({subjectId}) => subjectId)
+const progressByResult = cached(async (db, ids: string[]) => {
   const found = await withProgress(db, await followUpsOfRecords(db, ids))
   return new Map(found.map((followUp) => [keyText(followUp), followUp]))
-}
+})
 
 const openAssignee = (it: (FollowUp & {settledOn: Day | null}) | undefined) =>
   it && !it.settledOn && !it.correctedOn ? it.assigneeName : null
@@ -137,7 +146,10 @@ export type Marks = Awaited<ReturnType<typeof marksOf>>
 
 /** What lists say beside each result. */
 export async function marksOf(db: Reader, rows: readonly ResultKey[], today: Day) {
-  const found = await progressByResult(db, rows)
+  const found = await progressByResult(
+    db,
+    rows.map(({subjectId}) => subjectId),
+  )
   return (row: ResultKey & {outcome: string}) => {
     const followUp = found.get(keyText(row))
     const exception = row.outcome === 'breached' ? followUp?.exceptions.find((each) => holdsOn(each, today)) : undefined
@@ -166,8 +178,16 @@ const judgedRecords = (modules: readonly Module[]) =>
     })),
   )
 
+const cachedReadable = cacheFor<Ability, Expression<never> | null>(1)
+
 /** For the trail and files, which ask without the catalogue: the follow-up's own `fact` stands for its rule. */
-export function readableFollowUps(db: Reader, ability: Ability) {
+export const readableFollowUps = (db: Reader, ability: Ability) =>
+  cachedReadable(ability, '', () => {
+    const ids = readableIds(db, ability)
+    return ids && (compiledCondition(db, ids) as Expression<never>)
+  })
+
+function readableIds(db: Reader, ability: Ability) {
   const modules = modulesOf(ability)
   const conditions = judgedRecords(modules).flatMap(({record, names, facts}) => {
     const alike = Map.groupBy(facts, reachOfFields(ability, record))

@@ -1,16 +1,24 @@
-import type {Expression, SqlBool} from 'kysely'
-import {insertMany, type Reader, type Writer} from '#core'
+import {isDeepStrictEqual} from 'node:util'
+import {cached, insertMany, type SqlCondition, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {type Stretch, within} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
+/** Writes nothing if it is the same, so that what is cached of it stays. */
 export async function replaceForecast(
   db: Writer,
   subject: string,
   stretch: Stretch,
   breaches: Omit<RuleForecastTable, 'id'>[],
 ) {
+  const stored = await db
+    .selectFrom('ruleForecast')
+    .selectAll()
+    .where('subject', '=', subject)
+    .where((where) => where.and(within(stretch)))
+    .execute()
+  if (isDeepStrictEqual(new Set(stored.map(({id: _, ...breach}) => breach)), new Set(breaches))) return
   await db
     .deleteFrom('ruleForecast')
     .where('subject', '=', subject)
@@ -24,7 +32,7 @@ export async function replaceForecast(
 }
 
 /** The soonest first. `resultId` is null for a record that is not judged yet. */
-export const storedForecast = (db: Reader, visible: Expression<SqlBool>, after: Day, until: Day) =>
+export const storedForecast = cached((db, visible: SqlCondition, after: Day, until: Day) =>
   db
     .selectFrom('ruleForecast as ruleResult')
     .leftJoin('unit', 'unit.id', 'ruleResult.unitId')
@@ -43,14 +51,15 @@ export const storedForecast = (db: Reader, visible: Expression<SqlBool>, after: 
     .orderBy('ruleResult.subjectId')
     .orderBy('ruleResult.ruleId')
     .$castTo<RuleForecastTable & {unitName: string | null; resultId: string | null}>()
-    .execute()
+    .execute(),
+)
 
 /** For all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
-export async function forecastByRule(db: Reader): Promise<Map<string, number>> {
+export const forecastByRule = cached(async (db): Promise<ReadonlyMap<string, number>> => {
   const rows = await db
     .selectFrom('ruleForecast')
     .select(({fn}) => ['ruleId', fn.countAll().as('count')])
     .groupBy('ruleId')
     .execute()
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
-}
+})

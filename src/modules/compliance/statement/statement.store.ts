@@ -5,6 +5,8 @@ import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {type Arm, breachesStanding, count, currentOn, foundOn, standing, type YearCount} from '../year.store.ts'
 import type {Year} from '../year.ts'
 
+type Period = Omit<Year, 'checkedAt'>
+
 /** `isLater`: it was found after the year had ended. */
 export type UnitCount = YearCount & {subject: string; unitId: string | null; urgency: number | null; isLater: boolean}
 
@@ -12,7 +14,7 @@ const byUnit = sql`rule_result.subject, rule_result.unit_id, rule_result.urgency
   rule_result.rule_id, rule_result.outcome, rule_result.missed`
 
 /** The conditions on a row of one of the tables of results. A separate check keeps fewer days than the others. */
-function conditionsOn(table: string, isSeparate: boolean, {year, asOf}: Year) {
+function conditionsOn(table: string, isSeparate: boolean, {year, asOf}: Period) {
   const row = sql.raw(table)
   const isBreach = sql`${row}.outcome = 'breached'`
   // a wrong state counts in the year in which it was found
@@ -42,7 +44,7 @@ const narrowed = (arms: Arm[], ...more: Expression<SqlBool>[]): Arm[] =>
  * What was settled at the end of a year stays so. The rest is taken from the current results: a duty of the last day is
  * not breached before the next, a paper may be entered later, and the server may have been off.
  */
-function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): {kept: Arm[]; later: Arm[]} {
+function armsOf(db: Reader, year: Period, part: 'ofYear' | 'older'): {kept: Arm[]; later: Arm[]} {
   const {source, asOf} = year
   const isSeparate = source === 'checked'
   const then = conditionsOn('rule_result', isSeparate, year)
@@ -69,7 +71,7 @@ function armsOf(db: Reader, year: Year, part: 'ofYear' | 'older'): {kept: Arm[];
 }
 
 /** What was due or done in the year, and the breaches of earlier years that stood at its end. */
-export async function statementCounts(db: Reader, visible: Expression<SqlBool>, year: Year) {
+export async function statementCounts(db: Reader, visible: Expression<SqlBool>, year: Period) {
   const counted = async (arms: Arm[], isLater: boolean) =>
     (await count<UnitCount>(db, visible, arms, byUnit)).map((row) => ({...row, isLater}))
   const both = async ({kept, later}: ReturnType<typeof armsOf>) => [

@@ -1,11 +1,11 @@
 // The figures of a statement of compliance, from which its paper and its workbook are both made.
 import {isDeepStrictEqual} from 'node:util'
-import {type Ability, canSome, type Deps} from '#core'
+import {type Ability, cached, canSome, type Deps, type SqlCondition} from '#core'
 import {authorities, certainties, isUnsure, type Rule} from '#core/rules'
 import {isMissed, outcomeName} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {modulesOff, readSettings, settingField, settingKeys} from '#services/settings'
-import {fiscalYearStart, type Lang} from '#thai'
+import {type Day, fiscalYearStart, type Lang} from '#thai'
 import {catalogueOf, rulesOf} from '../catalogue.ts'
 import {approvedChanges} from '../change/change.store.ts'
 import {reachesBack, summaryOf} from '../change/change.ts'
@@ -16,7 +16,6 @@ import {holdsOn, keyText} from '../follow-up/follow-up.ts'
 import {isSecretResult} from '../follow-up/record.store.ts'
 import {type Reading, readingOf} from '../reading.ts'
 import {removalsWithin} from '../removal/removal.store.ts'
-import {cachedWhileUnchanged} from '../result-counts.store.ts'
 import {unitNames} from '../result-list.store.ts'
 import {authorityOf} from '../result-list.ts'
 import {secretSubjects} from '../rule-subject.ts'
@@ -59,19 +58,20 @@ function columnOf(deps: Deps, rule: Rule, {outcome, missed, isLater}: UnitCount,
   return outcomeName(outcome, missed || (isConfirmedSince && isPractice()))
 }
 
+const countsOf = cached(async (db, visible: SqlCondition, year: number, asOf: Day, source: Year['source']) => {
+  const period = {year, asOf, source}
+  const hasExceptions = (await approvedExceptions(db)).some((each) => holdsOn(each, asOf))
+  return {
+    all: await statementCounts(db, visible, period),
+    excepted: hasExceptions ? await statementCounts(db, exceptedAmong(visible, asOf), period) : null,
+  }
+})
+
 /** Secret subjects are left out even for their readers, because the statement is handed on. */
 async function cellsOf(deps: Deps, {ability, catalogue}: Reading, period: Year) {
   const {db} = deps
   const secret = secretSubjects(deps.modules)
-  const exceptions = (await approvedExceptions(db)).filter((each) => holdsOn(each, period.asOf)).map(({id}) => id)
-  const name = `statement ${period.year} ${period.source} ${exceptions}`
-  const {all, excepted} = await cachedWhileUnchanged(db, ability, name, async () => {
-    const visible = visibleResults(db, deps, ability)
-    return {
-      all: await statementCounts(db, visible, period),
-      excepted: exceptions.length > 0 ? await statementCounts(db, exceptedAmong(visible, period.asOf), period) : null,
-    }
-  })
+  const {all, excepted} = await countsOf(db, visibleResults(db, deps, ability), period.year, period.asOf, period.source)
   const counted = (counts: UnitCount[]) =>
     counts.flatMap((row): Cell[] => {
       const {subject, unitId, urgency, count} = row
