@@ -117,6 +117,7 @@ function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): 
 
 /** Records with a result that time may have changed by this day. */
 export async function recordsToLookAt(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
+  if (rules.length === 0) return []
   const query = `select distinct subject_id as subjectId from rule_result${byIndex(db, 'rule_result_again')}
     where again_on <= ? and subject = ? and rule_id in (${rules.map(() => '?')})`
   const rows = await rawQuery<{subjectId: string}>(db, query, [asOf, subject, ...rules])
