@@ -12,7 +12,7 @@ import {emptyDatabaseUrl, onceOf} from './support/database.ts'
 import {keys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
 import {signedIn} from './support/people.ts'
-import {releasedDatabase, releasedFile, upgraded} from './support/released.ts'
+import {longJobs, releasedDatabase, releasedFile, upgraded} from './support/released.ts'
 import {isMysqlPass} from './support/servers/mariadb.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
@@ -42,7 +42,7 @@ async function opensWhole(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps>
   const before = await counted(old)
   t.true((before.official ?? 0) > 300)
   const db = isMysqlPass ? await restoredCopy(t, old) : old
-  const deps = await upgraded(db)
+  const deps = await upgraded(db, longJobs)
   await confirmTables(db)
   const after = await counted(db)
   // auditors' leave has moved into the record of leave

@@ -5,7 +5,8 @@ import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
 import type {ExecutionContext} from 'ava'
 import {type Deps, migrate, openDatabase, seenMigrations} from '#core'
-import {runJobs} from '#services/jobs'
+import {newId} from '#lib'
+import {runNext, runnersOf} from '#services/jobs/run-job.ts'
 import {depsOn} from './app.ts'
 import {emptyDatabaseUrl} from './database.ts'
 import {keys} from './example.ts'
@@ -37,11 +38,19 @@ export async function releasedDatabase(t: ExecutionContext, format: 1 | 2 | 3): 
   return db
 }
 
-/** Does what the first start of this version does: migrations, then the jobs that they and the modules ask for. */
-export async function upgraded(db: Deps['db']): Promise<Deps> {
+/** They go through every record of the province. `released-data.test.ts` runs them on each format. */
+export const longJobs = ['compliance.check', 'compliance.check-secret', 'compliance.forecast', 'search.index']
+
+/**
+ * Does what the first start of this version does: migrations, then the jobs that they and the modules ask for.
+ * @param wanted those of `longJobs` whose results the test reads; the others keep waiting
+ */
+export async function upgraded(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
   await migrate(db)
   const deps = depsOn(db, {keys})
   for (const module of deps.modules) await module.start?.(deps)
-  await runJobs(deps)
+  const runners = new Map([...runnersOf(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)))
+  const taker = {holder: newId(), leaseMs: 300_000, closing: new AbortController().signal}
+  while (await runNext(deps, runners, taker));
   return deps
 }

@@ -8,7 +8,7 @@ import {planJob, runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
 import {pagesAt, pdfOf} from '../../support/formats/pdf.ts'
 import {signedIn} from '../../support/people.ts'
-import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/released.ts'
 import {isStoredPlain, pdfNamed} from '../../support/services/stored-files.ts'
 import {slow} from '../../support/slow.ts'
 
@@ -82,7 +82,7 @@ slow(test.serial)('an upgrade encrypts the files of secret records, and brings p
     .executeTakeFirstOrThrow()
   await oldFile(db, 'Decision', paper.id, 'ปกปิด บันทึก.pdf')
 
-  const deps = await upgraded(db)
+  const deps = await upgraded(db, longJobs)
   const namesOf = async (id: string) =>
     (await filesOfRecord(db, 'AgendaItem', id)).map((file) => fileName(deps, file)).sort()
   t.false(await isStoredPlain(deps, 'ปกปิด'))
@@ -108,7 +108,7 @@ for (const format of earlyFormats)
     const db = await releasedDatabase(t, format)
     const item = await db.selectFrom('agendaItem').selectAll().where('secrecy', '=', 'open').executeTakeFirstOrThrow()
     await oldFile(db, 'AgendaItem', item.id, 'เดิม.pdf', await pdfOf(['ข้อความในเอกสารเดิม']))
-    const deps = await upgraded(db)
+    const deps = await upgraded(db, ['search.index'])
     const secretary = await signedIn(deps, await serve(t, deps), 'secretary')
     for (const q of [item.title, 'ข้อความในเอกสารเดิม'])
       t.true((await secretary.getJson(`/search?q=${encodeURIComponent(q)}`)).text.includes(`/items/${item.id}`), q)

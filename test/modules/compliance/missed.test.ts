@@ -10,7 +10,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
-import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/released.ts'
 import {slow} from '../../support/slow.ts'
 import {officialIn, unitIn} from './support.ts'
 
@@ -119,7 +119,7 @@ for (const format of earlyFormats)
       .executeTakeFirstOrThrow()
     const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
     await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
-    const deps = await upgraded(db)
+    const deps = await upgraded(db, longJobs)
     t.like(await db.selectFrom('ruleResult').selectAll().where('id', '=', old.id).execute(), [{outcome: 'breached'}])
     await runJobs(deps)
     const results = db.selectFrom('ruleResult').select(['id', 'outcome', 'missed', 'digest']).orderBy('id')
