@@ -7,7 +7,8 @@ import {slow} from '../support/slow.ts'
 /** In a process of its own, whose clock it moves. */
 const simulate = (...args: string[]) =>
   new Promise<{code: unknown; output: string}>((resolve) => {
-    const command = ['--import=./src/quick-start.js', 'test/simulation/run.ts', ...args]
+    const heap = ['--min-semi-space-size=64', '--max-semi-space-size=64']
+    const command = [...heap, '--import=./src/quick-start.js', 'test/simulation/run.ts', ...args]
     execFile(process.execPath, command, (error, out, errors) =>
       resolve({code: error ? error.code : 0, output: out + errors}),
     )
