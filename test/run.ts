@@ -148,7 +148,7 @@ function installations(): Promise<unknown> {
   for (const {script, what, isThere} of needs)
     if (!isThere) process.stdout.write(`\n── ${script}: skipped. It needs ${what}.\n`)
   const scripts = needs.flatMap(({script, isThere}) => (isThere ? script : []))
-  return Promise.all(ofShard(scripts).map((script) => start({title: script, args: [script]})))
+  return Promise.all(ofShard(scripts).map((script) => start({title: script, args: [script], isShort: true})))
 }
 
 function everything(): Promise<unknown> {

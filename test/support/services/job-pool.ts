@@ -8,7 +8,7 @@ import {type Outcome, outcomeOf} from '../outcome.ts'
 export const atOnce = Math.max(1, Math.min(availableParallelism() + 1, Math.floor(totalmem() / 1.5e9)))
 
 /** `args` are those of Node.js: Windows cannot start the scripts in `node_modules/.bin`. */
-type Job = {title: string; args: string[]; env?: Record<string, string>}
+type Job = {title: string; args: string[]; env?: Record<string, string>; isShort?: boolean}
 
 export const outcomes: Outcome[] = []
 
@@ -39,12 +39,13 @@ function run({title, args, env}: Job, place: number): Promise<void> {
 
 const free = Array.from({length: atOnce}, (_, place) => place)
 const waiting: ((place: number) => void)[] = []
+const waitingShort: typeof waiting = []
 
-/** Runs a job as soon as a place is free, in the order of the calls. */
+/** Runs a job as soon as a place is free, in the order of the calls. Short ones come last, to fill the idle cores. */
 export async function start(job: Job): Promise<void> {
-  const place = free.shift() ?? (await new Promise<number>((take) => waiting.push(take)))
+  const place = free.shift() ?? (await new Promise<number>((take) => (job.isShort ? waitingShort : waiting).push(take)))
   await run(job, place)
-  const next = waiting.shift()
+  const next = waiting.shift() ?? waitingShort.shift()
   if (next) next(place)
   else free.push(place)
 }
