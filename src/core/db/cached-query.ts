@@ -1,6 +1,6 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import type {Compilable} from 'kysely'
-import {cachedRows, noteRead} from './cache/cache.ts'
+import {cachedStatement, noteRead} from './cache/cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
@@ -79,7 +79,7 @@ async function run<R>(db: Reader, query: Built<R>, parameters: unknown[]): Promi
   return rows.map(query.rowOf)
 }
 
-const cachedRun = cachedRows(run)
+const cachedRun = cachedStatement(run)
 
 /** A query's tree is not kept, because it is many times as large as its text. */
 function built<R>(compilable: Compilable<R>): Built<R> {

@@ -1,7 +1,7 @@
 // Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
 // the most requested page takes longer than finding the rows. One large value is read much faster.
 
-import {cachedRows} from './cache/cache.ts'
+import {cachedStatement} from './cache/cache.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 import {rawQuery} from './raw-query.ts'
@@ -71,7 +71,7 @@ function rowMaker<R>(names: readonly string[], numbers: readonly string[]): RowO
 type Piece = {texts: Uint8Array | null; amount: number}
 
 /** The rows, in the order of the statement. */
-export const askTexts = cachedRows(readTexts)
+export const askTexts = cachedStatement(readTexts)
 
 async function readTexts<R>(db: Reader, {plain, piece}: TextsQuery<R>, values: readonly unknown[]): Promise<R[]> {
   if (!piece) return rawQuery<R>(db, plain, values)

@@ -132,7 +132,7 @@ export function cached<Given extends unknown[], T>(
  * For a single statement, whose rows each caller gets as copies. Only a reading request takes them from the cache:
  * elsewhere, looking for changes would cost as much as the statement. Plugins may change rows, so they pass it by too.
  */
-export function cachedRows<Given extends unknown[], R>(
+export function cachedStatement<Given extends unknown[], R>(
   read: (db: Reader, ...args: Given) => Promise<R[]>,
 ): (db: Reader, ...args: Given) => Promise<R[]> {
   const kept = cached(read)
