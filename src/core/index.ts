@@ -14,6 +14,7 @@ export {asReadingRequest, cached} from './db/cache/cache.ts'
 export {clearTableChanges} from './db/cache/table-changes.ts'
 export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
 export {cachedQuery} from './db/cached-query.ts'
+export {cachedRows} from './db/cached-rows.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
   byIndex,

@@ -6,6 +6,7 @@ import {
   asReadingRequest,
   cached,
   cachedQuery,
+  cachedRows,
   clearTableChanges,
   type Deps,
   insertMany,
@@ -168,4 +169,16 @@ test('the oldest answers make room', async (t) => {
   const answers = await Array.fromAsync({length: 45}, (_, nth) => subjects(db, nth))
   t.true((await subjects(db, 44)) === answers[44])
   t.false((await subjects(db, 0)) === answers[0])
+})
+
+test('the rows of a composed query are copies, differ by its values, and follow a write', async (t) => {
+  const [db] = await twoPrograms(t)
+  const read = (subject: string) =>
+    asReadingRequest(() => cachedRows(db, query(db).select('markedAt').where('subject', '=', subject)))
+  await add(db, 'a')
+  for (const row of await read('a')) row.subject = 'altered'
+  t.deepEqual(await read('a'), [{subject: 'a', markedAt: rowOf('a').markedAt}])
+  t.deepEqual(await read('b'), [])
+  await add(db, 'b')
+  t.is((await read('b')).length, 1)
 })
