@@ -118,7 +118,7 @@ export function bucketsIn(table: string, number = 0) {
       .where('trigram', '<', base + 2 ** 24)
       .execute()
 
-  return {note, write, listsOf, find, findAll, clear}
+  return {note, write, listsOf, find, findAll, clear, hasUnwritten: (db: Reader) => noted.has(db)}
 }
 
 /**

@@ -1,5 +1,7 @@
 // Finds officials by a name that somebody typed or wrote in a table.
-import type {Reader} from '#core'
+
+import {type SqlBool, sql} from 'kysely'
+import {bucketsIn, type Reader, withoutIndex} from '#core'
 import {fullName, nameMatcher, numberKey, searchText} from '#thai'
 
 export type Called = {
@@ -18,6 +20,18 @@ export function nameAndPost(written: string): {name: string; positionNumber: str
 
 /** For more names it is cheaper to read everybody's. */
 const maxSought = 20
+const maxBuckets = 5000
+
+/** The search index of the register. The personnel module writes it. */
+export const officialIndex = bucketsIn('officialTrigram')
+
+/** The buckets in which one of these parts may occur; null if everybody has to be read. */
+async function bucketsWith(db: Reader, parts: string[]): Promise<number[] | null> {
+  if (parts.length > maxSought || parts.includes('') || officialIndex.hasUnwritten(db)) return null
+  const buckets = new Set<number>()
+  for (const part of new Set(parts)) for (const bucket of await officialIndex.find(db, part)) buckets.add(bucket)
+  return buckets.size > maxBuckets ? null : [...buckets]
+}
 
 /**
  * Everybody whom each of these texts may mean (see `nameMatcher`), in one province or in all. The caller must check
@@ -30,9 +44,10 @@ export async function officialsCalled(
 ): Promise<Map<string, Called[]>> {
   if (texts.length === 0) return new Map()
   // titles and spaces vary, but a name ends as it does in the register
-  const endings = texts.map((text) =>
-    /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(nameAndPost(text).name)),
+  const endings = texts.map(
+    (text) => /[\p{L}\p{M}]{1,4}(?=[^\p{L}\p{M}]{0,9}$)/u.exec(searchText(nameAndPost(text).name))?.[0] ?? '',
   )
+  const buckets = await bucketsWith(db, endings)
   const rows = await db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
@@ -46,13 +61,17 @@ export async function officialsCalled(
       'positionNumber',
       'positionTitle',
     ])
-    .$if(provinceId !== null, (query) => query.where('unit.provinceId', '=', provinceId ?? ''))
-    .$if(texts.length <= maxSought, (query) =>
-      query.where((eb) => eb.or(endings.map((ending) => eb('official.searchText', 'like', `%${ending ?? ''}%`)))),
+    .$if(provinceId !== null, (query) =>
+      query.where((eb) => withoutIndex(eb('unit.provinceId', '=', provinceId ?? ''))),
     )
-    .orderBy('official.id')
+    .$if(buckets !== null, (query) =>
+      query.where(sql<SqlBool>`official.shelf in (${sql.raw(buckets?.join() || 'null')})`),
+    )
+    .$if(texts.length <= maxSought, (query) =>
+      query.where((eb) => eb.or(endings.map((ending) => eb('official.searchText', 'like', `%${ending}%`)))),
+    )
     .execute()
-  const bearersOf = nameMatcher(rows)
+  const bearersOf = nameMatcher(rows.sort((a, b) => (a.id < b.id ? -1 : 1)))
   function meantBy(text: string): Called[] {
     const {name, positionNumber: post} = nameAndPost(text)
     const holders =

@@ -40,7 +40,7 @@ export {
 } from './account-actor.ts'
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
-export {type Called, nameAndPost, officialsCalled} from './called.store.ts'
+export {type Called, nameAndPost, officialIndex, officialsCalled} from './called.store.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'
 export {accountsWithFirstFactor, accountsWithResetAccess} from './hands.ts'

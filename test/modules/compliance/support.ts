@@ -5,6 +5,7 @@ import {clockOn, newId} from '#lib'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {newRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
+import {officialIndex} from '#services/accounts'
 
 /** A unit, the province itself where it has no parent. */
 export async function unitIn(deps: Deps, name: string, parentId: string | null = null): Promise<string> {
@@ -70,6 +71,8 @@ export async function officialIn(deps: Deps, unitId: string, own: Partial<Insert
     .insertInto('official')
     .values({...row, ...own})
     .execute()
+  await officialIndex.note(deps.db, own.shelf ?? row.shelf, own.searchText ?? row.searchText)
+  await officialIndex.write(deps)
   return id
 }
 

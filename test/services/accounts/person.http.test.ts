@@ -1,6 +1,7 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {newId} from '#lib'
+import {officialIndex} from '#services/accounts'
 import {account, office, unit} from './office.ts'
 
 /** Inserts an official as the personnel module would. */
@@ -34,6 +35,8 @@ async function official(deps: Deps, firstName: string, surname: string, unitId: 
       version: 1,
     } as never)
     .execute()
+  await officialIndex.note(deps.db, 0, `${firstName} ${surname}`)
+  await officialIndex.write(deps)
   return id
 }
 

@@ -1,4 +1,5 @@
-import {bucketsIn, type Writer} from '#core'
+import type {Writer} from '#core'
+import {officialIndex} from '#services/accounts'
 import type {OfficialTable} from '../../tables.ts'
 
 type Bucketed = Pick<OfficialTable, 'shelf' | 'searchText'>
@@ -7,7 +8,7 @@ type Bucketed = Pick<OfficialTable, 'shelf' | 'searchText'>
  * `bucketsFor` finds the shelves with somebody whose searched text may contain a part; `writeBuckets` must run at the
  * end of a transaction.
  */
-const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = bucketsIn('officialTrigram')
+const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialIndex
 
 export {bucketsFor, bucketsForAll, writeBuckets}
 
