@@ -1,6 +1,6 @@
 // The agencies an audit unit can audit: all units of the province's tree, from the personnel records.
 
-import type {Ability, Reader} from '#core'
+import {cached, type Reader} from '#core'
 import {unitDirectory} from '#modules/personnel'
 import type {Option} from '#web'
 
@@ -19,37 +19,27 @@ export type Agency = {
 
 type CachedAgencies = {list: Agency[]; byId: ReadonlyMap<string, Agency>; auditUnitIds: string[]}
 
-const cache = new WeakMap<object, CachedAgencies>()
-
-/** Cached until the directory of units changes. */
-async function known(db: Reader, ability: Ability): Promise<CachedAgencies> {
+const known = cached(async (db): Promise<CachedAgencies> => {
   const directory = await unitDirectory(db)
-  let found = cache.get(directory)
-  if (!found) {
-    const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({
-      id,
-      name: label,
-      plainName: name,
-      closedOn,
-      officeId,
-      ofProvincialOffice: directory.get(officeId)?.kind === 'provincial-office',
-    }))
-    const auditUnitIds = [...directory.values()].flatMap(({id, kind}) => (kind === 'audit-unit' ? [id] : []))
-    found = {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
-    cache.set(directory, found)
-  }
-  return found
-}
+  const list = [...directory.values()].map(({id, label, name, closedOn, officeId}) => ({
+    id,
+    name: label,
+    plainName: name,
+    closedOn,
+    officeId,
+    ofProvincialOffice: directory.get(officeId)?.kind === 'provincial-office',
+  }))
+  const auditUnitIds = [...directory.values()].flatMap(({id, kind}) => (kind === 'audit-unit' ? [id] : []))
+  return {list, byId: new Map(list.map((agency) => [agency.id, agency])), auditUnitIds}
+})
 
 /** In the order of the office. The name of a group includes its office. */
-export const agencies = async (db: Reader, ability: Ability): Promise<Agency[]> => (await known(db, ability)).list
+export const agencies = async (db: Reader): Promise<Agency[]> => (await known(db)).list
 
-export const agenciesById = async (db: Reader, ability: Ability): Promise<ReadonlyMap<string, Agency>> =>
-  (await known(db, ability)).byId
+export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await known(db)).byId
 
 /** All internal audit units, including closed ones. */
-export const auditUnitIds = async (db: Reader, ability: Ability): Promise<string[]> =>
-  (await known(db, ability)).auditUnitIds
+export const auditUnitIds = async (db: Reader): Promise<string[]> => (await known(db)).auditUnitIds
 
 /** The agencies a form offers: the open ones, and the one that is selected already. */
 export const agencyOptions = (all: readonly Agency[], current: string | null = null): Option[] =>

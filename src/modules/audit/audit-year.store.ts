@@ -1,5 +1,5 @@
 // One row for each fiscal year of a unit's universe, so that pages and lists need not count.
-import type {Listener, Reader, Writer} from '#core'
+import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {insertAssessment, lockedAssessment} from './planning/risk/risk-assessment.store.ts'
 import type {RiskAssessmentTable} from './tables.ts'
@@ -37,29 +37,8 @@ export async function countYear(db: Writer, unitId: string, year: number): Promi
     .executeTakeFirstOrThrow()
   await db
     .updateTable('riskAssessment')
-    .set((row) => ({things: Number(things), assessed: Number(assessed), stamp: row('stamp', '+', 1)}))
+    .set({things: Number(things), assessed: Number(assessed)})
     .where('unitId', '=', unitId)
     .where('fiscalYear', '=', year)
     .execute()
-}
-
-/** Marks a year and those after it as changed although no items were added or removed. */
-export const stampYears = (db: Writer, unitId: string, fromYear: number) =>
-  db
-    .updateTable('riskAssessment')
-    .set((row) => ({stamp: row('stamp', '+', 1)}))
-    .where('unitId', '=', unitId)
-    .where('fiscalYear', '>=', fromYear)
-    .execute()
-
-/** Engagements, findings and approved plans make the track records, which the lists of every year show. */
-export const stampOnAudits: Listener = {
-  hears: ['Engagement', 'Finding', 'AnnualAuditPlan'],
-  async listen({db}, events) {
-    if (events.every(({type}) => /\.(viewed|exported|printed|downloaded)$/.test(type))) return
-    await db
-      .updateTable('riskAssessment')
-      .set((row) => ({stamp: row('stamp', '+', 1)}))
-      .execute()
-  },
 }

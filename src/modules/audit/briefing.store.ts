@@ -21,7 +21,7 @@ export const briefingNews: NonNullable<Module['briefing']> = async ({db}, {abili
     .where('severity', '=', severity)
   const [{overdueOf}, agencies, {count}, rows] = await Promise.all([
     findingCounts(db, units, from),
-    agenciesById(db, ability),
+    agenciesById(db),
     serious.select(({fn}) => fn.countAll<number>().as('count')).executeTakeFirstOrThrow(),
     serious.select(['id', 'title']).orderBy('issuedOn').orderBy('id').limit(mostLines).execute(),
   ])

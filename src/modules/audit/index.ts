@@ -14,7 +14,6 @@ import {readLedger} from './analytics/ledger/ledger.job.ts'
 import {readLedgerJob} from './analytics/ledger/ledger.ts'
 import {ticksIntake} from './analytics/sampling/tick-workbook.ts'
 import {auditPath} from './audit-tabs.ts'
-import {stampOnAudits} from './audit-year.store.ts'
 import {briefingNews} from './briefing.store.ts'
 import {auditEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
@@ -30,7 +29,6 @@ import {firstSteps} from './first-steps.ts'
 import {annualReportMatter} from './follow-up/annual-report/annual-report.ts'
 import {auditResults} from './follow-up/annual-report/live.ts'
 import {noticesPath} from './follow-up/auditee/notice.ts'
-import {forgetFindingCounts} from './follow-up/finding/board/board.counts.store.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
 import {editionMatter} from './follow-up/finding/edition/edition.ts'
@@ -163,7 +161,7 @@ export const audit: Module = {
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: offeredFindings},
-  listeners: [{hears: ['Finding'], listen: forgetFindingCounts}, stampOnAudits, renewTortTies],
+  listeners: [renewTortTies],
   jobs: {
     'audit.renew-keys': renewAuditKeys,
     [readLedgerJob]: readLedger,

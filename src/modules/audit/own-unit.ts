@@ -1,10 +1,9 @@
 // The audit unit somebody works for. A province has one.
-import {type Ability, type Action, can, canSome, type Reader, type Subject} from '#core'
+import {type Ability, type Action, cached, can, canSome, type Reader, type Subject} from '#core'
 import {forbidden, Refusal} from '#lib'
 import {type AuditUnit, auditUnits} from './planning/auditor/auditor.store.ts'
 
-/** Cached by ability: abilities are rebuilt whenever units change. */
-const cache = new WeakMap<Ability, Map<string, AuditUnit[]>>()
+const openUnits = cached(auditUnits)
 
 /** The open audit units for which the reader may do this. */
 export async function ownAuditUnits<S extends Subject>(
@@ -13,15 +12,9 @@ export async function ownAuditUnits<S extends Subject>(
   action: Action<S>,
   subject: S,
 ): Promise<AuditUnit[]> {
-  const found = cache.get(ability) ?? new Map<string, AuditUnit[]>()
-  cache.set(ability, found)
-  const known = found.get(`${action} ${subject}`)
-  if (known) return known
-  const units = (canSome(ability, action, subject) ? await auditUnits(db) : []).filter((each) =>
+  return (canSome(ability, action, subject) ? await openUnits(db) : []).filter((each) =>
     can(ability, action, subject, each),
   )
-  found.set(`${action} ${subject}`, units)
-  return units
 }
 
 /** The first of them. @throws Refusal forbidden if there is none */

@@ -131,7 +131,7 @@ export type RiskOpinionTable = {
 
 /**
  * A fiscal year of the universe. `completedOn`: the day its risk assessment was concluded; `frozenAt`: when its plan
- * was first proposed. It also has the numbers of items and of assessed items. `stamp` grows with every change to them.
+ * was first proposed. It also has the numbers of items and of assessed items. `stamp` is not used.
  */
 export type RiskAssessmentTable = {
   id: string

@@ -58,7 +58,7 @@ export async function findingsIntake(deps: Deps, {ability}: Caller) {
   const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
   const kind = vocabularyOf('audit.severities', severities)
   const severity = {field: 'severity', heading: 'ระดับความสำคัญ', kind, needed: true}
-  const columns = [...(await agencyColumn(db, ability)), ...ownColumns, severity]
+  const columns = [...(await agencyColumn(db)), ...ownColumns, severity]
   return {
     office: {area: 'audit', unitId: unit.id},
     from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},

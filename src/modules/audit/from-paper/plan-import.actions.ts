@@ -110,7 +110,7 @@ const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
 /** @throws Refusal not-found, forbidden */
 export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About) {
   const {id, unitId} = await plans.require(db, ability, String(about.plan), 'draft')
-  const columns = [...(await agencyColumn(db, ability)), ...ownColumns]
+  const columns = [...(await agencyColumn(db)), ...ownColumns]
   return {
     office: {area: 'audit', unitId},
     from: {label: 'auditPaper.items.title', href: `${planPath(id)}/import`},
@@ -159,7 +159,7 @@ async function teamFinder({db, ability}: Tx, {rows}: Table) {
 async function addItems(tx: Tx, planId: string, table: Table, columns: Column[]) {
   const {plan, edition} = await draftOf(tx, planId)
   const {unitId, fiscalYear: year} = plan
-  const agencies = await agenciesById(tx.db, tx.ability)
+  const agencies = await agenciesById(tx.db)
   const there = await itemsOf(tx.db, edition.id)
   const known = new Map(there.map((each) => [keyOf(each.agencyId, each.what), each]))
   const teamIn = await teamFinder(tx, table)

@@ -81,7 +81,7 @@ export async function openSpecial(tx: Tx, unitId: string, input: SpecialEngageme
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit) throw notFound()
   tx.require('lead', 'Engagement', {unitId})
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
   const problems: Problem[] = []
   if (!agency) problems.push({field: 'agencyId', message: {key: 'form.choiceUnknown'}})
   else if (agency.closedOn !== null) problems.push({field: 'agencyId', message: {key: 'audit.problem.agencyClosed'}})

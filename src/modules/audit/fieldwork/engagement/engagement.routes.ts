@@ -50,7 +50,7 @@ async function requestedEngagements(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Engagement')) throw notFound()
   const [unit] = await ownAuditUnits(db, ability, 'read', 'Engagement')
-  const unitIds = (await auditUnitIds(db, ability)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
+  const unitIds = (await auditUnitIds(db)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
   const {filter, before} = readEngagementFilter(queryOf(ctx), deps.clock.today())
   if (!unit && ctx.query.year === undefined)
     filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
@@ -69,7 +69,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     before,
     rows,
     carried: before === null ? await carriedInto(db, ability, filter) : [],
-    agencies: await agenciesById(db, ability),
+    agencies: await agenciesById(db),
     years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
     outside: !unit,
     unopened: unit && first?.unopened !== 0 ? await unopenedItems(db, unit.id, filter.year) : [],
@@ -201,8 +201,8 @@ function openingRoutes(router: Routes, deps: Deps): void {
     postTo: engagementsPath,
     load: loadOwnUnit(deps, 'lead', 'Engagement'),
     fields: specialFields,
-    widgets: async (_, __, {state}) => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    widgets: async () => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db))},
     }),
     run: (tx, unitId, input) => openSpecial(tx, unitId, input),
     redirect: engagementPath,

@@ -225,7 +225,7 @@ export const recordSent = async (
   distributions.insert(tx, {
     engagementId: id,
     paper: documentKind,
-    recipient: (await agencies(tx.db, tx.ability)).find((each) => each.id === agencyId)?.name ?? '',
+    recipient: (await agencies(tx.db)).find((each) => each.id === agencyId)?.name ?? '',
     letter,
     sentOn,
     way: 'letter',

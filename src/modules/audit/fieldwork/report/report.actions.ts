@@ -66,7 +66,7 @@ export async function putOrder(
   orderId: string | null,
 ) {
   const {engagement, report} = await writtenDraft(tx, engagementId)
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   const found = await findingsOf(tx.db, engagementId)
   // a finding stays with its agency after a merger, and the successor answers for both finding and order

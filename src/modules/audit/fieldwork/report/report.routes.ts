@@ -100,10 +100,10 @@ export function reportRoutes(router: Routes, deps: Deps): void {
           throw conflict('report.problem.notWritten', {remedy: {label: 'report.one', href: reportPath(engagement.id)}})
       },
       fields: orderFields,
-      widgets: async ({id, order, agencyId}, t, ctx) => ({
+      widgets: async ({id, order, agencyId}, t) => ({
         findings: await findingChoices(deps, id, t),
         agencyId: {
-          options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), order?.agencyId ?? agencyId),
+          options: agencyOptions(await agencies(deps.db), order?.agencyId ?? agencyId),
         },
       }),
       values: ({order, agencyId}) => order ?? {agencyId},
@@ -198,7 +198,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     file,
     reports,
     orders: reports[0] ? await ordersOf(db, reports[0].id) : [],
-    names: await agenciesById(db, ctx.state.caller.ability),
+    names: await agenciesById(db),
     severities: await severitiesOn(db, today),
     blocks: blocksBefore('final-report', file, today),
     papers: await approvalRefs(db, 'Engagement', engagement.id),

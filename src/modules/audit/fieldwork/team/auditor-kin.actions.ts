@@ -16,7 +16,7 @@ async function auditorFor(tx: Tx, officialId: string, action: Action<'AuditorKin
 /** Records a relative of an auditor who works at an agency. @throws Refusal invalid at `agencyId` */
 export async function recordKin(tx: Tx, officialId: string, input: NewKin): Promise<void> {
   const {unitId} = await auditorFor(tx, officialId, 'edit')
-  if (!(await agencies(tx.db, tx.ability)).some(({id}) => id === input.agencyId))
+  if (!(await agencies(tx.db)).some(({id}) => id === input.agencyId))
     throw invalidField('agencyId', 'form.choiceUnknown')
   await kin.add(tx, {officialId, ...input}, 'recorded', {unitId})
 }

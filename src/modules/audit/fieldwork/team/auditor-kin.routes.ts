@@ -65,8 +65,8 @@ export function auditorKinRoutes(router: Routes, deps: Deps): void {
     path: `${kin}/new`,
     postTo: kin,
     fields: kinFields,
-    widgets: async (_, __, {state}) => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    widgets: async () => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db))},
     }),
     version: () => 0,
     run: (tx, {id}, input) => recordKin(tx, id, input),

@@ -210,7 +210,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
   const closed = queryOf(ctx).state === 'closed'
   const torts = await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today)
-  const page = tortsPage({torts, closed, agencies: await agenciesById(deps.db, ability)}, reader)
+  const page = tortsPage({torts, closed, agencies: await agenciesById(deps.db)}, reader)
   const [unit] = closed ? await ownAuditUnits(deps.db, ability, 'read', 'TortCase') : []
   return unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page
 }

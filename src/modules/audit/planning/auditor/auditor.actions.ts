@@ -27,7 +27,7 @@ async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promis
  */
 export async function recordDuty(tx: Tx, id: string, duty: Duty): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'record')
-  if (duty.agencyId !== null && !(await agenciesById(tx.db, tx.ability)).has(duty.agencyId))
+  if (duty.agencyId !== null && !(await agenciesById(tx.db)).has(duty.agencyId))
     throw invalidField('agencyId', 'form.choiceUnknown')
   await duties.add(tx, {officialId: id, ...duty}, 'duty-recorded', {unitId})
 }

@@ -64,8 +64,8 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/duties`,
     load: auditorFor('record'),
     fields: dutyFields,
-    widgets: async (_, __, {state}) => ({
-      agencyId: {options: agencyOptions(await agencies(deps.db, state.caller.ability))},
+    widgets: async () => ({
+      agencyId: {options: agencyOptions(await agencies(deps.db))},
     }),
     check: checkPeriod,
     run: (tx, {id}, input) => recordDuty(tx, id, input),

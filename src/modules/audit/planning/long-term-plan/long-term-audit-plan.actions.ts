@@ -175,7 +175,7 @@ async function check(
   const problems = agencyProblems(thing, agencyId)
   if (problems.length > 0) throw invalid(problems)
   if (agencyId === was) return
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === agencyId)
+  const agency = (await agencies(tx.db)).find(({id}) => id === agencyId)
   if (!agency || agencyId === plan.unitId) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.longTerm.problem.closedAgency')
 }

@@ -228,7 +228,7 @@ async function loadItem(ctx: Ctx, deps: Deps): Promise<PlanWithItem> {
 }
 
 async function itemChoices({db}: Deps, {item, ...plan}: PlanWithItem, t: Translate, {state}: Ctx) {
-  const all = await agencies(db, state.caller.ability)
+  const all = await agencies(db)
   const auditables = await subjectsFor(db, plan, item ? [item] : [])
   const subject = subjectField(auditables, [item?.auditableId, state.body.auditableId], all)
   const others = all.filter(({id}) => id !== plan.unitId)

@@ -32,7 +32,7 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
   const assessment = await assessmentOf(db, unitId, year)
   const takesScores = !assessment?.frozenAt && !isConcluded(assessment)
   const own = await auditablesOfYear(db, unitId, year)
-  const toCopy = own.length === 0 && takesScores ? await leftToCopy(db, ability, unitId, year) : []
+  const toCopy = own.length === 0 && takesScores ? await leftToCopy(db, unitId, year) : []
   const things: AuditableTable[] = [...own, ...toCopy.map((thing) => ({...thing, risk: null}))]
   const [longTerm] = await longTermPlansFor(db, unitId, year)
   const longTermItems = longTerm ? await longTermItemsOf(db, longTerm.id) : []
@@ -50,7 +50,7 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
     omissions: edition ? await omissionsOf(db, edition.id) : [],
     unfinished: await unfinishedAudits(db, unitId, year, today),
     basis: await basisOfYear(db, unitId, year),
-    agencies: await agenciesById(db, ability),
+    agencies: await agenciesById(db),
     // whoever leaves during the year is named by hand, for the months that he has
     auditorIds: staying.length > 0 ? staying : idsOf(auditors),
   }

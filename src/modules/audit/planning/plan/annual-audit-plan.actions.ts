@@ -180,7 +180,7 @@ async function assertKnown(
 ): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null) wrong('agencyId', 'audit.problem.agencyClosed')
   if (input.auditableId !== null) {

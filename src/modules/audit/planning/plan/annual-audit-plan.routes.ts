@@ -257,7 +257,7 @@ const itemForm = (deps: Deps) => ({
   },
   async widgets({unitId, fiscalYear, item}: LoadedPlan & {item?: PlanItemTable}, t: Translate, ctx: Ctx) {
     const {ability} = ctx.state.caller
-    const known = await agencies(deps.db, ability)
+    const known = await agencies(deps.db)
     const selected = [ctx.query.thing, item?.auditableId, ctx.state.body.auditableId]
     const {signer} = await offerSigners(deps, 'audit-ordered', 'orderedOn')({unitId}, t, ctx)
     return {

@@ -59,7 +59,7 @@ function opinionRoutes(router: Routes, deps: Deps): void {
     },
     view: 'audit/risk/opinion',
     async model({agencyId}, {page}, ctx) {
-      const officeId = (await agenciesById(db, ctx.state.caller.ability)).get(agencyId)?.officeId ?? agencyId
+      const officeId = (await agenciesById(db)).get(agencyId)?.officeId ?? agencyId
       return {...(await page()), panels: await riskPanels(ctx, deps, 'AuditedAgency', officeId)}
     },
     run: (tx, {id}, input) => giveOpinion(tx, id, input),
@@ -186,7 +186,7 @@ async function loadRisk(ctx: Ctx, deps: Deps) {
       years: years.map(({fiscalYear}) => fiscalYear),
       assessment: current,
       heat: await heatOf(deps.db, current),
-      agencies: await agenciesById(deps.db, ability),
+      agencies: await agenciesById(deps.db),
       rows: await rankAuditables(deps.db, ability, where, {from, limit: pageSize + 1}),
       before: from?.before ?? 0,
     },

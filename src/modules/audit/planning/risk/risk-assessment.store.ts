@@ -1,5 +1,15 @@
-import {entity, insertOrRefuse, lockRow, namesFrom, type Reader, readInBatches, upsert, type Writer} from '#core'
-import {cacheWhile, conflict} from '#lib'
+import {
+  cached,
+  entity,
+  insertOrRefuse,
+  lockRow,
+  namesFrom,
+  type Reader,
+  readInBatches,
+  upsert,
+  type Writer,
+} from '#core'
+import {conflict} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 
 export const riskAssessments = entity('riskAssessment', {
@@ -83,8 +93,7 @@ async function readHeat(db: Reader, unitId: string, year: number) {
 
 export type Heat = Awaited<ReturnType<typeof readHeat>>[number]
 
-const cachedHeat = cacheWhile<Heat[]>(50)
+const cachedHeat = cached(readHeat)
 
-/** The same, cached until something in the year changes. */
-export const heatOf = (db: Reader, {unitId, fiscalYear, stamp}: RiskAssessmentTable): Promise<Heat[]> =>
-  cachedHeat(db, `${unitId} ${fiscalYear}`, stamp, () => readHeat(db, unitId, fiscalYear))
+export const heatOf = (db: Reader, {unitId, fiscalYear}: RiskAssessmentTable): Promise<Heat[]> =>
+  cachedHeat(db, unitId, fiscalYear)

@@ -45,7 +45,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: Requested, f
   const years = await auditYears(db, unit.id)
   const things = await auditablesOfYear(db, unit.id, year)
   const opinions = await opinionsOfYear(db, unit.id, year)
-  const agencies = await agenciesById(db, ability)
+  const agencies = await agenciesById(db)
   const views: Record<GridFilter['show'], (thing: AuditableTable) => boolean> = {
     all: () => true,
     mine: ({id}) => !opinions.get(id)?.some(({accountId}) => accountId === actor.accountId),
@@ -106,9 +106,9 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
       things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, ticked()),
       reason: field.textarea(2000, {label: 'audit.risk.reason', help: 'risk.carry.reasonHelp'}),
     },
-    async widgets(record, t, {state}) {
+    async widgets(record, t) {
       const trackOf = await readTrackRecords(deps.db, record.unit.id)
-      const agencies = await agenciesById(deps.db, state.caller.ability)
+      const agencies = await agenciesById(deps.db)
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
         label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,

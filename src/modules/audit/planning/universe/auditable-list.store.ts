@@ -4,6 +4,7 @@ import {
   type Ability,
   askTexts,
   byIndex,
+  cached,
   cachedTextsQuery,
   isServer,
   likePattern,
@@ -13,7 +14,6 @@ import {
   type Shown,
   textsQuery,
 } from '#core'
-import {cacheWhile} from '#lib'
 import {writingsOf} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
 import type {UniverseFilter, UniversePlace} from './auditable.ts'
@@ -115,14 +115,20 @@ const ranked: Walk<RankedAuditable> = {
   numbers: ['withinRemit', 'risk', 'lastRisk', 'assessors'],
 }
 
-async function walk<R>(
+const walk = async <R>(
   db: Reader,
   ability: Ability,
-  {name, index, direction, ...shows}: Walk<R>,
+  way: Walk<R>,
   {unitId, conditions}: AuditableListQuery,
   limit: number,
+): Promise<R[]> => (reaches(ability, 'read', 'Auditable', {unitId}) ? readRows(db, way, conditions, limit) : [])
+
+function readRows<R>(
+  db: Reader,
+  {name, index, direction, ...shows}: Walk<R>,
+  conditions: Condition[],
+  limit: number,
 ): Promise<R[]> {
-  if (!reaches(ability, 'read', 'Auditable', {unitId})) return []
   const where = whereOf(conditions)
   const query = cachedTextsQuery(`${name}|${isServer(db)}|${limit}|${where}`, () => {
     const along = `auditable${byIndex(db, index)} where ${where}`
@@ -143,22 +149,18 @@ const after = ({unitId, conditions}: AuditableListQuery, from: UniversePlace | n
   return {unitId, conditions: [...conditions, beyond]}
 }
 
-const keyOf = ({conditions}: AuditableListQuery, limit: number) =>
-  `${limit} ${whereOf(conditions)} ${valuesOf(conditions).join()}`
+const firstPage = cached((db, conditions: Condition[], limit: number) => readRows(db, listed, conditions, limit))
+const counted = cached(rawQuery<{count: number}>)
 
-const cachedFirst = cacheWhile<ListedAuditable[]>(200)
-const cachedCount = cacheWhile<number>(500)
-
-/** Ordered by agency and name. The first page, which everybody opens, is cached until the year's stamp changes. */
+/** Ordered by agency and name. The first page, which everybody opens, is cached. */
 export async function listAuditables(
   db: Reader,
   ability: Ability,
   asks: AuditableListQuery,
-  {from, limit, stamp}: Stretch<UniversePlace> & {stamp: number | null},
+  {from, limit}: Stretch<UniversePlace>,
 ): Promise<ListedAuditable[]> {
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return []
-  const read = () => walk(db, ability, listed, after(asks, from), limit)
-  return stamp === null || from !== null ? read() : cachedFirst(db, keyOf(asks, limit), stamp, read)
+  return from ? readRows(db, listed, after(asks, from).conditions, limit) : firstPage(db, asks.conditions, limit)
 }
 
 /** The same, with all columns of a workbook. */
@@ -185,13 +187,10 @@ export async function countAuditables(
   db: Reader,
   ability: Ability,
   asks: AuditableListQuery,
-  {most, stamp}: {most: number; stamp: number | null},
+  most: number,
 ): Promise<number> {
   if (!reaches(ability, 'read', 'Auditable', {unitId: asks.unitId})) return 0
   const text = `select count(*) as count from (select id from auditable where ${whereOf(asks.conditions)} limit ${most}) as found`
-  const read = async () => {
-    const [found] = await rawQuery<{count: number}>(db, text, valuesOf(asks.conditions))
-    return Number(found?.count ?? 0)
-  }
-  return stamp === null ? read() : cachedCount(db, keyOf(asks, most), stamp, read)
+  const [found] = await counted(db, text, valuesOf(asks.conditions))
+  return Number(found?.count ?? 0)
 }

@@ -2,7 +2,7 @@ import {can, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, agencies} from '../../agencies.ts'
-import {countYear, stampYears} from '../../audit-year.store.ts'
+import {countYear} from '../../audit-year.store.ts'
 import {toUniverse} from '../../set-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
@@ -52,7 +52,7 @@ export const newRow = (unitId: string, year: number, columns: ReturnType<typeof 
 })
 
 async function agencyOf(tx: Tx, id: string): Promise<Agency> {
-  const agency = (await agencies(tx.db, tx.ability)).find((each) => each.id === id)
+  const agency = (await agencies(tx.db)).find((each) => each.id === id)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   if (agency.closedOn !== null) throw invalidField('agencyId', 'audit.problem.agencyClosed')
   return agency
@@ -77,7 +77,7 @@ export async function changeAuditable(tx: Tx, id: string, {version, ...input}: A
   const row = await auditableFor(tx, id, version)
   const agency =
     input.agencyId === row.agencyId
-      ? (await agencies(tx.db, tx.ability)).find((each) => each.id === row.agencyId)
+      ? (await agencies(tx.db)).find((each) => each.id === row.agencyId)
       : await agencyOf(tx, input.agencyId)
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   const columns = columnsOf(input, agency, await basisOfYear(tx.db, row.unitId, row.fiscalYear))
@@ -105,7 +105,7 @@ export const auditableWithdrawal = auditables.withdrawal({
  */
 export async function copyFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
   const basis = await openYear(tx, unitId, year)
-  const before = await leftToCopy(tx.db, tx.ability, unitId, year)
+  const before = await leftToCopy(tx.db, unitId, year)
   if (before.length === 0) throw conflict('audit.problem.nothingToCopy', toUniverse(year))
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
@@ -150,7 +150,7 @@ const bare = {
  */
 export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
   const basis = await openYear(tx, unitId, year)
-  const groups = officeDuties(await agencies(tx.db, tx.ability), await auditablesOfYear(tx.db, unitId, year))
+  const groups = officeDuties(await agencies(tx.db), await auditablesOfYear(tx.db, unitId, year))
   const chosen = groups.flatMap(({agency, duties}) =>
     duties.filter(({key}) => keys.has(key)).map((duty) => ({agency, ...duty})),
   )
@@ -181,5 +181,4 @@ export async function tieAudits(tx: Tx, id: string, {engagements, was}: {engagem
   const event = {subjectId: id, unitId: thing.unitId}
   for (const engagementId of fresh) await ties.add(tx, {auditableId: id, engagementId}, 'audit-tied', event)
   for (const tie of gone) await ties.remove(tx, tie, 'audit-untied', event)
-  if (fresh.length + gone.length > 0) await stampYears(tx.db, thing.unitId, 0)
 }

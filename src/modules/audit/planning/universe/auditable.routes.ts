@@ -43,7 +43,7 @@ import {
 } from './auditable-list.store.ts'
 import {type DutyGroup, dutyGroupKeys, officeDuties} from './office-duties.ts'
 import {whenOf} from './track-record.page.ts'
-import {auditsAt, cachedTrackRecords, readTrackRecords, tiesOf} from './track-record.store.ts'
+import {auditsAt, readTrackRecords, tiesOf} from './track-record.store.ts'
 import {universeFilters, universePage} from './universe.page.ts'
 import {assertYearOpen, auditableForms, auditableOf, type OfYear, yearForms} from './universe-forms.ts'
 import {someLeftToCopy} from './universe-import.store.ts'
@@ -66,18 +66,17 @@ const widgetOf = ({agency, duties}: DutyGroup, t: Translate) => ({
  * would match this address too.
  */
 function officeDutyRoutes(router: Routes, deps: Deps): void {
-  const agenciesOf = (ctx: Ctx) => agencies(deps.db, ctx.state.caller.ability)
   yearForms(router, deps)('officeDuties', {
     path: `${universePath}/duties`,
     requireOpen: (year) => assertYearOpen(deps, year),
     fields: {...yearField, ...Object.fromEntries(dutyGroupKeys.map((key) => [key, dutiesField]))},
-    async widgets({unitId, fiscalYear}, t, ctx) {
-      const groups = officeDuties(await agenciesOf(ctx), await auditablesOfYear(deps.db, unitId, fiscalYear))
+    async widgets({unitId, fiscalYear}, t) {
+      const groups = officeDuties(await agencies(deps.db), await auditablesOfYear(deps.db, unitId, fiscalYear))
       const widgets = new Map(groups.map((group) => [group.key, widgetOf(group, t)]))
       return Object.fromEntries(dutyGroupKeys.map((key) => [key, widgets.get(key) ?? null]))
     },
-    async page({fiscalYear: year}, t, ctx) {
-      const hasOffice = officeDuties(await agenciesOf(ctx), []).length > 0
+    async page({fiscalYear: year}, t) {
+      const hasOffice = officeDuties(await agencies(deps.db), []).length > 0
       return {
         lead: t(hasOffice ? 'audit.officeDuties.lead' : 'audit.officeDuties.noOffice', {year}),
         hidden: hiddenYear(year),
@@ -125,32 +124,26 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const from = readUniversePlace(query)
   const yearOf = (wanted: number) => years.find(({fiscalYear}) => fiscalYear === wanted)
   const year = yearOf(filter.year)
-  // search texts are seldom repeated, so their results are not cached
-  const stamp = filter.text === undefined ? (year?.stamp ?? null) : null
   const narrowed = Object.keys(filter).length > 1
   const drafts = can(ability, 'draft', 'Auditable', {unitId: unit.id})
   return universePage(
     {
-      rows: await listAuditables(deps.db, ability, asks, {from, limit: pageSize + 1, stamp}),
-      trackOf: await cachedTrackRecords(deps.db, unit.id, years),
+      rows: await listAuditables(deps.db, ability, asks, {from, limit: pageSize + 1}),
+      trackOf: await readTrackRecords(deps.db, unit.id),
       filter,
-      counted: narrowed
-        ? await countAuditables(deps.db, ability, asks, {most: mostCounted + 1, stamp})
-        : (year?.things ?? 0),
+      counted: narrowed ? await countAuditables(deps.db, ability, asks, mostCounted + 1) : (year?.things ?? 0),
       onFirst: from === null,
       years: years.map(({fiscalYear}) => fiscalYear),
       basis,
-      agencies: await agenciesById(deps.db, ability),
+      agencies: await agenciesById(deps.db),
       frozen: (year?.frozenAt ?? null) !== null,
       may: {
         draft: drafts,
         copy:
           drafts &&
           (year?.frozenAt ?? null) === null &&
-          (await someLeftToCopy(deps.db, ability, unit.id, {
-            years,
-            year: year ?? {fiscalYear: filter.year, things: 0, stamp: 0},
-          })),
+          (yearOf(filter.year - 1)?.things ?? 0) > 0 &&
+          (await someLeftToCopy(deps.db, unit.id, filter.year)),
       },
     },
     readerOf(ctx, deps),
@@ -158,9 +151,8 @@ async function loadPage(ctx: Ctx, deps: Deps) {
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
   const {filter} = await requestedUniverse(ctx, deps)
-  return universeFilters(filter, await agencies(deps.db, ability), translatorFor(ctx))
+  return universeFilters(filter, await agencies(deps.db), translatorFor(ctx))
 }
 
 async function loadSheet(ctx: Ctx, deps: Deps) {
@@ -169,7 +161,7 @@ async function loadSheet(ctx: Ctx, deps: Deps) {
   const fetch = (from: UniversePlace | null, limit: number) =>
     auditablesToExport(deps.db, caller.ability, asks, {from, limit})
   const known = {
-    agencies: await agenciesById(deps.db, caller.ability),
+    agencies: await agenciesById(deps.db),
     trackOf: await readTrackRecords(deps.db, unit.id),
   }
   const sheet = universeSheet(filter.year, fetch, known, translatorFor(ctx))
@@ -215,8 +207,8 @@ const formLabels = (name: 'new' | 'edit', {fiscalYear: year}: OfYear, t: Transla
 function formRoutes(router: Routes, deps: Deps): void {
   const yearForm = yearForms(router, deps)
   const form = auditableForms(router, deps)
-  const agencyChoice = async (ctx: Ctx, current: string | null) => ({
-    agencyId: {options: agencyOptions(await agencies(deps.db, ctx.state.caller.ability), current)},
+  const agencyChoice = async (current: string | null) => ({
+    agencyId: {options: agencyOptions(await agencies(deps.db), current)},
   })
   yearForm('copy', {
     postTo: `${universePath}/copies/:year`,
@@ -232,7 +224,7 @@ function formRoutes(router: Routes, deps: Deps): void {
     postTo: universePath,
     requireOpen: (year) => assertYearOpen(deps, year),
     fields: {...auditableFields, ...yearField},
-    widgets: (_year, _t, ctx) => agencyChoice(ctx, null),
+    widgets: () => agencyChoice(null),
     page: (year, t) => ({...formLabels('new', year, t), hidden: hiddenYear(year.fiscalYear)}),
     check: checkMoney,
     run: (tx, {unitId}, {year, ...input}) => addAuditable(tx, unitId, year, input),
@@ -245,7 +237,7 @@ function formRoutes(router: Routes, deps: Deps): void {
     postTo: one,
     requireOpen: (row) => assertYearOpen(deps, row),
     fields: auditableFields,
-    widgets: (row, _, ctx) => agencyChoice(ctx, row.agencyId),
+    widgets: (row) => agencyChoice(row.agencyId),
     values: (row) => row,
     version: (row) => row.version,
     page: (row, t) => formLabels('edit', row, t),

@@ -2,7 +2,6 @@ import {sql} from 'kysely'
 import {type Ability, entity, type Reader, visible, type Writer} from '#core'
 import {yearEndOf} from '#modules/personnel'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
-import {stampYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {auditablePath, lineageOf} from './auditable.ts'
 
@@ -96,7 +95,6 @@ export async function remitAnew(
     .where('fiscalYear', '>=', fromYear)
     .$if(before !== null, (query) => query.where('fiscalYear', '<', before ?? 0))
     .execute()
-  await stampYears(db, unitId, fromYear)
 }
 
 /** The same item in other fiscal years, the latest first. */

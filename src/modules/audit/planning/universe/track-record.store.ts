@@ -1,6 +1,5 @@
 // Reads what a unit knows of the things it has audited. Whoever may read its universe may read all of this.
-import {awaitAll, inBatches, type Reader, withEvents} from '#core'
-import {cacheWhile} from '#lib'
+import {awaitAll, cached, inBatches, type Reader, withEvents} from '#core'
 import {openStates} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {lineageOf} from './auditable.ts'
@@ -74,7 +73,7 @@ async function kinOf(db: Reader, lineages: string[]): Promise<Known[]> {
   return kin
 }
 
-export async function readTrackRecords(db: Reader, unitId: string): Promise<TrackOf> {
+export const readTrackRecords = cached(async (db: Reader, unitId: string): Promise<TrackOf> => {
   const {others, ...read} = await awaitAll({
     planned: planned(db, unitId),
     tied: tied(db, unitId),
@@ -88,18 +87,7 @@ export async function readTrackRecords(db: Reader, unitId: string): Promise<Trac
   }))
   const lineages = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
   return trackRecords({audits, others, kin: await kinOf(db, [...lineages])})
-}
-
-const cache = cacheWhile<TrackOf>(10)
-
-/** The same, cached until the stamp of any of the unit's years changes. */
-export const cachedTrackRecords = (db: Reader, unitId: string, years: readonly {stamp: number}[]): Promise<TrackOf> =>
-  cache(
-    db,
-    unitId,
-    years.reduce((sum, {stamp}) => sum + stamp, 0),
-    () => readTrackRecords(db, unitId),
-  )
+})
 
 /** The ties of a thing, in whichever of its years they were made. */
 export const tiesOf = (db: Reader, thing: AuditableTable) =>

@@ -62,7 +62,7 @@ async function saveImport(tx: Tx, {id, name, again, unitId, year}: Sent, table: 
   const before = again ? await importFor(tx, id) : null
   await openYear(tx, unitId, year)
   const known = new Map((await auditablesOfYear(tx.db, unitId, year)).map((each) => [sameness(each), each]))
-  const rows = readUniverse(table, await agenciesById(tx.db, tx.ability), known)
+  const rows = readUniverse(table, await agenciesById(tx.db), known)
   const content = JSON.stringify(rows)
   if (Buffer.byteLength(content) > mostBytes) throw tooMuch()
   const row: UniverseImportTable = {
@@ -96,7 +96,7 @@ export async function applyImport(tx: Tx, id: string, version: number | null): P
   const row = await importFor(tx, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const basis = await openYear(tx, row.unitId, row.fiscalYear)
-  const open = await agenciesById(tx.db, tx.ability)
+  const open = await agenciesById(tx.db)
   const known = new Set((await auditablesOfYear(tx.db, row.unitId, row.fiscalYear)).map(sameness))
   const fresh = rowsOf(row).flatMap((each) => {
     if (each.outcome !== 'new' || known.has(sameness(each.input))) return []

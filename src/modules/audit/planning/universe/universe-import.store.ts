@@ -1,5 +1,4 @@
-import {type Ability, lockRow, type Reader, visible, type Writer} from '#core'
-import {cacheFor} from '#lib'
+import {type Ability, cached, lockRow, type Reader, visible, type Writer} from '#core'
 import {agenciesById} from '../../agencies.ts'
 import type {AuditableTable, UniverseImportTable} from '../../tables.ts'
 import {auditablesOfYear} from './auditable.store.ts'
@@ -40,13 +39,8 @@ export const deleteUniverseImport = (db: Writer, id: string) =>
 // Finds what a year's universe can still copy from the previous year.
 
 /** Items of the previous year that this year does not have, copied or typed. Items of closed agencies are left out. */
-export async function leftToCopy(
-  db: Reader,
-  ability: Ability,
-  unitId: string,
-  year: number,
-): Promise<AuditableTable[]> {
-  const known = await agenciesById(db, ability)
+export async function leftToCopy(db: Reader, unitId: string, year: number): Promise<AuditableTable[]> {
+  const known = await agenciesById(db)
   const here = await auditablesOfYear(db, unitId, year)
   const taken = new Set(here.flatMap((row) => [sameness(row), ...(row.copiedFrom ? [row.copiedFrom] : [])]))
   const before = await auditablesOfYear(db, unitId, year - 1)
@@ -55,21 +49,6 @@ export async function leftToCopy(
   )
 }
 
-/** Cached for each directory of agencies until one of the two years changes. */
-const cache = cacheFor<object, Promise<boolean>>(50)
-
-type Year = {fiscalYear: number; things: number; stamp: number}
-
-/** Whether there is anything left to copy. Read again only when that may have changed. */
-export async function someLeftToCopy(
-  db: Reader,
-  ability: Ability,
-  unitId: string,
-  {years, year}: {years: readonly Year[]; year: Year},
-): Promise<boolean> {
-  const before = years.find(({fiscalYear}) => fiscalYear === year.fiscalYear - 1)
-  if (before === undefined || before.things === 0) return false
-  const agencies = await agenciesById(db, ability)
-  const key = `${unitId} ${year.fiscalYear} ${before.stamp} ${year.stamp}`
-  return cache(agencies, key, async () => (await leftToCopy(db, ability, unitId, year.fiscalYear)).length > 0)
-}
+export const someLeftToCopy = cached(
+  async (db, unitId: string, year: number) => (await leftToCopy(db, unitId, year)).length > 0,
+)

@@ -1,7 +1,6 @@
-// Counts of open findings, by agency and by what they wait for. Read from one index, cached briefly and added up in
+// Counts of open findings, by agency and by what they wait for. Read from one index, cached and added up in
 // memory.
-import {type Reader, rawQuery} from '#core'
-import {cachedCounts} from '#lib'
+import {cached, type Reader, rawQuery} from '#core'
 import {addDays, addMonths, type Day} from '#thai'
 import {notDone, openStates} from '../follow-up/follow-up.ts'
 import {soonDays, type What} from './board.ts'
@@ -10,11 +9,6 @@ type Cell = {unitId: string; agencyId: string; state: string; total: number; fir
   Exclude<What, 'response' | 'reply'>,
   number
 >
-
-const {cached, forget} = cachedCounts()
-
-/** This process has changed findings, so the next request counts again. */
-export const forgetFindingCounts = forget
 
 const states = openStates.map((state) => `'${state}'`).join(', ')
 
@@ -41,7 +35,7 @@ export type FindingCounts = Record<Exclude<What, 'reply'> | 'all' | 'answered', 
 }
 
 /**
- * Counts the open findings of these audit units. The result is at most a second old. `overdueOf` is by agency, the
+ * Counts the open findings of these audit units. `overdueOf` is by agency, the
  * highest number first.
  */
 export async function findingCounts(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {

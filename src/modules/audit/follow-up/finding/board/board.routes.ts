@@ -59,7 +59,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     filter,
     counts: await findingCounts(db, units, reader.today),
     onFirst: from === null,
-    agencies: await agenciesById(db, reader.ability),
+    agencies: await agenciesById(db),
     unit: units[0] ? {id: units[0]} : null,
     severities,
   }
@@ -76,7 +76,7 @@ async function loadFilters(ctx: Ctx, deps: Deps) {
   const {db, clock} = deps
   await unitsOf(ctx, deps)
   const read = {
-    agencies: await agencies(db, ctx.state.caller.ability),
+    agencies: await agencies(db),
     severities: await severitiesOn(db, clock.today()),
   }
   return boardFilters(readBoardFilter(queryOf(ctx)), read, translatorFor(ctx))

@@ -64,7 +64,7 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
     sheet: t('followUp.board.sheet'),
     headings: headings.map((name) => t(`followUp.column.${name}`)),
     widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18],
-    rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db, ability), t),
+    rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db), t),
     count: null,
     eventOf: (count) => ({
       type: 'audit.findings.exported',

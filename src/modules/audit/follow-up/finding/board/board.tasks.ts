@@ -25,7 +25,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const board = (more: Omit<BoardFilter, 'order'>) => boardPath(boardFields({order: 'due', ...more}))
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
-    const agencies = await agenciesById(db, ability)
+    const agencies = await agenciesById(db)
     // only the JSON of the page names the agencies
     const overdue = counts.overdueOf.slice(0, maxAgencies).flatMap(({agencyId, count}) =>
       countTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {

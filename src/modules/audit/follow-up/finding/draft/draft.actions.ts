@@ -129,7 +129,7 @@ async function assertKnown(
 ): Promise<void> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agency = (await agencies(tx.db, tx.ability)).find(({id}) => id === input.agencyId)
+  const agency = (await agencies(tx.db)).find(({id}) => id === input.agencyId)
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
     wrong('agencyId', 'audit.problem.agencyClosed')

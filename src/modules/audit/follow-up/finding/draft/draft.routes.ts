@@ -225,7 +225,7 @@ async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, 
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
   return {
     severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
-    agencyId: {options: agencyOptions(await agencies(db, ctx.state.caller.ability), agencyId)},
+    agencyId: {options: agencyOptions(await agencies(db), agencyId)},
     repeatOf: await repeatWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
     papers: options.length > 0 ? {options} : null,
   }

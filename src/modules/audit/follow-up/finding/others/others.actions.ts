@@ -43,7 +43,7 @@ export async function registerFinding(
 async function problemsOf(tx: Tx, input: OtherFinding, current: FindingTable | null): Promise<Problem[]> {
   const problems: Problem[] = []
   const wrong = (field: string, key: string) => problems.push({field, message: {key}})
-  const agencies = await agenciesById(tx.db, tx.ability)
+  const agencies = await agenciesById(tx.db)
   const agency = agencies.get(input.agencyId)
   const sameAgency = input.agencyId === current?.agencyId
   if (!agency) wrong('agencyId', 'form.choiceUnknown')

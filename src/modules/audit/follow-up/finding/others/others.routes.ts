@@ -133,7 +133,7 @@ const yearsBack = 3
 
 async function choicesFor(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
   const {ability} = ctx.state.caller
-  const agencies = await agenciesById(db, ability)
+  const agencies = await agenciesById(db)
   const offered = await subjectsSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
   const chosen = await subjectOf(db, ability, row?.auditableId ?? null)
   const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
