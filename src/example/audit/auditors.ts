@@ -28,7 +28,7 @@ export async function auditors(deps: Deps): Promise<void> {
   const past = heldOn < today ? heldOn : today
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)
   await as('chief-auditor', async (tx, self) => {
-    const office = (await agencies(tx.db, tx.ability)).find(({name}) => name === audited.office)?.id ?? null
+    const office = (await agencies(tx.db)).find(({name}) => name === audited.office)?.id ?? null
     for (const unit of await auditUnits(tx.db)) await confirmIndependence(tx, unit.id, {limits: null})
     await acknowledgeEthics(tx, self)
     await recordTraining(tx, self, {topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ', heldOn: past, hours: 42})

@@ -75,7 +75,7 @@ export function begin(scenario: Telling): void {
 function opened(scenario: Telling): void {
   const {story, ids, kit, officials, put} = scenario
   put(-25, 'chief-auditor', async (tx) => {
-    ids.agency = (await agencies(tx.db, tx.ability)).find(({name}) => name === story.agency)?.id ?? ''
+    ids.agency = (await agencies(tx.db)).find(({name}) => name === story.agency)?.id ?? ''
     if (story.ordered) ids.engagement = await ordered(scenario, tx)
     else {
       const items = await approvedItemsOf(tx, story.year)

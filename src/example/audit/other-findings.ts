@@ -46,7 +46,7 @@ export async function otherFindings(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   await actingOn(deps, today)('chief-auditor', async (tx) => {
     const [unit] = await auditUnits(tx.db)
-    const known = new Map((await agencies(tx.db, tx.ability)).map(({id, name}) => [name, id]))
+    const known = new Map((await agencies(tx.db)).map(({id, name}) => [name, id]))
     const severities = await severitiesOn(tx.db, today)
     const subjects = await subjectsSince(tx.db, tx.ability, 0)
     for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of found) {

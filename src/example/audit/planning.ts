@@ -136,7 +136,7 @@ async function longTerm(deps: Deps, year: number): Promise<void> {
     const toYear = year + 1
     const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
     const id = await draftLongTermPlan(tx, await unitOf(tx), {fromYear, toYear, strategy})
-    const known = await agencies(tx.db, tx.ability)
+    const known = await agencies(tx.db)
     for (const {thing, kind} of audits) {
       const {agency, name, reason} = things[thing] ?? {agency: '', name: '', reason: ''}
       const agencyId = known.find((each) => each.name === agency)?.id ?? ''
@@ -153,7 +153,7 @@ async function gather(act: Acting, year: number, how: 'typed' | 'copied'): Promi
   await act('chief-auditor', async (tx) => {
     const unitId = await unitOf(tx)
     if (how === 'copied') return void (await copyFromLastYear(tx, unitId, year))
-    const known = new Map((await agencies(tx.db, tx.ability)).map(({id, name}) => [name, id]))
+    const known = new Map((await agencies(tx.db)).map(({id, name}) => [name, id]))
     for (const {agency, kind, name, source, budget, lastAuditedOn} of things)
       await addAuditable(tx, unitId, year, {
         agencyId: known.get(agency) ?? '',

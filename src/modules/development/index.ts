@@ -13,7 +13,7 @@ import {courseRecords} from './records-begin.store.ts'
 import {developmentTasks} from './tasks.ts'
 import {planPage, reportPage} from './year/year.live.ts'
 import {plannedOn} from './year/year.store.ts'
-import {developmentPath, forgetCounts, yearSubject, years} from './year/year.ts'
+import {developmentPath, yearSubject, years} from './year/year.ts'
 
 export const development: Module = {
   name: 'development',
@@ -29,7 +29,6 @@ export const development: Module = {
     },
     decorationsNav,
   ],
-  listeners: [{hears: ['Official', 'OfficialEntry', 'IndividualPlan'], listen: forgetCounts}],
   paperActs: {'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'})},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline},

@@ -1,6 +1,8 @@
 import {
   type Ability,
+  cached,
   cachedQuery,
+  cachedRows,
   can,
   canSome,
   entity,
@@ -105,14 +107,15 @@ export const dutyRecords: Record<string, RecordKind> = {
   },
 }
 
-export const dutyOfYear = (db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
+export const dutyOfYear = cached((db: Reader, unitId: string, kind: DutyKind, fiscalYear: number) =>
   db
     .selectFrom('duty')
     .selectAll()
     .where('unitId', '=', unitId)
     .where('kind', '=', kind)
     .where('fiscalYear', '=', fiscalYear)
-    .executeTakeFirst()
+    .executeTakeFirst(),
+)
 
 /** The latest earlier year whose list the office has changed. */
 export const lastEdited = (db: Reader, unitId: string, kind: DutyKind, before: number) =>
@@ -158,7 +161,7 @@ export const evidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvidenc
 
 /** The province whose duties this ability reads. */
 export async function provinceFor(db: Reader, ability: Ability): Promise<string | undefined> {
-  const provinces = await db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId').execute()
+  const provinces = await cachedRows(db, db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId'))
   return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
 }
 

@@ -1,5 +1,5 @@
 // All duties of a year at a glance and month by month, and who is late.
-import {can, canSome, type Deps} from '#core'
+import {cachedRows, can, canSome, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
@@ -24,7 +24,7 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const unitId = orNotFound(await provinceFor(db, ability))
   const year = requestedYear(ctx, today)
-  const all = await duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear').execute()
+  const all = await cachedRows(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
     const counts = duty && !duty.destroyedOn ? tally(await standingOfYear(db, duty.id), today) : null

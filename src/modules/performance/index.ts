@@ -18,7 +18,7 @@ import {followJob, formsPath, makeFormsJob} from './appraisal/appraisal.ts'
 import {followOfficials, makeForms} from './appraisal/forms.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {calibrationAbilities} from './calibration/calibration.abilities.ts'
-import {exportScoresJob, exportSpreadJob, exportWaitingJob, forgetCounts} from './calibration/calibration.ts'
+import {exportScoresJob, exportSpreadJob, exportWaitingJob} from './calibration/calibration.ts'
 import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {scoresSheet} from './calibration/scores/index.ts'
 import {spreadSheet} from './calibration/spread/index.ts'
@@ -120,7 +120,6 @@ export const performance: Module = {
     (await import('./calibration/honours/index.ts')).honoursList,
   ],
   listeners: (deps) => [
-    {hears: [...Object.keys(appraisalRecords), 'FormerFile'], listen: forgetCounts},
     {hears: ['FormerFile'], listen: followRemovedForms},
     {hears: [agreementSubject], listen: archiveSigned(deps)},
   ],

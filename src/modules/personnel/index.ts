@@ -7,7 +7,6 @@ import {unlessCopiesHeld} from '#services/jobs'
 import {counting} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
-import {forgetContracts} from './contract/contract.store.ts'
 import {formerFiles} from './duplicate/former-file.ts'
 import {entryRecords} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
@@ -25,7 +24,6 @@ import {leaveRecords} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {totalsIntake} from './leave/totals.actions.ts'
 import {exportIntake} from './liaison/comparison.actions.ts'
-import {forgetOrdersToKey} from './liaison/keying.store.ts'
 import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlan, hrReport, structure} from './live/live.ts'
 import {nav} from './nav.ts'
@@ -33,7 +31,7 @@ import {officeHolders} from './office-holders.store.ts'
 import {endDutiesOfChanged, restoreRoles, takeEffectNightly} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
 import {alertOverseerChanges} from './official/overseer.actions.ts'
-import {forgetCounts, writeBuckets} from './official/search/index.ts'
+import {writeBuckets} from './official/search/index.ts'
 import {annexIntake} from './order/annex/annex.actions.ts'
 import {offeredOrders} from './order/draft/draft.offer.ts'
 import {applyOrders} from './order/effect/effect.actions.ts'
@@ -232,10 +230,7 @@ export const personnel: Module = {
     {hears: ['Official', 'Position'], listen: alertOverseerChanges},
     {hears: ['Official', 'Order'], listen: restoreRoles},
     {hears: ['Official'], listen: endDutiesOfChanged},
-    {hears: ['Official'], listen: forgetCounts},
     {hears: ['Order', 'RoleGrant'], listen: planHandovers},
-    {hears: ['Official', 'OfficialEntry'], listen: async () => forgetContracts()},
-    {hears: ['Order'], listen: async () => forgetOrdersToKey()},
   ],
   nav,
 }

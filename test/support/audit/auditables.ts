@@ -42,7 +42,7 @@ export async function manyThings(
   of: (at: number, agencyIds: readonly string[]) => Partial<AuditableTable>,
 ): Promise<string[]> {
   const caller = await consoleCaller(deps)
-  const known = await agencies(deps.db, caller.ability)
+  const known = await agencies(deps.db)
   const rows = Array.from({length: count}, (_, at) => {
     const row = {
       agencyId: unitId,

@@ -1,4 +1,4 @@
-import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, type Action, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import {leftService} from '#modules/personnel'
 import type {Day} from '#thai'
 import {nameColumns} from '../names.store.ts'
@@ -66,7 +66,7 @@ export const coursesToJudge = (db: Reader, ability: Ability, today: Day) =>
   })
 
 /** Courses of earlier years that were neither held nor cancelled, or lack somebody's result. */
-export function coursesOpenBefore(db: Reader, unitId: string, fiscalYear: number) {
+export const coursesOpenBefore = cached(async (db: Reader, unitId: string, fiscalYear: number) => {
   const withoutResult = db.selectFrom('courseParticipant').select('courseId').where('result', '=', 'named')
   return db
     .selectFrom('course')
@@ -78,4 +78,4 @@ export function coursesOpenBefore(db: Reader, unitId: string, fiscalYear: number
     .orderBy('endsOn')
     .orderBy('id')
     .execute()
-}
+})

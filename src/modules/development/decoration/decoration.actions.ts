@@ -15,7 +15,7 @@ import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions, type Ticks, tickedAmong} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {type Proposal, proposals} from './decoration.ts'
-import {type Listed, listOf, thisYear, type View} from './list.ts'
+import {type Listed, listedOfficials, listOf, thisYear, type View} from './list.ts'
 import {holds, usualName} from './reach.ts'
 
 // The form beneath a year's list. Each view asks for what its own step needs.
@@ -90,7 +90,7 @@ export async function advance(
 ): Promise<number> {
   if (!canSome(tx.ability, 'edit', 'DecorationProposal')) throw forbidden()
   await lockProvinces(tx)
-  const listed = await Array.fromAsync(listOf(tx.db, tx.ability, year, tx.today))
+  const listed = await Array.fromAsync(listOf(tx.db, listedOfficials(tx.ability), year, tx.today))
   const rows = tickedAmong(
     listed.filter((row) => row.view === view && within(row) && mayActOn(tx, row)),
     ticks,

@@ -1,5 +1,5 @@
-import {type Caller, canSome, type Deps, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
+import {type Caller, can, canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound, sum} from '#lib'
 import {officialPath, unitDirectory, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
@@ -26,7 +26,17 @@ import {
 import {advance, checkStep, fieldsOfView, mayActOn, stepFields} from './decoration.actions.ts'
 import {countOpenBefore, yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
-import {isEvaluatedYear, type Listed, listOf, thisYear, type View, views} from './list.ts'
+import {
+  isEvaluatedYear,
+  type Listed,
+  listedOfficials,
+  listOf,
+  placesOf,
+  rowsOf,
+  thisYear,
+  type View,
+  views,
+} from './list.ts'
 import {citation, highestOf, type Terms, termsOf} from './reach.ts'
 
 // The rows of a year's list in words, the form of each view, and the table by which it was made.
@@ -127,10 +137,10 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const view = views.find((each) => each === query.view) ?? (year < thisYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
-    id === unit || (!!id && isWithin(directory.get(id)?.parentId))
+    unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
   return {
-    ...{year, view, unit, directory, today},
-    within: ({career}: Listed) => unit === '' || isWithin(career.unitId),
+    ...{year, view, unit, directory, today, isWithin},
+    within: ({career}: Listed) => isWithin(career.unitId),
     unitOf: ({career}: Listed) => directory.get(career.unitId)?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
       withQuery(decorationsPath + end, {year, view, unit, ...other}),
@@ -140,17 +150,28 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
 type Request = Awaited<ReturnType<typeof readRequest>>
 
 /** The rows of one page, the number in each view, and the `total` of this view on which the caller may act. */
-async function readPage({db}: Deps, caller: Caller, {year, today, view, within}: Request, before: number) {
-  const page = {counts: new Map<View, number>(), rows: [] as Listed[], total: 0}
-  for await (const row of listOf(db, caller.ability, year, today)) {
-    if (!within(row)) continue
-    const at = page.counts.get(row.view) ?? 0
-    page.counts.set(row.view, at + 1)
-    if (row.view !== view) continue
-    if (mayActOn(caller, row)) page.total += 1
-    if (at >= before && at <= before + ticksShown) page.rows.push(row)
-  }
-  return page
+async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view, isWithin}: Request, before: number) {
+  const officials = listedOfficials(ability)
+  const groups = (await placesOf(db, officials, year, today)).filter(({unitId}) => isWithin(unitId))
+  const counts = new Map<View, number>()
+  for (const group of groups) counts.set(group.view, (counts.get(group.view) ?? 0) + group.places.length)
+  const inView = groups.filter((group) => group.view === view)
+  const editable = inView.filter(({unitId}) => can(ability, 'edit', 'DecorationProposal', {unitId}))
+  const total = sum(editable.map(({places}) => places.filter(({officialId}) => officialId !== actor.officialId).length))
+  const end = before + ticksShown + 1
+  const shown = inView
+    .flatMap(({places}) => places.slice(0, end))
+    .sort((a, b) => a.at - b.at)
+    .slice(before, end)
+  const ids = new Set(shown.map(({officialId, family}) => `${officialId}-${family}`))
+  const rows = await rowsOf(
+    db,
+    officials,
+    year,
+    today,
+    shown.map(({officialId}) => officialId),
+  )
+  return {counts, total, rows: rows.filter((row) => row.view === view && ids.has(row.id))}
 }
 
 async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: ShownForm) {
@@ -209,7 +230,7 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const isByTable = view === 'reach' || view === 'not'
-  const all = await Array.fromAsync(listOf(deps.db, caller.ability, year, today))
+  const all = await Array.fromAsync(listOf(deps.db, listedOfficials(caller.ability), year, today))
   const listed = all.filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {

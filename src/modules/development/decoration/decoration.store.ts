@@ -1,4 +1,4 @@
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cached, cachedRows, type Reader, visible} from '#core'
 
 /**
  * Those of a year, and earlier ones that are still under way. Of all units, since a proposal follows somebody who moves:
@@ -12,19 +12,23 @@ export const proposalsUpTo = (db: Reader, year: number) =>
     .where((is) => is.or([is('year', '=', year), is('state', 'in', ['proposed', 'sent'])]))
     .execute()
 
-export const yearsProposed = async (db: Reader): Promise<number[]> =>
-  (await db.selectFrom('decorationProposal').select('year').distinct().execute()).map(({year}) => year)
+export const yearsProposed = cached(
+  async (db: Reader): Promise<number[]> =>
+    (await db.selectFrom('decorationProposal').select('year').distinct().execute()).map(({year}) => year),
+)
 
 /** How many proposals of earlier years are under way for the officials whom the reader keeps, by year and state. */
 export const countOpenBefore = (db: Reader, ability: Ability, year: number) =>
-  db
-    .selectFrom('decorationProposal as proposal')
-    .innerJoin('official', 'official.id', 'proposal.officialId')
-    .select(({fn}) => ['proposal.year', 'proposal.state', fn.countAll().as('count')])
-    .where('proposal.year', '<', year)
-    .where('proposal.state', 'in', ['proposed', 'sent'])
-    .where(visible(ability, 'export', 'Official', 'official'))
-    .groupBy(['proposal.year', 'proposal.state'])
-    .orderBy('proposal.year')
-    .orderBy('proposal.state')
-    .execute()
+  cachedRows(
+    db,
+    db
+      .selectFrom('decorationProposal as proposal')
+      .innerJoin('official', 'official.id', 'proposal.officialId')
+      .select(({fn}) => ['proposal.year', 'proposal.state', fn.countAll().as('count')])
+      .where('proposal.year', '<', year)
+      .where('proposal.state', 'in', ['proposed', 'sent'])
+      .where(visible(ability, 'export', 'Official', 'official'))
+      .groupBy(['proposal.year', 'proposal.state'])
+      .orderBy('proposal.year')
+      .orderBy('proposal.state'),
+  )

@@ -1,6 +1,6 @@
 // The list of a year: who was proposed and how far that is, and what the table says of all others.
 
-import type {Ability, Reader} from '#core'
+import {type Ability, cached, type Reader, type SqlCondition, visible} from '#core'
 import type {Message} from '#lib'
 import {type Career, careersFor} from '#modules/personnel'
 import {buddhistOffset, type Day, yearOf} from '#thai'
@@ -33,9 +33,17 @@ const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
 
+export const listedOfficials = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
+
 /** Row by row, so that a page need not hold the files of a whole province. */
-export async function* listOf(db: Reader, ability: Ability, year: number, today: Day): AsyncGenerator<Listed> {
-  const [careers, made] = await Promise.all([careersFor(db, ability), proposalsUpTo(db, year)])
+export async function* listOf(
+  db: Reader,
+  officials: SqlCondition,
+  year: number,
+  today: Day,
+  among?: string[],
+): AsyncGenerator<Listed> {
+  const [careers, made] = await Promise.all([careersFor(db, officials, among), proposalsUpTo(db, year)])
   const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
@@ -54,3 +62,25 @@ export async function* listOf(db: Reader, ability: Ability, year: number, today:
         yield {id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}
     }
 }
+
+/** `at` is the place in the whole list. */
+type Place = {at: number; officialId: string; family: Family}
+
+/** Who is in each view, by unit. This takes every file, so readers with the same officials share it. */
+export const placesOf = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
+  const groups = new Map<string, {view: View; unitId: string; places: Place[]}>()
+  let at = 0
+  for await (const {view, family, career} of listOf(db, officials, year, today)) {
+    const group = groups.getOrInsertComputed(`${view} ${career.unitId}`, () => ({
+      view,
+      unitId: career.unitId,
+      places: [],
+    }))
+    group.places.push({at: at++, officialId: career.id, family})
+  }
+  return [...groups.values()]
+})
+
+export const rowsOf = cached((db, officials: SqlCondition, year: number, today: Day, among: string[]) =>
+  Array.fromAsync(listOf(db, officials, year, today, among)),
+)

@@ -13,7 +13,7 @@ import {courseRecords} from '../records-begin.store.ts'
 import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {planYear, yearFields} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
-import {cachedStaffHours, type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.store.ts'
+import {type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.store.ts'
 import {developmentPath, yearPath, yearSubject} from './year.ts'
 
 const documents = {plan: planPage, report: counting(courseRecords, reportPage)}
@@ -90,7 +90,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const canEdit = can(caller.ability, 'edit', yearSubject, year)
   const [figures, duty, needs] = await Promise.all([
-    figuresOf(db, year, today, cachedStaffHours),
+    figuresOf(db, year, today),
     dutyOfYear(db, unitId, 'development', fiscalYear),
     canEdit ? needsOf(db, caller.ability, year, today) : null,
   ])

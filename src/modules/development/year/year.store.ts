@@ -1,7 +1,7 @@
 // The counts of a year: needs, courses, plans, and the hours in people's files.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, hasId, type Reader} from '#core'
+import {type Ability, cached, hasId, type Reader} from '#core'
 import {sum} from '#lib'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
@@ -10,7 +10,6 @@ import {deletedOfYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {planSubject} from '../plan/plan.ts'
-import {cachedCount} from './year.ts'
 
 export type Year = {unitId: string; fiscalYear: number}
 
@@ -49,7 +48,11 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
  * appraisals, from those of the year itself. People who have left are not counted, and nobody is once a round of that
  * year is destroyed.
  */
-export async function needsOf(db: Reader, ability: Ability | null, year: Year, today: Day) {
+export const needsOf = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: Year, today: Day) =>
+  needs(db, ability, unitId, fiscalYear, today)
+
+const needs = cached(async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
+  const year = {unitId, fiscalYear}
   const appraisalsIn = (fiscalYear: number) =>
     toldAppraisals(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
@@ -80,7 +83,7 @@ export async function needsOf(db: Reader, ability: Ability | null, year: Year, t
     wishesIn(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
   ])
   return {from, least, appraised: Number(all.count), gaps: counted(gaps), all: counted([...gaps, ...wishes])}
-}
+})
 
 const counted = (rows: {need: string; officialId: string}[]) =>
   [...Map.groupBy(rows, ({need}) => need)]
@@ -147,7 +150,8 @@ export async function measuresOn(db: Reader, day: Day) {
 }
 
 /** How many people a province has in a year, and the hours of each who has any. It goes through all their files. */
-async function staffHoursOf(db: Reader, year: Year, isOver: boolean) {
+const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number, isOver: boolean) => {
+  const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
   if (isOver) {
     // those who served on its last day, whoever has come or gone since
@@ -162,22 +166,19 @@ async function staffHoursOf(db: Reader, year: Year, isOver: boolean) {
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
   ])
   return {hours, people}
-}
-
-const hoursByYear = cachedCount((db: Reader, key) => staffHoursOf(db, ...(JSON.parse(key) as [Year, boolean])))
-
-/** For the page of a year, which every official may open. */
-export const cachedStaffHours: typeof staffHoursOf = (db, {unitId, fiscalYear}, isOver) =>
-  hoursByYear(db, JSON.stringify([{unitId, fiscalYear}, isOver]))
+})
 
 /** All that the page of a year and its papers count. */
-export async function figuresOf(db: Reader, year: Year, today: Day, staffHours = staffHoursOf) {
+export const figuresOf = (db: Reader, {unitId, fiscalYear}: Year, today: Day) => figures(db, unitId, fiscalYear, today)
+
+const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
+  const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
   const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
     yearPlanOf(db, year),
     coursesOf(db, year),
     measuresOn(db, end < today ? end : today),
-    staffHours(db, year, end < today),
+    staffHours(db, unitId, fiscalYear, end < today),
     db
       .selectFrom('individualPlan')
       .select(({fn}) => ['state', fn.countAll().as('count')])
@@ -203,6 +204,6 @@ export async function figuresOf(db: Reader, year: Year, today: Day, staffHours =
     spent: live.reduce((sum, {cost}) => sum + (cost ?? 0), 0),
     plans: {all: plans('draft', 'proposed', 'agreed', 'done'), agreed: plans('agreed', 'done'), done: plans('done')},
   }
-}
+})
 
 export type Figures = Awaited<ReturnType<typeof figuresOf>>

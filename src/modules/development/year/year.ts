@@ -1,7 +1,7 @@
 // The province's plan for the development of its people in one fiscal year.
 
 import {entity, namesFrom, type Reader, translator} from '#core'
-import {cachedCounts, conflict} from '#lib'
+import {conflict} from '#lib'
 import {dutyOfYear, insiders} from '#modules/duties'
 
 declare module '#core' {
@@ -56,6 +56,3 @@ export const isClosed = async (db: Reader, unitId: string, fiscalYear: number): 
 export async function assertOpen(db: Reader, {unitId, fiscalYear}: {unitId: string; fiscalYear: number}) {
   if (await isClosed(db, unitId, fiscalYear)) throw conflict('development.problem.closed')
 }
-
-/** Counts over all files of a province. Call `forgetCounts` when files or plans have changed. */
-export const {cached: cachedCount, forget: forgetCounts} = cachedCounts()

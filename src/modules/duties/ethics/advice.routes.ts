@@ -5,15 +5,15 @@ import {showDeleted} from '#services/disposal'
 import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {provinceFor} from '../duty.store.ts'
 import {adviceWithdrawal, advise, ask, mayWithdraw} from './ethics.actions.ts'
-import {adviceForAll, officialsNamed, questions} from './ethics.store.ts'
+import {adviceForAll, provinceOfOfficial, questions} from './ethics.store.ts'
 import {ethicsPath, questionPath, questionSubject, standardsOn} from './ethics.ts'
 
 const most = 4000
 
 async function provinceOf(ctx: Ctx, {db}: Deps): Promise<string> {
   const {actor, ability} = ctx.state.caller
-  const [own] = (await officialsNamed(db, actor.officialId ? [actor.officialId] : [])).values()
-  return orNotFound(own?.unitId ?? (await provinceFor(db, ability)))
+  const [own] = actor.officialId ? await provinceOfOfficial(db, {id: actor.officialId}) : []
+  return orNotFound(own?.provinceId ?? (await provinceFor(db, ability)))
 }
 
 export function adviceRoutes(router: Routes, deps: Deps): void {

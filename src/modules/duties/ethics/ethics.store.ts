@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {type Ability, cached, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {firstDaysIn, type RecordSource} from '#services/settings'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
@@ -72,14 +72,15 @@ const heldInYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
 
 export const activitiesOf = (db: Reader, dutyId: string) => heldInYear(db, {dutyId})
 
-export const adviceForAll = (db: Reader, unitId: string) =>
+export const adviceForAll = cached((db: Reader, unitId: string) =>
   db
     .selectFrom('ethicsQuestion')
     .select(['forAll', 'answeredOn'])
     .where('unitId', '=', unitId)
     .where('forAll', 'is not', null)
     .orderBy('answeredOn', 'desc')
-    .execute()
+    .execute(),
+)
 
 const withoutAnswer = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
@@ -110,6 +111,14 @@ export async function casesBetween(db: Reader, unitId: string, from: Day, to: Da
       .execute(),
   }
 }
+
+export const provinceOfOfficial = cachedQuery((db: Reader, {id}: {id: string}) =>
+  db
+    .selectFrom('official')
+    .innerJoin('unit', 'unit.id', 'official.unitId')
+    .select('unit.provinceId')
+    .where('official.id', '=', id),
+)
 
 /** With the province they work in. */
 export async function officialsNamed(db: Reader, ids: readonly string[]) {

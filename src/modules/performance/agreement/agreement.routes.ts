@@ -94,16 +94,22 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
     text: q.trim().slice(0, 100),
   }
   const place = idPattern.test(after) ? after : null
-  const found = await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
+  const agreed = await agreedYears(deps.db, ability)
+  const found = agreed.includes(filter.fiscalYear)
+    ? await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
+    : []
   const rows = found.slice(0, pageSize)
   const scores = await latestScores(deps.db, idsOf(rows))
-  const years = [...new Set([filter.fiscalYear, ...(await agreedYears(deps.db, ability))])].sort((a, b) => b - a)
-  const total = await countAgreements(deps.db, ability, filter)
-  const outdated = await outdatedReports(deps.db, rows)
+  const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
+  const total = !place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter)
+  const outdated = rows.length > 0 ? await outdatedReports(deps.db, rows) : []
   const data = {rows, scores, outdated, years, filter, after: place, more: found.length > pageSize, total}
   const isWhole = !place && !filter.text && !filter.state && !filter.framework
   const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
-  const open = isWhole && isPresent ? await stillOpen(deps, filter.fiscalYear, reader) : {waiting: null, earlier: null}
+  const open =
+    isWhole && isPresent && agreed.length > 0
+      ? await stillOpen(deps, filter.fiscalYear, reader)
+      : {waiting: null, earlier: null}
   return {...agreementsPage(data, reader), ...open}
 }
 

@@ -8,13 +8,15 @@ import type {AppraisalShareTable} from './tables.ts'
 export const pageSize = 50
 
 /** The forms of one official, the latest round first. There are two or three a year. */
-export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> =>
+export const ownAppraisals = (db: Reader, officialId: string): Promise<AppraisalRow[]> => ofOfficial(db, {officialId})
+
+const ofOfficial = cachedQuery((db: Reader, {officialId}: {officialId: string}) =>
   appraisalsWithNames(db)
     .where('appraisal.officialId', '=', officialId)
     .orderBy('appraisalRound.startsOn', 'desc')
     .orderBy('appraisal.id', 'desc')
-    .limit(sql.lit(pageSize))
-    .execute()
+    .limit(sql.lit(pageSize)),
+)
 
 const sharesFor = (ability: Ability, action: Action<'AppraisalShare'>) =>
   visible(ability, action, 'AppraisalShare', 'appraisalShare')

@@ -1,7 +1,7 @@
 // The pages about all forms of a round: their addresses, filters and tabs, and the offices they name.
 
 import {type Ability, canSome, type Translate} from '#core'
-import {cachedCounts, idPattern} from '#lib'
+import {idPattern} from '#lib'
 import type {unitDirectory} from '#modules/personnel'
 import {withQuery} from '#web'
 import {appraisalsPath} from '../round/round.ts'
@@ -21,9 +21,6 @@ export const screeningSubject = 'AppraisalScreening'
 export const exportWaitingJob = 'performance.export-waiting'
 export const exportScoresJob = 'performance.export-scores'
 export const exportSpreadJob = 'performance.export-spread'
-
-/** Counts over all forms of a round. Call `forgetCounts` when forms have changed. */
-export const {cached: cachedCount, forget: forgetCounts} = cachedCounts()
 
 export const groupings = ['unit', 'assessor'] as const
 export type Grouping = (typeof groupings)[number]

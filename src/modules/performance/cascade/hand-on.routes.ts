@@ -35,7 +35,7 @@ export function handOnRoutes(router: Routes, deps: Deps): void {
       rollUp: measurementFields.rollUp,
     },
     adapt: ({below, asksRollUp}) => ({agreements: agreementsAmong(below), ...(!asksRollUp && {rollUp: null})}),
-    async widgets({below}, _, ctx) {
+    async widgets({below}) {
       const directory = await unitDirectory(deps.db)
       const options = below.map(({id, unitId, officialId, makerName}) => ({
         value: id,

@@ -1,4 +1,4 @@
-import {type Ability, can, entity, type Reader, translator, visible} from '#core'
+import {type Ability, cachedRows, can, entity, type Reader, translator, visible} from '#core'
 import {unitNameOn, yearEndOf} from '#modules/personnel'
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -60,12 +60,14 @@ export type RoundRow = AppraisalRoundTable & {unitName: string; unitKind: string
 
 /** The rounds of a fiscal year by kind of staff, the earliest first. */
 export const roundsOfYear = (db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> =>
-  visibleRows(db, ability)
-    .where('appraisalRound.fiscalYear', '=', fiscalYear)
-    .orderBy('appraisalRound.staffKind')
-    .orderBy('appraisalRound.startsOn')
-    .orderBy('appraisalRound.id')
-    .execute()
+  cachedRows(
+    db,
+    visibleRows(db, ability)
+      .where('appraisalRound.fiscalYear', '=', fiscalYear)
+      .orderBy('appraisalRound.staffKind')
+      .orderBy('appraisalRound.startsOn')
+      .orderBy('appraisalRound.id'),
+  )
 
 /** Rounds of earlier years that are not told yet, or have a form that the reader may read and that is not. */
 export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: number): Promise<RoundRow[]> {
@@ -86,13 +88,15 @@ export function roundsOpenBefore(db: Reader, ability: Ability, fiscalYear: numbe
 
 /** The fiscal years that have rounds, the latest first. */
 export async function roundYears(db: Reader, ability: Ability): Promise<number[]> {
-  const rows = await db
-    .selectFrom('appraisalRound')
-    .select('fiscalYear')
-    .distinct()
-    .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
-    .orderBy('fiscalYear', 'desc')
-    .execute()
+  const rows = await cachedRows(
+    db,
+    db
+      .selectFrom('appraisalRound')
+      .select('fiscalYear')
+      .distinct()
+      .where(visible(ability, 'read', 'AppraisalRound', 'appraisalRound'))
+      .orderBy('fiscalYear', 'desc'),
+  )
   return rows.map(({fiscalYear}) => fiscalYear)
 }
 

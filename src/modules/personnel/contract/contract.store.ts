@@ -1,8 +1,9 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, type Reader, reaches, visible} from '#core'
-import {cachedCounts} from '#lib'
+import {type Ability, cached, cachedRows, type Reader, reaches, visible} from '#core'
+import {idsOf, sum} from '#lib'
 import type {Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
+import {scopeOf} from '../official/list/list.ts'
 import {leftService} from '../official/official-status.ts'
 import {contracted} from '../order/renewal/renewal.ts'
 import type {ContractTab} from './contract.ts'
@@ -47,19 +48,22 @@ const within = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
   return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
 }
 
-const {cached, forget} = cachedCounts()
-
-/** Call this after changing officials or their contracts, so that the next question looks again. */
-export const forgetContracts = forget
-
 /** To find these, the database goes through every contract ever recorded. */
-const allDue = cached((db: Reader, until: Day) =>
-  allEmployed(db).select(['official.id', 'official.unitId']).where(within('due', until)).execute(),
-)
+const allDue = cached(async (db: Reader, until: Day) => {
+  const rows = await allEmployed(db).select(['official.id', 'official.unitId']).where(within('due', until)).execute()
+  return [...Map.groupBy(rows, ({unitId}) => unitId)].map(([unitId, due]) => ({unitId, ids: new Set(idsOf(due))}))
+})
 
-/** The number of contracts that end by a day, as old as a moment at most. */
-export const countDue = async (db: Reader, ability: Ability, until: Day): Promise<number> =>
-  (await allDue(db, until)).filter((official) => reaches(ability, 'read', 'Official', official, 'contract')).length
+/** The number of contracts that end by a day. */
+export async function countDue(db: Reader, ability: Ability, until: Day): Promise<number> {
+  const {own} = scopeOf(ability, 'read')
+  const reads = (unitId: string, id = '') => reaches(ability, 'read', 'Official', {id, unitId}, 'contract')
+  return sum(
+    (await allDue(db, until)).map(({unitId, ids}) =>
+      reads(unitId) ? ids.size : Number(own !== null && ids.has(own) && reads(unitId, own)),
+    ),
+  )
+}
 
 export async function countContracts(
   db: Reader,
@@ -68,10 +72,11 @@ export async function countContracts(
 ): Promise<Record<ContractTab, number>> {
   const count = (tab: ContractTab) =>
     sql<number>`coalesce(sum(case when ${within(tab, query.until)} then 1 else 0 end), 0)`
-  const found = await employed(db, ability, query)
-    .select([count('due').as('due'), count('later').as('later'), count('none').as('none')])
-    .executeTakeFirstOrThrow()
-  return {due: Number(found.due), later: Number(found.later), none: Number(found.none)}
+  const [found] = await cachedRows(
+    db,
+    employed(db, ability, query).select([count('due').as('due'), count('later').as('later'), count('none').as('none')]),
+  )
+  return {due: Number(found?.due), later: Number(found?.later), none: Number(found?.none)}
 }
 
 export type ContractRow = Awaited<ReturnType<typeof contractRows>>[number]
@@ -83,25 +88,27 @@ export const contractRows = (
   query: ContractQuestion,
   {tab, after, limit}: {tab: ContractTab; after: DayPlace | null; limit: number},
 ) =>
-  employed(db, ability, query)
-    .select([
-      'official.id',
-      'official.title',
-      'official.firstName',
-      'official.surname',
-      'official.positionTitle',
-      'official.unitId',
-      'official.sortKey',
-      endsOn.as('endsOn'),
-    ])
-    .where(within(tab, query.until))
-    .$if(after !== null, (query) =>
-      query.where(
-        sql<SqlBool>`(${endsOn} > ${after?.day ?? ''} or (${endsOn} = ${after?.day ?? ''} and (official.sort_key > ${after?.sortKey ?? ''} or (official.sort_key = ${after?.sortKey ?? ''} and official.id > ${after?.id ?? ''}))))`,
-      ),
-    )
-    .orderBy(endsOn)
-    .orderBy('official.sortKey')
-    .orderBy('official.id')
-    .limit(sql.lit(limit))
-    .execute()
+  cachedRows(
+    db,
+    employed(db, ability, query)
+      .select([
+        'official.id',
+        'official.title',
+        'official.firstName',
+        'official.surname',
+        'official.positionTitle',
+        'official.unitId',
+        'official.sortKey',
+        endsOn.as('endsOn'),
+      ])
+      .where(within(tab, query.until))
+      .$if(after !== null, (query) =>
+        query.where(
+          sql<SqlBool>`(${endsOn} > ${after?.day ?? ''} or (${endsOn} = ${after?.day ?? ''} and (official.sort_key > ${after?.sortKey ?? ''} or (official.sort_key = ${after?.sortKey ?? ''} and official.id > ${after?.id ?? ''}))))`,
+        ),
+      )
+      .orderBy(endsOn)
+      .orderBy('official.sortKey')
+      .orderBy('official.id')
+      .limit(sql.lit(limit)),
+  )

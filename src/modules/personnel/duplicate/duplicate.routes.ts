@@ -148,7 +148,7 @@ function valuesOf(deps: Deps, row: OfficialRow, contents: object, directory: Dir
   ]
 }
 
-async function mergerPreview(deps: Deps, {caller, lang}: Reader, kept: OfficialRow, other: OfficialRow) {
+async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, other: OfficialRow) {
   const {db, clock} = deps
   const t = translator(lang)
   const directory = await unitDirectory(db)
@@ -187,7 +187,7 @@ async function mergerPreview(deps: Deps, {caller, lang}: Reader, kept: OfficialR
   }
 }
 
-async function voidingPreview(deps: Deps, {caller, lang}: Reader, row: OfficialRow) {
+async function voidingPreview(deps: Deps, {lang}: Reader, row: OfficialRow) {
   const directory = await unitDirectory(deps.db)
   const values = valuesOf(deps, row, await contentsOf(deps, row), directory, lang)
   return {

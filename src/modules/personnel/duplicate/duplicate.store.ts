@@ -1,7 +1,7 @@
 // Finds files that may be of one person, and reads and writes what a merger touches.
 
 import {sql} from 'kysely'
-import {type Ability, anyTable, type Reader, rowById, type Table, visible, type Writer} from '#core'
+import {type Ability, anyTable, cachedRows, type Reader, rowById, type Table, visible, type Writer} from '#core'
 import {sortKey} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
 import {dependents, type Reference, references} from './references.ts'
@@ -45,7 +45,7 @@ export async function allNamesakes(db: Reader, ability: Ability): Promise<Offici
     .select('sortKey')
     .groupBy(['sortKey', 'birthDate'])
     .having(({fn}) => fn.countAll(), '>', 1)
-  const keys = (await shared.orderBy('sortKey').limit(mostListed).execute()).map((row) => row.sortKey)
+  const keys = (await cachedRows(db, shared.orderBy('sortKey').limit(mostListed))).map((row) => row.sortKey)
   const rows = await closable(db, ability)
     .selectAll()
     .where('sortKey', 'in', ['', ...keys])

@@ -1,6 +1,6 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
 
-import {type Ability, type Reader, visible, yieldToEventLoop} from '#core'
+import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
 import {idsOf} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {postName} from '../official/official.ts'
@@ -31,11 +31,12 @@ export type Career = {
 const atOnce = 200
 
 /** In the order of their names. */
-export async function careersFor(db: Reader, ability: Ability): Promise<AsyncIterable<Career>> {
+export async function careersFor(db: Reader, rows: SqlCondition, among?: string[]): Promise<AsyncIterable<Career>> {
   const officials = await db
     .selectFrom('official')
     .select('id')
-    .where(visible(ability, 'export', 'Official', 'official'))
+    .where(among ? withoutIndex(rows) : rows)
+    .$if(among !== undefined, (query) => query.where('id', 'in', ['', ...(among ?? [])]))
     .orderBy('sortKey')
     .orderBy('id')
     .execute()

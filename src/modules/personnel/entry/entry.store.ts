@@ -1,15 +1,11 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, inBatches, insertMany, type Reader, rawQuery, readInBatches, visible, type Writer} from '#core'
+import {type Ability, cachedQuery, inBatches, insertMany, type Reader, readInBatches, visible, type Writer} from '#core'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import type {Details, Entry} from './entry.ts'
 import {entryKind, entryKinds} from './entry-kind.ts'
 
 const read = (row: EntryTable): Entry => ({...row, details: JSON.parse(row.details) as Details})
-
-const columns = `id, entry_id as entryId, official_id as officialId, kind, valid_from as validFrom, valid_to as validTo,
-  details, deed, reason, recorded_at as recordedAt, recorded_by_name as recordedByName, superseded_at as supersededAt,
-  superseded_by_name as supersededByName, removed, version`
 
 /**
  * The entries of an official in these kinds that begin by a day, in order of recording, including corrected ones; also
@@ -22,7 +18,7 @@ export async function entriesOf(
   until: Day = endOfTime,
 ): Promise<Entry[]> {
   if (kinds.length === 0) return []
-  const rows = await rawQuery<EntryTable>(db, entriesBegun, [officialId, until])
+  const rows = await entriesBegun(db, {officialId, until})
   const erased = rows.flatMap(({kind, removed, entryId}) => (removed === 1 && entryKind(kind)?.erased ? [entryId] : []))
   return rows
     .filter(({kind, entryId}) => kinds.includes(kind) && !erased.includes(entryId))
@@ -31,8 +27,13 @@ export async function entriesOf(
 }
 
 /** An official has few entries: reading all of them takes less time than looking for their kinds. */
-const entriesBegun = `select ${columns} from official_entry
-  where official_id = ? and (coalesce(valid_from, '') <= ? or kind = 'name')`
+const entriesBegun = cachedQuery((db: Reader, {officialId, until}: {officialId: string; until: Day}) =>
+  db
+    .selectFrom('officialEntry')
+    .selectAll()
+    .where('officialId', '=', officialId)
+    .where(sql<SqlBool>`(coalesce(valid_from, '') <= ${until} or kind = 'name')`),
+)
 
 /** The valid contracts of each of these officials, in order of their days. */
 export const contractsOf = (db: Reader, officialIds: string[]) => entriesOfKind(db, officialIds, 'contract')

@@ -1,5 +1,5 @@
 // The people whose leave is kept, with all that their balances follow from.
-import {type Ability, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
 import {type Day, endOfTime, fullName, searchText} from '#thai'
 import {leftService, servesElsewhere} from '../official/official-status.ts'
 import {isFoundNow} from '../official/search/index.ts'
@@ -56,26 +56,46 @@ export function peopleWithTotalAndForms(db: Reader, ability: Ability, {from, to}
     .execute()
 }
 
-async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<Person[]> {
-  const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).execute()
-  const statuses = await db
+type Ids = {ids: string[]}
+
+const officialRows = cachedQuery((db: Reader, {ids}: Ids) =>
+  db.selectFrom('official').selectAll().where('id', 'in', ids),
+)
+
+const statusRows = cachedQuery((db: Reader, {ids}: Ids) =>
+  db
     .selectFrom('officialStatus')
     .select(['officialId', 'validFrom', 'status', 'isElsewhere', 'pending'])
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null)
     .orderBy('validFrom')
-    .orderBy('id')
-    .execute()
-  const postings = await db
+    .orderBy('id'),
+)
+
+const postingRows = cachedQuery((db: Reader, {ids}: Ids) =>
+  db
     .selectFrom('officialPosting')
     .selectAll()
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null)
     .orderBy('validFrom')
-    .orderBy('id')
-    .execute()
+    .orderBy('id'),
+)
+
+const totalRows = cachedQuery((db: Reader, {ids}: Ids) =>
+  db.selectFrom('officialLeaveTotal').selectAll().where('officialId', 'in', ids),
+)
+
+const statementRows = cachedQuery((db: Reader) =>
+  db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']),
+)
+
+async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id: string) => Day[]): Promise<Person[]> {
+  const rows = await officialRows(db, {ids})
+  const statuses = await statusRows(db, {ids})
+  const postings = await postingRows(db, {ids})
   const inForce = statuses.filter(({pending}) => pending !== 1)
-  const totals = await db.selectFrom('officialLeaveTotal').selectAll().where('officialId', 'in', ids).execute()
+  const totals = await totalRows(db, {ids})
   const leaves = await activeLeaveOf(db, ids, {from: '', to: endOfTime})
   const of = <T extends {officialId: string}>(all: T[], id: string) => all.filter(({officialId}) => officialId === id)
   return rows.map((row) => ({
@@ -99,7 +119,7 @@ async function someOf(db: Reader, ids: string[], completeIn: (unitId: string, id
 
 /** It checks no permission. */
 export async function peopleOf(db: Reader, ids: readonly string[]): Promise<Map<string, Person>> {
-  const statements = await db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']).execute()
+  const statements = await statementRows(db, {})
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
   const directory = statements.length > 0 ? await directoryOn(db) : null
   const completeIn = (unitId: string, id: string) =>

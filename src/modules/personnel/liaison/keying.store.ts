@@ -1,8 +1,7 @@
 // What orders leave to be keyed follows from the orders themselves; only the ticks are stored.
 
 import {sql} from 'kysely'
-import {type Ability, can, inBatches, type Reader, visible, type Writer} from '#core'
-import {cachedCounts} from '#lib'
+import {type Ability, cached, can, inBatches, type Reader, visible, type Writer} from '#core'
 import {givesPower, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
@@ -34,11 +33,6 @@ const waiting = (db: Reader) =>
 
 export const ordersToKey = (db: Reader, ability: Ability) =>
   waiting(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
-
-const {cached, forget} = cachedCounts()
-
-/** Call this when an order has changed or was keyed. */
-export const forgetOrdersToKey = forget
 
 /** To find these, the database counts the lines of every order that was ever applied. */
 const allWaiting = cached((db: Reader) => waiting(db).selectAll().execute())

@@ -1,6 +1,6 @@
 // One official with all his dated rows.
 
-import {type Ability, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
+import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {newId} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {Dated, PostingColumns} from '../tables.ts'
@@ -10,12 +10,14 @@ import {noteBucketed} from './search/index.ts'
 
 const oneOfficial = (db: Reader, id: string) => db.selectFrom('official').selectAll().where('id', '=', id)
 
+const officialRows = cachedQuery((db: Reader, {id}: {id: string}) => oneOfficial(db, id))
+
 const ifVisible = (ability: Ability, row: OfficialRow | undefined): OfficialRow | undefined =>
   row && can(ability, 'read', 'Official', row) ? row : undefined
 
 /** One official, if the reader may read him. One who does not exist gives the same answer. */
 export const visibleOfficial = async (db: Reader, ability: Ability, id: string): Promise<OfficialRow | undefined> =>
-  ifVisible(ability, (await oneOfficial(db, id).executeTakeFirst()) as OfficialRow | undefined)
+  ifVisible(ability, (await officialRows(db, {id}))[0] as OfficialRow | undefined)
 
 /** The same, locked for the rest of the transaction. */
 export const lockVisibleOfficial = async (db: Writer, ability: Ability, id: string): Promise<OfficialRow | undefined> =>

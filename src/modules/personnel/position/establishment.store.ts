@@ -1,6 +1,6 @@
 // Reads the establishment table in one query: the number of posts of each kind in every unit, and each vacant post.
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, cachedRows, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
@@ -33,12 +33,10 @@ export function establishmentRows(db: Reader, ability: Ability, {units, kind}: E
     ])
     .groupBy(['unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'held', 'frozen'])
     .groupBy([unlessHeld('id'), unlessHeld('number'), unlessHeld('title'), unlessHeld('numberKey')])
-  return db
-    .selectFrom(counted.as('counted'))
-    .selectAll()
-    .select(leftOn(today).as('since'))
-    .orderBy('numberKey')
-    .execute() as Promise<EstablishmentRow[]>
+  return cachedRows(
+    db,
+    db.selectFrom(counted.as('counted')).selectAll().select(leftOn(today).as('since')).orderBy('numberKey'),
+  ) as Promise<EstablishmentRow[]>
 }
 
 /**

@@ -1,5 +1,5 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, contains, type Database, type Reader, visible} from '#core'
+import {type Ability, cachedRows, contains, type Database, type Reader, visible} from '#core'
 import {inThaiOrder, searchText, ungrouped} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import type {Place, PositionFilter} from './position-list.ts'
@@ -48,24 +48,27 @@ export function listPositions(
   limit: number,
 ) {
   const column = asks.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
-  return filtered(db, ability, asks)
-    .selectAll('position')
-    .$if(from !== null, (query) =>
-      query
-        .where(column, '>=', from?.key ?? '')
-        .where((where) => where.or([where(column, '>', from?.key ?? ''), where('position.id', '>', from?.id ?? '')])),
-    )
-    .orderBy(column)
-    .orderBy('position.id')
-    .limit(sql.lit(limit))
-    .execute()
+  return cachedRows(
+    db,
+    filtered(db, ability, asks)
+      .selectAll('position')
+      .$if(from !== null, (query) =>
+        query
+          .where(column, '>=', from?.key ?? '')
+          .where((where) => where.or([where(column, '>', from?.key ?? ''), where('position.id', '>', from?.id ?? '')])),
+      )
+      .orderBy(column)
+      .orderBy('position.id')
+      .limit(sql.lit(limit)),
+  )
 }
 
 export async function countPositions(db: Reader, ability: Ability, asks: PositionListQuery): Promise<number> {
-  const {count} = await filtered(db, ability, asks)
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .executeTakeFirstOrThrow()
-  return Number(count)
+  const [row] = await cachedRows(
+    db,
+    filtered(db, ability, asks).select(({fn}) => fn.countAll<number>().as('count')),
+  )
+  return Number(row?.count)
 }
 
 /** The ministries of the posts that a reader may read. */

@@ -35,7 +35,7 @@ const columns = ['kind', ...shownFields] as const
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const {filter, directory, asks} = await requestedPositions(deps, caller.ability, queryOf(ctx))
+  const {filter, directory, asks} = await requestedPositions(deps, queryOf(ctx))
   const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
@@ -190,7 +190,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const query = queryOf(ctx)
-  const {filter, directory, asks} = await requestedPositions(deps, ability, query)
+  const {filter, directory, asks} = await requestedPositions(deps, query)
   const from = readPlace(query.after)
   const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
   const total = await countPositions(deps.db, ability, asks)
@@ -205,7 +205,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
-  const {filter, directory} = await requestedPositions(deps, ability, queryOf(ctx))
+  const {filter, directory} = await requestedPositions(deps, queryOf(ctx))
   const ministries = await ministriesOf(deps.db, ability)
   return positionFilters(filter, directory, ministries, translatorFor(ctx))
 }

@@ -2,18 +2,20 @@ import {sql} from 'kysely'
 import {
   type Ability,
   type Action,
+  cached,
   cachedQuery,
   contains,
   entity,
   inBatches,
   insertMany,
   type Reader,
+  reaches,
   readInBatches,
   visible,
   type Writer,
   withoutIndex,
 } from '#core'
-import {idsOf, newId} from '#lib'
+import {newId} from '#lib'
 import {type Day, searchText} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {headTitle} from './head-title.ts'
@@ -176,19 +178,26 @@ export async function holdingsOfPositions(db: Reader, ids: string[]): Promise<Ma
   )
 }
 
-/** The present holders of these posts. The parts of the name are null if the reader may not see the official. */
-export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
-  const rows = await readInBatches(ids, (batch) =>
+const holderRows = cached((db, ids: string[]) =>
+  readInBatches(ids, (batch) =>
     db
       .selectFrom('official')
-      .select(['id', 'positionId', 'unitId'])
+      .select(['id', 'positionId', 'unitId', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('positionId', 'in', batch)
       .where('status', '<>', leftService)
       .orderBy('sortKey'),
-  )
-  const named = await officialsNamed(db, ability, idsOf(rows))
+  ),
+)
+
+/** The present holders of these posts. `official` is null if the reader may not see him. */
+export async function holdersOf(db: Reader, ability: Ability, ids: string[]) {
   return Map.groupBy(
-    rows.map((row) => ({...row, official: named.get(row.id) ?? null})),
+    (await holderRows(db, ids)).map(({positionId, unitId, ...official}) => ({
+      id: official.id,
+      positionId,
+      unitId,
+      official: reaches(ability, 'read', 'Official', {id: official.id, unitId}) ? official : null,
+    })),
     ({positionId}) => positionId ?? '',
   )
 }

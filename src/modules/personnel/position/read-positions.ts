@@ -15,7 +15,7 @@ export type ShownPosition = {row: PositionTable; holders: Holder[]; since: strin
 
 type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
 
-export async function requestedPositions(deps: Deps, ability: Ability, query: Query): Promise<PositionsParams> {
+export async function requestedPositions(deps: Deps, query: Query): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : unitsWithin(directory, filter.unit)

@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {civilServant} from '../official/official.ts'
 import {leftService} from '../official/official-status.ts'
 
@@ -62,5 +62,5 @@ export function onProbation(db: Reader, ability: Ability, {units, may}: Probatio
   ])
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = query.where(units.length > 0 ? sql<SqlBool>`unit_id in (${sql.join(units)})` : sql<SqlBool>`0 = 1`)
-  return query.execute()
+  return cachedRows(db, query)
 }

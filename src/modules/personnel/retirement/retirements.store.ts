@@ -1,5 +1,5 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {addDays, type Day} from '#thai'
 import type {DayPlace} from '../day-place.ts'
 import {leftService} from '../official/official-status.ts'
@@ -41,10 +41,11 @@ function leaving(db: Reader, ability: Ability, {span, units, only, may}: Retirem
 }
 
 export async function countRetirements(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
-  const {count} = await leaving(db, ability, query)
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .executeTakeFirstOrThrow()
-  return Number(count)
+  const [row] = await cachedRows(
+    db,
+    leaving(db, ability, query).select(({fn}) => fn.countAll<number>().as('count')),
+  )
+  return Number(row?.count)
 }
 
 const countWithin = cachedQuery((db: Reader, within: Within) =>
@@ -80,10 +81,12 @@ export async function retirementCounts(
   query: RetirementQuestion,
   by: Breakdown,
 ): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
-  const rows = await leaving(db, ability, query)
-    .select(({fn}) => ['retiresOn', thingOf[by].as('thing'), fn.countAll<number>().as('count')])
-    .groupBy(['retiresOn', thingOf[by]])
-    .execute()
+  const rows = await cachedRows(
+    db,
+    leaving(db, ability, query)
+      .select(({fn}) => ['retiresOn', thingOf[by].as('thing'), fn.countAll<number>().as('count')])
+      .groupBy(['retiresOn', thingOf[by]]),
+  )
   return rows.map(({retiresOn, thing, count}) => ({retiresOn: retiresOn ?? '', thing, count: Number(count)}))
 }
 
@@ -96,39 +99,41 @@ export const retirements = (
   query: RetirementQuestion,
   {after, limit}: {after: DayPlace | null; limit: number},
 ) =>
-  leaving(db, ability, query)
-    .select([
-      'id',
-      'title',
-      'firstName',
-      'surname',
-      'positionNumber',
-      'positionTitle',
-      'positionType',
-      'positionLevel',
-      'unitId',
-      'personnelType',
-      'retiresOn',
-      'sortKey',
-    ])
-    .$if(after !== null, (query) =>
-      query.where((where) =>
-        where.or([
-          where('retiresOn', '>', after?.day ?? ''),
-          where.and([where('retiresOn', '=', after?.day ?? ''), where('sortKey', '>', after?.sortKey ?? '')]),
-          where.and([
-            where('retiresOn', '=', after?.day ?? ''),
-            where('sortKey', '=', after?.sortKey ?? ''),
-            where('id', '>', after?.id ?? ''),
+  cachedRows(
+    db,
+    leaving(db, ability, query)
+      .select([
+        'id',
+        'title',
+        'firstName',
+        'surname',
+        'positionNumber',
+        'positionTitle',
+        'positionType',
+        'positionLevel',
+        'unitId',
+        'personnelType',
+        'retiresOn',
+        'sortKey',
+      ])
+      .$if(after !== null, (query) =>
+        query.where((where) =>
+          where.or([
+            where('retiresOn', '>', after?.day ?? ''),
+            where.and([where('retiresOn', '=', after?.day ?? ''), where('sortKey', '>', after?.sortKey ?? '')]),
+            where.and([
+              where('retiresOn', '=', after?.day ?? ''),
+              where('sortKey', '=', after?.sortKey ?? ''),
+              where('id', '>', after?.id ?? ''),
+            ]),
           ]),
-        ]),
-      ),
-    )
-    .orderBy('retiresOn')
-    .orderBy('sortKey')
-    .orderBy('id')
-    .limit(sql.lit(limit))
-    .execute()
+        ),
+      )
+      .orderBy('retiresOn')
+      .orderBy('sortKey')
+      .orderBy('id')
+      .limit(sql.lit(limit)),
+  )
 
 /** The lines by which people will leave, in orders that the reader may read, drafts included. */
 const linesToLeave = (db: Reader, ability: Ability) =>
@@ -157,9 +162,11 @@ export async function ordersToLeave(db: Reader, ability: Ability, officialIds: s
 
 /** How many of those who leave are in such an order. */
 export async function countOrdered(db: Reader, ability: Ability, query: RetirementQuestion): Promise<number> {
-  const {count} = await leaving(db, ability, query)
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId'))
-    .executeTakeFirstOrThrow()
-  return Number(count)
+  const [row] = await cachedRows(
+    db,
+    leaving(db, ability, query)
+      .select(({fn}) => fn.countAll<number>().as('count'))
+      .where('official.id', 'in', linesToLeave(db, ability).select('line.officialId')),
+  )
+  return Number(row?.count)
 }

@@ -11,16 +11,16 @@ import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
 import {choicePath, rosterPath} from './roster.ts'
 
-/** Only the first page reads on to the end, for the total. */
+/** Only the first page has the total. */
 async function pageOf(roster: Roster, after: Place | null) {
   const rows: RosterRow[] = []
   let total = 0
   for await (const batch of roster.batches(after)) {
     rows.push(...batch.slice(0, pageSize - rows.length))
     total += batch.length
-    if (after && total > pageSize) break
+    if (total > pageSize) return {rows, total: after ? null : (await roster.count([])).total, last: rows.at(-1)}
   }
-  return {rows, total: after ? null : total, last: total > pageSize ? rows.at(-1) : undefined}
+  return {rows, total: after ? null : total, last: undefined}
 }
 
 export async function rosterPage(roster: Roster, after: Place | null, reader: PageReader) {

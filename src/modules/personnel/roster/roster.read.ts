@@ -1,6 +1,6 @@
 // Reads the officials of a roster in turns, so that neither memory nor other people's pages suffer from a large one.
 
-import {type Ability, canOn, type Deps, yieldToEventLoop} from '#core'
+import {type Ability, cached, canOn, type Deps, yieldToEventLoop} from '#core'
 import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {questionOn, readStrategy} from '../official/list/list.read.ts'
@@ -12,7 +12,7 @@ import type {Place} from '../official/search/index.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {type Choice, filtersOf, listFilterOf, unrecorded} from './choice.ts'
-import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
+import {type ColumnName, cellOf, columns, type Details, type Facts, type Value} from './columns.ts'
 import {
   atOnce,
   degreesOn,
@@ -26,8 +26,13 @@ import {
 export type Roster = Awaited<ReturnType<typeof openRoster>>
 
 /** The officials in the units in which the reader may do this. His own file counts only if it is in one of them. */
-export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 'export', choice: Choice) {
-  const today = deps.clock.today()
+export async function openRoster(
+  deps: Deps,
+  ability: Ability,
+  action: 'read' | 'export',
+  choice: Choice,
+  today = deps.clock.today(),
+) {
   const day = choice.asOf ?? today
   const asOf = day === today ? null : day
   const directory = await unitDirectory(deps.db)
@@ -79,8 +84,39 @@ export async function openRoster(deps: Deps, ability: Ability, action: 'read' | 
   }
 
   const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
-  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf}
+  const count = (by: readonly ColumnName[]): Promise<Tally> =>
+    tally(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, by)
+  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, count}
 }
+
+/** `counts`: for each column that was asked for, how many have each value. */
+type Tally = {total: number; counts: Map<ColumnName, Map<Value, number>>}
+
+const tally = cached(
+  async (
+    _,
+    deps: Deps,
+    ability: Ability,
+    action: 'read' | 'export',
+    choice: string,
+    today: Day,
+    by: readonly ColumnName[],
+  ): Promise<Tally> => {
+    const roster = await openRoster(deps, ability, action, JSON.parse(choice), today)
+    const counts = new Map(by.map((name) => [name, new Map<Value, number>()]))
+    let total = 0
+    for await (const rows of roster.batches()) {
+      const facts = await roster.factsOf(rows, by)
+      total += rows.length
+      for (const [name, ofValue] of counts)
+        for (const row of rows) {
+          const value = cellOf(name, row, facts) ?? unrecorded
+          ofValue.set(value, (ofValue.get(value) ?? 0) + 1)
+        }
+    }
+    return {total, counts}
+  },
+)
 
 /** Rules about officials differ only by unit and for the reader himself, so each unit is examined once. */
 function fieldsReadable(ability: Ability): Facts['may'] {

@@ -26,7 +26,7 @@ import {
   readChoice,
   unrecorded,
 } from './choice.ts'
-import {cellOf, hidden, isOffered, type Value} from './columns.ts'
+import {hidden, isOffered, type Value} from './columns.ts'
 import {chipsOf, notesOf} from './roster.page.ts'
 import {openRoster, type Roster} from './roster.read.ts'
 import {reachesUnits, rosterPath, statisticsPath} from './roster.ts'
@@ -42,20 +42,11 @@ type Group = {label: string; count: number; filter: Partial<Record<keyof Choice,
 type Counts = ReadonlyMap<Value, number>
 
 async function statisticsOf(roster: Roster, chosen: readonly Dimension[], t: Translate) {
-  const tallies = chosen.map((name) => ({name, counts: new Map<Value, number>()}))
-  let total = 0
-  for await (const rows of roster.batches()) {
-    const facts = await roster.factsOf(rows, chosen)
-    total += rows.length
-    for (const {name, counts} of tallies)
-      for (const row of rows) {
-        const value = cellOf(name, row, facts) ?? unrecorded
-        counts.set(value, (counts.get(value) ?? 0) + 1)
-      }
-  }
+  const {total, counts: all} = await roster.count(chosen)
   return {
     total,
-    dimensions: tallies.map(({name, counts}) => {
+    dimensions: chosen.map((name) => {
+      const counts: Counts = all.get(name) ?? new Map()
       const groups = name === 'age' ? ageGroups(counts, t) : groupsOf(name, counts, roster, t)
       const unseen = counts.get(hidden)
       if (unseen) groups.push({label: t('roster.hidden'), count: unseen, filter: null})

@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, type Reader, type Translate} from '#core'
+import {type Caller, cached, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound, sum} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName, phonesIn} from '#thai'
@@ -12,7 +12,7 @@ import {headRank} from '../position/head-title.ts'
 import {unitRows, visibleUnit} from '../unit/unit.store.ts'
 import {isGroup} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
-import {colleagues, possibleHeads, unitPhones} from './staff-directory.store.ts'
+import {colleagues, possibleHeads} from './staff-directory.store.ts'
 import {chartPath, readsStaffDirectory, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
 
 /** The open units of the provinces in which the reader serves or reads files. */
@@ -40,9 +40,8 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: T
   const filter = readFilter({q: query.q, unit: query.unit})
   const narrowed = narrow({units: idsOf(units), own: null, nowOnly: true, key: 0}, filter, directory)
   const {from} = readPlace({after: query.after})
-  const found = await colleagues(db, narrowed.units ?? [], narrowed.text, from, pageSize + 1)
+  const found = await colleagues(db, narrowed.units ?? [], narrowed.text, query.after, pageSize + 1)
   const last = found.length > pageSize ? found[pageSize - 1] : undefined
-  const phones = await unitPhones(db)
   const params = {q: filter.text, unit: filter.unit}
   const chosen = units.find(({id}) => id === filter.unit)
   const clear = withQuery(staffDirectoryPath, {q: filter.text})
@@ -60,7 +59,7 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: Query, t: T
     clear,
     items: found.slice(0, pageSize).map((row) => {
       const unit = directory.get(row.unitId)
-      const phone = phones.get(row.unitId) ?? phones.get(unit?.officeId ?? '') ?? null
+      const phone = unit?.phone ?? directory.get(unit?.officeId ?? '')?.phone ?? null
       return {name: row.name, post: postName(row), unit: unit?.label ?? '', phone}
     }),
     pager: pagerOf(
@@ -88,6 +87,11 @@ function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   return head && !other ? {name: fullName(head), post: head.positionTitle} : null
 }
 
+const unitHeads = cached(async (db) => {
+  const candidates = Map.groupBy(await possibleHeads(db), ({unitId}) => unitId)
+  return new Map([...(await unitDirectory(db))].map(([id, unit]) => [id, headOf(unit, candidates.get(id) ?? [])]))
+})
+
 type Box = {
   name: string
   href: string
@@ -101,10 +105,8 @@ type Box = {
 /** The units by whom they report to. Each counts its own staff and that of the units below it. */
 async function chartPage(db: Reader, caller: Caller, t: Translate) {
   const {units} = await unitsFor(db, caller)
-  const ids = idsOf(units)
-  const candidates = Map.groupBy(ids.length > 0 ? await possibleHeads(db, ids) : [], ({unitId}) => unitId)
+  const heads = await unitHeads(db)
   const {byUnit} = await countsOf(db)
-  const phones = await unitPhones(db)
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
   function boxOf(unit: DirectoryUnit): Box {
     const below = (reporting.get(unit.id) ?? []).map(boxOf)
@@ -112,9 +114,9 @@ async function chartPage(db: Reader, caller: Caller, t: Translate) {
     return {
       name: unit.name,
       href: withQuery(staffDirectoryPath, {unit: unit.id}),
-      head: headOf(unit, candidates.get(unit.id) ?? []),
+      head: heads.get(unit.id) ?? null,
       count: sum([...own.map(({officials}) => officials), ...below.map(({count}) => count)]),
-      phone: phones.get(unit.id) ?? null,
+      phone: unit.phone ?? null,
       change: can(caller.ability, 'setPhone', 'Unit', unit) ? unitPhonePath(unit.id) : null,
       below,
     }

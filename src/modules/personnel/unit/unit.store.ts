@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {
   type Ability,
   type Caller,
+  cachedQuery,
   type Deps,
   inBatches,
   lockRow,
@@ -16,8 +17,10 @@ import type {Day} from '#thai'
 import type {UnitStateTable} from '../tables.ts'
 import {isGroup, type Unit, type UnitState} from './unit.ts'
 
+const unitsById = cachedQuery((db: Reader) => db.selectFrom('unit').selectAll().orderBy('id'))
+
 /** All units as of today, including closed ones. */
-export const allUnits = (db: Reader): Promise<Unit[]> => db.selectFrom('unit').selectAll().orderBy('id').execute()
+export const allUnits = (db: Reader): Promise<Unit[]> => unitsById(db, {})
 
 /** One unit, if the reader may read it. One that does not exist gives the same answer. */
 export const visibleUnit = (db: Reader, ability: Ability, id: string): Promise<Unit | undefined> =>

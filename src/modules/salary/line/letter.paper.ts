@@ -1,6 +1,6 @@
 // The letter that tells one person his result. Each is a page of its own, to be folded and sealed.
 
-import {type Ability, type Deps, translator} from '#core'
+import {type Deps, translator} from '#core'
 import {postName, unitDirectory, writtenOrder} from '#modules/personnel'
 import {fullName} from '#thai'
 import {grievanceDays} from '../law.ts'
@@ -22,7 +22,7 @@ function specialPayText(line: NamedLine, round: SalaryRoundTable, {special}: Iss
   return [t('salaryRound.paper.special', {number: writtenOrder(special.order) ?? '', day: daysOf(round).paidUntil})]
 }
 
-export async function lettersOf(deps: Deps, ability: Ability, round: SalaryRoundTable, lines: readonly NamedLine[]) {
+export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: readonly NamedLine[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
   const issuedTo = await issuedResults(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)

@@ -163,11 +163,10 @@ async function editableLine(ctx: Ctx, deps: Deps, {orOwn = false} = {}): Promise
 export function salaryLineRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showLine(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {ability} = ctx.state.caller
     const line = await lineOf(ctx, deps)
     if (line.state !== 'ordered') throw notFound()
     await showDocument(ctx, deps, 'salary/letters', {
-      ...(await lettersOf(deps, ability, line.round, [line])),
+      ...(await lettersOf(deps, line.round, [line])),
       back: linePath(line.id),
     })
   })

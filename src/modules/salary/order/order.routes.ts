@@ -87,7 +87,7 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
   )
   await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
   await showDocument(ctx, deps, 'salary/letters', {
-    ...(await lettersOf(deps, caller.ability, round, ordered)),
+    ...(await lettersOf(deps, round, ordered)),
     back: roundPath(round.id),
   })
 }

@@ -1,6 +1,6 @@
 // What the orders of the personnel module ask of their rounds.
 import {type Deps, type Reader, translator} from '#core'
-import {cacheWhile, idsOf, type Message} from '#lib'
+import {cacheFor, idsOf, type Message} from '#lib'
 import {
   type IncreaseFigures,
   monthsText,
@@ -80,14 +80,16 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
   })
 }
 
-/** Page, form, print and signature each ask, and a large round takes half a second. */
-const cached = cacheWhile<Outdated[]>(4)
+/** Page, form, print and signature each ask, and a large round takes half a second. Signing is a transaction, hence a stamp. */
+const byStamp = cacheFor<Reader, {lines?: Outdated[]}>(4)
 
 async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
   // once a round is ordered, results also depend on the amendments that are under way
   if (round.orderedOn) return outdatedLines(deps, db, round, orders)
   const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)}`
-  return cached(deps.db, idsOf(orders).join(), stamp, () => outdatedLines(deps, db, round, orders))
+  const known = byStamp(deps.db, `${idsOf(orders)} ${stamp}`, () => ({}))
+  known.lines ??= await outdatedLines(deps, db, round, orders)
+  return known.lines
 }
 
 async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]): Promise<Outdated[]> {

@@ -1,6 +1,6 @@
 // Who of the register has an account, read from the published tables of officials and units.
 import {sql} from 'kysely'
-import {type Caller, type Reader, visible} from '#core'
+import {type Caller, cachedRows, type Reader, visible} from '#core'
 import {idsOf} from '#lib'
 import {fullName, inThaiOrder} from '#thai'
 import {type Invitee, needsLink, type Office, type Staff} from './invitation.ts'
@@ -39,7 +39,10 @@ export async function allOffices(db: Reader): Promise<Office[]> {
 export type Inviter = {db: Reader; caller: Caller; now: string}
 
 /** Those of these units whom the reader may invite; never himself. */
-function invitable({db, caller: {ability, actor}, now}: Inviter, unitIds: string[]) {
+const invitable = (inviter: Inviter, unitIds: string[]) =>
+  withinReach(inviter, unitIds).where('id', '<>', inviter.caller.actor.officialId ?? '')
+
+function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
   const empowered = db.selectFrom('roleGrant').select('accountId').union(db.selectFrom('mandate').select('accountId'))
   const invited = db
     .selectFrom('accountLink')
@@ -65,14 +68,20 @@ function invitable({db, caller: {ability, actor}, now}: Inviter, unitIds: string
     ])
     .where('unitId', 'in', unitIds.length > 0 ? unitIds : [''])
     .where('account.closedAt', 'is', null)
-    .where('official.id', '<>', actor.officialId ?? '')
   return db.selectFrom(people.as('invitee')).where(visible(ability, 'make', 'Invitation', 'invitee'))
 }
 
 /** Leaves out the offices in which the reader can invite nobody. */
 export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
-  const rows = await invitable(
-    inviter,
+  const {db, caller, now} = inviter
+  // Readers share the count of everybody: it is as of the last expiry of a link, and each takes himself off.
+  const expired = await db
+    .selectFrom('accountLink')
+    .select(({fn}) => fn.max('expiresAt').as('at'))
+    .where('expiresAt', '<=', now)
+    .executeTakeFirst()
+  const counts = withinReach(
+    {db, caller, now: expired?.at ?? ''},
     offices.flatMap(({unitIds}) => unitIds),
   )
     .select([
@@ -82,11 +91,14 @@ export async function countStaff(inviter: Inviter, offices: Office[]): Promise<S
       sql<number>`sum(state in ('none', 'lapsed'))`.as('needingLink'),
     ])
     .groupBy('unitId')
-    .execute()
+  const everybody = await cachedRows(db, counts)
+  const himself = await counts.where('id', '=', caller.actor.officialId ?? '').execute()
   return offices.flatMap((office) => {
-    const own = rows.filter(({unitId}) => office.unitIds.includes(unitId))
-    const sum = (count: Exclude<keyof Staff, 'office'>) => own.reduce((total, row) => total + Number(row[count]), 0)
-    return own.length > 0 ? [{office, all: sum('all'), unused: sum('unused'), needingLink: sum('needingLink')}] : []
+    type Count = Exclude<keyof Staff, 'office'>
+    const among = (rows: typeof himself, count: Count) =>
+      rows.reduce((total, row) => total + (office.unitIds.includes(row.unitId) ? Number(row[count]) : 0), 0)
+    const sum = (count: Count) => among(everybody, count) - among(himself, count)
+    return sum('all') > 0 ? [{office, all: sum('all'), unused: sum('unused'), needingLink: sum('needingLink')}] : []
   })
 }
 

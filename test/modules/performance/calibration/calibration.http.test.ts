@@ -1,6 +1,5 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {forgetCounts} from '#modules/performance/calibration/calibration.ts'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {send} from '../../../support/committee/meetings.ts'
@@ -156,8 +155,10 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
   const costs = async () => {
     const found: number[] = []
     for (const page of pages) {
-      // counts that are kept for a moment are read again, however fast the machine is
-      forgetCounts()
+      await deps.db
+        .updateTable('appraisal')
+        .set(({ref}) => ({version: ref('version')}))
+        .execute()
       queries.reset()
       t.is((await hr.get(page)).status, 200, page)
       found.push(queries.count())

@@ -137,7 +137,7 @@ function measureForms(router: Routes, deps: Deps): void {
   })
   const ofMeasure = {
     fields: measureFields,
-    widgets: async (_: unknown, __: unknown, ctx: Ctx) => ({owner: {suggestions: await divisionNames(ctx, deps)}}),
+    widgets: async () => ({owner: {suggestions: await divisionNames(deps)}}),
     view: 'duties/openness/measure',
   }
   form('new', {
@@ -207,7 +207,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /** The divisions of the Provincial Office. */
-async function divisionNames({state}: Ctx, {db}: Deps): Promise<string[]> {
+async function divisionNames({db}: Deps): Promise<string[]> {
   const directory = await unitDirectory(db)
   return [...directory.values()]
     .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')

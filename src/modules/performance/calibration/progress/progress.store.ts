@@ -1,8 +1,7 @@
 // Counts how many forms of a round wait at each step.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, type Reader, reaches} from '#core'
+import {type Ability, cached, type Reader, reaches} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
-import {cachedCount} from '../calibration.ts'
 
 /** Whether a form has a share whose indicators are not settled. */
 export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where appraisal_share.appraisal_id = appraisal.id
@@ -11,7 +10,7 @@ export const agreeing = sql<SqlBool>`exists (select 1 from appraisal_share where
 /** `agreeing`: how many of the forms still wait for their indicators. */
 export type FormCount = {unitId: string; state: AppraisalState; count: number; agreeing: number}
 
-const countAll = cachedCount(async (db: Reader, roundId): Promise<FormCount[]> => {
+const countAll = cached(async (db: Reader, roundId: string): Promise<FormCount[]> => {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => [

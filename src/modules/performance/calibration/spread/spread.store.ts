@@ -1,7 +1,6 @@
 // Counts the scores of a round in the database, for the charts.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, type Reader, reaches, visible} from '#core'
-import {cachedCount} from '../calibration.ts'
+import {type Ability, cached, type Reader, reaches, visible} from '#core'
 import {columnWidth, type ScoreCount} from './spread.ts'
 
 /** The forms whose scores a reader may know: all of the round, or those of the reader's offices. */
@@ -13,7 +12,7 @@ type Cell = ScoreCount & {unitId: string}
 const column = sql<number>`appraisal.score - appraisal.score % ${sql.lit(columnWidth)}`
 
 const cellsOf = (by: 'unit' | 'assessor') =>
-  cachedCount(async (db: Reader, roundId): Promise<Cell[]> => {
+  cached(async (db: Reader, roundId: string): Promise<Cell[]> => {
     const rows = await db
       .selectFrom('appraisal')
       .select(({fn}) => ['unitId', 'grade', column.as('from'), fn.countAll().as('count'), fn.sum('score').as('sum')])
@@ -49,7 +48,7 @@ export async function countScores(
   return all ? counts : counts.filter(({unitId}) => reaches(ability, 'calibrate', 'Appraisal', {unitId}))
 }
 
-const formsByUnit = cachedCount(async (db: Reader, roundId) => {
+const formsByUnit = cached(async (db: Reader, roundId: string) => {
   const rows = await db
     .selectFrom('appraisal')
     .select(({fn}) => ['unitId', fn.countAll().as('count')])

@@ -1,6 +1,6 @@
 // Reads what was true of officials and their posts on a day from their dated rows.
 
-import {type Reader, readInBatches} from '#core'
+import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
 import {idsOf} from '#lib'
 import {type Day, fullName} from '#thai'
 import {endOfDay} from '../../entry/entry.ts'
@@ -58,7 +58,11 @@ export async function postedOn(db: Reader, unitIds: readonly string[], day: Day)
     .select(['id', 'title', 'firstName', 'surname', 'enteredOn', 'unitId', 'status'])
     .orderBy('id')
     .execute()
-  const standing = await standingOn(db, rows, day)
+  const standing: typeof rows = []
+  await inBatches(rows, async (batch) => {
+    if (batch.length < rows.length) await yieldToEventLoop()
+    standing.push(...(await standingOn(db, batch, day)))
+  })
   return standing.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftService)
 }
 

@@ -1,8 +1,7 @@
-// Counts officials by unit and kind. All counts are read from an index at once, kept for a moment, and added up in
+// Counts officials by unit and kind. All counts are read from an index at once, cached, and added up in
 // memory.
 
-import type {Reader} from '#core'
-import {cachedCounts} from '#lib'
+import {cached, type Reader} from '#core'
 import {servesElsewhere, statusOf} from '../official-status.ts'
 import type {Kind} from './list.store.ts'
 
@@ -15,11 +14,6 @@ export type Counts = {
   sums: Map<string, number>
   single: Map<string, Promise<Cell | null>>
 }
-
-const {cached, forget} = cachedCounts()
-
-/** Call this after changing officials, so that the next question counts again. */
-export const forgetCounts = forget
 
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
@@ -53,7 +47,7 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
   return {byUnit, total, sums: new Map(), single: new Map()}
 })
 
-/** The cell that an official is counted in, as old as the counts at most. */
+/** The cell that an official is counted in. */
 export function cellOf(db: Reader, counts: Counts, id: string): Promise<Cell | null> {
   const known = counts.single.get(id)
   if (known) return known

@@ -2,7 +2,7 @@
 
 export {bucketsFor, bucketsForAll, noteBucketed, writeBuckets} from './bucket.store.ts'
 export {bucketOf, lotsOf} from './bucket.ts'
-export {cellOf, countsOf, forgetCounts, isOf, sumOf} from './counts.store.ts'
+export {cellOf, countsOf, isOf, sumOf} from './counts.store.ts'
 export {
   columns,
   isFoundNow,

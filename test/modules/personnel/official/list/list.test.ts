@@ -1,4 +1,3 @@
-import {mock} from 'node:test'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {can, canOn, type Deps, type Role, roles, transact, translator} from '#core'
@@ -9,7 +8,6 @@ import {pageSize, type Query} from '#modules/personnel/official/list/list.ts'
 import {readMoment} from '#modules/personnel/official/moment/moment.page.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {newRow, openNationalId} from '#modules/personnel/official/official-row.ts'
-import {forgetCounts} from '#modules/personnel/official/search/counts.store.ts'
 import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
@@ -312,16 +310,12 @@ test('a national id finds its holder for those who may see it, and for others fi
   t.deepEqual(await seen('auditor', province, at.id), [[at.id], [at.id]])
 })
 
-test.serial('a page costs the same few queries whoever asks and however many there are', async (t) => {
+test('a page costs the same few queries whoever asks and however many there are', async (t) => {
   const {deps, units, rows} = await register(t)
   const callers = [
     await callerOf(deps, units, 'hr-head', province, rows[3]?.id ?? null),
     await callerOf(deps, units, 'agency-hr-clerk', treasury, null),
   ]
-  // time stands still, or the cached counts would expire midway on a slow machine
-  const now = performance.now()
-  const frozen = mock.method(performance, 'now', () => now)
-  t.teardown(() => frozen.mock.restore())
   const queries = countQueries(deps)
   for (const [at, {ability}] of callers.entries()) {
     await readOfficials(deps, ability, {})
@@ -333,7 +327,8 @@ test.serial('a page costs the same few queries whoever asks and however many the
       queries.reset()
     }
   }
-  forgetCounts()
+  await deps.db.updateTable('official').set({phone: null}).execute()
+  queries.reset()
   await readOfficials(deps, callers[0]?.ability as Parameters<typeof readOfficials>[1], {})
   t.true(queries.count() <= 3)
 })
