@@ -1,45 +1,110 @@
-// Opens the pages of the example province that stand in everybody's menu, and the lists and forms these lead to. Names
-// each that one person waits more than 50 ms for once it has been opened before.
+// Opens the pages in the menus of the example people, and the lists and forms these lead to, in an office with 5,000 and
+// in one with 50,000 officials. Compares the processor time, with that of the database server if there is one.
+import {sql} from 'kysely'
 import {demoPeople} from '#example/people.ts'
-import {serve} from '../test/support/app.ts'
+import {type Client, serve} from '../test/support/app.ts'
 import {exampleProvince, seeded} from '../test/support/example.ts'
 import {signedIn} from '../test/support/people.ts'
-import {median, report} from './ratio.ts'
+import {copyOfficials, updateStatistics} from './copy-rows.ts'
+import {processorClock} from './people/usage.ts'
+import {report} from './ratio.ts'
 
-const limit = 50
-const times = 5
+const limit = 3
+/** A page that seems to grow by more than this is opened again, and its quickest opening counts. */
+const notable = 1.5
+const repeats = 4
+/** These list or count everybody, so they may grow. */
+const ofEverybody =
+  /^\/duties\/decorations$|^\/personnel\/(.+\/)?(statistics|duplicates|contracts|lists|chart|retirements|probations)$/
+
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+const serverMs = processorClock(process.env.BENCH_SERVER_PID ? [Number(process.env.BENCH_SERVER_PID)] : [])
 
 /** Addresses on a page, without those of single records and of files. */
 const linksOn = (html: string, kind = ''): string[] =>
   [...html.matchAll(new RegExp(`<a ${kind}[^>]*?href="(/[^"?#.]*)"`, 'g'))]
     .map(([, href]) => href ?? '')
-    .filter((href) => !/[0-9A-Z]{26}|\d{4}$/.test(href))
+    .filter((href) => !/[0-9A-Z]{26}|\d{4}$|^\/help\//.test(href))
 
-const deps = await seeded(t, exampleProvince)
-const nobody = await serve(t, deps)
-const slowest = new Map<string, {ms: number; account: string}>()
+async function office(officials: number) {
+  const deps = await seeded(t, exampleProvince)
+  const examples = await deps.db.selectFrom('official').select('id').execute()
+  await copyOfficials(deps, officials - examples.length)
+  // in a real office, hundreds share neither a post nor a name
+  await deps.db
+    .updateTable('official')
+    .set({positionId: null, positionNumber: null, sortKey: sql`concat(sort_key, substr(id, -5))`})
+    .where('id', 'like', 'C%')
+    .execute()
+  await updateStatistics(deps.db, 'official')
+  const nobody = await serve(t, deps)
+  return (account: string) => signedIn(deps, nobody, account)
+}
+
+async function open(client: Client, page: string) {
+  const serverBefore = serverMs()
+  const before = process.cpuUsage()
+  let answer = await client.get(page)
+  if (answer.location?.startsWith('/')) answer = await client.get(answer.location)
+  const {user, system} = process.cpuUsage(before)
+  if (answer.status >= 500) throw new Error(`${page} answers ${answer.status}`)
+  return {text: answer.text, ms: (user + system) / 1000 + serverMs() - serverBefore}
+}
+
+type Measured = {page: string; account: string; small: number; large: number; first: number}
+const growthOf = ({small, large}: Measured) => large / small
+
+const inSmall = await office(5000)
+const inLarge = await office(50_000)
+const measured: Measured[] = []
 for (const {account} of demoPeople) {
-  const client = await signedIn(deps, nobody, account)
-  const menu = linksOn((await client.get('/')).text, 'class="rail-link')
+  const small = await inSmall(account)
+  const large = await inLarge(account)
+  const menu = ['/', ...linksOn((await small.get('/')).text, 'class="rail-link')]
   const pages = new Set(menu)
-  for (const page of menu) for (const href of linksOn((await client.get(page)).text)) pages.add(href)
   for (const page of pages) {
-    if ((await client.get(page)).status !== 200) continue
-    const taken: number[] = []
-    for (let time = 0; time < times; time++) {
-      const before = performance.now()
-      await client.get(page)
-      taken.push(performance.now() - before)
+    const {text, ms} = await open(small, page)
+    if (menu.includes(page)) for (const href of linksOn(text)) pages.add(href)
+    const first = (await open(large, page)).ms
+    const times = {page, account, small: ms, large: first, first}
+    // the first opening of all also loads the page's code, which would hide its growth
+    let isNew = !measured.some((each) => each.page === page)
+    for (let time = 0; time < repeats && (isNew || growthOf(times) > notable); time++) {
+      times.small = Math.min(times.small, (await open(small, page)).ms)
+      times.large = Math.min(times.large, (await open(large, page)).ms)
+      isNew = false
     }
-    const ms = median(taken)
-    if (ms > (slowest.get(page)?.ms ?? 0)) slowest.set(page, {ms, account})
+    measured.push(times)
   }
 }
 for (const close of closing.reverse()) await close()
 
-const inOrder = [...slowest].sort(([, left], [, right]) => right.ms - left.ms)
-const slow = inOrder.filter(([, {ms}]) => ms > limit)
-for (const [page, {ms, account}] of slow.length > 0 ? slow : inOrder.slice(0, 1))
-  report({name: `ms for ${page}`, ratio: ms, limit, atLeast: false, detail: `${account}; ${slowest.size} pages opened`})
+const worst = [...Map.groupBy(measured, ({page}) => page).values()]
+  .map((all) => ({
+    ...all.reduce((one, other) => (growthOf(other) > growthOf(one) ? other : one)),
+    first: Math.max(...all.map(({first}) => first)),
+  }))
+  .sort((one, other) => growthOf(other) - growthOf(one))
+const detailOf = ({account, small, large, first}: Measured) =>
+  `${large.toFixed(1)} against ${small.toFixed(1)} ms for ${account}; slowest first opening ${first.toFixed(0)} ms`
+const print = (title: string, all: Measured[]) =>
+  process.stdout.write(`${title}\n${all.map((each) => `  ${each.page}: ${detailOf(each)}\n`).join('')}`)
+
+const everyday = worst.filter(({page}) => !ofEverybody.test(page))
+for (const each of everyday.filter((each, at) => at === 0 || growthOf(each) > notable))
+  report({
+    name: `50,000 / 5,000 officials, ${each.page}`,
+    ratio: growthOf(each),
+    limit,
+    atLeast: false,
+    detail: detailOf(each),
+  })
+print(
+  `The slowest of ${everyday.length} everyday pages before their answers are cached:`,
+  everyday.toSorted((one, other) => other.first - one.first).slice(0, 8),
+)
+print(
+  'Lists of everybody:',
+  worst.filter(({page}) => ofEverybody.test(page)),
+)

@@ -40,7 +40,12 @@ if (chosen.some(([name = '']) => !offered.includes(name))) {
 }
 
 const server = values.mariadb ? await privateServer() : null
-const env = {...process.env, TEST_DATABASE_SERVER: server?.address, TEST_PLACE: '0'}
+const env = {
+  ...process.env,
+  TEST_DATABASE_SERVER: server?.address,
+  TEST_PLACE: '0',
+  BENCH_SERVER_PID: server?.pid()?.toString(),
+}
 for (const [name, ...args] of chosen) {
   process.stdout.write(`\n── ${name}\n`)
   const {status} = spawnSync(process.execPath, [join(import.meta.dirname, `${name}.ts`), ...args], {
