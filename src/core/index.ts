@@ -13,8 +13,7 @@ export type {Buckets} from './db/buckets.ts'
 export {asReadingRequest, cached} from './db/cache/cache.ts'
 export {clearTableChanges} from './db/cache/table-changes.ts'
 export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-insert.ts'
-export {cachedQuery} from './db/cached-query.ts'
-export {cachedRows} from './db/cached-rows.ts'
+export {cachedQuery, cachedRows} from './db/cached-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
   byIndex,

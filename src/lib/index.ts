@@ -2,7 +2,7 @@
 
 import './polyfills.ts'
 
-export {cachedCounts, cacheFor, cacheWhile} from './cache.ts'
+export {cacheFor} from './cache.ts'
 export {addMs, type Clock, clockAt, clockOn, dayBegan, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
 export {
   believedInstant,

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {buildAbility, nobody, reaches} from '#core'
-import {cacheFor, cacheWhile} from '#lib'
+import {cacheFor} from '#lib'
 
 test('what is made for an object and a key is made once, and anew for another', (t) => {
   const cache = cacheFor<object, string>(2)
@@ -12,14 +12,6 @@ test('what is made for an object and a key is made once, and anew for another', 
   t.deepEqual(found, ['1', '1', '2', '3'])
   t.is(cache(one, 'c', make), '4', 'more than may be kept: begun anew')
   t.is(cache(one, 'a', make), '5')
-})
-
-test('what a stamp stands for is read anew when the stamp is another', async (t) => {
-  const cache = cacheWhile<number>(10)
-  const db = {}
-  let read = 0
-  const ask = (stamp: number) => cache(db, 'year', stamp, async () => ++read)
-  t.deepEqual([await ask(1), await ask(1), await ask(2), await ask(2)], [1, 1, 2, 2])
 })
 
 test('a list of one unit is reached by rules over units, and by none of another form', (t) => {

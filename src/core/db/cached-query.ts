@@ -1,5 +1,5 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
-import type {Compilable} from 'kysely'
+import {type Compilable, CompiledQuery} from 'kysely'
 import {cachedStatement, noteRead} from './cache/cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
@@ -80,6 +80,17 @@ async function run<R>(db: Reader, query: Built<R>, parameters: unknown[]): Promi
 }
 
 const cachedRun = cachedStatement(run)
+
+const runText = cachedStatement(
+  async <R>(db: Reader, text: string, values: unknown[]) =>
+    (await db.executeQuery<R>(CompiledQuery.raw(text, values))).rows,
+)
+
+/** Runs a query that is put together anew each time. A request that only reads gets the rows from the cache. */
+export function cachedRows<R>(db: Reader, query: Compilable<R>): Promise<R[]> {
+  const {sql, parameters} = query.compile()
+  return runText<R>(db, sql, [...parameters])
+}
 
 /** A query's tree is not kept, because it is many times as large as its text. */
 function built<R>(compilable: Compilable<R>): Built<R> {

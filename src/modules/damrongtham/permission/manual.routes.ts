@@ -31,7 +31,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
   }
   const shared = {
     fields: manualFields,
-    widgets: async (_: unknown, __: Translate, {state}: Ctx) => ({
+    widgets: async () => ({
       agency: {suggestions: [...(await unitDirectory(deps.db)).values()].map(({label}) => label)},
     }),
     redirect: manualPath,

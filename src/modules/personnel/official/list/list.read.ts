@@ -122,7 +122,7 @@ async function size(db: Reader, scope: Scope, filter: Filter, {units, own, only,
   const counts = await countsOf(db)
   const among = sumOf(counts, `${scope.key} ${filter.key}`, units, only)
   const reached = sumOf(counts, `${scope.key} ${filter.unit}`, units, {})
-  const cell = own ? await cellOf(db, counts, own.id) : null
+  const cell = own ? await cellOf(db, own.id) : null
   const aside =
     cell !== null &&
     isOf(cell, only) &&

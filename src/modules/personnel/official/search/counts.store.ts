@@ -2,18 +2,13 @@
 // memory.
 
 import {cached, type Reader} from '#core'
+import {cacheFor} from '#lib'
 import {servesElsewhere, statusOf} from '../official-status.ts'
 import type {Kind} from './list.store.ts'
 
 export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
 
-/** The counts by unit, the sums worked out so far by question, and the cells of single officials looked up so far. */
-export type Counts = {
-  byUnit: ReadonlyMap<string, Cell[]>
-  total: number
-  sums: Map<string, number>
-  single: Map<string, Promise<Cell | null>>
-}
+export type Counts = {byUnit: ReadonlyMap<string, Cell[]>; total: number}
 
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
@@ -44,39 +39,34 @@ export const countsOf = cached(async (db: Reader): Promise<Counts> => {
     if (list) list.push(cell)
     else byUnit.set(cell.unitId, [cell])
   }
-  return {byUnit, total, sums: new Map(), single: new Map()}
+  return {byUnit, total}
 })
 
 /** The cell that an official is counted in. */
-export function cellOf(db: Reader, counts: Counts, id: string): Promise<Cell | null> {
-  const known = counts.single.get(id)
-  if (known) return known
-  const found = db
+export const cellOf = cached(async (db, id: string): Promise<Cell | null> => {
+  const row = await db
     .selectFrom('official')
     .select([...columns, 'isElsewhere'])
     .where('id', '=', id)
     .executeTakeFirst()
-  const cell = found.then((row) => (row ? {...row, status: statusOf(row), officials: 1} : null))
-  counts.single.set(id, cell)
-  return cell
-}
+  return row ? {...row, status: statusOf(row), officials: 1} : null
+})
+
+const cachedSum = cacheFor<Counts, number>(10_000)
 
 /** The number of officials of these kinds in these units (null: all units). `key` identifies the question. */
-export function sumOf(
+export const sumOf = (
   counts: Counts,
   key: string,
   units: Iterable<string> | null,
   only: Partial<Record<Kind, string>>,
-): number {
-  const known = counts.sums.get(key)
-  if (known !== undefined) return known
-  let sum = 0
-  for (const unit of units ?? counts.byUnit.keys())
-    for (const cell of counts.byUnit.get(unit) ?? []) if (isOf(cell, only)) sum += cell.officials
-  if (counts.sums.size > 10_000) counts.sums.clear()
-  counts.sums.set(key, sum)
-  return sum
-}
+) =>
+  cachedSum(counts, key, () => {
+    let sum = 0
+    for (const unit of units ?? counts.byUnit.keys())
+      for (const cell of counts.byUnit.get(unit) ?? []) if (isOf(cell, only)) sum += cell.officials
+    return sum
+  })
 
 export const isOf = (cell: Cell, only: Partial<Record<Kind, string>>): boolean =>
   (Object.keys(only) as Kind[]).every((kind) => cell[kind] === only[kind])
