@@ -2,7 +2,7 @@
 
 import {type Deps, transact} from '#core'
 import {advance, mayActOn} from '#modules/development/decoration/decoration.actions.ts'
-import {listOf, thisYear} from '#modules/development/decoration/list.ts'
+import {listedOfficials, listOf, thisYear} from '#modules/development/decoration/list.ts'
 import {buddhistOffset} from '#thai'
 import {callerNamed} from '../acting.ts'
 
@@ -11,7 +11,7 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
   await transact(deps, caller, async (tx) => {
     const now = thisYear(tx.today)
     async function proposed(year: number, count: number) {
-      const listed = await Array.fromAsync(listOf(tx.db, tx.ability, year, tx.today))
+      const listed = await Array.fromAsync(listOf(tx.db, listedOfficials(tx.ability), year, tx.today))
       const ids = listed
         .filter((row) => row.view === 'reach' && mayActOn(tx, row))
         .slice(0, count)

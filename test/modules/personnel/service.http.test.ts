@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {listedOfficials} from '#modules/development/decoration/list.ts'
 import {medalFor, orderFor, type Terms, termsOf} from '#modules/development/decoration/reach.ts'
 import {type Career, careersFor, countedFrom} from '#modules/personnel'
 import {breaksOf} from '#modules/personnel/official/tenure/index.ts'
@@ -24,7 +25,9 @@ async function veteran(t: ExecutionContext, more: Fields = {}) {
   const years = async (query = '') =>
     (await desk.page(path + query)).days.slice(1, 3).map(({note}: {note: string | null}) => note)
   async function career(): Promise<Career> {
-    const careers = await Array.fromAsync(await careersFor(desk.deps.db, (await consoleCaller(desk.deps)).ability))
+    const careers = await Array.fromAsync(
+      await careersFor(desk.deps.db, listedOfficials((await consoleCaller(desk.deps)).ability)),
+    )
     return careers.find((each) => each.id === id) as Career
   }
   async function leavingDays(): Promise<string[]> {

@@ -71,17 +71,22 @@ function withinReach({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
   return db.selectFrom(people.as('invitee')).where(visible(ability, 'make', 'Invitation', 'invitee'))
 }
 
-/** Leaves out the offices in which the reader can invite nobody. */
-export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
-  const {db, caller, now} = inviter
-  // Readers share the count of everybody: it is as of the last expiry of a link, and each takes himself off.
+/** Gives the same answers as now, by queries that stay the same until the next link expires. */
+async function atLastExpiry({db, caller, now}: Inviter): Promise<Inviter> {
   const expired = await db
     .selectFrom('accountLink')
     .select(({fn}) => fn.max('expiresAt').as('at'))
     .where('expiresAt', '<=', now)
     .executeTakeFirst()
+  return {db, caller, now: expired?.at ?? ''}
+}
+
+/** Leaves out the offices in which the reader can invite nobody. */
+export async function countStaff(inviter: Inviter, offices: Office[]): Promise<Staff[]> {
+  const {db, caller} = inviter
+  // Readers share the count of everybody, and each takes himself off.
   const counts = withinReach(
-    {db, caller, now: expired?.at ?? ''},
+    await atLastExpiry(inviter),
     offices.flatMap(({unitIds}) => unitIds),
   )
     .select([
@@ -123,7 +128,7 @@ export async function invitees(
  * has no link, so that a second round does not end the slips of the first.
  */
 export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
-  const heads = await invitable(inviter, idsOf(offices))
+  const soleHeads = invitable(await atLastExpiry(inviter), idsOf(offices))
     .select(({fn}) => fn.min<string>('id').as('id'))
     .where('positionType', 'in', directing)
     .where((where) =>
@@ -133,7 +138,7 @@ export async function suggestedHeads(inviter: Inviter, offices: Office[]) {
     )
     .groupBy('unitId')
     .having(sql<number>`count(*)`, '=', 1)
-    .execute()
+  const heads = await cachedRows(inviter.db, soleHeads)
   if (heads.length === 0) return []
   const rows = await invitable(inviter, idsOf(offices)).selectAll().where('id', 'in', idsOf(heads)).execute()
   return rows.filter(needsLink).map((row) => ({...row, name: fullName(row)}))
