@@ -1,10 +1,16 @@
 // Opens the pages in the menus of the example people, and the lists and forms these lead to, in an office with 5,000 and
 // in one with 50,000 officials. Compares the processor time, with that of the database server if there is one.
 import {sql} from 'kysely'
+import {migrate, openDatabase} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {type Client, serve} from '../test/support/app.ts'
-import {exampleProvince, seeded} from '../test/support/example.ts'
+import {duplicatesPath} from '#modules/personnel/duplicate/former-file.ts'
+import {rosterPath} from '#modules/personnel/roster/roster.ts'
+import {type Client, depsOn, serve} from '../test/support/app.ts'
+import {emptyDatabaseUrl} from '../test/support/database.ts'
+import {exampleProvince, keys, seeded} from '../test/support/example.ts'
+import {imageOf} from '../test/support/example-image.ts'
 import {signedIn} from '../test/support/people.ts'
+import {copyInto} from '../test/support/servers/copy-into-server.ts'
 import {copyOfficials, updateStatistics} from './copy-rows.ts'
 import {processorClock} from './people/usage.ts'
 import {report} from './ratio.ts'
@@ -25,10 +31,21 @@ const serverMs = processorClock(process.env.BENCH_SERVER_PID ? [Number(process.e
 const linksOn = (html: string, kind = ''): string[] =>
   [...html.matchAll(new RegExp(`<a ${kind}[^>]*?href="(/[^"?#.]*)"`, 'g'))]
     .map(([, href]) => href ?? '')
-    .filter((href) => !/[0-9A-Z]{26}|\d{4}$|^\/help\//.test(href))
+    .filter((href) => !/[0-9A-Z]{26}|\d{4}$|^\/help\/|\/rules\/.+\//.test(href))
+
+/** On a server, `seeded` would give both offices the same database. */
+async function province() {
+  if (!process.env.TEST_DATABASE_SERVER) return seeded(t, exampleProvince)
+  const url = await emptyDatabaseUrl()
+  const db = openDatabase(url)
+  closing.push(() => db.destroy())
+  await migrate(db)
+  await copyInto(url, (await imageOf('example')).file)
+  return depsOn(db, {keys})
+}
 
 async function office(officials: number) {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await province()
   const examples = await deps.db.selectFrom('official').select('id').execute()
   await copyOfficials(deps, officials - examples.length)
   // in a real office, hundreds share neither a post nor a name
@@ -62,7 +79,7 @@ for (const {account} of demoPeople) {
   const small = await inSmall(account)
   const large = await inLarge(account)
   const menu = ['/', ...linksOn((await small.get('/')).text, 'class="rail-link')]
-  const pages = new Set(menu)
+  const pages = new Set([...menu, rosterPath, duplicatesPath])
   for (const page of pages) {
     const {text, ms} = await open(small, page)
     if (menu.includes(page)) for (const href of linksOn(text)) pages.add(href)
