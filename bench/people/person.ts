@@ -10,7 +10,7 @@ import type {Person} from './office.ts'
 export type Click = {page: string; status: number; ms: number; at: number}
 
 const arrivalMs = 10_000
-export const thinkingMs = 10_000
+const thinkingMs = 10_000
 const patienceMs = 45_000
 const shareOfForms = 1 / 20
 
@@ -32,7 +32,7 @@ function randomFrom(seed: number): () => number {
   }
 }
 
-export const pageOf = (path: string): string =>
+const pageOf = (path: string): string =>
   path
     .replace(/\?.*/, '')
     .replace(/[0-9A-Z]{26}/g, ':id')

@@ -10,7 +10,7 @@ import {checkedDays} from './day-result.store.ts'
 import {byWeek, knownForecast} from './forecast/forecast.page.ts'
 import {usualDays} from './forecast/forecast.ts'
 import {readingOf} from './reading.ts'
-import {countOf, resultCounts} from './result-counts.store.ts'
+import {countOf, knownCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
@@ -37,7 +37,7 @@ export async function resultCards(deps: Deps, {ability, today, lang, t}: PageRea
       ? byWeek(await knownForecast(deps, readingOf(deps, ability, lang), today, until), today, until)
       : null
   const current = await visibleCurrentResults(db, deps, ability)
-  const counts = await resultCounts(db, current)
+  const counts = await knownCounts(db, deps, ability)
   const past = await pastBreaches(db, visibleResults(db, deps, ability), current, firstOn ?? asOf, asOf)
   const breached = countOf(counts, {outcome: 'breached', missed: 'no'})
   const chart = trend(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)

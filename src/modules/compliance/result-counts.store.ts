@@ -1,36 +1,32 @@
 import {type Ability, byIndex, cached, type Reader, rawQuery, type SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {LawDeps} from './catalogue.ts'
-import {urgenciesOf} from './result.ts'
+import {officialCounts, officialSubject} from './official-counts.store.ts'
+import {byUrgency, type ResultCount, urgenciesOf} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
-import {visibleCurrentResults, visibleResults} from './visible-results.store.ts'
-
-/** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
-export type ResultCount = {
-  subject: string
-  ruleId: string
-  unitId: string | null
-  outcome: Outcome
-  missed: number | null
-  count: number
-}
+import {ResultIds, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
 /** Such results of all readers. Few rules have any, and a reader's condition is costly to build for each rule. */
-const countsByRule = cached(async (db, urgencies: number[]) => {
+const countsByRule = cached(async (db, urgencies: number[], without: string) => {
   const rows = await db
     .selectFrom('ruleResult')
     .select(({fn}) => ['ruleId', fn.countAll().as('count')])
     .where('urgency', 'in', urgencies)
+    .where('subject', '<>', without)
     .groupBy('ruleId')
     .execute()
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
 })
 
-/** Counts of all results a reader may know of, or of those with some outcomes. */
+/** Counts of all results a reader may know of, or of those with some outcomes. A rule, unit and outcome may come twice. */
 export async function knownCounts(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
-  if (!among) return resultCounts(db, await visibleCurrentResults(db, deps, ability))
-  const urgencies = among.flatMap(urgenciesOf)
-  return resultCounts(db, visibleResults(db, deps, ability, undefined, await countsByRule(db, urgencies)), urgencies)
+  const urgencies = among?.flatMap(urgenciesOf)
+  const few = urgencies ? null : await visibleCurrentResults(db, deps, ability)
+  if (few instanceof ResultIds) return resultCounts(db, few)
+  const ofOfficials = await officialCounts(db, deps, ability, urgencies)
+  const byRule = await countsByRule(db, urgencies ?? byUrgency.flatMap(urgenciesOf), ofOfficials ? officialSubject : '')
+  const counts = await resultCounts(db, visibleResults(db, deps, ability, undefined, byRule), urgencies)
+  return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialSubject)] : counts
 }
 
 export const resultCounts = cached(

@@ -14,7 +14,7 @@ import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.stor
 import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
 import {resultPage} from './result.page.ts'
-import {countOf, resultCounts} from './result-counts.store.ts'
+import {countOf, knownCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {
   comingResults,
@@ -60,7 +60,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
       ? rows.length > pageSize || from
         ? await countResults(deps.db, visible, params, mostCounted + 1)
         : rows.length
-      : countOf(await resultCounts(deps.db, known), params)
+      : countOf(await knownCounts(deps.db, deps, ability), params)
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const reading = readingOf(deps, ability, ctx.state.lang)
@@ -91,7 +91,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
   const visible = await visibleCurrentResults(db, deps, ability)
-  const counts = await resultCounts(db, visible)
+  const counts = await knownCounts(db, deps, ability)
   const today = deps.clock.today()
   const until = addDays(today, daysAhead + 1)
   const model = overviewPage(readingOf(deps, ability, ctx.state.lang), {

@@ -168,3 +168,13 @@ export const isSameResult = (row: RuleResultTable, found: Found): boolean =>
   row.dueOn === found.dueOn &&
   row.nextOn === found.nextOn &&
   row.grounds === found.grounds
+
+/** The number of results of one rule in one unit with one outcome, among those a reader may know of. */
+export type ResultCount = {
+  subject: string
+  ruleId: string
+  unitId: string | null
+  outcome: Outcome
+  missed: number | null
+  count: number
+}

@@ -92,6 +92,13 @@ function partsOf(
   return parts.map((part) => compiledCondition(db, part))
 }
 
+/** To know of a rule's results one must see one of its facts, or all of them. */
+export function fieldsToSee(shipped: Catalogue) {
+  // an added rule could demand an open field only to give a closed one away, so its reader must see them all
+  const needsAll = ({id}: Rule) => !shipped.rules.has(id)
+  return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedFacts(rule) : demandedFacts(rule))}
+}
+
 /** One condition for all rules whose fields this reader may see on the same records; usually one covers them all. */
 function ofSubject(
   db: Reader,
@@ -110,9 +117,7 @@ function ofSubject(
       : []
   }
   const reachOf = reachOfFields(ability, record)
-  // an added rule could demand an open field only to give a closed one away, so its reader must see them all
-  const needsAll = ({id}: Rule) => !shipped.rules.has(id)
-  const factsOf = (rule: Rule) => (needsAll(rule) ? usedFacts(rule) : demandedFacts(rule))
+  const {needsAll, factsOf} = fieldsToSee(shipped)
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {
     const first = group[0] as Rule

@@ -1,8 +1,15 @@
 import test from 'ava'
 import {cached} from '#core'
+import {writeExample} from '#example'
+import {demoPeople} from '#example/people.ts'
 import {checkAll} from '#modules/compliance'
 import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import type {ResultCount} from '#modules/compliance/result.ts'
+import {knownCounts, resultCounts} from '#modules/compliance/result-counts.store.ts'
+import {visibleResults} from '#modules/compliance/visible-results.store.ts'
+import {actorNamed} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
+import {seeded} from '../../support/example.ts'
 import {changeOfficial, officialIn, onDay, unitIn} from './support.ts'
 
 test('a check that finds the same leaves results and forecast in the cache', async (t) => {
@@ -24,4 +31,28 @@ test('a check that finds the same leaves results and forecast in the cache', asy
   await changeOfficial(deps, id, {firstName: 'สมปอง'})
   await checkAll(deps)
   t.regex((await read(deps.db)).forecast[0]?.label ?? '', /สมปอง/)
+})
+
+test('the counts that readers share are those of the results that each of them may list', async (t) => {
+  const deps = await seeded(t, writeExample)
+  const {db} = deps
+  function added(counts: readonly ResultCount[]) {
+    const sums: Record<string, number> = {}
+    for (const {subject, ruleId, unitId, outcome, missed, count} of counts) {
+      const key = [subject, ruleId, unitId, outcome, missed].join()
+      sums[key] = (sums[key] ?? 0) + count
+    }
+    return sums
+  }
+  const sizes = new Set<number>()
+  for (const {account} of demoPeople) {
+    const ability = await deps.abilityOf(await actorNamed(deps, account))
+    const listed = await resultCounts(db, visibleResults(db, deps, ability))
+    t.deepEqual(added(await knownCounts(db, deps, ability)), added(listed), account)
+    const among = ['breached', 'met', 'not-applicable'] as const
+    const some = listed.filter(({outcome}) => among.some((each) => each === outcome))
+    t.deepEqual(added(await knownCounts(db, deps, ability, among)), added(some), account)
+    sizes.add(listed.filter(({subject}) => subject === 'official').length)
+  }
+  t.true(sizes.size > 3, 'their reaches differ')
 })

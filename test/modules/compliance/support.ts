@@ -71,8 +71,10 @@ export async function officialIn(deps: Deps, unitId: string, own: Partial<Insert
     .insertInto('official')
     .values({...row, ...own})
     .execute()
-  await officialIndex.note(deps.db, own.shelf ?? row.shelf, own.searchText ?? row.searchText)
-  await officialIndex.write(deps)
+  await deps.db.transaction().execute(async (db) => {
+    await officialIndex.note(db, own.shelf ?? row.shelf, own.searchText ?? row.searchText)
+    await officialIndex.write({db})
+  })
   return id
 }
 

@@ -35,8 +35,10 @@ async function official(deps: Deps, firstName: string, surname: string, unitId: 
       version: 1,
     } as never)
     .execute()
-  await officialIndex.note(deps.db, 0, `${firstName} ${surname}`)
-  await officialIndex.write(deps)
+  await deps.db.transaction().execute(async (db) => {
+    await officialIndex.note(db, 0, `${firstName} ${surname}`)
+    await officialIndex.write({db})
+  })
   return id
 }
 
