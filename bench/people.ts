@@ -28,7 +28,8 @@ const total = (clicks: Click[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
 const percentile = (clicks: Click[], share: number): number =>
   clicks.map(({ms}) => ms).sort((a, b) => a - b)[Math.floor(clicks.length * share)] ?? Number.NaN
 const clicksOf = ({first, steady}: Run) => [...first.clicks, ...steady.clicks]
-const errorsIn = (clicks: Click[]) => clicks.filter(({status}) => status !== 200)
+/** A few planned clicks lead to events and jobs that only the planning made, and get 404. */
+const errorsIn = (clicks: Click[]) => clicks.filter(({status}) => status !== 200 && status !== 404)
 
 const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
   [`${name}: clicks`]: clicks.length,
@@ -42,6 +43,7 @@ const figuresOf = (one: Run): Record<string, number> => ({
   ...figuresOfPhase('first 30 s', one.first),
   ...figuresOfPhase('steady', one.steady),
   'both: processor ms a click': (one.first.processorMs + one.steady.processorMs) / clicksOf(one).length,
+  'both: not found': clicksOf(one).filter(({status}) => status === 404).length,
   'peak memory, MB': one.megabytes,
   'list of officials, pages a second': one.listsPerSecond,
 })

@@ -11,6 +11,7 @@ import {prepare} from '#app/prepare.ts'
 import {allRecorded, type Deps, openDatabase, readConfig} from '#core'
 import {makeBackup, restoreBackup} from '#services/backup'
 import {planNightNow, runJobs} from '#services/jobs'
+import {compareAnswers} from '../support/cached-answers.ts'
 import {type Client, clientOf} from '../support/client.ts'
 import {emptyDatabaseUrl, freshDatabaseUrl} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
@@ -21,6 +22,7 @@ let render: Deps['render'] | undefined
 
 export class Installation {
   deps!: Deps
+  cachedAnswers!: ReturnType<typeof compareAnswers>
   nobody!: Client
   /** Answers of 500 and above, and errors in the log. */
   errors: string[] = []
@@ -35,6 +37,7 @@ export class Installation {
     const config = readConfig({DATA_DIR: this.#folder, LIBREOFFICE: 'off'}, {demo: false})
     const log = pino({level: 'error'}, {write: (line) => void this.errors.push(line)})
     const deps = createDeps(config, modules, {db: openDatabase(this.#url), keys: this.#keys, log})
+    this.cachedAnswers = compareAnswers(deps.db)
     render ??= deps.render
     deps.render = render
     await prepare(deps)

@@ -1,19 +1,23 @@
 import {inspect, isDeepStrictEqual} from 'node:util'
 import type {Reader} from '#core'
-import {currentAnswers} from '#core/db/cache/cache.ts'
+import {watchAnswers} from '#core/db/cache.ts'
 
 /** Functions in two answers are never equal, but they print alike. */
 const printed = (answer: unknown) => inspect(answer, {depth: 12, maxArrayLength: null, maxStringLength: null})
 
-/** Each answer that the cache would give now, and whether a fresh one is the same. It is not if somebody has altered it. */
-export async function comparedAnswers(db: Reader) {
-  const compared: {tables: string; isSame: boolean}[] = []
-  for (const {answer, read, reading} of await currentAnswers(db)) {
-    const [kept, fresh] = [await answer, await read()]
-    compared.push({
-      tables: [...reading.tables].join(),
-      isSame: isDeepStrictEqual(kept, fresh) || printed(kept) === printed(fresh),
-    })
+/** Lists each answer that the cache keeps from now on, and whether a fresh one is the same. It is not if somebody has altered it. */
+export function compareAnswers(db: Reader) {
+  const current = watchAnswers(db)
+  return async () => {
+    const compared: {tables: string; isSame: boolean}[] = []
+    for (const {answer, read, reading} of await current()) {
+      if (!read) continue
+      const [kept, fresh] = [await answer, await read()]
+      compared.push({
+        tables: [...reading.tables].join(),
+        isSame: isDeepStrictEqual(kept, fresh) || printed(kept) === printed(fresh),
+      })
+    }
+    return compared
   }
-  return compared
 }

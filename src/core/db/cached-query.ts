@@ -1,6 +1,6 @@
 // Compiles frequent queries only once, because building one again can take longer than running it.
 import {type Compilable, CompiledQuery} from 'kysely'
-import {cachedStatement, noteRead} from './cache/cache.ts'
+import {cachedStatement, noteRead} from './cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'

@@ -11,8 +11,7 @@ import {
   type Updateable,
 } from 'kysely'
 import {makePrivateFolder} from '#lib'
-import {openCache} from './cache/cache.ts'
-import {tableChanges} from './cache/table-changes.ts'
+import {openCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {announceLocks, type Lockable} from './mysql/cluster.ts'
@@ -21,6 +20,7 @@ import {hostIsAway} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
 import {directReaders, rawQuery} from './raw-query.ts'
 import {type connect, embeddedDialect} from './sqlite/dialect.ts'
+import {tableChanges} from './table-changes.ts'
 
 export {withoutQueryTimeout}
 

@@ -1,5 +1,5 @@
 import {CompiledQuery, type Kysely} from 'kysely'
-import {noteRead} from './cache/cache.ts'
+import {noteRead} from './cache.ts'
 import {markReusable} from './cached-texts.ts'
 import type {Database, Reader} from './database.ts'
 import type {ReadAtOnce} from './sqlite/committed-reads.ts'

@@ -1,7 +1,7 @@
 // Reads many rows of text as a single value. The embedded database creates each value of each row separately, which for
 // the most requested page takes longer than finding the rows. One large value is read much faster.
 
-import {cachedStatement} from './cache/cache.ts'
+import {cachedStatement} from './cache.ts'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
 import {rawQuery} from './raw-query.ts'

@@ -1,9 +1,9 @@
 // A transaction is written whole or not at all. After some errors, such as a deadlock or a full disk, the database has
 // undone it by itself, and would write every further statement alone.
 import type {DatabaseConnection, Dialect, Driver} from 'kysely'
-import {noteRead} from './cache/cache.ts'
-import {tableWritten} from './cache/statement-tables.ts'
-import type {TableChanges} from './cache/table-changes.ts'
+import {noteRead} from './cache.ts'
+import {tableWritten} from './statement-tables.ts'
+import type {TableChanges} from './table-changes.ts'
 
 type TrackedConnection = DatabaseConnection & {
   inner: DatabaseConnection

@@ -1,6 +1,6 @@
 // Most people have no gift to report, no request under way, and so on. One statement for everybody tells who may have.
 import type {SelectQueryBuilder} from 'kysely'
-import {cached} from '../db/cache/cache.ts'
+import {cached} from '../db/cache.ts'
 import {cachedQuery} from '../db/cached-query.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import type {Ability} from './ability.ts'

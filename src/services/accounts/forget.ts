@@ -9,8 +9,9 @@ const submissionDays = 30
 
 /** Removes them and returns how many of each. These tables need no events. */
 export async function forgetOld(deps: Deps): Promise<{sessions: number; submissions: number; failures: number}> {
-  await clearTableChanges(deps.db)
   const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  // by itself, because every other commit waits for it
+  await transact(deps, caller, ({db}) => clearTableChanges(db))
   return transact(deps, caller, async ({db, now, today}) => {
     const before = addMs(now, -submissionDays * dayMs)
     return {

@@ -15,7 +15,7 @@ import {
 } from '#core'
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {newId} from '#lib'
-import {comparedAnswers} from '../../support/cached-answers.ts'
+import {compareAnswers} from '../../support/cached-answers.ts'
 import {freshDatabaseUrl, runs} from '../../support/database.ts'
 
 type Db = Deps['db']
@@ -60,7 +60,7 @@ const writes: ((db: Db) => Promise<unknown>)[] = [
       .transaction()
       .execute((writer) => add(writer, 'g').then(() => Promise.reject(new Error('undone'))))
       .catch(String),
-  clearTableChanges,
+  (db) => db.transaction().execute(clearTableChanges),
 ]
 
 test('whatever two programs write, both answer as the database does, also through another cached answer', async (t) => {
@@ -101,6 +101,7 @@ test('who asks after a change does not get an answer that was being read before 
 
 test('a reading request sees its own write, and may alter the rows of a query', async (t) => {
   const [db] = await twoPrograms(t)
+  const compared = compareAnswers(db)
   const rows = cachedQuery(query)
   await asReadingRequest(async () => {
     t.deepEqual(await rows(db, {}), [])
@@ -108,7 +109,7 @@ test('a reading request sees its own write, and may alter the rows of a query', 
     for (const row of await rows(db, {})) row.subject = 'altered'
     t.deepEqual(await rows(db, {}), [{subject: 'a'}])
   })
-  t.deepEqual(await comparedAnswers(db), [{tables: 'check_pending', isSame: true}])
+  t.deepEqual(await compared(), [{tables: 'check_pending', isSame: true}])
 })
 
 test('a transaction neither uses the cache nor fills it', async (t) => {
@@ -147,13 +148,14 @@ test('arguments that only look alike have answers of their own', async (t) => {
 
 test('neither a failure is kept nor what was read from sessions, and an altered answer is noticed', async (t) => {
   const [db] = await twoPrograms(t)
+  const compared = compareAnswers(db)
   let calls = 0
   const failsFirst = cached((reader) => (++calls === 1 ? Promise.reject(new Error('away')) : subjectsIn(reader)))
   await t.throwsAsync(failsFirst(db), {message: 'away'})
   const sessions = cached((reader) => reader.selectFrom('session').select('id').execute())
   t.not(await sessions(db), await sessions(db))
   ;(await failsFirst(db)).push('altered')
-  t.deepEqual(await comparedAnswers(db), [{tables: 'check_pending', isSame: false}])
+  t.deepEqual(await compared(), [{tables: 'check_pending', isSame: false}])
 })
 
 test('the oldest answers make room', async (t) => {

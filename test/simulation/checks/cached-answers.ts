@@ -1,4 +1,3 @@
-import {comparedAnswers} from '../../support/cached-answers.ts'
 import {defineCheck} from './check.ts'
 
 /** What the cache has kept through the day's changes is what the database says now. */
@@ -6,7 +5,6 @@ export const cachedAnswers = defineCheck({
   name: 'cache',
   compares: ['kept answers'],
   begin: (office, compare) => async () => {
-    for (const {tables, isSame} of await comparedAnswers(office.program.deps.db))
-      compare('kept answers', tables, isSame, true)
+    for (const {tables, isSame} of await office.program.cachedAnswers()) compare('kept answers', tables, isSame, true)
   },
 })

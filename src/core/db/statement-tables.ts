@@ -1,6 +1,6 @@
 // Which tables a statement reads or writes.
 import {once} from '#lib'
-import {expectedLines} from '../table-columns.ts'
+import {expectedLines} from './table-columns.ts'
 
 /** They change all the time, or their rows are large. Their changes are not announced, and nothing of them is cached. */
 export const uncachedTables = new Set([
@@ -30,8 +30,9 @@ const tables = once(
   () => new Set([...expectedLines().map((line) => line.split(' ', 1)[0]), ...uncachedTables, changesTable]),
 )
 
-/** A column with the name of a table counts too, which only ends an answer early. */
-export const tablesRead = (sql: string): string[] => (sql.match(/\w+/g) ?? []).filter((word) => tables().has(word))
+/** A word beside a full stop is an alias or a column. Any other column with a table's name only ends an answer early. */
+export const tablesRead = (sql: string): string[] =>
+  (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => tables().has(word))
 
 const writing =
   /^\s*(?:(?:insert|replace)\b[\w\s]*?\binto|update|delete\s+from|drop table(?: if exists)?)\s+["`]?(\w+)/i

@@ -2,14 +2,21 @@
 // whichever process. docs/developing/cache.md has the rules.
 import {AsyncLocalStorage} from 'node:async_hooks'
 import {hash} from 'node:crypto'
-import type {Reader, Writer} from '../database.ts'
-import {SqlCondition} from '../sql-condition.ts'
+import type {Reader, Writer} from './database.ts'
+import {SqlCondition} from './sql-condition.ts'
 import {changesTable, tablesRead, uncachedTables} from './statement-tables.ts'
 import type {TableChanges} from './table-changes.ts'
 
 type Reading = {tables: Set<string>; rows: number}
-type Entry = {reading: Reading; since: number; size: number; answer: Promise<unknown>; read(): Promise<unknown>}
-type Cache = {db: Reader; changes: TableChanges; entries: Map<string, Entry>; size: number}
+type Read = () => Promise<unknown>
+type Entry = {reading: Reading; since: number; size: number; answer: Promise<unknown>}
+type Cache = {
+  db: Reader
+  changes: TableChanges
+  entries: Map<string, Entry>
+  size: number
+  reads?: WeakMap<Entry, Read>
+}
 
 /** What is changed by hand in the database shows after this time. */
 const maxAgeMs = 10 * 60_000
@@ -63,11 +70,12 @@ function remove(cache: Cache, key: string): void {
   cache.entries.delete(key)
 }
 
-function add(cache: Cache, key: string, read: Entry['read']): Entry {
+function add(cache: Cache, key: string, read: Read): Entry {
   const reading: Reading = {tables: new Set(), rows: 0}
-  const entry = {reading, since: performance.now(), size: 0, read, answer: currentReading.run(reading, read)}
+  const entry = {reading, since: performance.now(), size: 0, answer: currentReading.run(reading, read)}
   remove(cache, key)
   cache.entries.set(key, entry)
+  cache.reads?.set(entry, read)
   function settle(hasFailed: boolean): void {
     if (cache.entries.get(key) !== entry) return
     entry.size = sizeOf(reading)
@@ -86,7 +94,7 @@ function add(cache: Cache, key: string, read: Entry['read']): Entry {
 }
 
 /** An answer that is still being read is waited for, because only then are its tables known. */
-async function entryOf(cache: Cache, key: string, read: Entry['read']): Promise<Entry> {
+async function entryOf(cache: Cache, key: string, read: Read): Promise<Entry> {
   const askedAt = performance.now()
   for (let entry = cache.entries.get(key); entry; entry = cache.entries.get(key)) {
     await entry.answer
@@ -99,9 +107,12 @@ async function entryOf(cache: Cache, key: string, read: Entry['read']): Promise<
 const identities = new WeakMap<object, number>()
 let lastIdentity = 0
 
+const isText = (value: unknown) => typeof value === 'string'
+const shortened = (key: string) => (key.length > 100 ? hash('sha256', key, 'base64') : key)
+
 function keyOf(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`
-  if (value instanceof SqlCondition) return JSON.stringify([value.text, value.values])
+  if (Array.isArray(value)) return value.every(isText) ? JSON.stringify(value) : `[${value.map(keyOf).join()}]`
+  if (value instanceof SqlCondition) return `?${value.text.length} ${value.text}${keyOf(value.values)}`
   if (Object(value) === value) return `#${identities.getOrInsertComputed(value as object, () => ++lastIdentity)}`
   return typeof value === 'string' ? JSON.stringify(value) : String(value)
 }
@@ -117,7 +128,7 @@ export function cached<Given extends unknown[], T>(
   return async (db, ...args) => {
     const cache = cacheOf(db)
     if (!cache || !(await catchUp(cache))) return read(db, ...args)
-    const key = hash('sha256', keyOf([read, args]), 'base64')
+    const key = shortened(keyOf([read, args]))
     const {answer, reading} = await entryOf(cache, key, () => read(db, ...args))
     try {
       return (await answer) as T
@@ -142,8 +153,12 @@ export function cachedStatement<Given extends unknown[], R>(
   }
 }
 
-/** All that would be answered from the cache now, for comparing it with fresh answers. */
-export async function currentAnswers(db: Reader): Promise<Pick<Entry, 'answer' | 'read' | 'reading'>[]> {
-  const cache = cacheOf(db)
-  return cache && (await catchUp(cache)) ? [...cache.entries.values()].filter((entry) => isCurrent(cache, entry)) : []
+/** For tests. From now on the arguments are kept too, and the result lists the current answers with a way to read each anew. */
+export function watchAnswers(db: Reader) {
+  const cache = Object.assign(cacheOf(db) as Cache, {reads: new WeakMap<Entry, Read>()})
+  return async () => {
+    await catchUp(cache)
+    const current = [...cache.entries.values()].filter((entry) => isCurrent(cache, entry))
+    return current.map((entry) => ({...entry, read: cache.reads.get(entry)}))
+  }
 }

@@ -1,8 +1,8 @@
 // Every commit says in `table_change` which tables it wrote, so that all processes learn of it, also on a cluster.
-import {CompiledQuery, type DatabaseConnection, type Kysely, sql} from 'kysely'
+import {CompiledQuery, type DatabaseConnection, sql} from 'kysely'
 import {newId} from '#lib'
-import {markReusable} from '../cached-texts.ts'
-import type {Database} from '../database.ts'
+import {markReusable} from './cached-texts.ts'
+import type {Writer} from './database.ts'
 import {changesTable} from './statement-tables.ts'
 
 /** `serial` counts a row's commits, and `byTable` has for each table the last of them that wrote it. */
@@ -84,6 +84,5 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
   }
 }
 
-/** Every process that has ended leaves its rows behind. Those that run write theirs again. */
-export const clearTableChanges = (db: Kysely<Database>) =>
-  db.transaction().execute((writer) => sql`delete from table_change`.execute(writer))
+/** Every process that has ended leaves its rows behind. Those that run write theirs again. It is no change for the trail. */
+export const clearTableChanges = (db: Writer) => sql`delete from table_change`.execute(db.withoutPlugins())
