@@ -67,7 +67,6 @@ async function throughPages(bytes: Buffer) {
     // as deploy/mukda.service starts it
     env: {
       ...process.env,
-      MALLOC_ARENA_MAX: '1',
       PROCESSES: '1',
       DATA_DIR: folder,
       DATABASE_URL: url,

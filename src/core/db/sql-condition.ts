@@ -1,4 +1,5 @@
 import {type Expression, type Kysely, RawNode, type SqlBool, sql, ValueNode} from 'kysely'
+import {cacheFor} from '#lib'
 import type {Database, Reader} from './database.ts'
 
 /**
@@ -29,8 +30,14 @@ export const joined = (operator: 'and' | 'or' | 'and not', all: readonly SqlCond
     ([] as unknown[]).concat(...all.map(({values}) => values)),
   )
 
+/** Readers of one kind have the same texts with other values, and each would keep his own copy. */
+const sharedText = cacheFor<object, string>(2000)
+
 /** A large condition or subquery as text, so that the queries that use it do not each go through its tree. */
 export function compiledCondition(db: Reader, condition: Expression<unknown>): SqlCondition {
   const compiled = sql`${condition}`.compile(db as Kysely<Database>)
-  return new SqlCondition(compiled.sql, compiled.parameters)
+  return new SqlCondition(
+    sharedText(SqlCondition, compiled.sql, () => compiled.sql),
+    compiled.parameters,
+  )
 }
