@@ -1,6 +1,16 @@
 import type {Expression, Kysely, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {byIndex, cached, cachedQuery, type Database, matches, type Reader, type SqlCondition, withoutIndex} from '#core'
+import {
+  byIndex,
+  cached,
+  cachedQuery,
+  cachedRows,
+  type Database,
+  matches,
+  type Reader,
+  type SqlCondition,
+  withoutIndex,
+} from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
 import {urgenciesOf} from './result.ts'
@@ -35,7 +45,7 @@ const joined = (db: Reader) =>
  * Reads results along one index, unless their ids are known. Without statistics the database would start with every
  * record that the reader may read.
  */
-async function walk(
+function walk(
   db: Reader,
   index: string,
   visible: Expression<SqlBool>,
@@ -48,7 +58,7 @@ async function walk(
   const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
     from rule_result${sql.raw(byId ? '' : byIndex(db, index))} left join unit on unit.id = rule_result.unit_id
     where ${sql.join(conditions, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
-  return (await query.execute(db as Kysely<Database>)).rows
+  return cachedRows(db, {compile: () => query.compile(db)})
 }
 
 /**

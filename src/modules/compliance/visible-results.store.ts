@@ -2,6 +2,7 @@ import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {
   type Ability,
+  branches,
   cached,
   compiledCondition,
   hasId,
@@ -21,6 +22,12 @@ import {reachOfFields, ruleSubjectsOf} from './rule-subject.ts'
 
 /** For so many results, looking up each one's record is quicker than listing all records that the reader may read. */
 const mostOneByOne = 500
+
+const maxListedUnits = 20
+
+/** Then most results are the reader's, and listing his officials costs more than looking each result's up. */
+const readsManyOfficials = (ability: Ability, field: string): boolean =>
+  branches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ?? false
 
 /**
  * The rows of `rule_result` this reader may know of: those of records he may read, by rules that demand something of a
@@ -126,7 +133,8 @@ function ofSubject(
     const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []
     const id = sql.ref('ruleResult.subjectId')
-    const records = readable.map((ids) => (oneByOne ? hasId(ids, id) : sql`${id} in ${ids}`))
+    const looksUp = oneByOne || (record === 'Official' && fields.some((field) => readsManyOfficials(ability, field)))
+    const records = readable.map((ids) => (looksUp ? hasId(ids, id) : sql`${id} in ${ids}`))
     const ruleIds = idsOf(group)
     return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
       and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`

@@ -3,6 +3,7 @@
 import type {Expression} from 'kysely'
 import {
   type Ability,
+  cached,
   compiledCondition,
   type Deps,
   isServer,
@@ -35,10 +36,15 @@ export async function reachOf(
     return readable ? {subject, kind, readable} : []
   })
   const queries = reached.map(({readable}) => compiledCondition(deps.db, readable))
-  const ids: string[][] = []
-  for (const batch of batchesOf(deps.db, queries)) ids.push(...(await firstIds(deps.db, batch)))
-  return reached.map((each, at) => ({...each, few: ids[at]!.length > fewAre ? null : ids[at]!}))
+  const few = new Map<SqlCondition | undefined, string[] | null>()
+  for (const [read, some] of Map.groupBy(queries, (query) => (isCostly(query) ? cachedFewIds : fewIds)))
+    for (const batch of batchesOf(deps.db, some))
+      for (const [at, ids] of (await read(deps.db, batch)).entries()) few.set(batch[at], ids)
+  return reached.map((each, at) => ({...each, few: few.get(queries[at]) ?? null}))
 }
+
+/** A join may go through all officials to find a few records. The other queries would only crowd the cache. */
+const isCostly = ({text}: SqlCondition) => / join .official. /.test(text)
 
 const maxValues = 2000
 
@@ -52,8 +58,8 @@ function batchesOf(db: Reader, queries: SqlCondition[]): Iterable<SqlCondition[]
   }).values()
 }
 
-/** Enough ids of each query to tell whether they are few. */
-async function firstIds(db: Reader, queries: SqlCondition[]): Promise<string[][]> {
+/** The ids of each query, or null where they are many. */
+async function fewIds(db: Reader, queries: SqlCondition[]): Promise<(string[] | null)[]> {
   const selects = queries.map(
     ({text}, at) => `select ${at} as place, id from (select id from ${text} as readable limit ${fewAre + 1}) as few`,
   )
@@ -61,5 +67,7 @@ async function firstIds(db: Reader, queries: SqlCondition[]): Promise<string[][]
   const ids = queries.map((): string[] => [])
   for (const {place, id} of await rawQuery<{place: number; id: string}>(db, selects.join(' union all '), values))
     ids[place]?.push(id)
-  return ids
+  return ids.map((some) => (some.length > fewAre ? null : some))
 }
+
+const cachedFewIds = cached(fewIds)

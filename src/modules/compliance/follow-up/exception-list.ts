@@ -40,8 +40,9 @@ export const exceptionList = (deps: Deps) =>
       const rows = (await registered(deps, ability, await approvedExceptions(deps.db))).slice(offset, offset + limit)
       if (rows.length === 0) return []
       const ids = rows.map(({followUpId}) => followUpId)
+      const counts = new Map(rows.map(({ruleId}) => [ruleId, 1]))
       const known = await resultsOf(deps.db, ids)
-        .where(visibleResults(deps.db, deps, ability))
+        .where(visibleResults(deps.db, deps, ability, undefined, counts))
         .execute()
       return rows.map(({followUpId, ruleId, ruleTitle, approver, approvedOn, untilOn, revokedOn}) => {
         const result = known.find((each) => each.followUpId === followUpId)

@@ -1,6 +1,6 @@
 // A past day by the results that were stored then, beside a check of that day by what is recorded now.
 
-import {canSome, type Deps} from '#core'
+import {cached, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {planJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
@@ -62,6 +62,8 @@ export function lookBackRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+const cachedCountsOn = cached(countsOn)
+
 async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
   const {db} = deps
   const {t, lang, catalogue} = reading
@@ -83,7 +85,7 @@ async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
     href: null,
     under,
     doubt: null,
-    counts: outcomeCounts(await countsOn(db, visible, day, source), reading, null),
+    counts: outcomeCounts(await cachedCountsOn(db, visible, day, source), reading, null),
   })
   return {
     hasThen,

@@ -1,5 +1,5 @@
-import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
-import type {Database, Reader} from '#core'
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {cachedRows, type Reader} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
 import type {OfResult} from '../tables.ts'
@@ -22,7 +22,7 @@ const shown = {
 }
 
 /** A day's results as they were known then and as they are known now, where either asks for something to be done. */
-export async function comparedResults(
+export function comparedResults(
   db: Reader,
   visible: Expression<SqlBool>,
   day: Day,
@@ -39,5 +39,5 @@ export async function comparedResults(
       from (select subject, subject_id, rule_id, max(label) as label
         from (${sql.join(open, sql` union all `)}) as rule_result where ${visible} group by subject, subject_id, rule_id) as pair
     ) as compared where ${shown[view]} order by rule_id, subject_id limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
-  return (await query.execute(db as Kysely<Database>)).rows
+  return cachedRows(db, {compile: () => query.compile(db)})
 }
