@@ -64,7 +64,6 @@ function kilobytesOf(pid: number | undefined): number {
 async function throughPages(bytes: Buffer) {
   const {cookie, ledgers} = await office()
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
-    // as deploy/mukda.service starts it
     env: {
       ...process.env,
       PROCESSES: '1',
