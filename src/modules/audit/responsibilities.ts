@@ -30,6 +30,16 @@ const auditTeam: ResponsibilityKind = {
     })
   },
   pass: act.passPlace,
+  back: {
+    of: async (db, {officialId}) =>
+      (await store.placesOf(db, officialId).execute()).map((row) => ({
+        id: row.engagementId,
+        label: nameOf(row),
+        href: teamPath(row.engagementId),
+        ...ofEngagement(row),
+      })),
+    pass: act.returnPlace,
+  },
 }
 
 const auditDays: ResponsibilityKind = {
@@ -41,6 +51,7 @@ const auditDays: ResponsibilityKind = {
     (await store.slotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
       label: t('auditHandover.daysOf', {title: nameOf(row), fromDay: fromDay < day ? day : fromDay, toDay}),
+      labelStart: nameOf(row),
       href: slotPath(id),
       ...ofEngagement(row),
     })),

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
+import {teamFrom} from '#modules/audit/planning/schedule/slot.store.ts'
 import {checkAll} from '#modules/compliance'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {idIn, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
@@ -130,6 +131,57 @@ test('lead, days and procedures pass from a day, and the days before it stay his
   t.deepEqual(await his.rows(), [])
   t.like([await rowOf(other), await rowOf(thirdId)], [{taken: 10}, {taken: 10}])
   t.deepEqual(await notify(), ['นายสอง ใจดี (หัวหน้าคณะ) ถึงวันที่ 14 พฤศจิกายน พ.ศ. 2570', 'นายสาม ใจดี (หัวหน้าคณะ)'])
+})
+
+/** The lead's work has passed to the third auditor from 15 November, and then his transfer was cancelled. */
+async function passedInVain(t: ExecutionContext, wasMember: boolean) {
+  const made = await office(t)
+  const {deps, hr, chief, other, thirdId, engagement, transfer} = made
+  if (wasMember)
+    await send(t, chief, `${engagement}/team/members`, {officialId: thirdId, role: 'member', fromDay: '15/1/2570'})
+  const order = await transfer('15/11/2570')
+  const path = `/personnel/officials/${other}/handover`
+  await send(t, chief, path, {...asShown((await read(chief, path)).form), fromDay: '15/11/2570', successor: 'สาม ใจดี'})
+  await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn: '15/11/2570'})
+  async function roles() {
+    const team = await teamFrom(deps.db, idIn(engagement), '2027-11-15')
+    return [other, thirdId].map((id) => team.flatMap(({officialId, role}) => (officialId === id ? role : [])).join())
+  }
+  t.deepEqual(await roles(), ['', 'lead'])
+  return {...made, back: `${path}/return`, roles}
+}
+
+for (const wasMember of [true, false])
+  test(`a lead is given back, and a successor who was ${wasMember ? 'a member stays' : 'no member goes'}`, async (t) => {
+    const {chief, thirdId, back, roles} = await passedInVain(t, wasMember)
+    const [team, days] = (await read(chief, back)).rows
+    const settled = {[team.outcome.name]: 'back', [days.outcome.name]: 'returned'}
+    t.regex((await chief.client.post(back, settled)).text, /งานนี้ยังอยู่กับ นายสาม/)
+    const his = `/personnel/officials/${thirdId}/handover`
+    const {form, groups} = await read(chief, his)
+    const onlyDays = {fromDay: '15/11/2570', successor: 'สอง ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
+    await send(t, chief, his, {version: String(asShown(form).version), ...onlyDays})
+    t.deepEqual(await roles(), ['member', 'lead'])
+    await send(t, chief, back, settled)
+    t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
+  })
+
+test('a successor who keeps the days stays on the team when the lead is given back', async (t) => {
+  const {chief, back, roles} = await passedInVain(t, false)
+  await send(t, chief, back, {[(await read(chief, back)).rows[0].outcome.name]: 'back'})
+  t.deepEqual(await roles(), ['lead', 'member'])
+})
+
+test('a lead that has yet to begin passes to somebody whose own place ends before it', async (t) => {
+  const {deps, chief, auditor, third, roles} = await passedInVain(t, false)
+  await (await restingWith(deps, 'audit', third)).passAll(chief, auditor)
+  t.deepEqual(await roles(), ['lead', ''])
+})
+
+test('the memorandum cites the order with its issuer and date', async (t) => {
+  const {chief, other, transfer} = await office(t)
+  await transfer('1/2/2570')
+  t.regex(await textOf(chief, `/personnel/officials/${other}/handover/print`), /ตามคำสั่ง\S+ ที่ 77\/2570 ลงวันที่ \d+ มกราคม/)
 })
 
 test('a successor who is busy or not independent is refused', async (t) => {

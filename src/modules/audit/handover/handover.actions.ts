@@ -3,14 +3,15 @@
 import type {Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import type {Passing} from '#services/handover'
-import {addDays} from '#thai'
+import {addDays, type Day} from '#thai'
 import {engagementFor, openPlanned} from '../fieldwork/engagement/engagement.actions.ts'
 import {changeProcedure} from '../fieldwork/programme/procedure.actions.ts'
 import {procedures} from '../fieldwork/programme/procedure.store.ts'
 import {labelsOf} from '../fieldwork/programme/procedure.ts'
 import {endDeparted} from '../fieldwork/team/join-team.ts'
 import {assignMember, changeLead, ensureMember, removeMember} from '../fieldwork/team/team.actions.ts'
-import {members} from '../fieldwork/team/team.store.ts'
+import {members, membersOf} from '../fieldwork/team/team.store.ts'
+import {isOnFrom} from '../fieldwork/team/team.ts'
 import {handOver} from '../follow-up/tort/tort.actions.ts'
 import {changeItem} from '../planning/plan/annual-audit-plan.actions.ts'
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
@@ -44,8 +45,32 @@ export async function passPlace(tx: Tx, {id, from, to, day, reason}: Passing): P
     else await removeMember(tx, id, place.id, {toDay, reason, version: place.version})
   }
   if (!to) return
-  const place = await ensureMember(tx, id, to.officialId, day)
-  if (lead) await changeLead(tx, id, place.id, place, [day, place.fromDay, lead.fromDay].sort().at(-1))
+  await ensureMember(tx, id, to.officialId, day)
+  if (lead) await makeLead(tx, id, to.officialId, latest(day, lead.fromDay))
+}
+
+const latest = (...days: Day[]) => days.sort().at(-1) as Day
+
+async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promise<void> {
+  const place = await ensureMember(tx, id, officialId, day)
+  if (place.role !== 'lead') await changeLead(tx, id, place.id, place, latest(day, place.fromDay))
+}
+
+/** The successor stays as a member if he was one before, or still has days or procedures there. */
+export async function returnPlace(tx: Tx, passing: Passing): Promise<void> {
+  const {id, from, to} = passing
+  const team = Map.groupBy(await membersOf(tx.db, id), ({officialId}) => officialId)
+  const ended = team.get(from.officialId)?.findLast(({toDay}) => toDay !== null)
+  const day = latest(tx.today, passing.day, ended?.toDay ? addDays(ended.toDay, 1) : tx.today)
+  await ensureMember(tx, id, from.officialId, day)
+  const taken = team.get(to?.officialId ?? '') ?? []
+  const place = taken.findLast((each) => isOnFrom(each, day))
+  if (!to || !place) return
+  if (place.role === 'lead' && ended?.role === 'lead') await makeLead(tx, id, from.officialId, day)
+  else if (place.role === 'lead') return
+  const work = [...(await slotsFrom(tx.db, to.officialId, day)), ...(await proceduresOf(tx.db, to.officialId))]
+  if (taken[0]?.fromDay === passing.day && !work.some(({engagementId}) => engagementId === id))
+    await passPlace(tx, {...passing, from: to, to: null, day})
 }
 
 /** What speaks against the days themselves stood in the schedule before. The successor's own clashes refuse them. */

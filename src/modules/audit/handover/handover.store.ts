@@ -19,12 +19,15 @@ const underWay = (db: Reader) =>
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
     .orderBy('engagement.id')
 
-/** A place that was ended on its first day is over too. */
-export const placesFrom = (db: Reader, officialId: string, day: Day) =>
+export const placesOf = (db: Reader, officialId: string) =>
   underWay(db)
     .innerJoin('engagementMember as member', 'member.engagementId', 'engagement.id')
     .select('member.role')
     .where('member.officialId', '=', officialId)
+
+/** A place that was ended on its first day is over too. */
+export const placesFrom = (db: Reader, officialId: string, day: Day) =>
+  placesOf(db, officialId)
     .where((eb) =>
       eb.or([eb('toDay', 'is', null), eb.and([eb('toDay', '>=', day), eb('toDay', '>', eb.ref('fromDay'))])]),
     )

@@ -2,7 +2,7 @@
 import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import {isOfOneRecord} from '#services/accounts'
-import type {Holder} from '#services/handover'
+import type {Holder, ResponsibilityKind} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {rowField} from '#web'
 import {comingLines, readTimeline} from '../departure/departure.store.ts'
@@ -15,6 +15,7 @@ import {
   type Handover,
   type HandoverView,
   holderOf,
+  keyOf,
   notBefore,
   type Person,
   peopleConcerned,
@@ -173,6 +174,13 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
   })
 }
 
+async function holds(tx: Tx, deps: Deps, holder: Holder | null, kind: ResponsibilityKind, entry: Succession) {
+  const items = holder ? await kind.of(tx.db, holder, entry.fromDay, thai, deps) : []
+  return items.some(({id, labelStart}) =>
+    labelStart ? entry.label?.startsWith(labelStart) : keyOf(entry.kind, id) === entry.itemKey,
+  )
+}
+
 /** Settles what was passed for a departure that has changed since. @throws Refusal invalid, at all rows; conflict */
 export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: ReturnInput) {
   const {from, departure} = handover
@@ -192,6 +200,8 @@ export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverV
     else {
       const passing = {from, to: await holderOf(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
       if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(reasonOf(error)))
+      else if ((await holds(tx, deps, passing.to, kind, entry)) && !(await holds(tx, deps, from, kind, entry)))
+        refuse({key: 'succession.problem.notReturned', values: {name: entry.successorName ?? ''}})
       await successions.remove(tx, locked, 'withdrawn', event)
     }
   }

@@ -3,7 +3,7 @@ import {type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
 import type {Setback} from '#services/handover'
-import {addDays, type Day} from '#thai'
+import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
 import {officeOver} from '../leave/approver.ts'
 import {holdingOn} from '../official/moment/moment.store.ts'
@@ -118,12 +118,15 @@ const tablesOf = (lines: readonly Line[]) =>
 
 /** The order by which he goes, and those that were typed into the form. */
 async function ordersCited({db}: Deps, {handover, rows, done}: HandoverView, leftOn: Day | null | undefined) {
-  const order = leftOn && (await orderOn(db, handover.from.officialId, leftOn))
+  const order = leftOn ? await orderOn(db, handover.from.officialId, leftOn) : null
   const entries = [...done, ...rows.map(({entry}) => entry)].filter(
     (entry) => entry && !entry.secret && !handover.hasLostCause(entry),
   )
-  const numbers = new Set([order && writtenOrder(order), ...entries.map((entry) => entry?.orderNumber)])
-  return [...numbers].filter(Boolean).join(' และ ')
+  const number = order && writtenOrder(order)
+  const typed = new Set(entries.flatMap((entry) => entry?.orderNumber ?? []).filter((each) => each !== number))
+  const dated = order?.orderedOn ? ` ลงวันที่ ${formatDay(order.orderedOn, 'th', 'long')}` : ''
+  const own = order ? [`คำสั่ง${order.issuer} ที่ ${number}${dated}`] : []
+  return [...own, ...[...typed].map((each) => `คำสั่งที่ ${each}`)].join(' และ')
 }
 
 /** บันทึกส่งมอบงาน as things stand today, from the office that he leaves. `view` must have been read in Thai. */
@@ -149,7 +152,7 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
   if (isUndone(view)) blocks.push(text('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
   const orders = await ordersCited(deps, view, leftOn)
   const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
-  const opening = `${orders && `ตามคำสั่งที่ ${orders} นั้น `}งานในความรับผิดชอบของ ${from.name}${post && ` ตำแหน่ง${post}`} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้`
+  const opening = `${orders && `ตาม${orders} นั้น `}งานในความรับผิดชอบของ ${from.name}${post && ` ตำแหน่ง${post}`} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้`
   return {
     ...memo({
       title: `บันทึกส่งมอบงานของ ${from.name}`,

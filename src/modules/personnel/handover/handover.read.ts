@@ -65,7 +65,7 @@ export function currentDeparture(all: readonly Departure[], notice: HandoverNoti
   return known.find(({day, isFinal}) => isFinal || day >= today) ?? known.findLast(isRemembered)
 }
 
-const keyOf = (kind: string, id: string) => hashToken(`${kind} ${id}`).slice(0, 16)
+export const keyOf = (kind: string, id: string) => hashToken(`${kind} ${id}`).slice(0, 16)
 
 async function withSetback(
   db: Reader,

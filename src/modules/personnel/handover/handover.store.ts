@@ -130,7 +130,7 @@ export const orderOn = (db: Reader, officialId: string, day: Day) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder as head', 'head.id', 'line.orderId')
-    .select(['head.number', 'head.numberYear'])
+    .select(['head.issuer', 'head.number', 'head.numberYear', 'head.orderedOn'])
     .where('line.officialId', '=', officialId)
     .where(
       'line.action',

@@ -93,6 +93,8 @@ for (const outcome of ['keep', 'returned'])
     const settle = async (way: string) =>
       o.chief.post(`${o.path}/return`, await choices({client: o.chief}, o.path, way))
     t.is((await settle('back')).status, 422)
+    t.regex((await settle('returned')).text, /งานนี้ยังอยู่กับ/)
+    if (outcome === 'returned') await o.give('team')
     t.is((await settle(outcome)).status, 303)
     t.is(await o.step(o.hr), undefined)
   })
