@@ -59,7 +59,7 @@ test('after the invitation pages keep their numbers, and only those that changed
   const page = await send(t, secretary, `${meeting}/pack/paper`, {memberId: member.id})
   const changes = await read(secretary, onPaper)
   t.regex(changes.text, /นำออก: หน้า 8–9, 10, 11/)
-  t.is(changes.where(`ฉบับที่ 2 ${member.name}`), '6 7')
+  t.is(changes.where(`ฉบับที่ 2 ${member.name}`), '7')
   await bytesAt(secretary, `${pack}?member=${member.id}`)
   t.is((await model(secretary, page)).changes[0].href, onPaper)
   for (const since of ['0', '99', 'x', '1&since=2']) t.is((await secretary.get(`${pack}?since=${since}`)).status, 404)

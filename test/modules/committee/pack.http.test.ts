@@ -162,6 +162,7 @@ test('a corrected enclosure takes the old one’s place in a new edition, of whi
   const text = (await pagesAt(member.client, pack)).join()
   t.regex(text, /จัดทำครั้งที่ 3.*ตารางที่แก้แล้ว.*ภาคผนวก ก/s)
   t.notRegex(text, /ตารางน้ำหนักคะแนน/)
+  t.notRegex(text, /4\.1-1\s+แก้ไข/, 'it keeps the title of the agenda')
 
   const seen = (await model(member.client, meeting)).unseen.seen
   await attach(t, secretary, secret, await enclosure('สำนวนเพิ่ม.pdf', 'ก'))

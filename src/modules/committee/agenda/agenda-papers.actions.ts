@@ -5,6 +5,7 @@ import {
   earlierVersions,
   fileById,
   filesOfRecord,
+  fileTitle,
   removeFile,
   replaceFile,
   retitleFile,
@@ -71,7 +72,7 @@ export async function retitleAttachments(
 /** Puts a corrected paper in the place of one, which stays as its earlier version. @returns the new file's id */
 export async function replaceAttachment(
   tx: Tx,
-  keys: Pick<Keys, 'file'>,
+  keys: Keys,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
   {name, bytes}: Upload,
 ): Promise<string> {
@@ -85,7 +86,8 @@ export async function replaceAttachment(
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {
     name,
-    title: typedTitle(keys, old),
+    // members know it by the title on the agenda
+    title: row.toldOn === null ? typedTitle(keys, old) : fileTitle({keys}, old),
     bytes,
     field: 'file',
     kinds: allFileKinds,
