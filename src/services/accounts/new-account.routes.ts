@@ -81,16 +81,18 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
     path: '/accounts/new',
     postTo: '/accounts',
     fields,
-    async widgets(_, _t, ctx, {values}) {
+    async widgets(_, t, ctx, {values}) {
       const unitId = {...(await unitWidget(deps)), ...withRole}
       const text = values ? cleanText(sent(ctx, 'person')).slice(0, 240) : ''
       const officialId = values ? sent(ctx, 'officialId') : String(ctx.query.official ?? '')
       const {found, person} = await search(db, {person: text, officialId})
       if (person && !text) return {unitId, person: null}
-      const options = found.map(({id, name, post, unit, accountName}) => ({
+      const options = found.map(({id, name, post, positionNumber: number, unit, accountName}) => ({
         value: id,
         label: name,
-        help: [post, unit, accountName].filter(Boolean).join(' · '),
+        help: [post, number && t('identity.account.positionNumber', {number}), unit, accountName]
+          .filter(Boolean)
+          .join(' · '),
       }))
       const choice = {kind: 'radios', label: 'identity.account.personFound', options} as const
       return {unitId, officialId: found.length > 0 ? choice : undefined}

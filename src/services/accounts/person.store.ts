@@ -6,7 +6,14 @@ import {cachedQuery, matches, type Reader} from '#core'
 import {idsOf} from '#lib'
 import {inThaiOrder} from '#thai'
 
-export type Person = {id: string; name: string; post: string | null; unit: string; accountName: string | null}
+export type Person = {
+  id: string
+  name: string
+  post: string | null
+  positionNumber: string | null
+  unit: string
+  accountName: string | null
+}
 
 const mostFound = 20
 
@@ -21,6 +28,7 @@ const people = (db: Reader) =>
       'official.firstName',
       'official.surname',
       'official.positionTitle as post',
+      'official.positionNumber',
       'unit.name as unit',
       'account.accountName',
     ])
