@@ -1,4 +1,5 @@
-import {spawn, spawnSync} from 'node:child_process'
+import {fork, spawnSync} from 'node:child_process'
+import {once as nextEvent} from 'node:events'
 import {copyFileSync, readFileSync, writeFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {pathToFileURL} from 'node:url'
@@ -25,22 +26,18 @@ async function commandLine(t: ExecutionContext) {
   const folder = tempFolder(t)
   const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
   const env = {...process.env, NODE_ENV: 'production', ...own}
-  const runIn = (cwd: string, ...args: string[]): Promise<Outcome> =>
-    new Promise((settle) => {
-      const child = spawn(process.execPath, [...asStarted, resolve('src/cli.ts'), ...args], {
-        cwd,
-        env,
-        stdio: ['ignore', 'pipe', 'pipe'],
-      })
-      const payload = {out: '', err: ''}
-      child.stdout.on('data', (chunk) => {
-        payload.out += chunk
-      })
-      child.stderr.on('data', (chunk) => {
-        payload.err += chunk
-      })
-      child.on('close', (code) => settle({code, ...payload, json: () => JSON.parse(payload.out)}))
-    })
+  const child = fork('test/support/command-runner.ts', {execArgv: asStarted, env})
+  const exited = nextEvent(child, 'exit')
+  // it ends only if no command has left anything open
+  t.teardown(async () => {
+    if (child.connected) child.disconnect()
+    await exited
+  })
+  async function runIn(cwd: string, ...args: string[]): Promise<Outcome> {
+    child.send({cwd: resolve(cwd), args})
+    const [outcome] = await Promise.race([nextEvent(child, 'message'), exited])
+    return {...outcome, json: () => JSON.parse(outcome.out)}
+  }
   return {run: (...args: string[]) => runIn('.', ...args), runIn, folder, url: own.DATABASE_URL}
 }
 
@@ -193,7 +190,8 @@ once('the command line speaks Thai, and English where the settings beside it say
   t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจว่าประวัติการดำเนินการ/)
   t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)
   writeFileSync(join(folder, '.env'), 'MUKDA_LANG=en\n')
-  const {out} = await runIn(folder, 'doctor')
+  // a process reads its language once
+  const {out} = await (await commandLine(t)).runIn(folder, 'doctor')
   t.regex(out, /database/i)
   t.notRegex(out, /ฐานข้อมูล/)
 })

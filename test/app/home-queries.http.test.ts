@@ -9,9 +9,12 @@ import {countQueries} from '../support/queries.ts'
 onceOf(test)('Today asks an ordinary official only about what can concern him', async (t) => {
   const deps = await seeded(t, exampleProvince)
   const queries = countQueries(deps)
-  const official = await signedIn(deps, await serve(t, deps), 'official')
+  const nobody = await serve(t, deps)
+  const official = await signedIn(deps, nobody, 'official')
+  // what is read once for everybody does not count
+  await (await signedIn(deps, nobody, 'unit-contact')).get('/')
   await official.get('/account')
   queries.reset()
   t.is((await official.get('/')).status, 200)
-  t.true(queries.count() <= 21, `${queries.count()} queries`)
+  t.true(queries.count() <= 9, `${queries.count()} queries`)
 })

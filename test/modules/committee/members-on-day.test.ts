@@ -130,5 +130,7 @@ test('the members of twenty committees are read with as many queries as those of
     t.is((await membersOn(deps.db, ids, '2027-01-15')).length, ids.length * 2)
     return queries.count()
   }
+  // what all committees share is read only the first time
+  await asked(committees.slice(0, 1))
   t.is(await asked(committees), await asked(committees.slice(0, 2)))
 })

@@ -21,7 +21,7 @@ const untold: Reasons = {
   'is told as the number of the letter, or by the event of its signature': 'link.year link.number link.signature',
   'follows from what is told of a matter': 'outsideNumber.keyedVersion telling.stands',
   'follows from other records':
-    'auditable.assessors riskAssessment.things riskAssessment.stamp riskAssessment.assessed riskAssessment.frozenAt ' +
+    'auditable.assessors riskAssessment.things riskAssessment.assessed riskAssessment.frozenAt ' +
     'register.lastNumber official.positionId meeting.members meeting.present',
   'is worked out for many at once, and stands in the annex of its order':
     'salaryLine.* salaryPool.name salaryRound.screenedFigures personnelOrder.terms personnelOrderLine.eve',
