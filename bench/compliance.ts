@@ -1,4 +1,4 @@
-// Compares a full check of 10,000 officials, from stored facts to stored results, with two others: the rules engine
+// Compares a full check of 5,000 officials, from stored facts to stored results, with two others: the rules engine
 // judging the same facts in memory, and simply reading the facts and inserting the rows; and a forecast and
 // the impact of a changed number with a check. Usage: `node bench/compliance.ts [officials]`
 
@@ -27,7 +27,7 @@ import {addDays} from '#thai'
 import {freshDatabaseUrl} from '../test/support/database.ts'
 import {median, report} from './ratio.ts'
 
-const officials = Number(process.argv[2] ?? 10_000)
+const officials = Number(process.argv[2] ?? 5000)
 const rounds = officials > 10_000 ? 1 : 5
 const today = '2027-01-15'
 const longestBlock = 50

@@ -18,8 +18,8 @@ import {exampleUnits, generatedToday, officialsWorkbook} from './officials-gener
 import {median, report, startFlags} from './ratio.ts'
 
 const rounds = 5
-const small = 10_000
-const large = 100_000
+const small = 5000
+const large = 50_000
 const units = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
 
 type Run = {ms: number; mb: number}

@@ -1,4 +1,4 @@
-// Compares everybody's first page with the page of his own account, in an office with 1,000 and in one with 100,000
+// Compares everybody's first page with the page of his own account, in an office with 5,000 and in one with 50,000
 // officials.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
@@ -9,7 +9,7 @@ import {signedIn} from '../test/support/people.ts'
 import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
 import {median, report} from './ratio.ts'
 
-const sizes = [1000, 100_000]
+const sizes = [5000, 50_000]
 const findings = 30_000
 const rounds = 25
 /** Rounds before these, until the program has been compiled. */
