@@ -100,7 +100,8 @@ for (const count of counts) {
   const load = {count, walks, seconds: Number(options.seconds), onMariadb: options.mariadb}
   const runs = versions.map((): Run[] => [])
   for (let round = 0; round < rounds; round++)
-    for (const [at, version] of versions.entries()) runs[at]?.push(await run(version, {...load, byPage: round === 0}))
+    for (const [at, version] of versions.entries())
+      runs[at]?.push(await run(version, {...load, byPage: round === rounds - 1}))
   const office = `${count} people, ${options.officials} officials, ${options.mariadb ? 'MariaDB' : 'embedded'}`
   say(`\n${office}, median of ${rounds}: ${versions.map(({name}) => name).join(', ')}`)
   print(runs)
