@@ -66,6 +66,7 @@ async function throughPages(bytes: Buffer) {
   const server = spawn(process.execPath, [...startFlags, 'src/main.ts'], {
     env: {
       ...process.env,
+      MALLOC_ARENA_MAX: '1',
       PROCESSES: '1',
       DATA_DIR: folder,
       DATABASE_URL: url,

@@ -49,7 +49,8 @@ const nodeArgs = [
   join(folder, `${program ?? 'cli'}.${ending}`),
   ...(program ? args : process.argv.slice(2)),
 ]
-const env = {...process.env, ...(hasCommand && {MUKDA_CALLED: called})}
+// on Linux each thread would otherwise keep the memory that it has freed
+const env = {MALLOC_ARENA_MAX: '1', ...process.env, ...(hasCommand && {MUKDA_CALLED: called})}
 // where Node.js can, this process becomes the program: none waits beside it, and signals reach it directly
 if (process.platform !== 'win32' && existsSync(node)) process.execve?.(node, [node, ...nodeArgs], env)
 const running = spawn(node, nodeArgs, {stdio: 'inherit', env})
