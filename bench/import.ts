@@ -17,7 +17,7 @@ import {privateServer} from '../test/support/servers/mariadb.ts'
 import {exampleUnits, generatedToday, officialsWorkbook} from './officials-generator.ts'
 import {median, report, startFlags} from './ratio.ts'
 
-const rounds = 5
+const rounds = 3
 const small = 5000
 const large = 50_000
 const units = readUnits(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))

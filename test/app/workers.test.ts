@@ -1,7 +1,6 @@
 import {once} from 'node:events'
 import {Agent} from 'node:http'
 import type {AddressInfo} from 'node:net'
-import {availableParallelism} from 'node:os'
 import {setTimeout as pause} from 'node:timers/promises'
 import {crc32} from 'node:zlib'
 import test from 'ava'
@@ -16,9 +15,10 @@ import {freshDatabaseUrl, onServer} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {person} from '../support/people.ts'
 
-test('there is a process for each core on a database server, and one on the embedded database', (t) => {
+test('there is one process unless more are asked for, which needs a database server', (t) => {
   const DATABASE_URL = 'mysql://127.0.0.1/mukda'
-  t.is(readConfig({DATABASE_URL}).processes, Math.min(availableParallelism(), 6))
+  t.is(readConfig({DATABASE_URL}).processes, 1)
+  t.is(readConfig({DATABASE_URL, PROCESSES: '3'}).processes, 3)
   t.is(readConfig({}).processes, 1)
   t.throws(() => readConfig({PROCESSES: '2'}), {message: /needs MariaDB/})
   t.throws(() => readConfig({DATABASE_URL, PROCESSES: '0'}), {message: /PROCESSES="0"/})

@@ -1,7 +1,7 @@
 // The settings, read once from the environment. A wrong one stops the program, which says its name, what is wrong and
 // an example.
 import {existsSync} from 'node:fs'
-import {availableParallelism, tmpdir} from 'node:os'
+import {tmpdir} from 'node:os'
 import {dirname, join, resolve} from 'node:path'
 import {z} from 'zod'
 import {parseServerUrl} from '../db/mysql/url.ts'
@@ -101,9 +101,6 @@ export class ConfigError extends Error {
   }
 }
 
-/** Each process opens some 20 connections, and a server allows 151 unless it is told otherwise. */
-const usualProcesses = (url = ''): number => (url.startsWith('mysql:') ? Math.min(availableParallelism(), 6) : 1)
-
 type Environment = Record<string, string | undefined>
 
 const printWarning = (line: string): void => void process.stderr.write(`Mukda: ${line}\n`)
@@ -132,7 +129,7 @@ export function readConfig(env: Environment, options: {demo?: boolean; warn?: ty
     dataDir,
     databaseUrl: read('DATABASE_URL') ?? `sqlite:${join(dataDir, 'mukda.db')}`,
     migrationDatabaseUrl: read('MIGRATION_DATABASE_URL') ?? null,
-    processes: read('PROCESSES') ?? usualProcesses(env.DATABASE_URL),
+    processes: read('PROCESSES') ?? 1,
     secretFile: resolve(read('SECRET_FILE') ?? join(dataDir, 'secret')),
     backupDir: backups ? resolve(backups) : null,
     libreOffice: libreOffice === 'off' ? null : libreOffice,
