@@ -146,10 +146,10 @@ export function cached<Given extends unknown[], T>(
 export function cachedStatement<Given extends unknown[], R>(
   read: (db: Reader, ...args: Given) => Promise<R[]>,
 ): (db: Reader, ...args: Given) => Promise<R[]> {
-  const kept = cached(read)
+  const cachedRead = cached(read)
   return async (db, ...args) => {
     const pays = currentRequest.getStore()?.isOver === false && !currentReading.getStore()
-    return pays && cacheOf(db)?.db === db ? (await kept(db, ...args)).map((row) => ({...row})) : read(db, ...args)
+    return pays && cacheOf(db)?.db === db ? (await cachedRead(db, ...args)).map((row) => ({...row})) : read(db, ...args)
   }
 }
 

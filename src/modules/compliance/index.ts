@@ -42,7 +42,7 @@ export {
   findingFromResultsPath,
   forgetFollowUps,
   linkFinding,
-  mostInFinding,
+  maxInFinding,
 } from './follow-up/index.ts'
 export {forecastReport} from './forecast/make-forecast.ts'
 export {forgetResults} from './forget.store.ts'

@@ -14,7 +14,7 @@ import {isSecretResult} from './record.store.ts'
 import type {ResultKey} from './tables.ts'
 
 export const findingFromResultsPath = '/audit/findings/from-results'
-export const mostInFinding = 500
+export const maxInFinding = 500
 
 export const findingHref = (ability: Ability, query: [string, string][]): string | null =>
   canSome(ability, 'draft', 'Finding') ? withQuery(findingFromResultsPath, query) : null
@@ -29,7 +29,7 @@ export async function breachesForFinding(deps: Deps, ability: Ability, query: Qu
   const among = filter.excepted ? exceptedAmong(known, today) : known
   const found = query.id
     ? [await resultById(db, known, String(query.id))]
-    : await listResults(db, among, resultQueryOf(filter, reading.catalogue), {from: null, limit: mostInFinding})
+    : await listResults(db, among, resultQueryOf(filter, reading.catalogue), {from: null, limit: maxInFinding})
   const rows = []
   for (const row of found) if (row?.outcome === 'breached' && !(await isSecretResult(deps, row))) rows.push(row)
   const marks = await marksOf(db, rows, today)

@@ -12,7 +12,7 @@ import {exceptionSubject, followUpSubject} from './follow-up.ts'
 import {followFormerFiles} from './forget.store.ts'
 import {hidesEvidence, isSecretResult} from './record.store.ts'
 
-export {breachesForFinding, findingFromResultsPath, linkFinding, mostInFinding} from './finding.store.ts'
+export {breachesForFinding, findingFromResultsPath, linkFinding, maxInFinding} from './finding.store.ts'
 export {forgetFollowUps} from './forget.store.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {

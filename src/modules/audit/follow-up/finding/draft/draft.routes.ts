@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
-import {breachesForFinding, findingFromResultsPath, linkFinding, mostInFinding} from '#modules/compliance'
+import {breachesForFinding, findingFromResultsPath, linkFinding, maxInFinding} from '#modules/compliance'
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
@@ -98,7 +98,7 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
       const title = t('resultFinding.form.new.title')
       const place = {
         ...pageHead(title, {label: t('compliance.result.list.title'), href: '/compliance/results'}),
-        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: mostInFinding}),
+        lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: maxInFinding}),
         address: withQuery(findingFromResultsPath, {...queryOf(ctx), from: null}),
         tabs: [],
         heads: ['compliance.result.of', 'compliance.rule.one', 'compliance.result.found'],
