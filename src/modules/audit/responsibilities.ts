@@ -38,7 +38,7 @@ const auditTeam: ResponsibilityKind = {
         href: teamPath(row.engagementId),
         ...ofEngagement(row),
       })),
-    pass: act.returnPlace,
+    pass: (tx, passing) => act.returnPlace(tx, passing),
   },
 }
 
@@ -88,17 +88,22 @@ const draftAudit: ResponsibilityKind = {
   pass: act.passDraftItem,
 }
 
+const ofPlannedItem = (row: Awaited<ReturnType<typeof store.plannedItemsOf>>[number]) => ({
+  id: row.id,
+  label: `${row.what} · ${row.fiscalYear}`,
+  href: `${planPath(row.planId)}#items`,
+  ...ofEngagement(row),
+})
+
 const plannedAudit: ResponsibilityKind = {
   label: 'auditHandover.plannedItems',
   columns: ['plan_item.auditors'],
-  of: async (db, {officialId}, day) =>
-    (await store.plannedItemsOf(db, officialId, day)).map((row) => ({
-      id: row.id,
-      label: `${row.what} · ${row.fiscalYear}`,
-      href: `${planPath(row.planId)}#items`,
-      ...ofEngagement(row),
-    })),
+  of: async (db, {officialId}, day) => (await store.plannedItemsOf(db, officialId, day)).map(ofPlannedItem),
   pass: act.passPlannedItem,
+  back: {
+    of: async (db, {officialId}) => (await store.openedItemsOf(db, officialId)).map(ofPlannedItem),
+    pass: act.returnPlannedItem,
+  },
 }
 
 /** A reviewer from outside is named with his office and his days, on the team's page. */

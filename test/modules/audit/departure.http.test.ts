@@ -156,7 +156,7 @@ for (const wasMember of [true, false])
     const {chief, thirdId, back, roles} = await passedInVain(t, wasMember)
     const [team, days] = (await read(chief, back)).rows
     const settled = {[team.outcome.name]: 'back', [days.outcome.name]: 'returned'}
-    t.regex((await chief.client.post(back, settled)).text, /งานนี้ยังอยู่กับ นายสาม/)
+    t.regex((await chief.client.post(back, settled)).text, /ยังไม่กลับมาเป็นของ นายสอง/)
     const his = `/personnel/officials/${thirdId}/handover`
     const {form, groups} = await read(chief, his)
     const onlyDays = {fromDay: '15/11/2570', successor: 'สอง ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
@@ -216,6 +216,38 @@ test('an audit of the approved plan is opened for the successor, and the plan st
   t.like((await read(chief, `${href}/team`)).members, [{name: 'นายหนึ่ง ใจดี'}])
   t.regex(await textOf(chief, plan), /นายสอง/)
 })
+
+for (const at of [0, 1])
+  test(`a planned audit keeps its lead and colleague when auditor ${at + 1} hands it over and gets it back`, async (t) => {
+    const {deps, unit, staff, chief, auditors, agency} = await approvedItem(t)
+    const thirdId = await officialIn(deps, unit, {firstName: 'สาม'})
+    await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
+    const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
+    const effectiveOn = '1/3/2570'
+    const order = await ordered(
+      t,
+      deps,
+      hr,
+      {kind: 'relocate', effectiveOn},
+      {officialId: String(auditors[at]), toUnitId: agency},
+    )
+    const path = `/personnel/officials/${auditors[at]}/handover`
+    const {form, groups} = await read(chief, path)
+    const onlyAudit = {fromDay: '15/1/2570', successor: 'สาม ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
+    await send(t, chief, path, {version: String(asShown(form).version), ...onlyAudit})
+    const [{href}] = (await read(chief, '/audit/engagements?year=2571')).items
+    const team = async () =>
+      (await teamFrom(deps.db, idIn(href), '2027-01-20')).map(({role, officialId}) => [role, officialId]).sort()
+    const led = ([lead, member]: string[]) => [
+      ['lead', lead],
+      ['member', member],
+    ]
+    t.deepEqual(await team(), led(auditors.with(at, thirdId)))
+    await ordered(t, deps, hr, {kind: 'cancel', number: '78', correctsOrderId: idIn(order), effectiveOn})
+    deps.clock.today = () => '2027-01-20'
+    await send(t, chief, `${path}/return`, asShown((await read(chief, `${path}/return`)).form))
+    t.deepEqual(await team(), led(auditors))
+  })
 
 test('a review note on the paper of somebody who has left waits for the rest of the team', async (t) => {
   const {deps, unit, staff, chief, auditor, engagementId, paper} = await fieldwork(t)

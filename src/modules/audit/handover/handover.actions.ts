@@ -1,7 +1,7 @@
 // Passes an auditor's work on, by the actions of its own forms.
 
 import type {Tx} from '#core'
-import {conflict, invalid} from '#lib'
+import {conflict, invalid, Refusal} from '#lib'
 import type {Passing} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {engagementFor, openPlanned} from '../fieldwork/engagement/engagement.actions.ts'
@@ -19,7 +19,14 @@ import {items} from '../planning/plan/plan-item.store.ts'
 import {barWarnings, listsOf, staffProblems} from '../planning/plan/plan-staff.store.ts'
 import {endSlot, placeSlot} from '../planning/schedule/slot.actions.ts'
 import {slots, teamFrom} from '../planning/schedule/slot.store.ts'
-import {draftItemsOf, plannedItemsOf, proceduresOf, slotsFrom, tortsInChargeOf} from './handover.store.ts'
+import {
+  draftItemsOf,
+  openedItemsOf,
+  plannedItemsOf,
+  proceduresOf,
+  slotsFrom,
+  tortsInChargeOf,
+} from './handover.store.ts'
 
 /** @throws Refusal conflict: it is finished, or somebody else's by now */
 function stillHis<R extends {id: string}>(rows: readonly R[], id: string): R {
@@ -56,21 +63,25 @@ async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promi
   if (place.role !== 'lead') await changeLead(tx, id, place.id, place, latest(day, place.fromDay))
 }
 
-/** The successor stays as a member if he was one before, or still has days or procedures there. */
-export async function returnPlace(tx: Tx, passing: Passing): Promise<void> {
-  const {id, from, to} = passing
+/** The successor stays as a member if he was one before, is among the `planned` auditors, or still has work there. */
+export async function returnPlace(tx: Tx, passing: Passing, planned: readonly string[] = []): Promise<void> {
+  const {id, from, to, reason} = passing
   const team = Map.groupBy(await membersOf(tx.db, id), ({officialId}) => officialId)
   const ended = team.get(from.officialId)?.findLast(({toDay}) => toDay !== null)
   const day = latest(tx.today, passing.day, ended?.toDay ? addDays(ended.toDay, 1) : tx.today)
   await ensureMember(tx, id, from.officialId, day)
   const taken = team.get(to?.officialId ?? '') ?? []
   const place = taken.findLast((each) => isOnFrom(each, day))
-  if (!to || !place) return
-  if (place.role === 'lead' && ended?.role === 'lead') await makeLead(tx, id, from.officialId, day)
-  else if (place.role === 'lead') return
+  const wasLead = ended?.role === 'lead' || planned[0] === from.officialId
+  if (!to || !place || (place.role === 'lead' && !wasLead)) return
   const work = [...(await slotsFrom(tx.db, to.officialId, day)), ...(await proceduresOf(tx.db, to.officialId))]
-  if (taken[0]?.fromDay === passing.day && !work.some(({engagementId}) => engagementId === id))
-    await passPlace(tx, {...passing, from: to, to: null, day})
+  const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
+  const goes = isStandIn && !work.some(({engagementId}) => engagementId === id)
+  const hasBegun = place.fromDay < day
+  // before the lead changes, or he would be on record as a member for that day
+  if (goes && hasBegun) await removeMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
+  if (place.role === 'lead') await makeLead(tx, id, from.officialId, day)
+  if (goes && !hasBegun) await passPlace(tx, {...passing, from: to, to: null, day})
 }
 
 /** What speaks against the days themselves stood in the schedule before. The successor's own clashes refuse them. */
@@ -96,11 +107,15 @@ export async function passProcedure(tx: Tx, {id, from, to, day}: Passing): Promi
   await changeProcedure(tx, engagementId, id, {...labelsOf(row), officialId, dueOn: row.dueOn, version: row.version})
 }
 
+const withSuccessor = (auditors: readonly string[], {from, to}: Pick<Passing, 'from' | 'to'>) => [
+  ...new Set(auditors.map((each) => (each === from.officialId ? to!.officialId : each))),
+]
+
 export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
   const plan = stillHis(await draftItemsOf(tx.db, from.officialId, day), id)
   const item = await items.locked(tx, id, null)
   const {months, auditors: before} = listsOf(item)
-  const auditors = [...new Set(before.map((each) => (each === from.officialId ? to!.officialId : each)))]
+  const auditors = withSuccessor(before, {from, to})
   await changeItem(tx, plan.planId, id, {...item, kind: item.kind as PlanItemValues['kind'], months, auditors})
   const passed = [{...item, months, auditors: [to!.officialId]}]
   const problems = await staffProblems(tx.db, plan, passed)
@@ -108,12 +123,24 @@ export async function passDraftItem(tx: Tx, {id, from, to, day}: Passing): Promi
   if (problems.length > 0) throw invalid(problems)
 }
 
-/** The approved plan stays as it was signed. Its audit is opened, with the successor on the team. */
+/** The approved plan stays as it was signed. Its audit is opened with the planned team, the successor in his place. */
 export async function passPlannedItem(tx: Tx, {id, from, to, day}: Passing): Promise<void> {
   const item = stillHis(await plannedItemsOf(tx.db, from.officialId, day), id)
-  const role = listsOf(item).auditors[0] === from.officialId ? 'lead' : 'member'
   const engagementId = item.engagementId ?? (await openPlanned(tx, item.lineageId))
-  await assignMember(tx, engagementId, {officialId: to!.officialId, role, fromDay: day})
+  let role: 'lead' | 'member' = 'lead'
+  for (const officialId of withSuccessor(listsOf(item).auditors, {from, to}))
+    try {
+      await assignMember(tx, engagementId, {officialId, role, fromDay: day})
+      role = 'member'
+    } catch (error) {
+      // a colleague who has left or is barred since the plan was signed is left out
+      if (officialId === to?.officialId || !(error instanceof Refusal) || error.kind !== 'invalid') throw error
+    }
+}
+
+export async function returnPlannedItem(tx: Tx, passing: Passing): Promise<void> {
+  const item = stillHis(await openedItemsOf(tx.db, passing.from.officialId), passing.id)
+  await returnPlace(tx, {...passing, id: item.engagementId}, listsOf(item).auditors)
 }
 
 export async function passTort(tx: Tx, {id, from, to, reason}: Passing): Promise<void> {

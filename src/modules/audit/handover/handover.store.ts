@@ -71,20 +71,30 @@ export const tortsInChargeOf = (db: Reader, officialId: string) =>
     .orderBy('tortCase.id')
     .execute()
 
-const itemsNaming = (db: Reader, officialId: string, day: Day) =>
+const itemsNaming = (db: Reader, officialId: string, day?: Day) =>
   db
     .selectFrom('annualAuditPlan as plan')
     .innerJoin('planEdition as edition', 'edition.planId', 'plan.id')
     .innerJoin('planItem as item', 'item.editionId', 'edition.id')
     .select(['item.id', 'item.lineageId', 'item.what', 'item.months', 'item.auditors'])
     .select(['edition.planId', 'plan.unitId', 'plan.fiscalYear'])
-    .where('plan.fiscalYear', '>=', fiscalYearOf(day))
+    .where('plan.fiscalYear', '>=', day ? fiscalYearOf(day) : 0)
     .where('item.auditors', 'like', `%"${officialId}"%`)
     .orderBy('plan.fiscalYear')
     .orderBy('item.position')
 
 export const draftItemsOf = (db: Reader, officialId: string, day: Day) =>
   itemsNaming(db, officialId, day).where('edition.state', '=', 'draft').execute()
+
+/** Of every edition, because the plan may have been amended since an item was passed. */
+export const openedItemsOf = (db: Reader, officialId: string) =>
+  itemsNaming(db, officialId)
+    .innerJoin('engagement', (join) =>
+      join.on((is) => is(is.fn.coalesce('engagement.planItemId', 'engagement.id'), '=', is.ref('item.lineageId'))),
+    )
+    .select('engagement.id as engagementId')
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .execute()
 
 /** Items of the plan in force that have no team yet, and were not cancelled. */
 export const plannedItemsOf = (db: Reader, officialId: string, day: Day) =>

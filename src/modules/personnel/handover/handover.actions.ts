@@ -22,6 +22,7 @@ import {
   type Row,
   seenBy,
   versionOf,
+  whoAgreed,
 } from './handover.read.ts'
 import {successions, successionsOf} from './handover.store.ts'
 import {handoverPath, noticeDays, type Succession} from './handover.ts'
@@ -94,17 +95,39 @@ async function letArrive(tx: Tx, choices: readonly Choice[]): Promise<void> {
   }
 }
 
+/** What else of these kinds will have passed by that day. It may stand in their way, as when two would appraise each other. */
+async function agreedBefore(deps: Deps, handover: Handover, choices: readonly Choice[], day: Day) {
+  const agreed: {sender: Caller; choice: Choice}[] = []
+  for (const row of handover.rows) {
+    const {entry, state, item} = row
+    const alike = choices.filter((choice) => choice.row.kind === row.kind).map((choice) => choice.row.key)
+    if (state !== 'agreed' || !entry || entry.fromDay > day || item.secret) continue
+    if (alike.length === 0 || alike.includes(row.key)) continue
+    const sender = await whoAgreed(deps, handover, row, entry)
+    const to = await holderOf(deps.db, entry.successorId ?? '')
+    if (sender)
+      agreed.push({sender, choice: {row: {...row, mayPass: true}, way: 'pass', to, orderNumber: entry.orderNumber}})
+  }
+  return agreed
+}
+
 /** What passes at once, and what would be refused on the day. A dated thing waits too if it can pass only then. */
-async function tryOut(deps: Deps, caller: Caller, {from, today}: Handover, choices: Choice[], day: Day) {
+async function tryOut(deps: Deps, caller: Caller, handover: Handover, changes: Choice[], day: Day) {
+  const {from, today} = handover
+  const choices = changes.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
   if (day === today || choices.length === 0) return {atOnce: choices, refused: new Map<Choice, Message>()}
   const dated = choices.filter(({row}) => row.kind.dated)
   const tooEarly = (await rolledBack(deps, caller, (tx) => passAll(tx, deps, from, dated, day))).refused
   const atOnce = dated.filter((choice) => !tooEarly.has(choice))
   const later = choices.filter((choice) => !atOnce.includes(choice))
+  const agreed = await agreedBefore(deps, handover, changes, day)
   const {refused} = await rolledBack(deps, caller, async (tx) => {
     await passAll(tx, deps, from, atOnce, day)
     const then = {...tx, today: day}
-    await letArrive(then, later)
+    await letArrive(then, [...later, ...agreed.map(({choice}) => choice)])
+    // their senders' permissions were checked when they were confirmed
+    for (const {sender, choice} of agreed)
+      await passAll({...then, ...sender, caller: sender, require() {}}, deps, from, [choice], day)
     return passAll(then, deps, from, later, day)
   })
   return {atOnce, refused}
@@ -136,8 +159,7 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
   const day = notBefore(today, input.fromDay)
   const {choices: all, problems} = await readChoices(deps.db, view, input, day)
   const choices = all.filter((choice) => !changesNothing(choice, day !== view.day))
-  const own = choices.filter(({row, way}) => row.mayPass && (way === 'pass' || way === 'end'))
-  const trial = await tryOut(deps, caller, handover, own, day)
+  const trial = await tryOut(deps, caller, handover, choices, day)
   const people = [caller, ...(await peopleConcerned(deps, from.officialId)).filter((each) => seenBy(handover, each))]
   const cause = departure ?? departures.find((each) => each.day > today && each.day <= addDays(day, noticeDays))
   await transact(deps, caller, async (tx) => {
@@ -174,12 +196,11 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
   })
 }
 
-async function holds(tx: Tx, deps: Deps, holder: Holder | null, kind: ResponsibilityKind, entry: Succession) {
-  const items = holder ? await kind.of(tx.db, holder, entry.fromDay, thai, deps) : []
-  return items.some(({id, labelStart}) =>
-    labelStart ? entry.label?.startsWith(labelStart) : keyOf(entry.kind, id) === entry.itemKey,
+/** Some things get a new id whenever they pass, and are known by their label. */
+const holdsAgain = async (tx: Tx, deps: Deps, from: Holder, kind: ResponsibilityKind, entry: Succession) =>
+  (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, labelStart}) =>
+    labelStart ? entry.label?.startsWith(labelStart) : keyOf(entry.kind, id) === entry.itemKey || label === entry.label,
   )
-}
 
 /** Settles what was passed for a departure that has changed since. @throws Refusal invalid, at all rows; conflict */
 export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverView, {rows, orderNumber}: ReturnInput) {
@@ -195,14 +216,14 @@ export async function handBack(tx: Tx, deps: Deps, {handover, undone}: HandoverV
     const refuse = (message: Message) => problems.push({field: rowField('outcome', entry.itemKey), message})
     const event = eventOf(handover, entry)
     if (outcome === 'keep')
-      await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'passed', event)
+      await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'upheld', event)
     else if (isOutOn(timeline, notBefore(tx.today, entry.fromDay))) refuse({key: 'succession.problem.gone'})
     else {
       const passing = {from, to: await holderOf(tx.db, entry.successorId ?? ''), day: entry.fromDay, reason}
       if (item) await kind.back?.pass(tx, {...passing, id: item.id}, deps).catch((error) => refuse(reasonOf(error)))
-      else if ((await holds(tx, deps, passing.to, kind, entry)) && !(await holds(tx, deps, from, kind, entry)))
-        refuse({key: 'succession.problem.notReturned', values: {name: entry.successorName ?? ''}})
-      await successions.remove(tx, locked, 'withdrawn', event)
+      else if (!(await holdsAgain(tx, deps, from, kind, entry)))
+        refuse({key: 'succession.problem.notReturned', values: {name: from.name}})
+      await successions.remove(tx, locked, 'returned', event)
     }
   }
   if (problems.length > 0) throw invalid(problems)

@@ -1,7 +1,6 @@
 // Passes what was agreed for today, and works out whose Today tells of which handover.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
-import {addMs, conflict, dayBegan, type Message, newId} from '#lib'
-import {actorOfAccount} from '#services/accounts'
+import {conflict, type Message, newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {addDays, addMonths} from '#thai'
 import {possiblyDeparting, readTimeline, timelines} from '../departure/departure.store.ts'
@@ -17,10 +16,10 @@ import {
   type Row,
   readHandover,
   toSettle,
+  whoAgreed,
 } from './handover.read.ts'
 import {
   allNotices,
-  grantsOnEve,
   labelledUntil,
   replaceNotice,
   successions,
@@ -28,24 +27,6 @@ import {
   unfinishedSuccessions,
 } from './handover.store.ts'
 import {noticeDays, type Step, type Succession} from './handover.ts'
-
-/** Whoever agreed, if he still may. Somebody who goes on that very day acts with the roles of his last day. */
-async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
-  const actor = await actorOfAccount(deps.db, recordedBy, today)
-  if (!actor) return null
-  const id = actor.officialId ?? ''
-  const departures = departuresOf(await readTimeline(deps.db, id, 'expected'))
-  const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
-  // counted back from now, because `TODAY` moves days but not instants
-  const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
-  for (const each of goes
-    ? [actor, {...actor, grants: await grantsOnEve(deps.db, recordedBy, fromDay, began)}]
-    : [actor]) {
-    const ability = await deps.abilityOf(each)
-    if (item.mayPass(ability)) return {actor: each, ability, address: null, requestId: null}
-  }
-  return null
-}
 
 /** Does nothing if somebody has changed the entry since it was read. */
 const withEntry = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>

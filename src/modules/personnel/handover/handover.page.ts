@@ -60,8 +60,17 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
 
 const isUndone = ({seesWhole, handover}: HandoverView) => seesWhole && handover.undone.some(({entry}) => !entry.secret)
 
+/** The fields of all rows have the same labels, so the summary of errors names the item. */
+function withItemsNamed(form: FormModel, rows: readonly {key: string; kind: string; label: string | null}[]) {
+  function withItem(error: FormModel['errors'][number]) {
+    const row = rows.find(({key}) => error.href?.endsWith(key))
+    return row ? {...error, text: `${row.label ?? row.kind} · ${error.text}`} : error
+  }
+  return {...form, summary: form.summary && {...form.summary, items: form.summary.items.map(withItem)}}
+}
+
 export function handoverPage(view: HandoverView, form: FormModel, t: Translate) {
-  const {fields, summary} = form
+  const {fields} = form
   const backOn = view.handover.departure?.until
   const {officialId} = view.handover.from
   const {open, over} = linesOf(view, t)
@@ -70,13 +79,8 @@ export function handoverPage(view: HandoverView, form: FormModel, t: Translate) 
     const to = line.isElsewhere ? undefined : fields[rowField('to', line.key)]
     return {...line, way: way ? {...way, optional: false} : null, to: to ?? null}
   })
-  // all rows have the same labels
-  function withItem(error: FormModel['errors'][number]) {
-    const row = open.find(({key}) => error.href?.endsWith(key))
-    return row ? {...error, text: `${row.label ?? row.kind} · ${error.text}`} : error
-  }
   return {
-    form: {...form, summary: summary && {...summary, items: summary.items.map(withItem)}},
+    form: withItemsNamed(form, open),
     returns: backOn && rows.length > 0 ? callout('attention', null, t('succession.returns', {day: backOn})) : null,
     groups: [...Map.groupBy(rows, ({kind}) => kind)].map(([title, rows]) => ({title, rows})),
     done: over,
@@ -88,8 +92,9 @@ export function handoverPage(view: HandoverView, form: FormModel, t: Translate) 
   }
 }
 
-export const returnPage = ({undone, person}: HandoverView, {fields}: FormModel, t: Translate) => ({
-  rows: undone.map(({entry, kind, item}) => ({
+export function returnPage({undone, person}: HandoverView, form: FormModel, t: Translate) {
+  const rows = undone.map(({entry, kind, item}) => ({
+    key: entry.itemKey,
     kind: t(kind.label),
     label: item?.label ?? (readsLabel(entry, person) ? entry.label : null),
     detail: t(entry.successorName ? 'succession.detail.to' : 'succession.detail.end', {
@@ -97,9 +102,10 @@ export const returnPage = ({undone, person}: HandoverView, {fields}: FormModel, 
       day: entry.fromDay,
       by: entry.recordedByName,
     }),
-    outcome: fields[rowField('outcome', entry.itemKey)],
-  })),
-})
+    outcome: form.fields[rowField('outcome', entry.itemKey)],
+  }))
+  return {rows, form: withItemsNamed(form, rows)}
+}
 
 type Line = ReturnType<typeof linesOf>['over'][number]
 

@@ -1,14 +1,14 @@
 // What rests with an official in all modules, with what was decided of each thing, and how much of it a reader sees.
 import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
-import {hashToken} from '#lib'
-import {cachedCaller} from '#services/accounts'
+import {addMs, dayBegan, hashToken} from '#lib'
+import {actorOfAccount, cachedCaller} from '#services/accounts'
 import type {Holder, Responsibility, ResponsibilityKind, Setback} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
 import {readTimeline} from '../departure/departure.store.ts'
 import {type Departure, departuresOf} from '../departure/departure.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {accountsConcerned, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
+import {accountsConcerned, grantsOnEve, noticeOf, officialWithAccount, successionsOf} from './handover.store.ts'
 import {type HandoverNotice, noticeDays, pendingStates, type Succession} from './handover.ts'
 
 export type Person = Pick<Caller, 'actor' | 'ability'>
@@ -143,6 +143,24 @@ export async function readHandover(deps: Deps, caller: Person, officialId: strin
     undone,
     done: await Promise.all(over.filter(isCurrent).map((entry) => withSetback(db, from, entry, kinds.get(entry.kind)))),
   }
+}
+
+/** Whoever agreed, if he still may. Somebody who goes on that very day acts with the roles of his last day. */
+export async function whoAgreed(deps: Deps, {from, today}: Handover, {item}: Row, {recordedBy, fromDay}: Succession) {
+  const actor = await actorOfAccount(deps.db, recordedBy, today)
+  if (!actor) return null
+  const id = actor.officialId ?? ''
+  const departures = departuresOf(await readTimeline(deps.db, id, 'expected'))
+  const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
+  // counted back from now, because `TODAY` moves days but not instants
+  const began = addMs(dayBegan(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
+  for (const each of goes
+    ? [actor, {...actor, grants: await grantsOnEve(deps.db, recordedBy, fromDay, began)}]
+    : [actor]) {
+    const ability = await deps.abilityOf(each)
+    if (item.mayPass(ability)) return {actor: each, ability, address: null, requestId: null}
+  }
+  return null
 }
 
 export const mayArrange = ({from}: Handover, {ability}: Person): boolean =>

@@ -2,7 +2,7 @@ import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import type {Lang} from '#thai'
-import {type Ctx, callerOf, type DefinePages, formGroup, translatorFor} from '#web'
+import {type Ctx, callerOf, type DefinePages, formGroup, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
 import {handBack, handOver} from './handover.actions.ts'
 import {handoverFields, readChoices, returnFields, returnRows, rowFields, storedValues} from './handover.fields.ts'
@@ -56,6 +56,8 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     path: `${handoverPath(':id')}/return`,
     fields: returnFields,
     adapt: (view) => ({rows: returnRows(view)}),
+    values: ({undone}) =>
+      Object.fromEntries(undone.map(({entry, item}) => [rowField('outcome', entry.itemKey), item ? 'back' : null])),
     lead: ({handover}) => ({name: handover.from.name}),
     view: 'personnel/handover/return',
     async model(view, {page}, ctx) {

@@ -61,6 +61,8 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }
     left = block.clings ? takenAlong : left - ('grid' in block ? block.grid.rows.length : 1)
+    // the line before a table says what stands in it
+    if ('grid' in block && block.grid.lined) left = Math.max(1, left)
   }
   return made.reverse()
 }

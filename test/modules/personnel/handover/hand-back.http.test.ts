@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {translator} from '#core'
+import {historyOf, translator} from '#core'
 import {membersOn} from '#modules/committee/committee/member.store.ts'
 import {grantsHeldOn} from '#services/accounts'
 import {planJob, runJobs} from '#services/jobs'
@@ -74,7 +74,8 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
     await confirm()
     t.deepEqual(await holders(), ['มาลี 2027-12-31'])
     t.true(await hasTask(hr))
-    await send(t, secretary, `${path}/return`, await choices(secretary, path, 'back'))
+    await send(t, secretary, `${path}/return`, asShown((await read(secretary, `${path}/return`)).form))
+    t.is((await historyOf(deps.db, 'Succession', officialId))[0]?.type, 'personnel.succession.returned')
     t.deepEqual(
       (await membersOn(deps.db, [idIn(committee)], '2027-06-01')).map((each) => each.officialId),
       [officialId],
@@ -93,11 +94,16 @@ for (const outcome of ['keep', 'returned'])
     const settle = async (way: string) =>
       o.chief.post(`${o.path}/return`, await choices({client: o.chief}, o.path, way))
     t.is((await settle('back')).status, 422)
-    t.regex((await settle('returned')).text, /งานนี้ยังอยู่กับ/)
     const thing = o.deps.db.updateTable('submission').where('location', 'like', 'team %')
+    for (const holder of [o.heir.id, 'somebody else']) {
+      await thing.set({location: `team ${holder}`}).execute()
+      t.regex((await settle('returned')).text, /thing-team · .*งานนี้ยังไม่กลับมา/)
+    }
     if (outcome === 'returned') await thing.set({location: `team ${o.desk.official.id}`}).execute()
     t.is((await settle(outcome)).status, 303)
     t.is(await o.step(o.hr), undefined)
+    const history = await historyOf(o.deps.db, 'Succession', o.desk.official.id)
+    t.is(history[0]?.type === 'personnel.succession.upheld', outcome === 'keep')
   })
 
 test('the first day of a seat by post is told as the post’s, not its holder’s', async (t) => {

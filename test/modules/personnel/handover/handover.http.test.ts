@@ -1,5 +1,8 @@
 import test from 'ava'
 import {historyOf, translator} from '#core'
+import {conflict} from '#lib'
+import type {ResponsibilityKind} from '#services/handover'
+import {rowField} from '#web'
 import {endRoles} from '../../../support/people.ts'
 import {handoverOffice} from '../../../support/personnel/handover.ts'
 import {asShown, officialIn} from '../../../support/personnel/official-form.ts'
@@ -281,4 +284,20 @@ test('a task that is out of date until the night opens a page that shows nothing
   t.like(await o.page(o.chief), {groups: [], done: [], print: null})
   await o.night('2027-01-16')
   t.is((await o.chief.get(o.path)).status, 404)
+})
+
+test('a row is refused at once if what was confirmed earlier will stand in its way', async (t) => {
+  const onlyOne: ResponsibilityKind['pass'] = async ({db}, {id, to}) => {
+    const location = `task ${to?.officialId}`
+    if (await db.selectFrom('submission').select('id').where('location', '=', location).executeTakeFirst())
+      throw conflict('improvement.problem.over')
+    await db.updateTable('submission').set({location}).where('id', '=', id).execute()
+  }
+  const o = await handoverOffice(t, {task: {pass: onlyOne}})
+  await o.give('task')
+  await o.order({kind: 'resign'})
+  const [first = '', second = ''] = (await o.rows(o.chief)).map(({key}) => rowField('way', key))
+  t.is((await o.send(o.chief, {successor: 'มานะ ใจดี', [second]: 'leave'})).status, 303)
+  t.is((await o.send(o.chief, {[second]: 'pass'})).status, 422)
+  t.is((await o.send(o.chief, {[first]: 'leave', [second]: 'pass'})).status, 303)
 })
