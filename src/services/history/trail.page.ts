@@ -1,7 +1,7 @@
 import {actorText, type EventTable, type Payload, type RecordKind, type Translate, translator} from '#core'
 import {cacheFor, type Problem} from '#lib'
 import {formatDay, type Lang} from '#thai'
-import {fact, formModel, pageHead, pagerOf} from '#web'
+import {type Filtered, fact, filtersForm, pageHead, pagerOf, withQuery} from '#web'
 import type {Change} from './changes.ts'
 import {type FilterName, filterFields, type TrailFilter, trailPath} from './filter.ts'
 import {eventText, eventTypes, type RecordNames} from './text.ts'
@@ -45,8 +45,8 @@ export type TrailList = {
   filter: TrailFilter
   problems: Problem[]
   kinds: Kinds
-  /** Subjects of which this reader may see something. */
-  subjects: string[]
+  /** Subjects of which this reader may see something. Null leaves the filters to be fetched when they are opened. */
+  subjects: string[] | null
   names: RecordNames
   accountId: string | null
   lang: Lang
@@ -102,53 +102,43 @@ type Option = {value: string; label: string}
 const optionsOf = (values: string[], textOf: (value: string) => string, lang: Lang): Option[] =>
   values.map((value) => ({value, label: textOf(value)})).sort((a, b) => a.label.localeCompare(b.label, lang))
 
-/** Some three hundred types of events, the same for everybody. */
+/** Many hundred types of events, the same for everybody. */
 const cachedTypes = cacheFor<Kinds, Option[]>(2)
 const cachedSubjects = cacheFor<Kinds, Option[]>(2)
 
-function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
+export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string[], lang: Lang) {
+  const t = translator(lang)
   const types = cachedTypes(kinds, lang, () =>
     optionsOf(eventTypes(kinds.values()), (type) => eventText(type, t), lang),
   )
   const allSubjects = cachedSubjects(kinds, lang, () =>
     optionsOf([...kinds.keys()], (subject) => t(kinds.get(subject)?.label ?? ''), lang),
   )
-  const form = formModel(
-    {
-      submission: null,
-      fields: [
-        {
-          name: 'subject',
-          kind: 'select',
-          label: 'trail.kind',
-          blank: 'list.all',
-          optional: true,
-          options: allSubjects.filter(({value}) => subjects.includes(value)),
-        },
-        {
-          name: 'type',
-          kind: 'select',
-          label: 'trail.type',
-          blank: 'list.all',
-          optional: true,
-          options: types,
-        },
-        {name: 'from', kind: 'date', label: 'trail.fromDay', optional: true},
-        {name: 'to', kind: 'date', label: 'trail.toDay', optional: true},
-      ],
-    },
-    {
+  const filters: Filtered[] = [
+    {name: 'subject', label: 'trail.kind', options: allSubjects.filter(({value}) => subjects.includes(value))},
+    {name: 'type', label: 'trail.type', options: types},
+    {name: 'from', kind: 'date', label: 'trail.fromDay'},
+    {name: 'to', kind: 'date', label: 'trail.toDay'},
+  ]
+  return {
+    list: t('trail.title'),
+    back: trailPath(filterFields(filter)),
+    filters,
+    chosen: {
       subject: filter.subject,
       type: filter.type,
       from: filter.from && formatDay(filter.from, lang, 'numeric'),
       to: filter.to && formatDay(filter.to, lang, 'numeric'),
     },
-    problems,
-    t,
-  )
-  const otherFields = filterFields(filter, 'subject', 'id', 'type', 'from', 'to')
-  const count = filterFields(filter, 'account', 'id').length
-  return {action: '/trail', count, keep: otherFields.map(([name, value]) => ({name, value})), fields: form.list}
+    count: filterFields(filter, 'account', 'id').length,
+    keep: filterFields(filter, 'subject', 'id', 'type', 'from', 'to').map(([name, value]) => ({name, value})),
+  }
+}
+
+function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
+  const {filters, chosen, count, keep} = trailFilters(filter, kinds, subjects ?? [], lang)
+  const fields = subjects && filtersForm(filters, chosen, problems, t).list
+  return {action: '/trail', href: withQuery('/trail/filters', filterFields(filter)), count, keep, fields}
 }
 
 type OneEvent = {

@@ -1,22 +1,31 @@
 import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, show, wantsJson} from '#web'
 import {changesOf, namesIn, reasonFor, recordNames} from './changes.ts'
 import {dropWithheldNames} from './file-names.store.ts'
 import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts'
 import {type Reached, reachOf, readableOf} from './reach.store.ts'
 import type {RecordNames} from './text.ts'
-import {eventPage, trailPage} from './trail.page.ts'
+import {eventPage, trailFilters, trailPage} from './trail.page.ts'
 import {eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
 
 const pageSize = 50
 
 /** `/trail`: events of the records that the reader may see, newest first; `/trail/<id>`: a single event. */
 export function trailRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: '/trail', view: 'history/event/index', page: (ctx) => loadEvents(ctx, deps)})
+  listRoutes(router, deps, {
+    path: '/trail',
+    view: 'history/event/index',
+    page: (ctx) => loadEvents(ctx, deps),
+    filters: (ctx) =>
+      trailFilters(readFilter(ctx.query).filter, recordKinds(deps), readableSubjects(ctx, deps), ctx.state.lang),
+  })
   router.get('/trail/:id', (ctx) => showEvent(ctx, deps))
 }
+
+const readableSubjects = ({state}: Ctx, deps: Deps) =>
+  [...recordKinds(deps)].filter(([, kind]) => kind.readable(deps.db, state.caller.ability)).map(([subject]) => subject)
 
 async function loadEvents(ctx: Ctx, deps: Deps) {
   const {lang, caller} = ctx.state
@@ -27,11 +36,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const found = await eventsReached(deps.db, caller.ability, reached, eventFilter(filter), before, pageSize + 1)
   const events = found.slice(0, pageSize)
   const names = await namesOf(deps, kinds, events, ctx)
-  // Without a subject or id filter, `reached` already lists every readable kind.
-  const subjects =
-    filter.subject === null && filter.id === null
-      ? reached.map(({subject}) => subject)
-      : [...kinds].filter(([, kind]) => kind.readable(deps.db, caller.ability)).map(([subject]) => subject)
+  const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
   return {

@@ -2,11 +2,12 @@
 // `list/filters-link`); without scripts they are a page of their own. Lists are opened far more often than their
 // filters.
 import type {Translate} from '#core'
+import type {Problem} from '#lib'
 import {type FormValues, formModel, type Option} from '../forms/form.ts'
 import type {Ctx} from '../http/context.ts'
 
 /** One filter. `label` is a message key, and so is `blank`, the choice that means all; by default `list.all`. */
-export type Filtered = {name: string; label: string; options: readonly Option[]; blank?: string}
+export type Filtered = {name: string; label: string} & ({options: readonly Option[]; blank?: string} | {kind: 'date'})
 
 export type FiltersPlace = {
   /** The list's title. */
@@ -24,9 +25,16 @@ export type FiltersPlace = {
 
 export const isFetched = (ctx: Ctx): boolean => ctx.get('HX-Request') !== ''
 
+export function filtersForm(filters: readonly Filtered[], chosen: FormValues, problems: Problem[], t: Translate) {
+  const fields = filters.map((each) => ({
+    ...('options' in each ? ({blank: 'list.all', ...each, kind: 'select'} as const) : each),
+    optional: true,
+  }))
+  return formModel({fields, submission: null}, chosen, problems, t)
+}
+
 export function filtersPage({list, chosen, ...place}: FiltersPlace, filters: readonly Filtered[], t: Translate) {
   const title = t('list.filter')
-  const fields = filters.map((each) => ({blank: 'list.all', ...each, kind: 'select', optional: true}) as const)
   return {
     title,
     crumbs: [
@@ -34,6 +42,6 @@ export function filtersPage({list, chosen, ...place}: FiltersPlace, filters: rea
       {label: title, href: null},
     ],
     ...place,
-    form: formModel({fields, submission: null}, chosen, [], t),
+    form: filtersForm(filters, chosen, [], t),
   }
 }
