@@ -94,7 +94,7 @@ export {
   roles,
   system,
 } from './permissions/actor.ts'
-export {always, type ConditionSource} from './permissions/conditions.ts'
+export {always, type ConditionSource, never} from './permissions/conditions.ts'
 export {type Mandate, type MandateKind, mandateKinds, type Office, offices, placeOf} from './permissions/mandate.ts'
 export {branches, branchesOf, hasId, reaches, visible, withoutIndex} from './permissions/visible.ts'
 export {whoHas} from './permissions/who-has.ts'

@@ -25,8 +25,7 @@ export const officeParameters = async (db: Reader, rule: string | null = null): 
 export const addParameter = (db: Writer, row: OfficeParameterTable) =>
   db.insertInto('officeParameter').values(row).execute()
 
+const topUnits = cachedQuery((db) => db.selectFrom('unit').select('id').where('parentId', 'is', null).orderBy('id'))
+
 /** The unit at the top of the province; null before there are units. */
-export async function provinceUnit(db: Reader): Promise<string | null> {
-  const row = await db.selectFrom('unit').select('id').where('parentId', 'is', null).orderBy('id').executeTakeFirst()
-  return row?.id ?? null
-}
+export const provinceUnit = async (db: Reader): Promise<string | null> => (await topUnits(db, {}))[0]?.id ?? null

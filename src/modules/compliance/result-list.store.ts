@@ -7,6 +7,7 @@ import {
   cachedRows,
   type Database,
   matches,
+  never,
   type Reader,
   type SqlCondition,
   withoutIndex,
@@ -179,7 +180,7 @@ const resultsOf = (db: Reader, {known, ids}: OfRecords): Promise<ResultRow[]> =>
 /** Results of these records, the most urgent first; for a single record, all of them. */
 export async function resultsOfRecords(db: Reader, records: readonly OfRecords[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
-  for (const some of records) found.push(...(await resultsOf(db, some)))
+  for (const some of records) if (some.known.visible.text !== never.text) found.push(...(await resultsOf(db, some)))
   return found.sort((one, other) => one.urgency - other.urgency).slice(0, mostOfRecords)
 }
 

@@ -1,9 +1,18 @@
 // Finds the newest events that a reader may see, without going through everybody else's.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, type Database, type EventTable, hasId, type Reader, visible} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  type Database,
+  type EventTable,
+  hasId,
+  type Reader,
+  type RecordKind,
+  visible,
+} from '#core'
 import {once} from '#lib'
 import {namesSealedFile, payloadOf} from './file-names.store.ts'
-import type {Reached} from './reach.store.ts'
+import {type Reached, readableOf} from './reach.store.ts'
 import {readingTypes} from './text.ts'
 
 // Events of viewing or copying a record are shown only to their actor and to those responsible for the record.
@@ -55,6 +64,45 @@ export async function eventsReached(
   const newer = oldest ? events.where('event.id', '>', oldest.id) : events
   const ofMany = await backThroughTime(ofType(newer, filter), many, limit)
   return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
+}
+
+/** So many pages of everybody's events are tried. */
+const newestPages = 4
+
+/**
+ * A full page from the newest events alone, or null if too few of them are the reader's. They are about few kinds of
+ * record, so whoever reads much is spared finding his records of all the others.
+ */
+export async function amongNewest(
+  db: Reader,
+  ability: Ability,
+  kinds: ReadonlyMap<string, RecordKind>,
+  filter: EventFilter,
+  before: string | null,
+  limit: number,
+): Promise<EventTable[] | null> {
+  const events = ofType(narrowed(db, filter, before), filter)
+  const newest = events
+    .select(['id', 'subject'])
+    .orderBy('id', 'desc')
+    .limit(sql.lit(newestPages * limit))
+  const bySubject = await db
+    .selectFrom(newest.as('newest'))
+    .select(({fn}) => ['subject', fn.min('id').as('oldest'), fn.countAll().as('count')])
+    .groupBy('subject')
+    .execute()
+  const reached = bySubject.flatMap((each) => {
+    const readable = readableOf(db, ability, kinds.get(each.subject))
+    return readable ? {...each, readable} : []
+  })
+  if (reached.reduce((sum, {count}) => sum + Number(count), 0) < limit) return null
+  const [oldest = ''] = reached.map((each) => each.oldest).sort()
+  const found = await backThroughTime(
+    events.where('event.id', '>=', oldest).where(unlessOthersReading(ability)),
+    reached,
+    limit,
+  )
+  return found.length === limit ? found : null
 }
 
 const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? query : query.where('type', '=', type))
@@ -113,7 +161,11 @@ const byRecords = (
  * Written as a CASE, the condition leaves the database only the index by time, and only the records of the events that it
  * passes are looked up.
  */
-function backThroughTime(query: Events, many: Reached[], limit: number): Promise<EventTable[]> {
+function backThroughTime(
+  query: Events,
+  many: Pick<Reached, 'subject' | 'readable'>[],
+  limit: number,
+): Promise<EventTable[]> {
   const cases = many.map(
     ({subject, readable}) => sql`when event.subject = ${subject} then ${hasId(readable, sql.ref('event.subjectId'))}`,
   )

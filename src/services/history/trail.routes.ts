@@ -8,7 +8,7 @@ import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts
 import {type Reached, reachOf, readableOf} from './reach.store.ts'
 import type {RecordNames} from './text.ts'
 import {eventPage, trailFilters, trailPage} from './trail.page.ts'
-import {eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
+import {amongNewest, eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
 
 const pageSize = 50
 
@@ -32,8 +32,11 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const {filter, problems} = readFilter(ctx.query)
   const before = readBefore(ctx.query.before)
   const kinds = recordKinds(deps)
-  const reached = await reachFor(deps, ctx, filter)
-  const found = await eventsReached(deps.db, caller.ability, reached, eventFilter(filter), before, pageSize + 1)
+  const page = [eventFilter(filter), before, pageSize + 1] as const
+  const isOfAllKinds = filter.subject === null && filter.id === null
+  const found =
+    (isOfAllKinds && (await amongNewest(deps.db, caller.ability, kinds, ...page))) ||
+    (await eventsReached(deps.db, caller.ability, await reachFor(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
   const names = await namesOf(deps, kinds, events, ctx)
   const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null

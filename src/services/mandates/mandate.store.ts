@@ -24,16 +24,13 @@ const withName = (db: Reader) =>
 export type MandateRow = MandateTable & {accountOwner: string}
 
 /** All mandates over the offices of a unit, or given to an official; latest first. */
-export const mandatesOf = (
-  db: Reader,
-  {unitId, officialId}: {unitId?: string; officialId?: string},
-): Promise<MandateRow[]> =>
+export const mandatesOf = cachedQuery((db, {unitId, officialId}: {unitId?: string; officialId?: string}) =>
   withName(db)
     .$if(unitId !== undefined, (query) => query.where('mandate.unitId', '=', unitId ?? ''))
     .$if(officialId !== undefined, (query) => query.where('account.officialId', '=', officialId ?? ''))
     .orderBy('mandate.fromDay', 'desc')
-    .orderBy('mandate.id', 'desc')
-    .execute()
+    .orderBy('mandate.id', 'desc'),
+)
 
 const latestFirst = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   withName(db).where(rows).orderBy('mandate.fromDay', 'desc').orderBy('mandate.id', 'desc'),

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Deps} from '#core'
+import {type Deps, recordKinds} from '#core'
 import {newId} from '#lib'
 import {eventsReached, reachOf} from '#services/history'
-import {firstIdAt} from '#services/history/trail-list.store.ts'
+import {amongNewest, firstIdAt} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {person, type TestPerson} from '../../support/people.ts'
 import {watch} from '../../support/plans.ts'
@@ -55,6 +55,19 @@ test('a reader of many records of one kind and few of another sees both in one o
   )
   t.is(events.length, 357)
   t.deepEqual(await seen(deps, reader, 2), events, 'also when the few fill a page')
+})
+
+test('a page from the newest events alone is the same page, and none is given if they do not fill it', async (t) => {
+  const {deps, reader, other} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader, 8))
+  await happen(deps, reader, await makePapers(deps, reader, 2, 'Note'), {subject: 'Note'})
+  await happen(deps, other, await makePapers(deps, other, 30))
+  await happen(deps, reader, [...(await makePapers(deps, reader, 5)), ...(await makePapers(deps, other, 2))])
+  const all = await seen(deps, reader)
+  const pageAt = (at: number) =>
+    amongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
+  for (const at of [0, 2, 6]) t.deepEqual(await pageAt(at), all.slice(at, at + 3))
+  t.is(await pageAt(3), null)
 })
 
 test('a rare type of event is found by its index, not on a way through the whole trail', async (t) => {
