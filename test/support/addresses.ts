@@ -867,6 +867,7 @@ export const addresses: Record<string, May> = {
   'POST /recorded-later/:id/withdrawal': 'everybody',
   'GET /trail': 'everybody',
   'GET /trail/:id': 'everybody',
+  'GET /trail/filters': 'everybody',
   // in this order, because the download makes the first seal and tests compare the page before and after
   'GET /seals/newest.txt': readsSeals,
   'GET /seals': readsSeals,

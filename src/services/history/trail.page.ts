@@ -117,8 +117,8 @@ export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string
   const filters: Filtered[] = [
     {name: 'subject', label: 'trail.kind', options: allSubjects.filter(({value}) => subjects.includes(value))},
     {name: 'type', label: 'trail.type', options: types},
-    {name: 'from', kind: 'date', label: 'trail.fromDay'},
-    {name: 'to', kind: 'date', label: 'trail.toDay'},
+    {name: 'from', kind: 'date', label: 'trail.fromDay', options: []},
+    {name: 'to', kind: 'date', label: 'trail.toDay', options: []},
   ]
   return {
     list: t('trail.title'),

@@ -5,7 +5,7 @@ import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
 import {checkMandate, mandateFields, scanField, scans} from './mandate.fields.ts'
@@ -15,6 +15,7 @@ import {
   likelySigners,
   type MandateRow,
   officeUnits,
+  openAccounts,
   visibleMandate,
   visibleMandates,
 } from './mandate.store.ts'
@@ -41,10 +42,16 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     adapt: ({kinds}) => mandateFields([...kinds.keys()]),
     async widgets({units, kinds}, t, ctx) {
       const options = units.map(({id, label}) => ({value: id, label}))
-      const accounts = (await likelySigners(deps.db)).filter(({id}) => id !== ctx.state.caller.actor.accountId)
+      const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
+      const accounts = (await likelySigners(deps.db)).filter(isOther)
+      // people type a name; programs choose among the ids
+      const all = wantsJson(ctx) ? (await openAccounts(deps.db).execute()).filter(isOther) : []
       return {
         unitId: {options},
-        accountId: {suggestions: accounts.map(withAccountName)},
+        accountId: {
+          suggestions: accounts.map(withAccountName),
+          options: all.map((each) => ({value: each.id, label: withAccountName(each)})),
+        },
         matters: {options: [...kinds].map(([value, {label}]) => ({value, label: t(label)}))},
         agencies: {options},
       }

@@ -66,7 +66,7 @@ export async function officeUnits(db: Reader, day: string): Promise<OfficeUnit[]
     }))
 }
 
-const openAccounts = (db: Reader) =>
+export const openAccounts = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
 /** Those who usually sign for another: the holders of an office, and whoever has had a mandate. */

@@ -7,7 +7,7 @@ import {type FormValues, formModel, type Option} from '../forms/form.ts'
 import type {Ctx} from '../http/context.ts'
 
 /** One filter. `label` is a message key, and so is `blank`, the choice that means all; by default `list.all`. */
-export type Filtered = {name: string; label: string} & ({options: readonly Option[]; blank?: string} | {kind: 'date'})
+export type Filtered = {name: string; label: string; options: readonly Option[]; blank?: string; kind?: 'date'}
 
 export type FiltersPlace = {
   /** The list's title. */
@@ -26,10 +26,7 @@ export type FiltersPlace = {
 export const isFetched = (ctx: Ctx): boolean => ctx.get('HX-Request') !== ''
 
 export function filtersForm(filters: readonly Filtered[], chosen: FormValues, problems: Problem[], t: Translate) {
-  const fields = filters.map((each) => ({
-    ...('options' in each ? ({blank: 'list.all', ...each, kind: 'select'} as const) : each),
-    optional: true,
-  }))
+  const fields = filters.map((each) => ({blank: 'list.all', kind: 'select', ...each, optional: true}) as const)
   return formModel({fields, submission: null}, chosen, problems, t)
 }
 

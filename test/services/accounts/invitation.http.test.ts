@@ -63,7 +63,8 @@ test('the form names only the likely head, and finds a typed name within its off
   await officialIn(deps, treasury, {firstName: 'มาลี', positionNumber: '77'})
   const namesake = await officialIn(deps, office, {firstName: 'มาลี', positionNumber: '77'})
   const page = await admin.getJson(path)
-  t.notRegex(page.text, /มาลี/)
+  t.notRegex((await admin.get(path)).text, /มาลี/)
+  t.true(JSON.stringify(page.json().items[0].contact.options).includes(namesake), 'programs get the ids')
   t.regex(page.json().items[0].count, /5\D+5/)
   const form = {
     [`take-${office}`]: 'yes',

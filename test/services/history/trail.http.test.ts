@@ -124,3 +124,18 @@ test('the administrator reads what happened to settings and nothing of the depar
   const event = (await client.getJson(items[0].href)).json()
   t.true(event.facts.some((fact: {label: string}) => fact.label === 'ที่อยู่เครือข่าย (IP)'))
 })
+
+test('the filters are fetched apart, but stand in the JSON and beside a wrong value', async (t) => {
+  const {client} = await open(t)
+  const {text} = await client.get('/trail?from=2027-01-05')
+  t.regex(text, /href="\/trail\/filters\?from/)
+  t.notRegex(text, /name="type"/)
+  t.regex((await client.get('/trail/filters?from=2027-01-05')).text, /name="type".*name="from"[^>]*value="5\/1\/2570"/s)
+  t.regex((await client.get('/trail?from=never')).text, /name="type"/)
+  t.like((await client.getJson('/trail')).json().filters.fields, [
+    {name: 'subject'},
+    {name: 'type'},
+    {name: 'from'},
+    {name: 'to'},
+  ])
+})

@@ -76,6 +76,7 @@ test('the signer is found by his name, and only other holders of an office are s
   const own = await suggested(office.governor)
   t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
   t.notRegex(own.join(), /มานะ/)
+  t.regex(JSON.stringify((await read(office.governor, '/mandates/new')).form.fields.accountId.options), /มานะ/)
   const record = (accountId = '') => office.governor.client.post('/mandates', order(office, clerk, {accountId}))
   t.regex((await record('ใจดี')).text, /ในวงเล็บ: .*นายมานะ ใจดี/)
   t.regex((await record('ไม่มี ตัวตน')).text, /ไม่พบบัญชี/)

@@ -14,6 +14,7 @@ import {
   tickFields,
   ticksOf,
   ticksShown,
+  wantsJson,
 } from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
 import {accountsCrumb} from '../account.page.ts'
@@ -43,6 +44,18 @@ const officeRows = (offices: readonly Staff[], withRoles: boolean) =>
       }
     },
   })
+
+/** People type a name; programs choose among the ids. */
+async function personOptions(inviter: Inviter, offices: readonly Staff[]) {
+  const widgets = []
+  for (const {office} of offices) {
+    const people = await invitees(inviter, office)
+    const options = people.map(({id, name, post}) => ({value: id, label: post ? `${name} · ${post}` : name}))
+    for (const part of hasUnitHead(office) ? ['head', 'contact'] : ['contact'])
+      widgets.push([rowField(part, office.id), {options}] as const)
+  }
+  return Object.fromEntries(widgets)
+}
 
 const delivery = field.omissible(field.radios(deliveries, 'invitation.delivery', {help: true}))
 
@@ -140,6 +153,7 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
       ...byMail(),
       ...(grantsRoles(ctx) ? {} : {contactRoles: null, reason: null}),
     }),
+    widgets: (offices, _, ctx) => (wantsJson(ctx) && grantsRoles(ctx) ? personOptions(inviter(ctx), offices) : {}),
     async suggest(offices, ctx) {
       const headed = grantsRoles(ctx) ? offices.map(({office}) => office).filter(hasUnitHead) : []
       const heads = (await suggestedHeads(inviter(ctx), headed)).map((head) => [
