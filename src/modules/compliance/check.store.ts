@@ -72,7 +72,7 @@ export async function markPending({db, now, actor}: Tx, marks: {subject: string;
 export const pendingOf = (db: Reader, subject: string) =>
   db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
 
-const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select('id').limit(sql.lit(1)))
+const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))
 
 /** Whether some of these records wait for a check. */
 export async function awaitsCheck(db: Reader, records: readonly OfRecords[]): Promise<boolean> {

@@ -4,9 +4,9 @@ import {cachedQuery, type Reader} from '#core'
 const anyRow = {
   // the province alone does not count, because the start page adds it
   unit: cachedQuery((db: Reader) =>
-    db.selectFrom('unit').select('id').where('parentId', 'is not', null).limit(sql.lit(1)),
+    db.selectFrom('unit').select(sql.lit(1).as('found')).where('parentId', 'is not', null).limit(sql.lit(1)),
   ),
-  official: cachedQuery((db: Reader) => db.selectFrom('official').select('id').limit(sql.lit(1))),
+  official: cachedQuery((db: Reader) => db.selectFrom('official').select(sql.lit(1).as('found')).limit(sql.lit(1))),
 }
 
 /** Whether this register is empty, whoever asks. */

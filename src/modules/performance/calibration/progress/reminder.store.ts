@@ -17,7 +17,7 @@ export async function lastReminders(db: Reader, roundId: string): Promise<Map<st
 }
 
 const anyReminder = cachedQuery((db: Reader, {day}: {day: Day}) =>
-  db.selectFrom('appraisalReminder').select('id').where('sentOn', '>=', day).limit(sql.lit(1)),
+  db.selectFrom('appraisalReminder').select(sql.lit(1).as('found')).where('sentOn', '>=', day).limit(sql.lit(1)),
 )
 
 /** Whether anybody was reminded of anything since a day. This spares most readers the slower queries below. */
