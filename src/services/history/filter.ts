@@ -28,14 +28,19 @@ const schema = z.object({
 })
 
 /** Reads the filter from a query string. Parts that cannot be read are left out and reported. */
-export function readFilter(query: Record<string, unknown>): {filter: TrailFilter; problems: Problem[]} {
+export function readFilter(query: Record<string, unknown>): {
+  filter: TrailFilter
+  problems: Problem[]
+  mistyped: Record<string, string>
+} {
   const input = Object.fromEntries(names.map((name) => [name, typeof query[name] === 'string' ? query[name] : '']))
   const parsed = schema.safeParse(input)
-  if (parsed.success) return {filter: parsed.data, problems: []}
+  if (parsed.success) return {filter: parsed.data, problems: [], mistyped: {}}
   const problems = zodProblems(parsed.error)
+  const mistyped = Object.fromEntries(problems.map(({field}) => [field, String(input[field])]))
   for (const {field} of problems) input[field] = ''
   const filter = schema.safeParse(input)
-  return {filter: filter.data ?? schema.parse({}), problems}
+  return {filter: filter.data ?? schema.parse({}), problems, mistyped}
 }
 
 /** The filter as query parameters, without some of them. */

@@ -44,6 +44,7 @@ export type TrailList = {
   before: string | null
   filter: TrailFilter
   problems: Problem[]
+  mistyped: Record<string, string>
   kinds: Kinds
   /** Subjects of which this reader may see something. Null leaves the filters to be fetched when they are opened. */
   subjects: string[] | null
@@ -135,9 +136,9 @@ export function trailFilters(filter: TrailFilter, kinds: Kinds, subjects: string
   }
 }
 
-function filtersOf({filter, kinds, subjects, problems, lang}: TrailList, t: Translate) {
+function filtersOf({filter, kinds, subjects, problems, mistyped, lang}: TrailList, t: Translate) {
   const {filters, chosen, count, keep} = trailFilters(filter, kinds, subjects ?? [], lang)
-  const fields = subjects && filtersForm(filters, chosen, problems, t).list
+  const fields = subjects && filtersForm(filters, {...chosen, ...mistyped}, problems, t).list
   return {action: '/trail', href: withQuery('/trail/filters', filterFields(filter)), count, keep, fields}
 }
 

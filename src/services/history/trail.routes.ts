@@ -29,7 +29,7 @@ const readableSubjects = ({state}: Ctx, deps: Deps) =>
 
 async function loadEvents(ctx: Ctx, deps: Deps) {
   const {lang, caller} = ctx.state
-  const {filter, problems} = readFilter(ctx.query)
+  const {filter, problems, mistyped} = readFilter(ctx.query)
   const before = readBefore(ctx.query.before)
   const kinds = recordKinds(deps)
   const page = [eventFilter(filter), before, pageSize + 1] as const
@@ -44,7 +44,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
   return {
     model: {
-      ...trailPage({events, onFrom, before, filter, problems, kinds, subjects, names, accountId, lang}),
+      ...trailPage({events, onFrom, before, filter, problems, mistyped, kinds, subjects, names, accountId, lang}),
       seals: canSome(caller.ability, 'read', 'Seal') ? '/seals' : null,
     },
     status: problems.length > 0 ? 422 : 200,

@@ -131,7 +131,7 @@ test('the filters are fetched apart, but stand in the JSON and beside a wrong va
   t.regex(text, /href="\/trail\/filters\?from/)
   t.notRegex(text, /name="type"/)
   t.regex((await client.get('/trail/filters?from=2027-01-05')).text, /name="type".*name="from"[^>]*value="5\/1\/2570"/s)
-  t.regex((await client.get('/trail?from=never')).text, /name="type"/)
+  t.regex((await client.get('/trail?from=never')).text, /name="from"[^>]*value="never"/)
   t.like((await client.getJson('/trail')).json().filters.fields, [
     {name: 'subject'},
     {name: 'type'},
