@@ -1,5 +1,6 @@
 import {type Ability, can} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
+import {formatDay} from '#thai'
 import {programmePath} from './fieldwork/programme/procedure.ts'
 import {teamPath} from './fieldwork/team/team.ts'
 import {tortPath} from './follow-up/tort/tort.ts'
@@ -51,7 +52,7 @@ const auditDays: ResponsibilityKind = {
     (await store.slotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
       label: t('auditHandover.daysOf', {title: nameOf(row), fromDay: fromDay < day ? day : fromDay, toDay}),
-      labelStart: nameOf(row),
+      continues: (label) => label.startsWith(nameOf(row)) && label.endsWith(` ${formatDay(toDay, 'th', 'short')}`),
       href: slotPath(id),
       ...ofEngagement(row),
     })),

@@ -8,8 +8,8 @@ export type Holder = {officialId: string; accountId: string | null; name: string
 export type Responsibility = {
   id: string
   label: string
-  /** For a thing that gets a new id when it passes: how its label begins, whoever holds it. */
-  labelStart?: string
+  /** For a thing that gets a new id when it passes: whether it is what remains of the one with this Thai label. */
+  continues?(label: string): boolean
   href: string
   /** Other readers of the handover see only its kind. */
   mayRead(ability: Ability): boolean

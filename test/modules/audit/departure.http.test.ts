@@ -166,6 +166,14 @@ for (const wasMember of [true, false])
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
+test('other days on the same audit are not the days that were passed', async (t) => {
+  const {chief, other, place, back} = await passedInVain(t, false)
+  await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
+  const [, days] = (await read(chief, back)).rows
+  t.is((await chief.client.post(back, {[days.outcome.name]: 'returned'})).status, 422)
+  await send(t, chief, back, {[days.outcome.name]: 'keep'})
+})
+
 test('a successor who keeps the days stays on the team when the lead is given back', async (t) => {
   const {chief, back, roles} = await passedInVain(t, false)
   await send(t, chief, back, {[(await read(chief, back)).rows[0].outcome.name]: 'back'})

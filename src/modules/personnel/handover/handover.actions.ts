@@ -198,8 +198,8 @@ export async function handOver(deps: Deps, caller: Caller, view: HandoverView, i
 
 /** Some things get a new id whenever they pass, and are known by their label. */
 const holdsAgain = async (tx: Tx, deps: Deps, from: Holder, kind: ResponsibilityKind, entry: Succession) =>
-  (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, labelStart}) =>
-    labelStart ? entry.label?.startsWith(labelStart) : keyOf(entry.kind, id) === entry.itemKey || label === entry.label,
+  (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, continues}) =>
+    continues ? continues(entry.label ?? '') : keyOf(entry.kind, id) === entry.itemKey || label === entry.label,
   )
 
 /** Settles what was passed for a departure that has changed since. @throws Refusal invalid, at all rows; conflict */
