@@ -64,7 +64,7 @@ const fewResults = cached(async (db, parts: SqlCondition[]) => {
   const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
   const rows = await rawQuery<{id: string}>(db, `${selects.join(' union all ')} limit ${maxIds + 1}`, valuesOf(parts))
   if (rows.length > maxIds) return null
-  return new ResultIds(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', idsOf(rows))
+  return new ResultIds(rows.length > 0 ? `rule_result.id in (${rows.map(() => '?')})` : '1 = 0', idsOf(rows).sort())
 })
 
 const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))

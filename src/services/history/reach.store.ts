@@ -67,7 +67,7 @@ async function fewIds(db: Reader, queries: SqlCondition[]): Promise<(string[] | 
   const ids = queries.map((): string[] => [])
   for (const {place, id} of await rawQuery<{place: number; id: string}>(db, selects.join(' union all '), values))
     ids[place]?.push(id)
-  return ids.map((some) => (some.length > fewAre ? null : some))
+  return ids.map((some) => (some.length > fewAre ? null : some.sort()))
 }
 
 const cachedFewIds = cached(fewIds)
