@@ -83,6 +83,7 @@ const changesOf = cachedQuery((db: Reader, {ids}: {ids: string[]}) => {
     .select(['unit.parentId', 'unit.closedOn', 'above.parentId as grandparentId'])
     .orderBy('changes.day')
     .orderBy('changes.id')
+    .orderBy('changes.kind')
 })
 
 /** An order that waits stands as the rows that it will write. */
