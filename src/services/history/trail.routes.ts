@@ -33,9 +33,10 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const before = readBefore(ctx.query.before)
   const kinds = recordKinds(deps)
   const page = [eventFilter(filter), before, pageSize + 1] as const
-  const isOfAllKinds = filter.subject === null && filter.id === null
+  // without a role one reads little but one's own records, which hardly fill a page of the newest events
+  const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
-    (isOfAllKinds && (await amongNewest(deps.db, caller.ability, kinds, ...page))) ||
+    (readsMuch && (await amongNewest(deps.db, caller.ability, kinds, ...page))) ||
     (await eventsReached(deps.db, caller.ability, await reachFor(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
   const names = await namesOf(deps, kinds, events, ctx)
