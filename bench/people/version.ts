@@ -69,7 +69,7 @@ const allocatorOf = (tree: string) => ({
   MALLOC_ARENA_MAX: /MALLOC_ARENA_MAX: '(\d+)'/.exec(fs.readFileSync(join(tree, 'bin', 'mukda.js'), 'utf8'))?.[1],
 })
 
-/** Starts the server, with one process unless `PROCESSES` says otherwise. */
+/** Starts the server, with one process unless `PROCESSES` says otherwise and the database allows it. */
 export async function start({tree, office}: Version, count: number, onMariadb = false) {
   await using started = new AsyncDisposableStack()
   const folder = started.use(fs.mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))).path
@@ -85,7 +85,7 @@ export async function start({tree, office}: Version, count: number, onMariadb = 
     [...startFlagsOf(tree), ...process.execArgv, 'bench/people/server.ts', testDay],
     {
       cwd: tree,
-      env: {...allocatorOf(tree), PROCESSES: '1', ...process.env, ...settings},
+      env: {...allocatorOf(tree), ...process.env, ...settings, PROCESSES: (onMariadb && process.env.PROCESSES) || '1'},
       stdio: ['ignore', 'pipe', 'inherit'],
     },
   )
