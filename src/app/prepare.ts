@@ -14,7 +14,7 @@ import {
   translator,
 } from '#core'
 import {type Keys, readKeys, systemClock} from '#lib'
-import {copyBeforeUpgrade} from '#services/backup'
+import {copyBeforeUpgrade, type OnProgress, progressText} from '#services/backup'
 import type {Lang} from '#thai'
 
 /** `confirmed`: false for the command that takes over new keys. `keys`: read from their file if they are needed. */
@@ -42,6 +42,18 @@ export const printedProgress = (lang: Lang): MigrationProgress => ({
   onStep: (name, at, of) => print(translator(lang)('upgrade.step', {name, at, of})),
 })
 
+const progressIntervalMs = 2000
+
+/** Prints the progress of a backup or restore on standard error every few seconds, so a short one prints nothing. */
+export function printBackupProgress(lang: Lang): OnProgress {
+  let printedAt = performance.now()
+  return (progress) => {
+    if (performance.now() - printedAt < progressIntervalMs) return
+    printedAt = performance.now()
+    print(progressText(progress, translator(lang)))
+  }
+}
+
 /** Copies the data and migrates it, saying so on standard error. @returns the names of the migrations */
 export async function upgrade(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
   const {lang = 'en', confirmed = true, makesCopy = true} = options
@@ -53,7 +65,7 @@ export async function upgrade(config: Config, db: Deps['db'], options: Options):
     const keys = options.keys ?? readKeys(config.secretFile)
     if (confirmed) await compareKeys(db, keys, config.secretFile)
     print(t('upgrade.copying'))
-    const file = await copyBeforeUpgrade({config, db, keys, clock: systemClock()})
+    const file = await copyBeforeUpgrade({config, db, keys, clock: systemClock()}, printBackupProgress(lang))
     print(t('upgrade.copy', {file, guide: 'docs/operating/operating.md'}))
   }
   const done = await migrate(db, undefined, {

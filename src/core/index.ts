@@ -1,7 +1,7 @@
 // What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
 
 export {cliCommand} from './config/command-name.ts'
-export {type Config, ConfigError, readConfig, shownUrl, writtenFolders} from './config/config.ts'
+export {type Config, ConfigError, embeddedDatabaseFile, readConfig, shownUrl, writtenFolders} from './config/config.ts'
 export {adoptKeys, compareKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type Provider, signOnProvider} from './config/provider-config.ts'
@@ -34,7 +34,7 @@ export {
 } from './db/dialect.ts'
 export {indexedAfterwards} from './db/indexes.ts'
 export {insertOrRefuse} from './db/insert-or-refuse.ts'
-export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger} from './db/measure.ts'
+export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger, localServerFolder} from './db/measure.ts'
 export {isRestoring} from './db/migration-lease.ts'
 export {LaterVersion, type MigrationProgress, migrate, pendingMigrations, seenMigrations} from './db/migrator.ts'
 export {isClusterSilent} from './db/mysql/dialect.ts'

@@ -2,6 +2,7 @@
 
 import './polyfills.ts'
 
+export {createNumberedFile, replaceFile} from './atomic-file.ts'
 export {cacheFor} from './cache.ts'
 export {addMs, type Clock, clockAt, clockOn, dayBegan, dayMs, hourMs, minuteMs, systemClock} from './clock.ts'
 export {

@@ -1,45 +1,14 @@
-import {fork, spawnSync} from 'node:child_process'
-import {once as nextEvent} from 'node:events'
+import {spawnSync} from 'node:child_process'
 import {copyFileSync, readFileSync, writeFileSync} from 'node:fs'
-import {join, resolve} from 'node:path'
-import {pathToFileURL} from 'node:url'
-import test, {type ExecutionContext} from 'ava'
+import {join} from 'node:path'
+import test from 'ava'
 import {openDatabase, readConfig} from '#core'
 import {readKeys} from '#lib'
 import {dropTriggers, record} from '../services/seals/support.ts'
 import {depsOn} from '../support/app.ts'
-import {freshDatabaseUrl, onceOf} from '../support/database.ts'
-import {tempFolder} from '../support/folder.ts'
+import {commandLine} from '../support/command-line.ts'
+import {onceOf} from '../support/database.ts'
 import {fileOf, person} from '../support/personnel/personnel-file.ts'
-
-/** As `npm run mukda` starts it: half as long as without. */
-const asStarted = [
-  '--min-semi-space-size=8',
-  '--max-semi-space-size=8',
-  `--import=${pathToFileURL('src/quick-start.js')}`,
-]
-
-type Outcome = {code: number | null; out: string; err: string; json: () => Record<string, unknown> & unknown[]}
-
-/** The command line on an installation of this test's own. */
-async function commandLine(t: ExecutionContext) {
-  const folder = tempFolder(t)
-  const own = {DATA_DIR: folder, DATABASE_URL: await freshDatabaseUrl()}
-  const env = {...process.env, NODE_ENV: 'production', ...own}
-  const child = fork('test/support/command-runner.ts', {execArgv: asStarted, env})
-  const exited = nextEvent(child, 'exit')
-  // it ends only if no command has left anything open
-  t.teardown(async () => {
-    if (child.connected) child.disconnect()
-    await exited
-  })
-  async function runIn(cwd: string, ...args: string[]): Promise<Outcome> {
-    child.send({cwd: resolve(cwd), args})
-    const [outcome] = await Promise.race([nextEvent(child, 'message'), exited])
-    return {...outcome, json: () => JSON.parse(outcome.out)}
-  }
-  return {run: (...args: string[]) => runIn('.', ...args), runIn, folder, url: own.DATABASE_URL}
-}
 
 /** What a command says does not depend on the database. */
 const once = onceOf(test)

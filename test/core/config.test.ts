@@ -22,7 +22,7 @@ test('nothing set is an installation on this computer with the embedded database
 test('every wrong setting is told at once, with its name and an example', (t) => {
   const wrong = wrongOf({PORT: 'ninety', DATABASE_URL: 'postgres://x', LOG_LEVEL: 'loud', PUBLIC_URL: 'mukda'})
   t.is(wrong.length, 4)
-  for (const [at, name] of ['PORT', 'PUBLIC_URL', 'DATABASE_URL', 'LOG_LEVEL'].entries()) {
+  for (const [at, name] of ['DATABASE_URL', 'PORT', 'PUBLIC_URL', 'LOG_LEVEL'].entries()) {
     t.true(wrong[at]?.startsWith(`${name}=`), wrong[at])
     t.regex(wrong[at] ?? '', /Example: /)
   }
@@ -46,4 +46,14 @@ test('the demo is for this computer alone, and its day for the demo alone', (t) 
 test('a wrong address of the database is not repeated, because it may hold a password', (t) => {
   for (const url of ['mysql://mukda:geheim@127.0.0.1', 'postgres://a:geheim@b/c', 'mysql:/x:geheim@y/z'])
     t.false(wrongOf({DATABASE_URL: url}).join().includes('geheim'), url)
+})
+
+test('only the embedded database is backed up by default, and the demo stays out of the office’s backups', (t) => {
+  const backupDir = (env: Record<string, string>, demo = false) => readConfig(env, {demo}).backupDir
+  t.is(backupDir({}), resolve('data/backups'))
+  t.is(backupDir({BACKUP_DIR: 'safe'}), resolve('safe'))
+  t.is(backupDir({BACKUP_DIR: 'off'}), null)
+  t.is(backupDir({DATABASE_URL: 'mysql://mukda@localhost/mukda'}), null)
+  t.is(backupDir({}, true), null)
+  t.is(backupDir({BACKUP_DIR: 'safe'}, true), resolve('safe/demo'))
 })

@@ -34,7 +34,7 @@ export class Installation {
 
   async start(): Promise<void> {
     this.#url ??= await freshDatabaseUrl()
-    const config = readConfig({DATA_DIR: this.#folder, LIBREOFFICE: 'off'}, {demo: false})
+    const config = readConfig({DATA_DIR: this.#folder, BACKUP_DIR: 'off', LIBREOFFICE: 'off'}, {demo: false})
     const log = pino({level: 'error'}, {write: (line) => void this.errors.push(line)})
     const deps = createDeps(config, modules, {db: openDatabase(this.#url), keys: this.#keys, log})
     this.cachedAnswers = compareAnswers(deps.db)

@@ -29,7 +29,7 @@ let render: Deps['render'] | undefined
 /** The same with a database that is already open. */
 export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig(
-    {DATA_DIR: '/nonexistent', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
+    {DATA_DIR: '/nonexistent', BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
     {demo: options.demo === true},
   )
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}

@@ -1,11 +1,13 @@
 import {existsSync} from 'node:fs'
-import {isRestoring, openDatabase, readConfig, shownUrl} from '#core'
-import {makeBackup, recordedBackup, restoreBackup, whyNot} from '#services/backup'
+import {type Deps, isRestoring, openDatabase, readConfig, shownUrl} from '#core'
+import {anyAccount} from '#services/accounts'
+import {isEarlierBackup, makeBackup, recordBackup, restoreBackup, whyNot} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
-import {printedProgress} from '../prepare.ts'
+import {printBackupProgress, printedProgress} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 import {answer, type Command, lang, printError, readArgs, t, WrongUse, withDeps} from './command.ts'
+import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 function fileOf(command: string, [file, ...rest]: string[]): string {
   if (file === undefined) throw new WrongUse('incomplete', {command})
@@ -13,14 +15,26 @@ function fileOf(command: string, [file, ...rest]: string[]): string {
   return file
 }
 
+async function writeBackup(deps: Deps, file: string) {
+  await protectExistingFile(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
+  if (!(await anyAccount(deps.db))) printError(t('backup.noAccounts', {database: shownUrl(deps.config.databaseUrl)}))
+  return makeBackup(deps, file, printBackupProgress(lang))
+}
+
 export const backup: Command = {
   usage: {'backup FILE': 'backup'},
   async run(args) {
     const {positionals, values} = readArgs(args, {})
     const file = fileOf('backup', positionals)
-    const made = await withDeps((deps, caller) => recordedBackup(deps, caller, file), {
-      onOldData: (deps) => makeBackup(deps, file),
-    })
+    await validateOutputCommand(file)
+    const made = await withDeps(
+      async (deps, caller) => {
+        const written = await writeBackup(deps, file)
+        await recordBackup(deps, caller, written)
+        return written
+      },
+      {onOldData: (deps) => writeBackup(deps, file)},
+    )
     answer(values.json, made, () => [t('backup.done', made)])
     return 0
   },
@@ -40,6 +54,7 @@ export const restore: Command = {
       if (await isRestoring(deps.db)) printError(t('backup.again'))
       const restored = await restoreBackup(deps.db, deps.keys, file, {
         ...printedProgress(lang),
+        onProgress: printBackupProgress(lang),
         upgrades: !values['no-upgrade'],
       })
       answer(values.json, restored, () => [t('backup.restored', restored)])

@@ -1,5 +1,7 @@
-import {doctor as examine, needsAttention} from '#services/health'
+import {type CheckStatus, doctor as examine, needsAttention, statusOfCheck} from '#services/health'
 import {answer, type Command, type Exit, lang, readArgs, withoutUpgrade} from './command.ts'
+
+const symbols: Record<CheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
 
 export const doctor: Command = {
   usage: {doctor: 'doctor'},
@@ -8,7 +10,7 @@ export const doctor: Command = {
     return withoutUpgrade<Exit>(async (deps) => {
       const checks = await examine(deps, lang)
       answer(values.json, checks, () =>
-        checks.map(({ok, pending, name, message}) => `${ok ? '✓' : pending ? '–' : '✗'} ${name}: ${message}`),
+        checks.map((check) => `${symbols[statusOfCheck(check)]} ${check.name}: ${check.message}`),
       )
       return checks.some(needsAttention) ? 1 : 0
     })

@@ -1,6 +1,7 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
 import {answer, type Command, type Exit, readArgs, readDay, t, WrongUse, withDeps} from './command.ts'
+import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const exportCommand: Command = {
   usage: {'export officials FILE.xlsx [--as-of DAY]': 'export'},
@@ -12,9 +13,12 @@ export const exportCommand: Command = {
     if (!file?.toLowerCase().endsWith('.xlsx')) throw new WrongUse('notXlsx')
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
     const input = readDay('--as-of', values['as-of'])
+    await validateOutputCommand(file)
     return withDeps<Exit>(async (deps, caller) => {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
+      await protectExistingFile(file, async () => count > 0, 'cli.notReplaced.officials')
+      // Written in place, so that an existing file keeps the owner and permissions that its readers rely on.
       await writeFile(file, bytes, {mode: 0o600})
       answer(values.json, {file, asOf: day, officials: count}, () => [t('import.export.done', {count, day, file})])
       return 0

@@ -1,7 +1,21 @@
-import {type FileHandle, open, readFile, rename, rm, stat} from 'node:fs/promises'
+import {createHash} from 'node:crypto'
+import {createReadStream} from 'node:fs'
+import {open, readFile, stat, writeFile} from 'node:fs/promises'
+import type {Deps} from '#core'
+import {replaceFile} from '#lib'
 import {decodeText} from '#lib/sheets'
-import {leafText, longestSealText, readSeal, sealText, sealTrail, type Verification, verifyTrail} from '#services/seals'
+import {
+  isKnownSeal,
+  leafText,
+  longestSealText,
+  readSeal,
+  sealText,
+  sealTrail,
+  type Verification,
+  verifyTrail,
+} from '#services/seals'
 import {answer, type Command, type Exit, readArgs, t, WrongUse, withDeps, withoutUpgrade} from './command.ts'
+import {protectExistingFile, validateOutputCommand} from './output-file.ts'
 
 export const trail: Command = {
   usage: {
@@ -16,6 +30,7 @@ export const trail: Command = {
     const [file, ...rest] = positionals
     if (!file || (verb !== 'seal' && verb !== 'export')) throw new WrongUse('incomplete', {command: 'trail'})
     if (rest.length > 0) throw new WrongUse('tooMany', {said: rest.join(' ')})
+    await validateOutputCommand(file)
     return (verb === 'seal' ? seal : exportTrail)(file, values.json)
   },
 }
@@ -39,9 +54,10 @@ async function sealIn(file: string) {
 }
 
 async function seal(file: string, json?: boolean): Promise<Exit> {
-  const {number, events, root, sealedAt, since} = await writeWhole(file, async (out) => {
-    const newest = await withDeps(sealTrail)
-    await out.appendFile(sealText(newest))
+  const {number, events, root, sealedAt, since} = await withDeps(async (deps) => {
+    await protectExistingFile(file, () => isEarlierSeal(deps, file), 'cli.notReplaced.trail')
+    const newest = await sealTrail(deps)
+    await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, sealText(newest)))
     return newest
   })
   answer(json, {events, root, sealedAt, number, sealedSince: since}, () => [t('cli.sealed', {number, events, file})])
@@ -49,29 +65,38 @@ async function seal(file: string, json?: boolean): Promise<Exit> {
 }
 
 async function exportTrail(file: string, json?: boolean): Promise<Exit> {
-  const found = await writeWhole(file, (out) =>
-    withDeps(async (deps) => {
-      await sealTrail(deps)
-      return verifyTrail(deps, {
+  const found = await withDeps(async (deps) => {
+    await sealTrail(deps)
+    return replaceFile(file, async (temporaryFile) => {
+      const out = await open(temporaryFile, 'wx')
+      const verification = await verifyTrail(deps, {
         onSeal: (each, leaves) => out.appendFile([...leaves.map(leafText), sealText(each)].join('\n')),
-      })
-    }),
-  )
+      }).finally(() => out.close())
+      // An export only ever grows. If the new export differs earlier, the old export is the evidence of what changed.
+      await protectExistingFile(file, () => startsWithFile(temporaryFile, file), 'cli.notReplaced.trail')
+      return verification
+    })
+  })
   return report(found, json)
 }
 
-/** An earlier file of this name may be somebody's evidence, so it stays until the new one is whole. */
-async function writeWhole<T>(file: string, write: (out: FileHandle) => Promise<T>): Promise<T> {
-  const unfinished = `${file}.unfinished`
-  const refuse = () => Promise.reject(new WrongUse('unwritable', {file}))
-  const out = await open(unfinished, 'w').catch(refuse)
-  try {
-    const result = await write(out).finally(() => out.close())
-    await rename(unfinished, file).catch(refuse)
-    return result
-  } finally {
-    await rm(unfinished, {force: true})
+/** Whether a file holds one seal of this trail. Any other seal may be the evidence that events were lost or altered. */
+async function isEarlierSeal({db}: Deps, file: string): Promise<boolean> {
+  if ((await stat(file)).size > longestSealText) return false
+  const text = await readFile(file, 'utf8')
+  const reference = text.lastIndexOf('mukda-seal') === 0 ? readSeal(text) : null
+  return reference !== null && isKnownSeal(db, reference)
+}
+
+/** Whether `file` begins with the whole content of `prefixFile`, which must not be empty. */
+async function startsWithFile(file: string, prefixFile: string): Promise<boolean> {
+  const end = (await stat(prefixFile)).size - 1
+  async function hashBeginning(path: string): Promise<string> {
+    const hash = createHash('sha256')
+    for await (const chunk of createReadStream(path, {end})) hash.update(chunk)
+    return hash.digest('hex')
   }
+  return (await hashBeginning(file)) === (await hashBeginning(prefixFile))
 }
 
 function report(found: Verification, json?: boolean): Exit {

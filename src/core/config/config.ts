@@ -38,7 +38,11 @@ const settings = {
     example: 'mysql://mukda_owner:secret@127.0.0.1:3306/mukda',
   },
   PROCESSES: {schema: z.coerce.number().int().min(1).max(64).optional(), wants: 'a number from 1 to 64', example: '4'},
-  BACKUP_DIR: {schema: z.string().min(1).optional(), wants: 'a folder, better on another disk', example: '/mnt/backup'},
+  BACKUP_DIR: {
+    schema: z.string().min(1).optional(),
+    wants: 'a folder, better on another disk, or off',
+    example: '/mnt/backup',
+  },
   SECRET_FILE: {
     schema: z.string().min(1).optional(),
     wants: 'a file only this program may read',
@@ -80,7 +84,10 @@ export type Config = {
   migrationDatabaseUrl: string | null
   processes: number
   secretFile: string
+  /** Null if no nightly backups are made. */
   backupDir: string | null
+  /** False if `backupDir` is the default. */
+  isBackupDirSet: boolean
   libreOffice: string | null
   logLevel: (typeof logLevels)[number]
   metricsToken: string | null
@@ -118,6 +125,8 @@ export function readConfig(env: Environment, options: {demo?: boolean; warn?: ty
     return parsed.data as z.infer<(typeof settings)[K]['schema']>
   }
   const dataDir = resolve(read('DATA_DIR') ?? '.')
+  const databaseUrl = read('DATABASE_URL') ?? `sqlite:${join(dataDir, 'mukda.db')}`
+  const demo = options.demo === true
   const backups = read('BACKUP_DIR')
   const libreOffice = read('LIBREOFFICE')
   const cert = read('TLS_CERT')
@@ -127,26 +136,45 @@ export function readConfig(env: Environment, options: {demo?: boolean; warn?: ty
     host: read('HOST'),
     publicUrl: read('PUBLIC_URL')?.replace(/\/+$/, '') ?? null,
     dataDir,
-    databaseUrl: read('DATABASE_URL') ?? `sqlite:${join(dataDir, 'mukda.db')}`,
+    databaseUrl,
     migrationDatabaseUrl: read('MIGRATION_DATABASE_URL') ?? null,
     processes: read('PROCESSES') ?? 1,
     secretFile: resolve(read('SECRET_FILE') ?? join(dataDir, 'secret')),
-    backupDir: backups ? resolve(backups) : null,
+    backupDir: chooseBackupDir(backups, {dataDir, databaseUrl, demo}),
+    isBackupDirSet: backups !== undefined,
     libreOffice: libreOffice === 'off' ? null : libreOffice,
     logLevel: read('LOG_LEVEL'),
     metricsToken: read('METRICS_TOKEN') ?? null,
     tls: cert && key ? {cert, key} : null,
     trustedProxies: (read('TRUSTED_PROXIES') ?? '').split(/[, ]+/).filter(Boolean),
-    mail: readMailConfig(env, options.demo === true, wrong),
+    mail: readMailConfig(env, demo, wrong),
     provider: readProvider(env, wrong),
     today: read('TODAY') ?? null,
-    demo: options.demo === true,
+    demo,
   }
   if (wrong.length === 0) wrong.push(...contradictions(config, cert, key))
   wrong.push(...checkServerUrls(config, options.warn ?? printWarning))
   if (wrong.length > 0) throw new ConfigError(wrong)
   return config
 }
+
+/**
+ * The embedded database is backed up by default. A database server is not, because several machines may use the server
+ * and must then share one folder.
+ */
+function chooseBackupDir(
+  setting: string | undefined,
+  {dataDir, databaseUrl, demo}: Pick<Config, 'dataDir' | 'databaseUrl' | 'demo'>,
+): string | null {
+  if (setting === 'off') return null
+  // The demo reads the office's own `.env`, and its backups must not be mistaken for the office's backups.
+  if (setting) return demo ? resolve(setting, 'demo') : resolve(setting)
+  return demo || embeddedDatabaseFile(databaseUrl) === null ? null : join(dataDir, 'backups')
+}
+
+/** The path of the embedded database, or null for the address of a database server. */
+export const embeddedDatabaseFile = (url: string): string | null =>
+  url.startsWith('sqlite:') ? resolve(url.slice('sqlite:'.length)) : null
 
 /** An unknown option is no reason to stop, because addresses are copied from other programs. @returns what is wrong */
 function checkServerUrls(config: Config, warn: typeof printWarning): string[] {
@@ -166,7 +194,8 @@ export const shownUrl = (url: string): string => url.replace(/^mysql:\/\/(?:[^/]
 
 /** The folders that the program writes to, each after the setting that names it. */
 export function writtenFolders({dataDir, databaseUrl, secretFile, backupDir}: Config): [string, string][] {
-  const database = databaseUrl.startsWith('sqlite:') ? dirname(resolve(databaseUrl.slice('sqlite:'.length))) : null
+  const file = embeddedDatabaseFile(databaseUrl)
+  const database = file && dirname(file)
   return Object.entries({
     [database === dataDir ? 'DATA_DIR' : 'DATABASE_URL']: database,
     SECRET_FILE: existsSync(secretFile) ? null : dirname(secretFile),

@@ -1,5 +1,6 @@
 // What administrators want to know about a database: its version, its size, and whether the trail is protected by
 // triggers.
+import {hostname} from 'node:os'
 import {sql} from 'kysely'
 import type {Reader} from './database.ts'
 import {isServer} from './dialect.ts'
@@ -22,6 +23,13 @@ export const unsuitable = (version: string): string | null =>
     ? `DATABASE_URL leads to ${version}, which is too old: it may ignore the checks or refuse the triggers that protect the data. ` +
       'Use MySQL 8.4 or MariaDB, or leave DATABASE_URL out for a file'
     : null
+
+/** The folder in which a database server keeps its files, or null if the server runs on another machine. */
+export async function localServerFolder(db: Reader): Promise<string | null> {
+  const query = sql<{host: string; folder: string}>`select @@hostname as host, @@datadir as folder`
+  const [server] = (await query.execute(db)).rows
+  return server?.host === hostname() ? server.folder : null
+}
 
 type TableSize = {table: string; rows: number}
 export type DatabaseSize = {bytes: number; tables: TableSize[]}

@@ -15,8 +15,12 @@ export class NotEmpty extends Error {}
 /** `migrations` make the tables as they were for these rows; later ones then run on the rows. */
 type Content = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: Row[]}>}
 
-/** `upgrades`: false leaves the tables as the content's version had them. */
-export type RebuildOptions = MigrationProgress & {upgrades?: boolean}
+export type RebuildOptions = MigrationProgress & {
+  /** False leaves the tables as the content's version had them. */
+  upgrades?: boolean
+  /** Called for each migration that creates the content's tables. `onStep` is called for the later migrations. */
+  onCreateStep?: MigrationProgress['onStep']
+}
 
 /**
  * Only a database that `isUnused`, or that an earlier call left unfinished, is touched.
@@ -26,7 +30,7 @@ export async function rebuild(
   db: Kysely<Database>,
   content: Content | null,
   isUnused: () => Promise<boolean>,
-  {upgrades = true, ...progress}: RebuildOptions = {},
+  {upgrades = true, onCreateStep = () => {}, ...progress}: RebuildOptions = {},
 ): Promise<void> {
   if (!(await isRestoring(db)) && !(await isUnused())) throw new NotEmpty()
   await withLease(
@@ -39,7 +43,7 @@ export async function rebuild(
         await dropTable(db, table)
       }
       if (content) {
-        await runMigrations(db, renew, content.migrations)
+        await runMigrations(db, renew, content.migrations, {onStep: onCreateStep})
         const present = await tablesOf(db)
         for await (const {table, rows} of content.pieces) {
           await renew()

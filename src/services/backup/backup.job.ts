@@ -1,43 +1,51 @@
-// Nightly backups into the configured folder. Each has its day in its name, and the oldest are deleted.
-import {mkdir, readdir, rm} from 'node:fs/promises'
+// Makes a backup in the configured folder, every night or on request, and then deletes the expired backups.
+import {rm} from 'node:fs/promises'
 import {join} from 'node:path'
 import {type Caller, type Deps, transact} from '#core'
-import {isRootFolder, newId} from '#lib'
+import {newId} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {backupMade, backupSubject} from './backup.store.ts'
-import {type Made, makeBackup} from './backup.ts'
+import {addBackupToFolder, type Made} from './backup.ts'
+import {listOwnBackups} from './existing-files.ts'
+import {type OnProgress, stepMessage} from './progress.ts'
+import {dailyBackupName, selectExpiredBackups} from './retention.ts'
 
-const named = /^mukda-\d{4}-\d\d-\d\d\.backup$/
-
-/** Makes a backup and records it. */
-export async function recordedBackup(deps: Deps, caller: Caller, file: string): Promise<Made> {
-  const made = await makeBackup(deps, file)
-  const {bytes, records, attachments} = made
+/** Records a finished backup in the audit trail. */
+export async function recordBackup(deps: Deps, caller: Caller, made: Made): Promise<void> {
+  const {file, bytes, records, attachments} = made
   await transact(deps, caller, async (tx) =>
     tx.record({
       type: backupMade,
       subject: backupSubject,
       subjectId: newId(),
       unitId: null,
-      after: {file: made.file, bytes, records, attachments},
+      after: {file, bytes, records, attachments},
     }),
   )
-  return made
 }
 
-export const makeNightly: JobRunner = async (deps, {caller}) => {
+export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
   const {backupDir} = deps.config
   if (backupDir === null) return {}
-  if (!isRootFolder(backupDir)) await mkdir(backupDir, {recursive: true, mode: 0o700})
   const today = deps.clock.today()
-  const {file, bytes} = await recordedBackup(deps, caller, join(backupDir, `mukda-${today}.backup`))
-  const backupsToKeep = await readSetting(deps.db, 'backup.kept', today)
-  // one that is dated ahead, by a wrong clock, must not push the right ones out
-  const old = (await readdir(backupDir))
-    .filter((name) => named.test(name) && name <= `mukda-${today}.backup`)
-    .sort()
-    .slice(0, -backupsToKeep)
-  for (const name of old) await rm(join(backupDir, name))
+  // Writing fills the first half of the job's progress bar, and verifying fills the second half.
+  const onProgress: OnProgress = (current) =>
+    progress((current.step === 'writing' ? 0 : 0.5) + current.fraction / 2, stepMessage(current))
+  const made = await addBackupToFolder(deps, backupDir, (number) => dailyBackupName(today, number), onProgress)
+  await recordBackup(deps, caller, made)
+  await deleteExpiredBackups(deps, backupDir)
+  const {file, bytes} = made
   return {said: {key: 'backup.made', values: {file}}, file, bytes}
+}
+
+async function deleteExpiredBackups(deps: Deps, folder: string): Promise<void> {
+  const today = deps.clock.today()
+  const retention = {
+    days: await readSetting(deps.db, 'backup.kept', today),
+    months: await readSetting(deps.db, 'backup.keptMonths', today),
+  }
+  // The new backup is good, so the job must not fail: each retry would add another file.
+  for (const name of selectExpiredBackups(await listOwnBackups(deps, folder), today, retention))
+    await rm(join(folder, name), {force: true}).catch((err) => deps.log.warn({err}, 'an old backup was not deleted'))
 }

@@ -23,6 +23,32 @@ export async function lastBackup(db: Reader): Promise<string | null> {
   return row?.at ?? null
 }
 
+/** The path and size of the backups that this installation has made, newest first. */
+export async function recordedBackupFiles(db: Reader, limit?: number): Promise<{file: string; bytes: number}[]> {
+  const query = db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('eventPayload.body')
+    .where('event.subject', '=', backupSubject)
+    .where('event.type', '=', backupMade)
+    .orderBy('event.id', 'desc')
+  const rows = await (limit ? query.limit(limit) : query).execute()
+  return rows.map(({body}) => JSON.parse(body).after)
+}
+
+export async function hasAllEvents(db: Reader, ids: string[]): Promise<boolean> {
+  const found = await db.selectFrom('event').select('id').where('id', 'in', ids).execute()
+  return found.length === ids.length
+}
+
+export async function totalAttachmentBytes(db: Reader): Promise<number> {
+  const {bytes} = await db
+    .selectFrom('file')
+    .select(({fn}) => fn.sum('size').as('bytes'))
+    .executeTakeFirstOrThrow()
+  return Number(bytes)
+}
+
 /** The time of the first event in the trail. */
 export async function firstInstant(db: Reader): Promise<string | null> {
   const row = await db.selectFrom('event').select('at').orderBy('id').limit(1).executeTakeFirst()

@@ -1,11 +1,11 @@
 // Writes everything the database holds, attachments too, into one file, and reads it back to see that it is whole.
 
-import {hash} from 'node:crypto'
-import {mkdir, readdir, rename, rm} from 'node:fs/promises'
+import {mkdir} from 'node:fs/promises'
 import {join, resolve} from 'node:path'
-import {type Deps, inSnapshot, type Row, seenMigrations, tablesOf} from '#core'
-import {isRootFolder, type Keys} from '#lib'
-import {trailExtent} from './backup.store.ts'
+import {type Deps, databaseSize, inSnapshot, type Row, seenMigrations, tablesOf} from '#core'
+import {createNumberedFile, isRootFolder, type Keys, replaceFile} from '#lib'
+import {totalAttachmentBytes} from './backup.store.ts'
+import type {OnProgress} from './progress.ts'
 import {DamagedBackup, readSealed, writeSealed} from './sealed-file.ts'
 
 /** The first piece of a backup. Each other piece is some rows of one table. */
@@ -26,49 +26,83 @@ export const fromJson = (value: unknown): unknown =>
     ? Buffer.from((value as {bytes: string}).bytes, 'base64')
     : (value as string | number | null)
 
-/** Replaces an earlier file of that name only once the new one is whole. @throws Error when it cannot be read back */
-export async function makeBackup({db, keys, clock}: Pick<Deps, 'db' | 'keys' | 'clock'>, to: string): Promise<Made> {
-  const file = resolve(to)
-  const unfinished = `${file}.unfinished`
+type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'>
+
+/** Writes a backup to a path. An existing file is replaced, so ask `isEarlierBackup` first. */
+export async function makeBackup(deps: BackupDeps, path: string, onProgress?: OnProgress): Promise<Made> {
+  const file = resolve(path)
+  return {file, ...(await replaceFile(file, (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress)))}
+}
+
+/** Writes a backup under the first free name in a folder, and creates the folder if necessary. */
+export async function addBackupToFolder(
+  deps: BackupDeps,
+  folder: string,
+  nameFor: (number: number) => string,
+  onProgress?: OnProgress,
+): Promise<Made> {
+  if (!isRootFolder(folder)) await mkdir(folder, {recursive: true, mode: 0o700})
+  return createNumberedFile(
+    (number) => join(folder, nameFor(number)),
+    (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress),
+  )
+}
+
+/** @throws Error when the written file cannot be read back */
+async function writeAndVerify(
+  {db, keys, clock}: BackupDeps,
+  file: string,
+  onProgress?: OnProgress,
+): Promise<Omit<Made, 'file'>> {
   const madeAt = clock.now()
-  await rm(unfinished, {force: true})
   const counted = {records: 0, attachments: 0}
   // with the time of this machine's clock in it, a later restore would look like a leap
   const tables = (await tablesOf(db))
     .map((line) => line.split(' ')[0] ?? '')
     .filter((table) => table !== 'trusted_time')
   const head: Head = {madeAt, migrations: await seenMigrations(db)}
-  try {
-    const bytes = await inSnapshot(db, (rowsOf) =>
-      writeSealed(
-        unfinished,
-        keys,
-        (async function* () {
-          yield JSON.stringify(head)
-          for (const table of tables)
-            for await (const piece of piecesOf(table, rowsOf(table))) {
-              counted.records += piece.rows.length
-              if (table === 'file') counted.attachments += piece.rows.length
-              yield JSON.stringify(piece)
-            }
-        })(),
-      ),
-    )
-    const {records: read} = await checkBackup(unfinished, keys)
-    if (read !== counted.records) throw new Error(`${unfinished} holds ${read} of ${counted.records} records`)
-    await rename(unfinished, file)
-    return {file, bytes, ...counted, madeAt}
-  } catch (error) {
-    await rm(unfinished, {force: true})
-    throw error
+  const reportPiece = onProgress && (await createWritingReporter(db, onProgress))
+  async function* texts(rowsOf: (table: string) => AsyncIterable<Row>) {
+    yield JSON.stringify(head)
+    for (const table of tables)
+      for await (const piece of piecesOf(table, rowsOf(table))) {
+        counted.records += piece.rows.length
+        if (table === 'file') counted.attachments += piece.rows.length
+        const text = JSON.stringify(piece)
+        yield text
+        reportPiece?.(piece, text)
+      }
+  }
+  const bytes = await inSnapshot(db, (rowsOf) => writeSealed(file, keys, texts(rowsOf)))
+  const {records: read} = await checkBackup(file, keys, onProgress)
+  if (read !== counted.records) throw new Error(`${file} holds ${read} of ${counted.records} records`)
+  return {bytes, ...counted, madeAt}
+}
+
+/** For estimating progress, one row counts as this many bytes of an attachment. */
+const rowWeight = 500
+const bytesPerBase64Character = 3 / 4
+
+/** Returns a function that reports the estimated progress after each written piece. */
+async function createWritingReporter(db: Deps['db'], onProgress: OnProgress) {
+  const {tables} = await databaseSize(db)
+  const total = tables.reduce((sum, {rows}) => sum + rows * rowWeight, await totalAttachmentBytes(db))
+  let written = 0
+  return ({table, rows}: Piece, text: string): void => {
+    written += table === 'file_chunk' ? text.length * bytesPerBase64Character : rows.length * rowWeight
+    onProgress({step: 'writing', fraction: Math.min(1, written / total)})
   }
 }
 
 /** Reads the whole file. @throws ForeignBackup; DamagedBackup, also for pieces that decrypt but are none of a backup */
-export async function checkBackup(file: string, keys: Keys): Promise<Head & {records: number}> {
+export async function checkBackup(
+  file: string,
+  keys: Keys,
+  onProgress?: OnProgress,
+): Promise<Head & {records: number}> {
   let head: Head | undefined
   let records = 0
-  for await (const text of readSealed(file, keys))
+  for await (const text of readSealed(file, keys, (fraction) => onProgress?.({step: 'verifying', fraction})))
     if (head) records += parsed(text, isPiece).rows.length
     else head = parsed(text, isHead)
   if (!head) throw new DamagedBackup()
@@ -104,34 +138,4 @@ async function* piecesOf(table: string, rows: AsyncIterable<Row>): AsyncGenerato
     size = 0
   }
   if (piece) yield piece
-}
-
-// The backup that is made before an upgrade, as the way back.
-
-/**
- * The copy is named after the state of the trail, which all work changes and no migration does. So an upgrade that
- * starts again finds its first copy, unless the office has worked in between.
- * @returns its file @throws Error with the reason for each folder
- */
-export async function copyBeforeUpgrade(deps: Pick<Deps, 'config' | 'db' | 'keys' | 'clock'>): Promise<string> {
-  const {config, db, keys} = deps
-  const seen = await seenMigrations(db)
-  const ending = `-${hash('sha256', await trailExtent(db)).slice(0, 8)}.backup`
-  // a backup disk that is away must not close the office
-  const folders = [config.backupDir ?? [], config.dataDir].flat()
-  for (const folder of folders)
-    for (const name of await readdir(folder).catch(() => [])) {
-      const head = name.endsWith(ending) && (await checkBackup(join(folder, name), keys).catch(() => null))
-      if (head && head.migrations.length <= seen.length) return join(folder, name)
-    }
-  const name = `before-upgrade-0.${Number.parseInt(seen.at(-1) ?? '', 10)}${ending}`
-  const reasons: string[] = []
-  for (const folder of folders)
-    try {
-      if (!isRootFolder(folder)) await mkdir(folder, {recursive: true, mode: 0o700})
-      return (await makeBackup(deps, join(folder, name))).file
-    } catch (error) {
-      reasons.push(`${folder}: ${(error as Error).message}`)
-    }
-  throw new Error(reasons.join('; '))
 }

@@ -4,7 +4,10 @@ import {type Caller, type Deps, isDenied, isRestoring, NotEmpty, openDatabase, r
 import {conflict, invalidField} from '#lib'
 import {anyAccount, confirmSetupCode} from '#services/accounts'
 import {anyJobRunning, anyOfficial} from './backup.store.ts'
+import type {Head} from './backup.ts'
+import type {OnProgress} from './progress.ts'
 import {headOf, type Restored, restoreBackup, whyNot} from './restore.ts'
+import {withRestoreProgress} from './while-restoring.ts'
 
 /** @throws Refusal invalid: wrong code, or a file that cannot be used; conflict: the installation is in use */
 export async function restoreFirst(
@@ -13,13 +16,22 @@ export async function restoreFirst(
   {code, file}: {code: string; file: string},
 ): Promise<Restored> {
   await confirmSetupCode(deps, caller, code)
-  await readThrough(deps, file)
+  return withRestoreProgress(deps, (onProgress) => replaceInstallation(deps, file, onProgress))
+}
+
+async function replaceInstallation(deps: Deps, file: string, onProgress: OnProgress): Promise<Restored> {
+  const verifiedHead = await readThrough(deps, file, onProgress)
   const {migrationDatabaseUrl} = deps.config
   const owner = migrationDatabaseUrl ? openDatabase(migrationDatabaseUrl) : deps.db
   try {
     return await restoreBackup(owner, deps.keys, file, {
       isUnused: () => isUnused(deps),
-      onStep: (migration, at, of) => deps.log.info({migration, at, of}, 'upgrading the restored data'),
+      verifiedHead,
+      onProgress,
+      onStep(migration, at, of) {
+        deps.log.info({migration, at, of}, 'upgrading the restored data')
+        onProgress({step: 'upgrading', fraction: at / of})
+      },
     })
   } catch (error) {
     if (error instanceof NotEmpty) throw conflict('backup.problem.inUse')
@@ -39,9 +51,9 @@ async function isUnused({db, clock}: Deps): Promise<boolean> {
 }
 
 /** Validates the whole file first, so that no table is dropped for a backup that cannot be used. */
-async function readThrough({db, keys, config}: Deps, file: string): Promise<void> {
+async function readThrough({db, keys, config}: Deps, file: string, onProgress: OnProgress): Promise<Head> {
   try {
-    await headOf(db, keys, file)
+    return await headOf(db, keys, file, onProgress)
   } catch (error) {
     throw invalidField('file', `backup.problem.${whyNot(error) ?? 'noFile'}`, {file, secret: config.secretFile})
   }

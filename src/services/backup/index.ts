@@ -1,6 +1,6 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
-import {makeNightly} from './backup.job.ts'
+import {runBackupJob} from './backup.job.ts'
 import {backupSubject, backupsMade, makeBackupJob} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
 
@@ -10,10 +10,13 @@ declare module '#core' {
   }
 }
 
-export {recordedBackup} from './backup.job.ts'
-export {firstInstant, isKeyCopied, lastBackup, makeBackupJob} from './backup.store.ts'
-export {copyBeforeUpgrade, makeBackup} from './backup.ts'
+export {recordBackup} from './backup.job.ts'
+export {firstInstant, isKeyCopied, lastBackup, makeBackupJob, recordedBackupFiles} from './backup.store.ts'
+export {makeBackup} from './backup.ts'
+export {isEarlierBackup} from './existing-files.ts'
+export {type OnProgress, progressText} from './progress.ts'
 export {restoreBackup, whyNot} from './restore.ts'
+export {copyBeforeUpgrade} from './upgrade-copy.ts'
 export {refuseWhileRestoring} from './while-restoring.ts'
 
 export const backup: Module = {
@@ -29,5 +32,5 @@ export const backup: Module = {
       readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? backupsMade(db) : null),
     },
   },
-  jobs: {[makeBackupJob]: makeNightly},
+  jobs: {[makeBackupJob]: runBackupJob},
 }

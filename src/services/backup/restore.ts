@@ -4,6 +4,7 @@ import {type Database, LaterVersion, NotEmpty, pendingMigrations, type RebuildOp
 import type {Keys} from '#lib'
 import {asRestored} from '#services/mail'
 import {checkBackup, fromJson, type Head, type Piece} from './backup.ts'
+import type {OnProgress} from './progress.ts'
 import {DamagedBackup, ForeignBackup, readSealed} from './sealed-file.ts'
 
 export type Restored = {records: number; attachments: number; madeAt: string}
@@ -16,22 +17,26 @@ export function whyNot(error: unknown): string | null {
   return error instanceof DamagedBackup ? 'damaged' : null
 }
 
+type RestoreOptions = RebuildOptions & {
+  isUnused?(): Promise<boolean>
+  onProgress?: OnProgress
+  /** The result of `headOf`, if the caller has already verified the file. */
+  verifiedHead?: Head
+}
+
 /** @throws NotEmpty, DamagedBackup, ForeignBackup or LaterVersion, before anything is written */
 export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  {
-    isUnused = async () => (await tablesOf(db)).length === 0,
-    ...options
-  }: RebuildOptions & {isUnused?(): Promise<boolean>} = {},
+  {isUnused = async () => (await tablesOf(db)).length === 0, onProgress, verifiedHead, ...options}: RestoreOptions = {},
 ): Promise<Restored> {
-  const {madeAt, migrations} = await headOf(db, keys, file)
+  const {madeAt, migrations} = verifiedHead ?? (await headOf(db, keys, file, onProgress))
   const counted = {records: 0, attachments: 0}
   async function* pieces() {
     // Migrations may have queued jobs in the new tables; the backup has its own.
     await db.deleteFrom('job').execute()
-    for await (const text of readSealed(file, keys)) {
+    for await (const text of readSealed(file, keys, (fraction) => onProgress?.({step: 'restoring', fraction}))) {
       const {table, columns, rows} = JSON.parse(text) as Partial<Piece>
       if (!table || !columns || !rows) continue
       const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, fromJson(row[at])])))
@@ -40,13 +45,16 @@ export async function restoreBackup(
       if (table === 'file') counted.attachments += rows.length
     }
   }
-  await rebuild(db, {migrations, pieces: pieces()}, isUnused, options)
+  await rebuild(db, {migrations, pieces: pieces()}, isUnused, {
+    ...options,
+    onCreateStep: (_name, at, of) => onProgress?.({step: 'creatingTables', fraction: at / of}),
+  })
   return {...counted, madeAt}
 }
 
 /** Reads the whole file, so that one that cannot be used is found before anything is written. */
-export async function headOf(db: Kysely<Database>, keys: Keys, file: string): Promise<Head> {
-  const found = await checkBackup(file, keys)
+export async function headOf(db: Kysely<Database>, keys: Keys, file: string, onProgress?: OnProgress): Promise<Head> {
+  const found = await checkBackup(file, keys, onProgress)
   await pendingMigrations(db, found.migrations)
   return found
 }

@@ -1,7 +1,7 @@
 // The file of a backup: compressed, encrypted with the office's key, and readable piece by piece. A first line in plain
 // text says what it is and which key it needs.
 import {createCipheriv, createDecipheriv, hkdfSync, randomBytes} from 'node:crypto'
-import {open} from 'node:fs/promises'
+import {type FileHandle, open} from 'node:fs/promises'
 import {promisify} from 'node:util'
 import {zstdCompress, zstdDecompress} from 'node:zlib'
 import {blindIndex, type Keys} from '#lib'
@@ -63,8 +63,13 @@ export class ForeignBackup extends Error {}
 /**
  * Reads the pieces as they were written. @throws ForeignBackup when another key is needed, DamagedBackup when it is not
  * a backup, was changed, or does not go to its end
+ * @param onRead is given the fraction of the file that has been read
  */
-export async function* readSealed(path: string, keys: Keys): AsyncGenerator<string> {
+export async function* readSealed(
+  path: string,
+  keys: Keys,
+  onRead?: (fraction: number) => void,
+): AsyncGenerator<string> {
   const file = await open(path)
   try {
     let place = 0
@@ -75,7 +80,7 @@ export async function* readSealed(path: string, keys: Keys): AsyncGenerator<stri
       place += length
       return bytes
     }
-    const {salt, key: mark, length} = headOf((await file.read(Buffer.alloc(512), 0, 512, 0)).buffer)
+    const {salt, key: mark, length} = await readFirstLine(file)
     if (mark !== markOf(keys)) throw new ForeignBackup()
     place = length
     const key = keyOf(keys, salt)
@@ -91,6 +96,7 @@ export async function* readSealed(path: string, keys: Keys): AsyncGenerator<stri
         tag,
         body,
       )
+      onRead?.(place / size)
       if (isLast) return
       yield text
     }
@@ -110,7 +116,21 @@ async function opened(decipher: ReturnType<typeof createDecipheriv>, tag: Buffer
   }
 }
 
-function headOf(bytes: Buffer): {salt: string; key: string; length: number} {
+/** Whether the first line of a file says that the file is a backup made with these keys. */
+export async function isSealedWith(path: string, keys: Keys): Promise<boolean> {
+  const file = await open(path)
+  try {
+    return (await readFirstLine(file)).key === markOf(keys)
+  } catch (error) {
+    if (error instanceof DamagedBackup) return false
+    throw error
+  } finally {
+    await file.close()
+  }
+}
+
+async function readFirstLine(file: FileHandle): Promise<{salt: string; key: string; length: number}> {
+  const {buffer: bytes} = await file.read(Buffer.alloc(512), 0, 512, 0)
   const length = bytes.indexOf('\n') + 1
   try {
     const head = JSON.parse(bytes.toString('utf8', 0, length)) as {kind: string; salt: string; key: string}

@@ -1,7 +1,16 @@
-import {type Deps, isNoTable, isRestoring} from '#core'
+import {type Deps, isNoTable, isRestoring, translator} from '#core'
 import {Refusal} from '#lib'
 import {anyAccount} from '#services/accounts'
 import type {Middleware} from '#web'
+import {type BackupProgress, type OnProgress, progressText} from './progress.ts'
+
+/** The progress of a restore that this process runs. The database cannot hold it, because the tables are replaced. */
+const runningRestores = new WeakMap<Deps, BackupProgress>()
+
+/** Runs a restore. Until the restore ends, `refuseWhileRestoring` answers requests with its progress. */
+export function withRestoreProgress<T>(deps: Deps, restore: (onProgress: OnProgress) => Promise<T>): Promise<T> {
+  return restore((progress) => runningRestores.set(deps, progress)).finally(() => runningRestores.delete(deps))
+}
 
 const recheckMs = 1000
 
@@ -17,5 +26,12 @@ export function refuseWhileRestoring(deps: Deps): Middleware {
     if (await isRestoring(deps.db)) throw new Refusal('busy', {key: 'backup.underWay'})
     if (isInUse) trustedUntil = performance.now() + recheckMs
   }
-  return (_, next) => (performance.now() < trustedUntil ? next() : check().then(next))
+  return (ctx, next) => {
+    const running = runningRestores.get(deps)
+    if (running) {
+      const progress = progressText(running, translator(ctx.state.lang))
+      throw new Refusal('busy', {key: 'backup.restore.progress', values: {progress}})
+    }
+    return performance.now() < trustedUntil ? next() : check().then(next)
+  }
 }

@@ -5,7 +5,8 @@ import {fileSize} from '#services/files'
 import {causeText, jobCounts, jobRow, unfinishedJobs} from '#services/jobs'
 import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
-import {type Check, doctor, needsAttention} from './checks.ts'
+import {type Check, type CheckStatus, needsAttention, statusOfCheck} from './check.ts'
+import {doctor} from './checks.ts'
 import {confirmDate} from './clock.actions.ts'
 import {buddhistYearTrouble, clockPath, clockReadings} from './clock.ts'
 
@@ -76,28 +77,15 @@ const countedBy = 1000
 
 function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}: Health, t: Translate) {
   const button = () => formModel({fields: [], submission: newId()}, {}, [], t)
-  const wrong = checks.filter(needsAttention).length
-  const state = (word: string, tone: string) => ({label: t(`health.${word}`), tone})
   const waiting = counts.waiting ?? 0
   const failed = counts.failed ?? 0
   return {
     ...pageHead(t('health.title')),
-    ok: wrong === 0,
+    ok: !checks.some(needsAttention),
     backup: backsUp ? {action: '/health/backups', form: button()} : null,
     key: key === null ? null : {text: t('health.key.text', {file: key}), action: '/health/key', form: button()},
-    lead:
-      wrong === 0
-        ? t(checks.every(({ok}) => ok) ? 'health.well' : 'health.unproven')
-        : t('health.wrong', {count: wrong}),
-    checks: checks.map(({name, ok, pending, message}) => ({
-      name,
-      ok,
-      pending,
-      message,
-      label: t(`health.check.${name}`),
-      href: name === 'mail' ? '/health/mail' : null,
-      state: ok ? state('good', 'good') : pending ? state('notYet', 'neutral') : state('bad', 'attention'),
-    })),
+    lead: summariseChecks(checks, t),
+    checks: checks.map((check) => checkRow(check, t)),
     facts: [
       fact(t('health.fact.mukda'), manifest.version),
       fact(t('health.fact.node'), process.versions.node),
@@ -114,6 +102,31 @@ function healthPage({checks, counts, jobs, size, dataDir, backsUp, key, uptime}:
       .sort((a, b) => b.rows - a.rows || a.table.localeCompare(b.table))
       .slice(0, mostTables)
       .map(({table, rows}) => ({table, rows: `${rows === 0 ? '< ' : ''}${(rows || countedBy).toLocaleString('en')}`})),
+  }
+}
+
+function summariseChecks(checks: Check[], t: Translate): string {
+  const {fault, warning, pending} = Object.groupBy(checks, statusOfCheck)
+  if (fault) return t('health.wrong', {count: fault.length})
+  if (warning) return t('health.hasWarning')
+  return t(pending ? 'health.unproven' : 'health.well')
+}
+
+const badges: Record<CheckStatus, {key: string; tone: string}> = {
+  ok: {key: 'health.good', tone: 'good'},
+  warning: {key: 'health.warning', tone: 'attention'},
+  unchecked: {key: 'health.unchecked', tone: 'neutral'},
+  pending: {key: 'health.notYet', tone: 'neutral'},
+  fault: {key: 'health.bad', tone: 'attention'},
+}
+
+function checkRow(check: Check, t: Translate) {
+  const {key, tone} = badges[statusOfCheck(check)]
+  return {
+    ...check,
+    label: t(`health.check.${check.name}`),
+    href: check.name === 'mail' ? '/health/mail' : null,
+    state: {label: t(key), tone},
   }
 }
 

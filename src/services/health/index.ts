@@ -4,7 +4,7 @@ import {canSome, type Deps, hasRole, type Module} from '#core'
 import {once} from '#lib'
 import {tasksFor, whoCan} from '#services/tasks'
 import type {Middleware} from '#web'
-import type {HealthCheck} from './checks.ts'
+import type {HealthCheck} from './check.ts'
 import {confirmations} from './clock.store.ts'
 import {firstSteps} from './first-steps.ts'
 
@@ -18,9 +18,11 @@ declare module '#core' {
   }
 }
 
-export {doctor, folderTroubles, type HealthCheck, needsAttention, readersAnswer} from './checks.ts'
+export {type CheckStatus, type HealthCheck, needsAttention, statusOfCheck} from './check.ts'
+export {doctor, readersAnswer} from './checks.ts'
 export {confirmDate} from './clock.actions.ts'
 export {followClock, judgeClock, refuseBuddhistClock, watchClock} from './clock.ts'
+export {folderTroubles} from './folders.ts'
 
 /** prom-client is loaded only where metrics are switched on. */
 export function metrics(deps: Deps, token: string): Middleware {

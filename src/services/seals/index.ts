@@ -15,7 +15,7 @@ declare module '#core' {
 export {leafText} from './leaves.ts'
 export {retireSigningKeys, sealLineAfter, sealTrail} from './seal.actions.ts'
 export {longestSealText, readSeal, sealText} from './seal.ts'
-export {type Verification, verifyTrail} from './verify.ts'
+export {isKnownSeal, type Verification, verifyTrail} from './verify.ts'
 
 const stops = new WeakMap<Deps, () => Promise<void>>()
 

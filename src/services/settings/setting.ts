@@ -74,6 +74,7 @@ export const knownSettings = {
   // no fewer than the law asks (LG-01)
   'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},
   'backup.kept': {kind: 'number', default: 7, min: 1, max: 365},
+  'backup.keptMonths': {kind: 'number', default: 12, min: 0, max: 120},
   'sessions.idleHours': {kind: 'number', default: 2, min: 1, max: 8},
   'sessions.absoluteHours': {kind: 'number', default: 12, min: 1, max: 24},
   'signOn.passwords': {kind: 'switch', default: 'on'},

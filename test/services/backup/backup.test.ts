@@ -1,4 +1,4 @@
-import {readdirSync, readFileSync, writeFileSync} from 'node:fs'
+import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
@@ -8,15 +8,14 @@ import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {DamagedBackup, ForeignBackup, NotEmpty} from '#services/backup/command.ts'
+import type {BackupProgress} from '#services/backup/progress.ts'
 import {storeFile} from '#services/files'
-import {runJobs} from '#services/jobs'
-import {serve, testDeps} from '../../support/app.ts'
+import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {seeded} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
-import {person} from '../../support/people.ts'
 import {isMysqlPass, privateServer} from '../../support/servers/mariadb.ts'
 import {samples} from '../../support/services/files.ts'
 
@@ -128,22 +127,30 @@ test('a backup made while people write holds what was there at one moment', asyn
   t.true(counts.size >= 30)
 })
 
-onceOf(test)('the administrator backs up from the page, and the oldest backups go', async (t) => {
-  const deps = await testDeps(t)
-  const backupDir = tempFolder(t)
-  for (let day = 1; day < 10; day++) writeFileSync(join(backupDir, `mukda-2026-12-0${day}.backup`), 'old')
-  writeFileSync(join(backupDir, 'notes.txt'), 'kept')
-  const office = {...deps, config: {...deps.config, backupDir}}
-  const admin = (await serve(t, office)).as((await person(deps, {roles: ['administrator']})).cookie)
-  t.regex((await admin.get('/health')).text, /action="\/health\/backups"/)
-  t.is((await admin.post('/health/backups', {})).status, 303)
-  await runJobs(office)
-  const files = readdirSync(backupDir).sort()
-  t.deepEqual(
-    [files.length, files.at(0), files.at(-2)],
-    [8, 'mukda-2026-12-04.backup', `mukda-${deps.clock.today()}.backup`],
-  )
-  t.regex((await admin.get('/health')).text, /สำเนาสำรอง[\s\S]*ครั้งล่าสุด/)
+test('a backup and a restore report each step, and the progress of a step rises to its end', async (t) => {
+  const deps = await seeded(t, seedProvince)
+  const reports: BackupProgress[] = []
+  const onProgress = (progress: BackupProgress) => void reports.push(progress)
+  function checkSteps(expected: string[]) {
+    const steps = Map.groupBy(reports.splice(0), ({step}) => step)
+    t.deepEqual([...steps.keys()], expected)
+    for (const [step, ofStep] of steps) {
+      const fractions = ofStep.map(({fraction}) => fraction)
+      t.deepEqual(
+        fractions,
+        fractions.toSorted((a, b) => a - b),
+        step,
+      )
+      // A server only estimates how many rows there are to write.
+      if (step !== 'writing' || !process.env.TEST_DATABASE_SERVER)
+        t.true(fractions[0]! < 0.2 && fractions.at(-1)! > 0.9, step)
+    }
+  }
+  const folder = tempFolder(t)
+  const {file} = await makeBackup(deps, join(folder, 'office.backup'), onProgress)
+  checkSteps(['writing', 'verifying'])
+  await restoreBackup(opened(t, `sqlite:${join(folder, 'restored.db')}`), deps.keys, file, {onProgress})
+  checkSteps(['verifying', 'creatingTables', 'restoring'])
 })
 
 onceOf(test)('a damaged backup, or one of another key, is refused before anything is written', async (t) => {

@@ -43,8 +43,12 @@ test('a backup takes the place of a new installation, and everybody signs in as 
   })
   // a second tab, or the same form sent twice
   const meanwhile: number[] = []
-  while (isRestoring)
+  let progress = ''
+  while (isRestoring) {
+    progress += (await client.getJson(`${path}?lang=en`)).text
     meanwhile.push((await client.get('/')).status, (await client.post(path, {code: 'A', file})).status)
+  }
+  t.regex(progress, /Restoring records and attachments: \d+%/)
   t.deepEqual(
     meanwhile.filter((status) => status === 500),
     [],

@@ -1,13 +1,15 @@
-import {writeFileSync} from 'node:fs'
+import {existsSync, statfsSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {type Deps, transact} from '#core'
+import {type Deps, localServerFolder, transact} from '#core'
 import {systemClock} from '#lib'
+import {recordBackup} from '#services/backup'
 import {files} from '#services/files'
 import {doctor, health, needsAttention} from '#services/health'
 import {jobs, planJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
+import {onServer} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
 import {person} from '../../support/people.ts'
 
@@ -79,4 +81,47 @@ test('the date is confirmed only as the machine has it, and without a leap nothi
   t.is((await admin.post('/health/clock', {day: '1/1/2560'})).status, 422)
   t.is((await admin.post('/health/clock', {day: systemClock().today()})).status, 303)
   t.deepEqual(await deps.db.selectFrom('event').select('id').where('subject', '=', 'Health').execute(), [])
+})
+
+const checkNamed = async (deps: Deps, name: string) => (await doctor(deps, 'en')).find((check) => check.name === name)!
+
+test('backups on the disk of the database are a warning, and a nearly full backup disk is a fault', async (t) => {
+  const deps = await open(t)
+  const {dataDir} = deps.config
+  const {cookie, caller} = await person(deps, {roles: ['administrator']})
+  t.like(await checkNamed(deps, 'backupDisk'), {ok: true, caveat: 'unchecked'})
+  deps.config.backupDir = join(dataDir, 'not', 'created', 'yet')
+  t.like(await checkNamed(deps, 'backupDisk'), {ok: true, caveat: 'warning'})
+  const page = await (await serve(t, deps)).as(cookie).get('/health?lang=en')
+  t.regex(page.text, /read the warning.*Warning.*same disk as the database/s)
+  if (existsSync('/dev/shm')) {
+    deps.config.databaseUrl = 'sqlite:/dev/shm/mukda.db'
+    t.like(await checkNamed(deps, 'backupDisk'), {ok: true, caveat: null})
+  }
+  const {bavail, bsize} = statfsSync(dataDir)
+  await recordBackup(deps, caller, {
+    file: 'large.backup',
+    bytes: bavail * bsize,
+    records: 1,
+    attachments: 0,
+    madeAt: '',
+  })
+  t.deepEqual(await wrongOf(deps), ['backupDisk'])
+})
+
+onServer(test)('the data folder of a database server on this machine is found', async (t) => {
+  const folder = await localServerFolder((await open(t)).db)
+  t.true(existsSync(join(folder ?? '', 'ibdata1')))
+})
+
+test('on Windows the key file is reported as not checked', async (t) => {
+  const deps = await open(t)
+  const {platform} = process
+  if (!isWindows) t.like(await checkNamed(deps, 'secret'), {caveat: null, message: 'Only this program can read it'})
+  Object.defineProperty(process, 'platform', {value: 'win32'})
+  const check = await checkNamed(deps, 'secret').finally(() =>
+    Object.defineProperty(process, 'platform', {value: platform}),
+  )
+  t.regex(check.message, /^Not checked/)
+  t.like(check, {ok: true, caveat: 'unchecked'})
 })

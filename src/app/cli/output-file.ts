@@ -1,0 +1,48 @@
+// Guards the commands that write the installation's data to a file, which may already exist and may be the only copy.
+import {existsSync} from 'node:fs'
+import {access, constants, stat} from 'node:fs/promises'
+import {dirname} from 'node:path'
+import {embeddedDatabaseFile, openDatabase, readConfig, seenMigrations, shownUrl} from '#core'
+import {loadEnvironment} from '../start.ts'
+import {t, WrongUse} from './command.ts'
+
+/**
+ * Call this before `withDeps`, which would create an empty installation if the command was run from the wrong folder.
+ * @throws WrongUse if the settings lead to no installation, or if the file cannot be written
+ */
+export async function validateOutputCommand(file: string): Promise<void> {
+  // `withDeps` reads the settings again and prints their warnings.
+  const {databaseUrl} = readConfig(loadEnvironment(), {warn: () => {}})
+  if (!(await isInstalled(databaseUrl))) throw new WrongUse('noInstallation', {database: shownUrl(databaseUrl)})
+  if (!(await isWritable(file))) throw new WrongUse('unwritable', {file})
+}
+
+async function isInstalled(databaseUrl: string): Promise<boolean> {
+  const file = embeddedDatabaseFile(databaseUrl)
+  if (file !== null && !existsSync(file)) return false
+  const db = openDatabase(databaseUrl)
+  const migrations = await seenMigrations(db).finally(() => db.destroy())
+  return migrations.length > 0
+}
+
+async function isWritable(file: string): Promise<boolean> {
+  if (existsSync(file)) return (await stat(file)).isFile()
+  return access(dirname(file), constants.W_OK).then(
+    () => true,
+    () => false,
+  )
+}
+
+/**
+ * Refuses to overwrite a file whose content would be lost. A missing or empty file needs no protection.
+ * @param isSuperseded whether the new file makes the existing file unnecessary
+ * @param messageKey explains the refusal
+ */
+export async function protectExistingFile(
+  file: string,
+  isSuperseded: () => Promise<boolean>,
+  messageKey: string,
+): Promise<void> {
+  if (!existsSync(file) || (await stat(file)).size === 0) return
+  if (!(await isSuperseded())) throw new Error(t(messageKey, {file}))
+}

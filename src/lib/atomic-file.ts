@@ -1,0 +1,74 @@
+// Writes a file under a temporary name and renames it when it is complete, so that a failure damages no earlier file.
+import {readdir, rename, rm, stat, writeFile} from 'node:fs/promises'
+import {dirname, join} from 'node:path'
+import {dayMs} from './clock.ts'
+import {newId} from './ids.ts'
+
+/** Creates the temporary file, fills it and closes it. */
+type Write<T> = (temporaryFile: string) => Promise<T>
+
+/** Writes `file`. An earlier file of that name is replaced only after `write` has succeeded. */
+export function replaceFile<T>(file: string, write: Write<T>): Promise<T> {
+  return withTemporaryFile(file, async (temporaryFile) => {
+    const result = await write(temporaryFile)
+    await rename(temporaryFile, file)
+    return result
+  })
+}
+
+/** Writes a file under the first of `pathFor(1)`, `pathFor(2)`, … that does not exist. No file is ever replaced. */
+export function createNumberedFile<T>(
+  pathFor: (number: number) => string,
+  write: Write<T>,
+): Promise<T & {file: string}> {
+  return withTemporaryFile(pathFor(1), async (temporaryFile) => {
+    const result = await write(temporaryFile)
+    const file = await reserveFreePath(pathFor)
+    try {
+      await rename(temporaryFile, file)
+    } catch (error) {
+      await rm(file, {force: true})
+      throw error
+    }
+    return {file, ...result}
+  })
+}
+
+/** An empty file keeps other processes from taking the path. A hard link would too, but many USB disks have none. */
+async function reserveFreePath(pathFor: (number: number) => string): Promise<string> {
+  for (let number = 1; ; number++) {
+    try {
+      await writeFile(pathFor(number), '', {flag: 'wx', mode: 0o600})
+      return pathFor(number)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    }
+  }
+}
+
+const temporaryName = /^\.mukda-[0-9A-Z]{26}\.unfinished$/
+
+/** Each writer gets a temporary file of its own, because two processes may write for the same path at once. */
+async function withTemporaryFile<T>(file: string, use: Write<T>): Promise<T> {
+  const folder = dirname(file)
+  await removeAbandonedFiles(folder)
+  const temporaryFile = join(folder, `.mukda-${newId()}.unfinished`)
+  try {
+    return await use(temporaryFile)
+  } finally {
+    await rm(temporaryFile, {force: true})
+  }
+}
+
+/** Removes the temporary files that a crash has left. A file that changed within a day may still have its writer. */
+async function removeAbandonedFiles(folder: string): Promise<void> {
+  const names = await readdir(folder).catch(() => [])
+  for (const name of names.filter((each) => temporaryName.test(each))) {
+    const file = join(folder, name)
+    try {
+      if (Date.now() - (await stat(file)).mtimeMs > dayMs) await rm(file)
+    } catch {
+      // The file belongs to another user or has just been renamed. Neither is a reason to fail the new write.
+    }
+  }
+}

@@ -1,0 +1,49 @@
+// Decides which existing files a backup may delete or replace. When in doubt, a file stays.
+import {readdir, stat} from 'node:fs/promises'
+import {join, win32} from 'node:path'
+import type {Deps} from '#core'
+import {hasAllEvents, recordedBackupFiles} from './backup.store.ts'
+import type {Piece} from './backup.ts'
+import {dateOfBackup} from './retention.ts'
+import {DamagedBackup, isSealedWith, readSealed} from './sealed-file.ts'
+
+type Installation = Pick<Deps, 'db' | 'keys'>
+
+/**
+ * Lists the daily backups in a folder that this installation made: the audit trail records their name and size, and
+ * they have its key. The key alone proves nothing, because an empty or restored installation may use the same key file.
+ */
+export async function listOwnBackups({db, keys}: Installation, folder: string): Promise<string[]> {
+  // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
+  const recorded = new Set((await recordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`))
+  async function isOwn(name: string): Promise<boolean> {
+    const file = join(folder, name)
+    return recorded.has(`${name} ${(await stat(file)).size}`) && isSealedWith(file, keys)
+  }
+  const names: string[] = []
+  for (const name of await readdir(folder))
+    if (dateOfBackup(name) && (await isOwn(name).catch(() => false))) names.push(name)
+  return names
+}
+
+/**
+ * Whether a file is a backup of an earlier state of this installation, so that a new backup holds all its history.
+ * A damaged backup with this installation's key is judged by the part that can still be read.
+ */
+export async function isEarlierBackup({db, keys}: Installation, file: string): Promise<boolean> {
+  if (!(await isSealedWith(file, keys))) return false
+  let hasReachedEvents = false
+  try {
+    for await (const text of readSealed(file, keys)) {
+      const {table, columns, rows} = JSON.parse(text) as Piece
+      if (table === 'event') {
+        hasReachedEvents = true
+        const ids = rows.map((row) => String(row[columns.indexOf('id')]))
+        if (!(await hasAllEvents(db, ids))) return false
+      } else if (hasReachedEvents) break
+    }
+  } catch (error) {
+    if (!(error instanceof DamagedBackup)) throw error
+  }
+  return true
+}

@@ -1,0 +1,20 @@
+// How far a backup or a restore has come.
+import type {Message} from '#lib'
+
+/** `fraction` runs from 0 to 1 within each step. */
+export type BackupProgress = {step: keyof typeof stepMessages; fraction: number}
+export type OnProgress = (progress: BackupProgress) => void
+
+const stepMessages = {
+  writing: 'backup.progress.writing',
+  verifying: 'backup.progress.verifying',
+  creatingTables: 'backup.progress.creatingTables',
+  restoring: 'backup.progress.restoring',
+  upgrading: 'backup.progress.upgrading',
+}
+
+export const stepMessage = ({step}: BackupProgress): Message => ({key: stepMessages[step]})
+
+/** Returns the step and its percentage as one line of text. */
+export const progressText = (progress: BackupProgress, translate: (key: string) => string): string =>
+  `${translate(stepMessages[progress.step])}: ${Math.floor(progress.fraction * 100)}%`

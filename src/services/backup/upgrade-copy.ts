@@ -1,0 +1,41 @@
+// The backup that is made before an upgrade, so that the upgrade can be rolled back.
+import {hash} from 'node:crypto'
+import {readdir} from 'node:fs/promises'
+import {join} from 'node:path'
+import {type Deps, seenMigrations} from '#core'
+import {trailExtent} from './backup.store.ts'
+import {addBackupToFolder, checkBackup} from './backup.ts'
+import type {OnProgress} from './progress.ts'
+import {numberSuffix} from './retention.ts'
+
+/**
+ * The copy is named after the state of the trail, which all work changes and no migration does. So an upgrade that
+ * starts again finds its first copy, unless the office has worked in between.
+ * @returns the copy's path
+ * @throws Error with the reason for each folder
+ */
+export async function copyBeforeUpgrade(
+  deps: Pick<Deps, 'config' | 'db' | 'keys' | 'clock'>,
+  onProgress?: OnProgress,
+): Promise<string> {
+  const {config, db, keys} = deps
+  const seen = await seenMigrations(db)
+  const ending = `-${hash('sha256', await trailExtent(db)).slice(0, 8)}.backup`
+  // The data folder is the fallback, because a disconnected backup disk must not close the office.
+  const folders = config.backupDir && config.isBackupDirSet ? [config.backupDir, config.dataDir] : [config.dataDir]
+  for (const folder of folders)
+    for (const name of await readdir(folder).catch(() => [])) {
+      const head = name.endsWith(ending) && (await checkBackup(join(folder, name), keys, onProgress).catch(() => null))
+      if (head && head.migrations.length <= seen.length) return join(folder, name)
+    }
+  const version = `0.${Number.parseInt(seen.at(-1) ?? '', 10)}`
+  const nameFor = (number: number) => `before-upgrade-${version}${numberSuffix(number)}${ending}`
+  const reasons: string[] = []
+  for (const folder of folders)
+    try {
+      return (await addBackupToFolder(deps, folder, nameFor, onProgress)).file
+    } catch (error) {
+      reasons.push(`${folder}: ${(error as Error).message}`)
+    }
+  throw new Error(reasons.join('; '))
+}

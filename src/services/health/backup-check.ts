@@ -1,0 +1,40 @@
+// Checks that a recent backup was made and still exists.
+import {stat} from 'node:fs/promises'
+import {dirname} from 'node:path'
+import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
+import {hourMs} from '#lib'
+import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
+import {causeText, lastAttempt} from '#services/jobs'
+import {bangkokDay, type Lang} from '#thai'
+import {type Answer, answer, type HealthCheck} from './check.ts'
+import {folderTrouble} from './folders.ts'
+
+/** A command runs outside the server's sandbox and may write where that cannot, so the last job is asked too. */
+async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Answer | null> {
+  const job = await lastAttempt(db, makeBackupJob)
+  const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
+  if (why) return answer(false, 'health.backup.failed', {why})
+  const {file} = JSON.parse(job?.result ?? '{}') as {file?: string}
+  if (!file || dirname(file) !== folder) return null
+  return (await stat(file).catch(() => null)) ? null : answer(false, 'health.backup.gone', {file})
+}
+
+const oldAfter = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}
+
+export const checkLastBackup: HealthCheck = async (deps, lang) => {
+  const {db, clock} = deps
+  const folder = deps.config.backupDir
+  const fault = folder && (await nightlyFault(deps, folder, lang))
+  if (fault) return fault
+  const last = await lastBackup(db)
+  const since = last ?? (await firstInstant(db)) ?? clock.now()
+  const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? oldAfter.nightly : oldAfter.byHand)
+  // a backup of an earlier version's data leaves no event in it
+  if (isOld && (await pendingMigrations(db)).length > 0) return {...answer(false, 'health.afterUpgrade'), pending: true}
+  const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}
+  if (last) return answer(!isOld, isOld ? 'health.backup.old' : 'health.backup.ok', {...how, day: bangkokDay(last)})
+  const none = folder
+    ? answer(false, isOld ? 'health.backup.missed' : 'health.backup.soon', {folder})
+    : answer(false, 'health.backup.none', how)
+  return {...none, pending: !isOld}
+}

@@ -1,0 +1,30 @@
+// What a health check is, and the results that it can have.
+import type {Deps} from '#core'
+import type {Message} from '#lib'
+import type {Lang} from '#thai'
+
+/**
+ * Qualifies a result that is not a fault: `warning` names a risk that the office may accept, and `unchecked` means that
+ * Mukda cannot tell. Both can last for years, so they leave `ok` true and trigger no alert in a monitoring system.
+ */
+type Caveat = 'warning' | 'unchecked'
+
+/** A `pending` check is about something that has not happened yet and is not overdue: neither OK nor a fault. */
+export type Check = {name: string; ok: boolean; pending: boolean; caveat: Caveat | null; message: string}
+
+export const needsAttention = ({ok, pending}: Check): boolean => !ok && !pending
+
+export type CheckStatus = 'ok' | Caveat | 'pending' | 'fault'
+
+export function statusOfCheck({ok, pending, caveat}: Check): CheckStatus {
+  if (ok) return caveat ?? 'ok'
+  return pending ? 'pending' : 'fault'
+}
+
+export type Answer = {ok: boolean; pending?: boolean; caveat?: Caveat; message: Message | string}
+export type HealthCheck = (deps: Deps, lang: Lang) => Promise<Answer>
+
+export const answer = (ok: boolean, key: string, values?: Message['values']): Answer => ({
+  ok,
+  message: values ? {key, values} : {key},
+})

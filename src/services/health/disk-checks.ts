@@ -1,0 +1,54 @@
+// Checks the disks that hold the data and the backups.
+import {stat, statfs} from 'node:fs/promises'
+import {dirname} from 'node:path'
+import {type Deps, databaseSize, embeddedDatabaseFile, localServerFolder} from '#core'
+import {recordedBackupFiles} from '#services/backup'
+import {answer, type HealthCheck} from './check.ts'
+import {folderTrouble} from './folders.ts'
+
+const gigabyte = 1024 ** 3
+const minFreeBytes = gigabyte
+const inGigabytes = (bytes: number): string => (bytes / gigabyte).toFixed(1)
+
+async function freeBytes(path: string): Promise<number> {
+  const {bavail, bsize} = await statfs(path)
+  return bavail * bsize
+}
+
+export const checkDataDisk: HealthCheck = async ({config: {dataDir: folder}}) => {
+  const free = await freeBytes(folder)
+  const ok = free >= minFreeBytes
+  return answer(ok, ok ? 'health.disk.ok' : 'health.disk.low', {gigabytes: inGigabytes(free), folder})
+}
+
+/** Checks that the backup disk has room for two more backups, and that it is not the database's disk. */
+export const checkBackupDisk: HealthCheck = async (deps, lang) => {
+  const folder = deps.config.backupDir
+  // The check of the last backup reports both cases. Asking a network share that hangs would block this check.
+  if (folder === null || (await folderTrouble('BACKUP_DIR', folder, lang)))
+    return {...answer(true, 'health.backupDisk.unchecked'), caveat: 'unchecked'}
+  const disk = await findDisk(folder)
+  const free = await freeBytes(disk.path)
+  const needed = minFreeBytes + 2 * (await estimateBackupBytes(deps))
+  const values = {folder, gigabytes: inGigabytes(free), needed: inGigabytes(needed), setting: 'BACKUP_DIR'}
+  if (free < needed) return answer(false, 'health.backupDisk.low', values)
+  const databasePath = embeddedDatabaseFile(deps.config.databaseUrl) ?? (await localServerFolder(deps.db))
+  if (databasePath && (await findDisk(databasePath)).device === disk.device)
+    return {...answer(true, 'health.backupDisk.shared', values), caveat: 'warning'}
+  return answer(true, 'health.disk.ok', values)
+}
+
+async function estimateBackupBytes({db}: Deps): Promise<number> {
+  const [last] = await recordedBackupFiles(db, 1)
+  return (last ?? (await databaseSize(db))).bytes
+}
+
+/** Finds the file system of a path. For a path that does not exist yet, the nearest folder above the path answers. */
+async function findDisk(path: string): Promise<{path: string; device: number}> {
+  try {
+    return {path, device: (await stat(path)).dev}
+  } catch (error) {
+    if (dirname(path) === path) throw error
+    return findDisk(dirname(path))
+  }
+}

@@ -1,0 +1,56 @@
+// Tries the folders that the program writes to. Permissions alone do not tell of a full disk or a share that is gone.
+import {access, constants, rm, stat, writeFile} from 'node:fs/promises'
+import {dirname, join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
+import {type Config, translator, writtenFolders} from '#core'
+import {newId} from '#lib'
+import {causeOf} from '#services/jobs'
+import type {Lang} from '#thai'
+
+type Fault = NodeJS.ErrnoException
+
+const isFile = async (path: string) => (await stat(path).catch(() => null))?.isFile()
+
+/** A folder that is not there is made when it is needed, if the nearest one above it allows that. */
+async function unlessMakeable(folder: string, error: Fault): Promise<void> {
+  const above = dirname(folder)
+  if (error.code !== 'ENOENT' || above === folder) throw error
+  // Windows says ENOENT also where a file is in the way
+  if ((await isFile(folder)) || (await isFile(above))) throw Object.assign(error, {code: 'ENOTDIR'})
+  await access(above, constants.W_OK).catch((next) => unlessMakeable(above, next))
+}
+
+function tryWriting(folder: string): Promise<void> {
+  const file = join(folder, `.mukda-${newId()}`)
+  return writeFile(file, 'x', {flag: 'wx'})
+    .finally(() => rm(file).catch(() => {}))
+    .catch((error) => unlessMakeable(folder, error))
+}
+
+const patienceMs = 5000
+
+/** A share that hangs holds one of Node's four threads for files with each attempt, so only one is made at a time. */
+const underWay = new Map<string, Promise<string | null>>()
+
+/** Why a folder cannot be written to; null if it can. */
+export async function folderTrouble(setting: string, folder: string, lang: Lang): Promise<string | null> {
+  const attempt = underWay.getOrInsertComputed(folder, () =>
+    tryWriting(folder)
+      .then(
+        () => null,
+        (error: Fault) => error.code ?? error.name,
+      )
+      .finally(() => underWay.delete(folder)),
+  )
+  const code = await Promise.race([attempt, pause(patienceMs, 'ETIMEDOUT', {ref: false})])
+  if (code === null) return null
+  const t = translator(lang)
+  const {key, values} = causeOf({code})
+  return t('health.folders.unwritable', {setting, folder, why: t(key, values)})
+}
+
+/** One sentence for each folder that cannot be written to. */
+export async function folderTroubles(config: Config, lang: Lang): Promise<string[]> {
+  const found = await Promise.all(writtenFolders(config).map(([name, folder]) => folderTrouble(name, folder, lang)))
+  return found.filter((line) => line !== null)
+}

@@ -1,0 +1,72 @@
+// The commands that write a file must never replace a good file by a worse one.
+import {cpSync, readdirSync, readFileSync} from 'node:fs'
+import {join, resolve} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {commandLine} from '../support/command-line.ts'
+import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
+import {tempFolder} from '../support/folder.ts'
+
+const historyCommands = [['backup'], ['trail', 'seal'], ['trail', 'export']]
+const allCommands = [...historyCommands, ['export', 'officials']]
+
+/** A command line with the default settings, where the current folder decides which installation is used. */
+async function office(t: ExecutionContext) {
+  const [otherFolder, files] = [tempFolder(t), tempFolder(t)]
+  const {runIn, folder} = await commandLine(t, {DATA_DIR: '', DATABASE_URL: '', MUKDA_LANG: 'en'})
+  const fileOf = (command: string[]) => join(files, `${command.join('-')}.xlsx`)
+  const writeIn = (cwd: string, command: string[]) => runIn(cwd, ...command, fileOf(command))
+  const contents = () => readdirSync(files).map((name) => readFileSync(join(files, name), 'base64'))
+  await runIn(folder, 'seed')
+  return {runIn, writeIn, contents, folder, otherFolder}
+}
+
+onceOf(test)('from the wrong folder no command creates a database or replaces a file', async (t) => {
+  const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
+  await runIn(folder, 'import', 'officials', resolve('src/example/data/officials-mukdahan.xlsx'))
+  for (const command of allCommands) t.is((await writeIn(folder, command)).code, 0)
+  const before = contents()
+  for (const command of allCommands) {
+    const {code, err} = await writeIn(otherFolder, command)
+    t.is(code, 2)
+    t.regex(err, /There is no Mukda database/)
+  }
+  t.deepEqual(readdirSync(otherFolder), [])
+
+  // An earlier mistake has left an empty installation in the wrong folder.
+  await runIn(otherFolder, 'migrate')
+  for (const command of allCommands) {
+    const {code, err} = await writeIn(otherFolder, command)
+    t.is(code, 1)
+    t.regex(err, /was not replaced/)
+  }
+  t.deepEqual(contents(), before)
+
+  await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
+  for (const command of allCommands) t.like(await writeIn(folder, command), {code: 0, err: ''})
+  t.notDeepEqual(contents(), before)
+})
+
+onceOf(test)('older data replaces no file of newer data, and no command replaces the key file', async (t) => {
+  const {runIn, writeIn, contents, folder, otherFolder} = await office(t)
+  cpSync(folder, otherFolder, {recursive: true})
+  await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
+  for (const command of historyCommands) t.is((await writeIn(folder, command)).code, 0)
+  const before = contents()
+  for (const command of historyCommands) {
+    t.regex((await writeIn(otherFolder, command)).err, /was not replaced/)
+    t.regex((await runIn(folder, ...command, 'data/secret')).err, /was not replaced/)
+  }
+  t.deepEqual(contents(), before)
+})
+
+test('a database without tables is not backed up', async (t) => {
+  const {runIn, folder} = await commandLine(t, {DATABASE_URL: await emptyDatabaseUrl()})
+  t.is((await runIn(folder, 'backup', 'office.backup')).code, 2)
+  t.deepEqual(readdirSync(folder), [])
+  await runIn(folder, 'migrate')
+  for (const attempt of ['first', 'second', 'third']) {
+    const {code, err} = await runIn(folder, 'backup', 'office.backup')
+    t.is(code, 0, attempt)
+    t.regex(err, /ยังไม่มีบัญชีผู้ใช้/)
+  }
+})

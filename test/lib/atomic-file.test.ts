@@ -1,0 +1,38 @@
+import {readdirSync, readFileSync, utimesSync, writeFileSync} from 'node:fs'
+import {writeFile} from 'node:fs/promises'
+import {join} from 'node:path'
+import test from 'ava'
+import {createNumberedFile, newId, replaceFile} from '#lib'
+import {tempFolder} from '../support/folder.ts'
+
+test('a file is replaced by a complete write, and a failed write leaves no trace', async (t) => {
+  const folder = tempFolder(t)
+  const file = join(folder, 'file')
+  writeFileSync(file, 'old')
+  await t.throwsAsync(
+    replaceFile(file, (path) => writeFile(path, 'half').then(() => Promise.reject(new Error('full')))),
+  )
+  t.deepEqual([readdirSync(folder), readFileSync(file, 'utf8')], [['file'], 'old'])
+  await replaceFile(file, (path) => writeFile(path, 'new'))
+  t.is(readFileSync(file, 'utf8'), 'new')
+})
+
+test('simultaneous writers each get a file of their own', async (t) => {
+  const folder = tempFolder(t)
+  const pathFor = (number: number) => join(folder, String(number))
+  const written = await Promise.all(
+    ['a', 'b', 'c'].map((text) => createNumberedFile(pathFor, (path) => writeFile(path, text).then(() => ({text})))),
+  )
+  t.deepEqual(readdirSync(folder).sort(), ['1', '2', '3'])
+  for (const {file, text} of written) t.is(readFileSync(file, 'utf8'), text)
+})
+
+test('only old temporary files of Mukda are cleared away', async (t) => {
+  const folder = tempFolder(t)
+  const abandoned = `.mukda-${newId()}.unfinished`
+  const inUse = `.mukda-${newId()}.unfinished`
+  for (const name of [abandoned, inUse, 'other.unfinished']) writeFileSync(join(folder, name), 'text')
+  for (const name of [abandoned, 'other.unfinished']) utimesSync(join(folder, name), 1, 1)
+  await replaceFile(join(folder, 'file'), (path) => writeFile(path, 'new'))
+  t.deepEqual(readdirSync(folder).sort(), [inUse, 'file', 'other.unfinished'])
+})

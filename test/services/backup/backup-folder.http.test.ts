@@ -1,0 +1,113 @@
+// What the backup job does with the files that are already in the backup folder.
+import {execSync} from 'node:child_process'
+import {readdirSync, readFileSync, renameSync, rmSync, truncateSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {type Deps, openDatabase} from '#core'
+import {clockOn, readText} from '#lib'
+import {copyBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
+import {planJob, runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {isWindows, tempFolder} from '../../support/folder.ts'
+import {installed} from '../../support/installed.ts'
+import {person} from '../../support/people.ts'
+
+async function office(t: ExecutionContext, folder = tempFolder(t)) {
+  const deps = await testDeps(t)
+  Object.assign(deps.config, {backupDir: folder, isBackupDirSet: true})
+  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  return {deps, folder, admin}
+}
+
+async function backUpOn(deps: Deps, ...days: string[]): Promise<void> {
+  for (const day of days) {
+    await planJob(deps.db, {kind: makeBackupJob})
+    await runJobs({...deps, clock: clockOn(day)})
+  }
+}
+
+const january = (first: number, last: number) =>
+  Array.from({length: last - first + 1}, (_, at) => `2027-01-${String(first + at).padStart(2, '0')}`)
+const fileName = (day: string) => `mukda-${day}.backup`
+const namesIn = (folder: string) => readdirSync(folder).sort()
+const contentsIn = (folder: string) =>
+  Object.fromEntries(namesIn(folder).map((name) => [name, readFileSync(join(folder, name), 'base64')]))
+
+test('pressing “Back up now” twice in a day keeps both files', async (t) => {
+  const {deps, folder, admin} = await office(t)
+  async function press() {
+    t.is((await admin.post('/health/backups', {})).status, 303)
+    await runJobs(deps)
+  }
+  t.regex((await admin.get('/health')).text, /action="\/health\/backups"/)
+  await press()
+  const first = contentsIn(folder)
+  await press()
+  t.deepEqual(namesIn(folder), ['mukda-2027-01-15.backup', 'mukda-2027-01-15_02.backup'])
+  t.like(contentsIn(folder), first)
+  t.regex((await admin.get('/health')).text, /สำเนาสำรอง[\s\S]*ครั้งล่าสุด/)
+})
+
+test('old backups are deleted except the first of each month, also after the folder has moved', async (t) => {
+  const {deps, folder} = await office(t, join(tempFolder(t), 'backups'))
+  await backUpOn(deps, '2026-12-30', '2026-12-31', ...january(1, 3))
+  writeFileSync(join(folder, 'notes.txt'), 'not a backup')
+  // A damaged file must not be taken for the month's backup.
+  truncateSync(join(folder, fileName('2027-01-01')), 300)
+  deps.config.backupDir = `${folder}-moved`
+  renameSync(folder, deps.config.backupDir)
+  await backUpOn(deps, ...january(4, 10))
+  const remaining = ['2026-12-30', ...january(1, 2), ...january(4, 10)]
+  t.deepEqual(namesIn(deps.config.backupDir), [...remaining.map(fileName), 'notes.txt'])
+})
+
+onceOf(test)('a restored installation neither replaces nor deletes the backups of later work', async (t) => {
+  const {deps, folder} = await office(t)
+  await backUpOn(deps, ...january(1, 2))
+  const before = contentsIn(folder)
+  const db = openDatabase(`sqlite:${join(tempFolder(t), 'restored.db')}`)
+  t.teardown(() => db.destroy())
+  await restoreBackup(db, deps.keys, join(folder, fileName('2027-01-01')))
+  await backUpOn({...deps, db}, ...january(2, 10))
+  t.like(contentsIn(folder), before)
+  t.deepEqual(namesIn(folder).slice(2), ['mukda-2027-01-02_02.backup', ...january(4, 10).map(fileName)])
+})
+
+for (const key of ['the old', 'a new'])
+  onceOf(test)(`an empty installation with ${key} key file deletes only its own backups`, async (t) => {
+    const {deps, folder} = await office(t)
+    await backUpOn(deps, ...january(1, 2))
+    const empty = await office(t, folder)
+    if (key === 'the old') empty.deps.keys = deps.keys
+    await backUpOn(empty.deps, ...january(3, 11))
+    t.deepEqual(namesIn(folder), [...january(1, 3), ...january(5, 11)].map(fileName))
+  })
+
+test('the copy before an upgrade does not replace a copy that was made with another key', async (t) => {
+  const {deps, folder} = await office(t)
+  const first = await copyBeforeUpgrade(deps)
+  t.is(await copyBeforeUpgrade(deps), first)
+  const before = contentsIn(folder)
+  t.not(await copyBeforeUpgrade({...deps, keys: {...deps.keys, index: Buffer.alloc(32, 9)}}), first)
+  t.like(contentsIn(folder), before)
+})
+
+const withRsync = installed('rsync') && !isWindows ? onceOf(test) : test.serial.skip
+
+withRsync('the guide’s command copies new backups, and passes on neither damage, deletions nor the key', async (t) => {
+  const {deps, folder} = await office(t)
+  const destination = tempFolder(t)
+  const [command = ''] = /rsync -.*/.exec(readText('docs/operating/backup.md')) ?? []
+  t.true(readText('docs/th/backup.md').includes(command))
+  const copy = () => execSync(command.replace('/mnt/backup/mukda', folder).replace('USER@HOST:mukda', destination))
+  await backUpOn(deps, '2027-01-01', '2027-01-02')
+  copy()
+  await backUpOn(deps, '2027-01-02')
+  const goodFiles = contentsIn(folder)
+  rmSync(join(folder, fileName('2027-01-01')))
+  writeFileSync(join(folder, fileName('2027-01-02')), 'damaged')
+  writeFileSync(join(folder, 'secret'), 'the key')
+  copy()
+  t.deepEqual(contentsIn(destination), goodFiles)
+})
