@@ -13,6 +13,7 @@ import {keys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
 import {signedIn} from './support/people.ts'
 import {longJobs, releasedDatabase, releasedFile, upgraded} from './support/released.ts'
+import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
 import {isMysqlPass} from './support/servers/mariadb.ts'
 
 /** Lists of work to do, which get shorter as it is done. */
@@ -27,9 +28,10 @@ async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<De
 }
 
 /** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
-async function opensWhole(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps> {
-  // these formats never ran on MySQL, so they get there by a backup
-  const old = isMysqlPass ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
+async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<Deps> {
+  // Formats 1 to 3 never ran on MySQL, so their data gets there by a backup.
+  const viaBackup = isMysqlPass && format <= 3
+  const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
   const tables = (await tablesOf(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
   const counted = async (db: Deps['db']) => {
     const counts: Record<string, number> = {}
@@ -41,7 +43,7 @@ async function opensWhole(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps>
   }
   const before = await counted(old)
   t.true((before.official ?? 0) > 300)
-  const db = isMysqlPass ? await restoredCopy(t, old) : old
+  const db = viaBackup ? await restoredCopy(t, old) : old
   const deps = await upgraded(db, longJobs)
   await confirmTables(db)
   const after = await counted(db)
@@ -71,15 +73,12 @@ async function opensWhole(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps>
   return deps
 }
 
-test.serial('what the third released version stored opens whole', async (t) => {
-  await opensWhole(t, 3)
-})
+for (const format of releasedFormats.filter((each) => each > 1))
+  test.serial(`format ${format}: the stored data opens whole`, async (t) => {
+    await opensWhole(t, format)
+  })
 
-test.serial('what the second released version stored opens whole', async (t) => {
-  await opensWhole(t, 2)
-})
-
-test.serial('what the first released version stored opens whole', async (t) => {
+test.serial('format 1: the stored data opens whole, with renewed keys and a new search index', async (t) => {
   const deps = await opensWhole(t, 1)
   const {db} = deps
   const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()

@@ -13,6 +13,7 @@ import {isWindows, tempFolder} from '../support/folder.ts'
 import {git} from '../support/git.ts'
 import {withInterruption} from '../support/interruption.ts'
 import {releasedDatabase} from '../support/released.ts'
+import type {ReleasedFormat} from '../support/released-formats.ts'
 import {isMysqlPass} from '../support/servers/mariadb.ts'
 import {slow} from '../support/slow.ts'
 
@@ -41,7 +42,7 @@ function installation(t: ExecutionContext, url: string) {
   return {folder, run, copies}
 }
 
-async function oldInstallation(t: ExecutionContext, format: 1 | 2 | 3) {
+async function oldInstallation(t: ExecutionContext, format: ReleasedFormat) {
   const db = await releasedDatabase(t, format)
   return {db, ...installation(t, await urlOf(db))}
 }

@@ -1,5 +1,4 @@
-// The example province as released versions stored it, for tests of upgrades. To add a format, run
-// `build-example.ts example <file>` in that release, vacuum the file and pack it with Brotli.
+// The example province as released versions stored it, for tests of upgrades. `released-formats.ts` lists the formats.
 import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {brotliDecompressSync} from 'node:zlib'
@@ -11,12 +10,13 @@ import {depsOn} from './app.ts'
 import {emptyDatabaseUrl} from './database.ts'
 import {keys} from './example.ts'
 import {tempFolder} from './folder.ts'
+import {formatsBefore, type ReleasedFormat} from './released-formats.ts'
 import {copyInto} from './servers/copy-into-server.ts'
 
 /** For migrations up to 0145, which format 3 has behind it. */
-export const earlyFormats = [1, 2] as const
+export const earlyFormats = formatsBefore('0145')
 
-export function releasedFile(t: ExecutionContext, format: 1 | 2 | 3) {
+export function releasedFile(t: ExecutionContext, format: ReleasedFormat) {
   t.timeout(300_000)
   const folder = tempFolder(t)
   const file = join(folder, 'mukda.db')
@@ -27,7 +27,7 @@ export function releasedFile(t: ExecutionContext, format: 1 | 2 | 3) {
 }
 
 /** A database with the tables and rows of that format, not yet upgraded: a test may add rows as that version wrote them. */
-export async function releasedDatabase(t: ExecutionContext, format: 1 | 2 | 3): Promise<Deps['db']> {
+export async function releasedDatabase(t: ExecutionContext, format: ReleasedFormat): Promise<Deps['db']> {
   const {file, embedded} = releasedFile(t, format)
   const url = await emptyDatabaseUrl()
   if (url.startsWith('sqlite:')) return embedded

@@ -12,6 +12,7 @@ import {emptyDatabaseUrl} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {withInterruption} from '../../support/interruption.ts'
 import {releasedDatabase} from '../../support/released.ts'
+import {lastMigrations, releasedFormats} from '../../support/released-formats.ts'
 import {slow} from '../../support/slow.ts'
 
 const pendingBefore = async (db: Deps['db'], end: string) => (await pendingMigrations(db)).filter((name) => name < end)
@@ -46,16 +47,16 @@ slow(test.serial)('every migration that is interrupted and run again ends as an 
   const since = new Date().toISOString()
   const id = newId()
   // each runs on the data of the last release before it
-  const stretches = [
-    [() => empty(t), '0042'],
-    [() => releasedDatabase(t, 1), '0092'],
-    [() => secondFormat(t, id), '0146'],
-    [() => releasedDatabase(t, 3), '9999'],
-  ] as const
-  for (const [open, end] of stretches) {
+  const databases = [
+    () => empty(t),
+    ...releasedFormats.map((format) => () => (format === 2 ? secondFormat(t, id) : releasedDatabase(t, format))),
+  ]
+  for (const [index, open] of databases.entries()) {
+    const last = Object.values(lastMigrations)[index] ?? '9999'
     const calm = await open()
     const db = await open()
-    for (const name of await migrate(calm, await pendingBefore(calm, end))) {
+    const names = (await pendingMigrations(calm)).filter((name) => name.slice(0, 4) <= last)
+    for (const name of await migrate(calm, names)) {
       await withInterruption(db, name, () => t.throwsAsync(migrate(db, [name]), {message: /power cut/}))
       await t.notThrowsAsync(migrate(db, [name]), name)
     }

@@ -2,9 +2,10 @@ import test from 'ava'
 import {migrate} from '#core'
 import {up} from '../../../migrations/0147-paper-signers.ts'
 import {releasedDatabase} from '../../support/released.ts'
+import {releasedFormats} from '../../support/released-formats.ts'
 import {slow} from '../../support/slow.ts'
 
-for (const format of [1, 2, 3] as const)
+for (const format of releasedFormats)
   slow(test)(`format ${format}: each signature by pen is listed once, in its signer’s name`, async (t) => {
     const db = await releasedDatabase(t, format)
     const steps = await db
