@@ -3,6 +3,7 @@
 export {type CasesResult, runCases} from './cases.ts'
 export {type Catalogue, loadCatalogue, readOneRule} from './catalogue.ts'
 export {closuresOf} from './closures.ts'
+export {conditionsFingerprint, upgradeRuleFile} from './compatibility.ts'
 export {evaluateByClosures, outcomeByClosures, ruleOf} from './evaluate.ts'
 export {evaluateMany, type SubjectEvaluation} from './evaluate-many.ts'
 export {fingerprintOf} from './fingerprint.ts'
@@ -10,6 +11,7 @@ export {nothingMissing} from './judge.ts'
 export {isMissed, outcomeName, unconfirmedNumbers} from './missed.ts'
 export {dayOf, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
 export {readFacts} from './read-facts.ts'
+export {formerNumbers} from './released-rules.ts'
 export {
   evalRule,
   evalRules,

@@ -5,6 +5,7 @@ import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
 import {type CasesResult, runCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
+import {ruleForFacts} from './compatibility.ts'
 import {evaluate, ruleOf} from './evaluate.ts'
 import {isMissed} from './missed.ts'
 import {isObject} from './read-reference.ts'
@@ -90,8 +91,14 @@ async function answered(
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
   try {
-    const evaluation = await evaluate(catalogue, rule, {asOf: asOf as Day, facts, calendar: shippedCalendar()})
-    return isMissed(ruleOf(catalogue, rule), evaluation) ? {...evaluation, missed: true} : evaluation
+    const applicable = ruleForFacts(catalogue, ruleOf(catalogue, rule), facts)
+    const rules = new Map([[rule, applicable]])
+    const evaluation = await evaluate({...catalogue, rules}, rule, {
+      asOf: asOf as Day,
+      facts,
+      calendar: shippedCalendar(),
+    })
+    return isMissed(applicable, evaluation) ? {...evaluation, missed: true} : evaluation
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {rule, error: error.problems.map(({message}) => formatMessage(message)).join(' ')}

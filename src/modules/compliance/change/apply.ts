@@ -1,6 +1,15 @@
 // Changes are made to a rule's file, which is then read and checked like a shipped one.
 import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type Version} from '#core/rules'
-import {type Catalogue, evaluateByClosures, fingerprintOf, isMissed, periodsOf, readOneRule} from '#core/rules/engine'
+import {
+  type Catalogue,
+  conditionsFingerprint,
+  evaluateByClosures,
+  fingerprintOf,
+  isMissed,
+  periodsOf,
+  readOneRule,
+  upgradeRuleFile,
+} from '#core/rules/engine'
 import {idsOf, invalidField, type Problem, Refusal} from '#lib'
 import {addDays, type Day, shippedCalendar} from '#thai'
 import {standingOf} from '../again-on.ts'
@@ -75,7 +84,7 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   const edit = editOf(change)
   const beneath = shipped.rules.get(ruleId)
   if ('file' in edit) {
-    const read = readOneRule(shipped, ruleId, edit.file, edit.cases)
+    const read = upgradeImportedRule(shipped, edit.file) ?? readOneRule(shipped, ruleId, edit.file, edit.cases)
     const replaced = beneath ?? rule
     if (replaced && !hasConditionsOf(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
@@ -96,17 +105,20 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   return withCasesFollowing(readOneRule(shipped, ruleId, file, rule.cases))
 }
 
+/**
+ * Reads an earlier release's file of a shipped rule with the current conditions. The shipped cases replace the file's
+ * cases, which describe the former conditions. Returns null for any other file.
+ */
+export function upgradeImportedRule(shipped: Catalogue, file: RuleFile): Rule | null {
+  const current = shipped.rules.get(file.id)
+  const upgraded = current && upgradeRuleFile(current.file, file)
+  return upgraded ? withCasesFollowing(readOneRule(shipped, file.id, upgraded, current.cases)) : null
+}
+
 /** Forms and deadlines use a shipped rule's numbers by name, so a file may give it only other numbers and days. */
 function hasConditionsOf(shipped: RuleFile, other: RuleFile): boolean {
-  const shapeOf = ({from, to, note, settings, parameters, ...conditions}: RuleFile['versions'][number]) =>
-    fingerprintOf([
-      conditions,
-      Object.entries(parameters)
-        .map(([name, value]) => [name, typeof value === 'number' || value])
-        .sort(),
-    ])
-  const shapes = shipped.versions.map(shapeOf)
-  return shipped.subject === other.subject && other.versions.every((version) => shapes.includes(shapeOf(version)))
+  const accepted = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
+  return other.versions.every((version) => accepted.includes(conditionsFingerprint(other.subject, version)))
 }
 
 function versionOn({versions}: RuleFile, day: Day) {

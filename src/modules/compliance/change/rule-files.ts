@@ -2,11 +2,11 @@
 import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
 import {isUnsure, type Rule, type RuleFile} from '#core/rules'
-import {type Catalogue, readOneRule, runCases} from '#core/rules/engine'
+import {type Catalogue, formerNumbers, readOneRule, runCases} from '#core/rules/engine'
 import {invalid, invalidField, type Problem} from '#lib'
 import type {Upload} from '#web'
 import {problemAt} from '#web/fields'
-import {problemsOf} from './apply.ts'
+import {problemsOf, upgradeImportedRule} from './apply.ts'
 import {isInRange, numbersOf, rangeOf} from './change.fields.ts'
 import {patternParameters} from './patterns.ts'
 
@@ -67,6 +67,7 @@ function numberProblems(shipped: Catalogue, {id, file}: Rule): Problem[] {
     Object.entries(parameters).flatMap(([name, value]) => {
       const place = `versions[${at}].parameters.${name}`
       if (!labelled.includes(name)) return problemAt(place, 'ruleChange.problem.parameter')
+      if (formerNumbers[id]?.[name]?.some((former) => isInRange(Number(value), rangeOf(name, former)))) return []
       const range = old[name] === undefined ? null : rangeOf(name, old[name])
       return range && !isInRange(Number(value), range)
         ? problemAt(place, 'ruleChange.problem.range', {min: range.min, max: range.max})
@@ -95,8 +96,12 @@ export async function ruleInFiles(shipped: Catalogue, uploads: readonly Upload[]
   if (contents.length !== 2 || !cases || typeof file?.id !== 'string' || file.id.length > longestId)
     throw invalidField('files', 'ruleChange.problem.twoFiles')
   try {
-    const rule = readOneRule(shipped, file.id, file, cases)
-    const failed = (await contradictions(shipped, rule, t)).map(({at, message}) => ({field: `cases[${at}]`, message}))
+    const uploaded = readOneRule(shipped, file.id, file, cases)
+    const failed = (await contradictions(shipped, uploaded, t)).map(({at, message}) => ({
+      field: `cases[${at}]`,
+      message,
+    }))
+    const rule = upgradeImportedRule(shipped, uploaded.file) ?? uploaded
     const problems = [...numberProblems(shipped, rule), ...failed]
     if (problems.length > 0) throw invalid(problems)
     return readOneRule(shipped, rule.id, unconfirmed(rule.file), rule.cases)

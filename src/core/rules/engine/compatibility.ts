@@ -1,0 +1,87 @@
+// Accepts the facts and rule files of earlier releases, as `released-rules.ts` lists them.
+import {
+  CatalogueError,
+  type CatalogueProblem,
+  isUnsure,
+  type Rule,
+  type RuleFile,
+  reportOn,
+  type Subject,
+} from '#core/rules'
+import type {Catalogue} from './catalogue.ts'
+import {fingerprintOf} from './fingerprint.ts'
+import {isObject} from './read-reference.ts'
+import {readMeaning, versionOf} from './read-version.ts'
+import {type FormerFacts, formerFacts, supersededConditions} from './released-rules.ts'
+
+type FileVersion = RuleFile['versions'][number]
+
+/** Identifies what a version checks, without the parts that an office may change: dates, numbers and notes. */
+export function conditionsFingerprint(subject: string, version: FileVersion): string {
+  const {from, to, note, settings, parameters, ...conditions} = version
+  const withoutNumbers = Object.entries(parameters).map(([name, value]) => [name, typeof value === 'number' || value])
+  return fingerprintOf([subject, conditions, Object.fromEntries(withoutNumbers)])
+}
+
+/**
+ * Gives an earlier release's rule file the subject, conditions and sentences of the shipped rule. The file keeps its
+ * dates, numbers, citation, severity, title and remedy.
+ * @returns null if the file needs no upgrade, or has conditions that were never released
+ */
+export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | null {
+  const current = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
+  const outdated = file.versions.filter((version) => !current.includes(conditionsFingerprint(file.subject, version)))
+  const wasReleased = (version: FileVersion) =>
+    supersededConditions[shipped.id]?.includes(conditionsFingerprint(file.subject, version))
+  if (outdated.length === 0 || !outdated.every(wasReleased)) return null
+  const {subject, summary, sentences} = shipped
+  const versions = file.versions.map((version) =>
+    outdated.includes(version) ? upgradeVersion(shipped, file, version) : version,
+  )
+  return {...file, subject, summary, sentences, versions}
+}
+
+/** Takes the shipped conditions in force on the version's first day. A new parameter gets its shipped value. */
+function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersion): FileVersion {
+  const current = shipped.versions.findLast(({from}) => from <= old.from) ?? shipped.versions[0]!
+  const numbers = Object.keys(current.parameters).filter((name) => typeof current.parameters[name] === 'number')
+  const retained = numbers.filter((name) => name in old.parameters)
+  const isSetting = (name: string) =>
+    retained.includes(name)
+      ? old.settings.includes(name)
+      : current.settings.includes(name) || isUnsure(citation.certainty)
+  return {
+    ...current,
+    from: old.from,
+    to: old.to,
+    parameters: {...current.parameters, ...Object.fromEntries(retained.map((name) => [name, old.parameters[name]!]))},
+    settings: numbers.filter(isSetting),
+  }
+}
+
+/**
+ * Returns the rule with its former conditions if the facts are in a former format, and otherwise the rule unchanged.
+ * Renaming the facts would not be enough: the date of the latest act, for example, does not say which year the act was
+ * owed for, and a caller would get 'due' where the release answered 'met'.
+ */
+export function ruleForFacts({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
+  const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined
+  for (const former of formerFacts[rule.id] ?? []) {
+    const subject = subjects.get(former.subject)
+    if (!subject || former.replacedBy.some(isGiven)) continue
+    if ((former.recognisedBy ?? Object.keys(subject.facts)).some(isGiven)) return withConditions(rule, subject, former)
+  }
+  return rule
+}
+
+/** @throws CatalogueError if the conditions name a fact or a parameter that no longer exists */
+function withConditions(rule: Rule, subject: Subject, {conditions}: FormerFacts): Rule {
+  const problems: CatalogueProblem[] = []
+  const versions = rule.file.versions.map(({from, to, parameters, settings}) => {
+    const version = {from, to, parameters, settings, ...conditions}
+    const meaning = readMeaning(version, 'formerFacts', subject, reportOn(rule.id, problems))
+    if (!meaning) throw new CatalogueError(problems)
+    return versionOf({...rule.file, subject: subject.name}, version, meaning)
+  })
+  return {...rule, subject, versions: versions.toSorted((one, other) => (one.from < other.from ? -1 : 1))}
+}

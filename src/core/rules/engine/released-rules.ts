@@ -1,0 +1,142 @@
+// Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
+// other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
+import type {RuleFile} from '#core/rules'
+
+/**
+ * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
+ * file with such conditions is upgraded to the current conditions. A file with any other conditions is refused.
+ */
+export const supersededConditions: Readonly<Record<string, readonly string[]>> = {
+  'administrative-procedure/dissent-with-reasons': ['e2604f0c8688eb9c'],
+  'administrative-procedure/recusal': ['3c3ee04121ff59b2'],
+  'administrative-procedure/resolution-majority': ['0dd6c479a00a0f1d'],
+  'civil-service/employee-rise': ['bd231f641d57d738'],
+  'civil-service/employee-rise-budget': ['09610ca9b744a34b'],
+  'civil-service/pay-rise-arithmetic': ['9a819b4bed0e9b9b'],
+  'civil-service/pay-rise-base-and-ceiling': ['4b05771f86247bb6'],
+  'civil-service/pay-rise-budget': ['877250c6e5ff5af4'],
+  'civil-service/pay-rise-eligibility': ['eccc12f3ee97d2c2'],
+  'civil-service/pay-rise-limit': ['6a5d1eb9f487d749'],
+  'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
+  'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
+  'civil-service/probation-evaluated': ['1fb100e2604609d0'],
+  'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5'],
+  'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
+  'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
+  'comptroller-general/charter-reviewed-yearly': ['585b3eea2ed018b5'],
+  'comptroller-general/finding-responded': ['20dbd571d4371d31'],
+  'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
+  'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26'],
+  'data-protection/access-in-30-days': ['98ba1859a0becd80'],
+  'interior/complaint-routed': ['21eede68cfd9e16f'],
+  'interior/exempt-agencies-asked': ['80f9bdabbb99f8c4'],
+  'interior/monthly-report-sent': ['9f90ee2f798e0317'],
+  'internal-auditors/agreed-action-on-time': ['81706464f6c7ca2f'],
+  'internal-auditors/assessment-results-reported': ['d7c2269943b9167c'],
+  'internal-auditors/finding-five-parts': ['3001bf649a201b09'],
+  'internal-auditors/high-risk-units-planned-or-explained': ['f00606cfa2bb5c65'],
+  'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
+  'internal-auditors/internal-assessment-yearly': ['32d53da4c08c7fc9'],
+  'prime-minister/gift-reported': ['172f8682bb8e0dca'],
+  'prime-minister/ordination-leave': ['f554a97d94142c59'],
+  'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
+  'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
+  'public-sector-development/permission-delay-explained': ['083781b272ef6d63'],
+  'public-sector-development/pmqa-answers-complete': ['faf231348a1aa7e2'],
+  'public-sector-development/pmqa-first-target': ['a62112f8e1770fee'],
+  'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f'],
+  'state-audit/demand-completed': ['9a2cf6a721c17614'],
+}
+
+/** For each rule and parameter, the numbers that were shipped earlier. An import accepts the ranges that these allowed. */
+export const formerNumbers: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
+  'public-sector-development/agreement-complete': {days: [0]},
+}
+
+/** How an earlier release evaluated input that the current rule would refuse or leave undecided. */
+export type FormerFacts = {
+  subject: string
+  /** Input with one of these facts is in the former format. The default is every fact of `subject`. */
+  recognisedBy?: readonly string[]
+  /** Input with one of these facts is in a later format, whatever else the input contains. */
+  replacedBy: readonly string[]
+  /** The conditions as the released rule file had them. Their parameters come from the current rule. */
+  conditions: Pick<RuleFile['versions'][number], 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn'>
+}
+
+const known = (fact: string, value = true) => ({fact, operator: 'known', value})
+const onOrBefore = (fact: string, value: object) => ({fact, operator: 'onOrBefore', value})
+const later = (params: object) => ({fact: 'later', params})
+const monthsAfter = (fact: string) => ({than: fact, months: 'months'})
+const doneWithinMonths = (fact: string) => ({all: [known(fact), onOrBefore('asOf', later(monthsAfter(fact)))]})
+
+/** A yearly duty that was judged by the date of its latest act, before each year got a result of its own. */
+const byLatestAct = (subject: string, fact: string): FormerFacts => ({
+  subject,
+  replacedBy: ['countsFrom', 'doneOn'],
+  conditions: {requires: doneWithinMonths(fact), nextOn: monthsAfter(fact)},
+})
+
+/** A finding that was judged by the date of its closure, before the completion got a date of its own. */
+const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
+  subject: 'audit-finding',
+  recognisedBy: ['closedOn'],
+  replacedBy: ['completedOn', 'completionVerified'],
+  conditions: {
+    applies: {all: [known(appliesWith)]},
+    requires: {all: [known('closedOn'), onOrBefore('closedOn', deadline)]},
+    dueOn: deadline,
+  },
+})
+
+/** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
+export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
+  'comptroller-general/charter-reviewed-yearly': [
+    {
+      subject: 'audit-charter',
+      replacedBy: ['countsFrom', 'doneOn'],
+      conditions: {
+        requires: {any: [doneWithinMonths('reviewedOn'), doneWithinMonths('approvedOn')]},
+        nextOn: [
+          {
+            when: {
+              any: [
+                known('approvedOn', false),
+                {fact: 'reviewedOn', operator: 'onOrAfter', value: {fact: 'approvedOn'}},
+              ],
+            },
+            ...monthsAfter('reviewedOn'),
+          },
+          monthsAfter('approvedOn'),
+        ],
+      },
+    },
+  ],
+  // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
+  'interior/monthly-report-sent': [
+    {
+      subject: 'centre-reporting',
+      replacedBy: ['sentOn'],
+      conditions: {
+        requires: {all: [{fact: 'owedMonthEndsOn', operator: 'onOrAfter', value: {fact: 'asOf'}}]},
+        dueOn: {than: 'owedMonthEndsOn', days: 'days'},
+      },
+    },
+  ],
+  'internal-auditors/agreed-action-on-time': [byClosure('dueOn', {fact: 'dueOn'})],
+  'internal-auditors/assessment-results-reported': [byLatestAct('quality-programme', 'lastReportedToGovernorOn')],
+  'internal-auditors/high-risk-units-planned-or-explained': [
+    {
+      subject: 'annual-audit-plan',
+      recognisedBy: ['highRiskLeftOutWithoutReason'],
+      replacedBy: ['subjects', 'subjectsNotScored'],
+      conditions: {
+        onDay: 'approvedOn',
+        requires: {all: [{fact: 'highRiskLeftOutWithoutReason', operator: 'equal', value: 0}]},
+      },
+    },
+  ],
+  'internal-auditors/independence-confirmed-yearly': [byLatestAct('audit-unit', 'independenceConfirmedOn')],
+  'internal-auditors/internal-assessment-yearly': [byLatestAct('quality-programme', 'lastInternalAssessmentOn')],
+  'state-audit/demand-completed': [byClosure('demandReceivedOn', later({than: 'demandReceivedOn', days: 'days'}))],
+}

@@ -1,0 +1,99 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {ruleSchema} from '#core/rules'
+import {newId} from '#lib'
+import {catalogueOf} from '#modules/compliance/catalogue.ts'
+import type {Edit} from '#modules/compliance/change/change.ts'
+import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {releasedFormats} from '../../support/released-formats.ts'
+import {releasedRules} from '../../support/released-rules.ts'
+import {slow} from '../../support/slow.ts'
+import {lawOffice} from './law-office.ts'
+
+const independence = 'internal-auditors/independence-confirmed-yearly'
+const monthlyReport = 'interior/monthly-report-sent'
+const charter = 'comptroller-general/charter-reviewed-yearly'
+const {rules} = releasedRules(3)
+
+/** A rule as data format 3 exported it, optionally with other numbers. */
+function exportedRule(id: string, numbers = {}) {
+  const released = rules.find(({file}) => file.id === id)!
+  const file = ruleSchema.parse(released.file)
+  const versions = file.versions.map((version) => ({...version, parameters: {...version.parameters, ...numbers}}))
+  return {file: {...file, versions}, cases: released.cases}
+}
+
+async function storeApprovedChange(db: Deps['db'], ruleId: string, edit: Edit) {
+  const province = await db.selectFrom('unit').select('id').where('kind', '=', 'province').executeTakeFirstOrThrow()
+  const summary = {title: ruleId, lines: []}
+  await db
+    .insertInto('ruleChange')
+    .values({
+      id: newId(),
+      unitId: province.id,
+      ruleId,
+      keeper: 'chief-auditor',
+      kind: edit.kind,
+      fromDay: '2026-01-05',
+      content: JSON.stringify(edit),
+      summary: JSON.stringify({th: summary, en: summary}),
+      typed: '{}',
+      reason: '',
+      state: 'approved',
+      approvedOn: '2026-01-05',
+      recordedAt: '2026-01-05T02:00:00.000Z',
+      recordedByName: 'ผู้ทดสอบ',
+      version: 1,
+    })
+    .execute()
+}
+
+test('rules that an earlier release exported are imported and approved', async (t) => {
+  const {deps, as, approve} = await lawOffice(t)
+  const chief = await as({roles: ['head-of-office']})
+  for (const id of [independence, 'internal-auditors/agreed-action-on-time']) {
+    const {file, cases} = exportedRule(id)
+    const title = {th: 'เกณฑ์จากจังหวัดอื่น', en: 'A rule from another province'}
+    const files = [{...file, title}, cases].map((content, index) => ({
+      field: 'files',
+      name: `${index}.json`,
+      bytes: Buffer.from(JSON.stringify(content)),
+    }))
+    const {status, location} = await chief.upload('/compliance/rule-changes/import', {reason: 'จากจังหวัดอื่น'}, files)
+    t.is(status, 303, id)
+    await approve(location?.replace(/\?.*/, '') ?? '', chief)
+    t.true((await chief.get(`/compliance/rules/${id}`)).text.includes(title.th))
+  }
+  t.is(catalogueOf(deps).broken.size, 0)
+})
+
+// Offices can change rules since data format 3.
+for (const format of releasedFormats.filter((each) => each >= 3))
+  slow(test.serial)(
+    `format ${format}: approved imports, numbers and added rules judge records after the upgrade`,
+    async (t) => {
+      const db = await releasedDatabase(t, format)
+      await storeApprovedChange(db, independence, {kind: 'import', ...exportedRule(independence, {months: 2})})
+      await storeApprovedChange(db, monthlyReport, {kind: 'import', ...exportedRule(monthlyReport, {days: 20})})
+      const {title, remedy} = exportedRule(charter).file
+      await storeApprovedChange(db, charter, {kind: 'numbers', numbers: {months: 6}, title, remedy})
+      const ownId = 'internal-auditors/office-independence'
+      const own = exportedRule(independence, {months: 24})
+      await storeApprovedChange(db, ownId, {kind: 'add', ...own, file: {...own.file, id: ownId}})
+
+      const deps = await upgraded(db, ['compliance.check'])
+      t.deepEqual([...catalogueOf(deps).broken], [])
+      const latestResult = (ruleId: string) =>
+        db
+          .selectFrom('ruleResult')
+          .selectAll()
+          .where('ruleId', '=', ruleId)
+          .orderBy('subjectId', 'desc')
+          .executeTakeFirstOrThrow()
+      // The example confirms independence on 15 January 2027, which is in time by the shipped 12 months.
+      t.like(await latestResult(independence), {outcome: 'breached', dueOn: '2026-11-30'})
+      t.regex((await latestResult(monthlyReport)).dueOn ?? '', /-20$/)
+      t.is((await latestResult(charter)).dueOn, '2027-03-30')
+      t.like(await latestResult(ownId), {outcome: 'met', nextOn: '2029-01-15'})
+    },
+  )

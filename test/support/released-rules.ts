@@ -1,0 +1,35 @@
+// The rule files and facts of released versions. `record-released-rules.ts` adds a release.
+import {readFileSync} from 'node:fs'
+import {brotliDecompressSync} from 'node:zlib'
+import {mayBeNull, type RuleCase, type RuleFile, type Subject, valuesOf} from '#core/rules'
+
+/** A rule's two files as `commit` had them. */
+export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}
+
+export type ReleasedRules = {
+  commit: string
+  rules: ReleasedRule[]
+  /** The files that existed only between the previous data format and this one. */
+  interim: ReleasedRule[]
+  /** The result of `vocabularyOf` for the release's subjects. */
+  vocabulary: string[]
+}
+
+export const releasedRulesPath = (format: number) => `test/data/rules-${format}.json.br`
+
+export const releasedRules = (format: number): ReleasedRules =>
+  JSON.parse(brotliDecompressSync(readFileSync(releasedRulesPath(format))).toString())
+
+/** Lists every fact, coded value, term and argument that an office's own rule can name. */
+export const vocabularyOf = (subjects: readonly Subject[]): string[] =>
+  subjects.flatMap(({name: subject, facts, terms = {}}) => [
+    ...Object.entries(facts).flatMap(([name, fact]) => [
+      `${subject}.${name}: ${fact.type}`,
+      ...[...(valuesOf(fact) ?? []), ...(mayBeNull(fact) ? [null] : [])].map(
+        (value) => `${subject}.${name} = ${value}`,
+      ),
+    ]),
+    ...Object.entries(terms).flatMap(([name, {params}]) =>
+      Object.keys(params).map((param) => `${subject}.${name}(${param})`),
+    ),
+  ])
