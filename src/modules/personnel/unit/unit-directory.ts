@@ -84,7 +84,7 @@ export const unitFilter = (directory: Directory): Filtered => ({
   options: [...directory.values()].filter((each) => each.closedOn === null).map(({id, label}) => ({value: id, label})),
 })
 
-/** The event of a list's export, which is recorded under a unit. */
+/** The event of a list's export, which is recorded under a unit. `unitId` is empty while there are no units. */
 export const exportEvent =
   (type: string, unitId: string, params: Record<string, unknown> = {}): Sheet['eventOf'] =>
-  (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId, after: {rows, ...params}})
+  (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})
