@@ -1,11 +1,12 @@
-import type {DefineAbilities} from '#core'
+import type {DefineAbilities, Role} from '#core'
 import {firstOverseers, overseers} from '#services/alerts'
 import {isOfOneRecord, orderKeepers, powerfulRoles, signersOffice} from './role-grant.ts'
 
 declare module '#core' {
   interface Permissions {
     Account: 'read' | 'settle' | 'create' | 'change' | 'tie' | 'close' | 'reopen' | 'link'
-    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'refuse' | 'record' | 'follow'
+    /** `recover`: to confirm a password link or a factor reset for the role's holder. See `peer-scope.store.ts`. */
+    RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'refuse' | 'record' | 'follow' | 'recover'
     AccountLink: 'read' | 'confirm'
     Invitation: 'make'
   }
@@ -16,7 +17,8 @@ const heads = ['unit-head', 'head-of-office'] as const
 /**
  * The administrator manages accounts, grants and settings, and no department's records. Nobody grants a role to
  * himself, or ties his own account to an official, because that would show him the official's record. What needs a
- * second person is confirmed neither by whoever granted it nor by whoever receives it.
+ * second person is confirmed neither by whoever granted it nor by whoever receives it. An overseer confirms every role. A
+ * peer, who holds the same role, confirms it only for the units that the peer's own grants of that role include.
  */
 export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) => {
   const me = actor.accountId
@@ -47,12 +49,23 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
       revokedAt: null,
       role: {$nin: [...firstOverseers]},
     })
-  const second = has(...overseers)
-  const confirmed = second ? [...powerfulRoles] : powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
-  if (confirmed.length === 0) return
-  allow('read', 'RoleGrant', {role: {$in: confirmed}, accountId: {$ne: me}})
-  allow('confirm', 'RoleGrant', {...byAnother, role: {$in: confirmed}})
-  const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(second ? {} : {confirmRole: {$in: confirmed}})}
+  const isOverseer = has(...overseers)
+  const peerRoles = powerfulRoles.filter((role) => has(role) && !isOfOneRecord(role))
+  if (!isOverseer && peerRoles.length === 0) return
+  const scopeOf = (role: Role) =>
+    actor.grants.some((grant) => grant.role === role && grant.scopeKind === 'everywhere')
+      ? {}
+      : {scopeId: {$in: units(role)}}
+  const confirmable = isOverseer ? [{role: {$in: powerfulRoles}}] : peerRoles.map((role) => ({role, ...scopeOf(role)}))
+  for (const grants of confirmable) {
+    allow('read', 'RoleGrant', {...grants, accountId: {$ne: me}})
+    allow('confirm', 'RoleGrant', {...grants, ...byAnother})
+    allow('recover', 'RoleGrant', grants)
+  }
+  if (isOverseer) allow('recover', 'RoleGrant')
+  // An HR officer also confirms the link of the only overseer, whose role the officer does not hold.
+  else if (has('hr-officer')) allow('recover', 'RoleGrant', scopeOf('hr-officer'))
+  const links = {createdBy: {$ne: me}, accountId: {$ne: me}, ...(isOverseer ? {} : {confirmRole: {$in: peerRoles}})}
   allow('read', 'AccountLink', {awaitsSecond: true, ...links})
   allow('confirm', 'AccountLink', {...waiting, usedAt: null, endedAt: null, ...links})
 }

@@ -1,9 +1,10 @@
-import type {Tx} from '#core'
+import type {Role, Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, orNotFound} from '#lib'
 import {overseers} from '#services/alerts'
 import {accountById, visibleAccount} from './account.store.ts'
-import {changeLink, endLinks, insertLink, visibleLink} from './account-link.store.ts'
+import {changeLink, endLinks, insertLink, loadLink} from './account-link.store.ts'
 import {linkEnd, linkState, secondFor} from './account-link.ts'
+import {hasPeer, standingPowers} from './peer-scope.store.ts'
 import {keyRoles} from './role-grant.ts'
 import {standingRoles} from './second-person.store.ts'
 import {checkConfirmer, gainAlert, hasSecond, type Override, requirePerson, waitOrWaive} from './second-person.ts'
@@ -73,10 +74,12 @@ export async function secondPerson(
   const roles = await standingRoles(tx.db, accountId, tx.today)
   const {needed, confirmRole} = secondFor(roles)
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
-  const hasUsual = await hasSecond(tx, [...overseers, ...(confirmRole ? [confirmRole] : [])], accountId)
+  const hasPeerWith = async (role: Role) =>
+    hasPeer(tx, role, await standingPowers(tx.db, [accountId], tx.today), accountId)
+  const hasUsual =
+    (await hasSecond(tx, overseers, accountId)) || (confirmRole !== null && (await hasPeerWith(confirmRole)))
   // an officer of HR lets the only overseer back in
-  const byOfficer =
-    !hasUsual && roles.some((role) => keyRoles.includes(role)) && (await hasSecond(tx, ['hr-officer'], accountId))
+  const byOfficer = !hasUsual && roles.some((role) => keyRoles.includes(role)) && (await hasPeerWith('hr-officer'))
   return {
     ...(await waitOrWaive(tx, hasUsual || byOfficer, override)),
     confirmRole: byOfficer ? 'hr-officer' : confirmRole,
@@ -84,7 +87,7 @@ export async function secondPerson(
 }
 
 const load = async (tx: Tx, id: string) => {
-  const link = orNotFound(await visibleLink(tx.db, tx.ability, id))
+  const link = await loadLink(tx.db, tx.ability, id, tx.today)
   if (linkState(link, tx.now) !== 'waiting') throw conflict('identity.link.notWaiting')
   tx.require('confirm', 'AccountLink', link)
   return link

@@ -1,6 +1,7 @@
 // All queries on `account_link`. It holds only hashes of tokens.
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
-import {hashToken} from '#lib'
+import {type Clock, hashToken} from '#lib'
+import {recoveriesInScope, requireRecoveryInScope} from './peer-scope.store.ts'
 import type {AccountLinkTable} from './tables.ts'
 
 /** The link of a token, if its account is open. */
@@ -26,13 +27,16 @@ export const openLinksOf = (db: Reader, accountId: string, now: string) =>
     .orderBy('id', 'desc')
     .execute()
 
-export const visibleLink = (db: Reader, ability: Ability, id: string) =>
-  db
+/** Reads a link for its confirmer. @throws Refusal as `requireRecoveryInScope` does */
+export async function loadLink(db: Reader, ability: Ability, id: string, today: string) {
+  const link = await db
     .selectFrom('accountLink')
     .selectAll()
     .where('id', '=', id)
     .where(visible(ability, 'read', 'AccountLink', 'accountLink'))
     .executeTakeFirst()
+  return requireRecoveryInScope(db, ability, link, today)
+}
 
 const unconfirmed = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
   db
@@ -54,10 +58,12 @@ const hasUnconfirmed = whoHas((db, day) =>
 )
 
 /** Links that wait for this ability's confirmation, oldest first. */
-export const linksToConfirm = async (db: Reader, ability: Ability, now: string) =>
-  (await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))
-    ? unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
-    : []
+export async function linksToConfirm(db: Reader, ability: Ability, clock: Clock) {
+  const now = clock.now()
+  if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
+  const rows = await unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
+  return recoveriesInScope(db, ability, rows, clock.today())
+}
 
 export const insertLink = (db: Writer, link: AccountLinkTable) => db.insertInto('accountLink').values(link).execute()
 

@@ -5,7 +5,7 @@ import {type Ctx, fact, formGroup, formModel, idParam, pageHead, type Routes, sh
 import {reasonField} from './account.fields.ts'
 import {accountById, accountNames} from './account.store.ts'
 import {confirmLink, refuseLink} from './account-link.actions.ts'
-import {linksToConfirm, visibleLink} from './account-link.store.ts'
+import {linksToConfirm, loadLink} from './account-link.store.ts'
 import {linkState} from './account-link.ts'
 import {formView} from './form-page.ts'
 import {resetPath} from './mfa/mfa.ts'
@@ -71,7 +71,7 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
 }
 
 async function linkOf(ctx: Ctx, deps: Deps) {
-  return orNotFound(await visibleLink(deps.db, ctx.state.caller.ability, idParam(ctx)))
+  return loadLink(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
 }
 
 /** A link is shown only to those who may confirm it. Whoever made it has seen it already. */
@@ -85,8 +85,8 @@ async function confirmationsPage(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const grants = await grantRows(deps, ability, await grantsToConfirm(db, ability, clock.today()), ctx.state.lang)
-  const links = await linksToConfirm(db, ability, clock.now())
-  const resets = await resetsToConfirm(db, ability, clock.now())
+  const links = await linksToConfirm(db, ability, clock)
+  const resets = await resetsToConfirm(db, ability, clock)
   const names = await accountNames(
     db,
     [...links, ...resets].flatMap(({accountId, createdBy}) => [accountId, createdBy]),

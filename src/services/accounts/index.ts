@@ -91,13 +91,14 @@ export {noteSignIn} from './sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 export {signedAfterWarnings} from './signed-after.store.ts'
 export {twoHoldersWarnings} from './two-holders.ts'
+export {unitsReached} from './unit-reach.store.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
 
 const confirmationTasks: ReadTasks = async (deps, {ability}) => {
   const waiting = await Promise.all([
     grantsToConfirm(deps.db, ability, deps.clock.today()),
-    linksToConfirm(deps.db, ability, deps.clock.now()),
-    resetsToConfirm(deps.db, ability, deps.clock.now()),
+    linksToConfirm(deps.db, ability, deps.clock),
+    resetsToConfirm(deps.db, ability, deps.clock),
   ])
   return countTask('identity.confirmation.tile', waiting.flat().length, '/accounts/confirmations', {notice: 'decide'})
 }

@@ -4,6 +4,7 @@ import type {Passing} from '#services/handover'
 import {addDays, type Day} from '#thai'
 import {accountById, invalidateAbility, otherHolder, visibleAccount} from './account.store.ts'
 import {endLinks, openLinksOf} from './account-link.store.ts'
+import {hasPeer} from './peer-scope.store.ts'
 import {unitNames} from './person.store.ts'
 import {type Confirming, changeGrant, holdersOf, insertGrant, standingGrants, visibleGrant} from './role-grant.store.ts'
 import {
@@ -46,7 +47,7 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   const second = isPowerful(grant.role)
-    ? await waitOrWaive(tx, await hasSecond(tx, [...keyRoles, grant.role], accountId), how)
+    ? await waitOrWaive(tx, await hasConfirmer(tx, accountId, grant), how)
     : {awaitsSecond: 0, waived: null}
   for (const other of await standingGrants(tx.db, accountId)) {
     if (!isOver(other, grant) || !overlaps(other, grant)) continue
@@ -63,6 +64,10 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
     await endLinks(tx.db, accountId, tx.now)
   return id
 }
+
+/** Whether anybody could confirm the grant: an overseer, HR from the signed order, or a peer. */
+const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
+  (await hasSecond(tx, keyRoles, accountId)) || hasPeer(tx, grant.role, [grant], accountId)
 
 /** HR hands out links only for accounts without a role, so one that HR may still hold ends with the first role. */
 async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<boolean> {

@@ -67,7 +67,7 @@ export type RoleGrantTable = {
   version: number
 }
 
-/** `confirmRole`: holders of this role may confirm too, besides the overseers. */
+/** `confirmRole`: holders of this role may confirm too, within their own units, besides the overseers. */
 export type AccountLinkTable = {
   id: string
   tokenHash: string

@@ -1,6 +1,6 @@
 // One's own factors, whose page and buttons ask for a fresh proof, and the reset of somebody else's.
 import {can, type Deps, type Translate, transact} from '#core'
-import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import {type Ctx, confirmButton, field, formGroup, idParam, pageHead, type Routes, show, translatorFor} from '#web'
 import {reasonField} from '../account.fields.ts'
 import {accountCrumbs} from '../account.page.ts'
@@ -13,7 +13,7 @@ import {isDemanded} from './mfa.store.ts'
 import {devicesIn, mostPasskeys, paths, resetPath} from './mfa.ts'
 import {confirmReset, refuseReset, resetFactor} from './reset.actions.ts'
 import {resetNotices} from './reset.page.ts'
-import {visibleReset} from './reset.store.ts'
+import {loadReset} from './reset.store.ts'
 import {proofFor, requireRecentProof, showCodes, visitOf} from './visit.ts'
 
 const {own} = paths
@@ -96,7 +96,7 @@ function resetRoutes(router: Routes, deps: Deps): void {
   })('decide', {
     path: resetPath(':id'),
     async load(ctx) {
-      return orNotFound(await visibleReset(deps.db, ctx.state.caller.ability, idParam(ctx)))
+      return loadReset(deps.db, ctx.state.caller.ability, idParam(ctx), deps.clock.today())
     },
     fields: {
       answer: field.radios(['confirmed', 'refused'], 'factor.reset.answer', {

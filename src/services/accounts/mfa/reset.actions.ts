@@ -10,7 +10,7 @@ import {checkConfirmer, type Override, requirePerson} from '../second-person.ts'
 import {endSessions} from '../session.store.ts'
 import {lockFactorsOf, removeFactors} from './mfa.store.ts'
 import {paths} from './mfa.ts'
-import {insertReset, settleReset, visibleReset, waitingResetOf} from './reset.store.ts'
+import {insertReset, loadReset, settleReset, waitingResetOf} from './reset.store.ts'
 import type {Reset} from './tables.ts'
 
 /** @throws Refusal forbidden for one's own account; conflict when it has no factor, or a reset waits already */
@@ -56,7 +56,7 @@ async function warnOwner(deps: Deps, tx: Tx, accountId: string, state: 'waits' |
 
 async function settle(tx: Tx, id: string, changes: Partial<Reset>): Promise<Reset> {
   requirePerson(tx)
-  const reset = orNotFound(await visibleReset(tx.db, tx.ability, id))
+  const reset = await loadReset(tx.db, tx.ability, id, tx.today)
   if (linkState(reset, tx.now) !== 'waiting') throw conflict('factor.problem.notWaiting')
   tx.require('confirm', 'AccountLink', reset)
   if (!(await settleReset(tx.db, id, changes))) throw conflict('factor.problem.notWaiting')

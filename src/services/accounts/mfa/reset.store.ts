@@ -1,6 +1,7 @@
 // All queries on `account_factor_reset`.
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, type Writer, whoHas} from '#core'
-import {addMs, dayMs} from '#lib'
+import {addMs, type Clock, dayMs} from '#lib'
+import {recoveriesInScope, requireRecoveryInScope} from '../peer-scope.store.ts'
 import type {Reset} from './tables.ts'
 
 /** A reset is shown for so long even after somebody came in: it may not have been the owner. */
@@ -31,16 +32,21 @@ const hasUnconfirmed = whoHas((db, day) =>
 )
 
 /** Resets that wait for this ability's confirmation, oldest first. */
-export const resetsToConfirm = async (db: Reader, ability: Ability, now: string) =>
-  (await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))
-    ? unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
-    : []
+export async function resetsToConfirm(db: Reader, ability: Ability, clock: Clock) {
+  const now = clock.now()
+  if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
+  const rows = await unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
+  return recoveriesInScope(db, ability, rows, clock.today())
+}
 
-export const visibleReset = (db: Reader, ability: Ability, id: string) =>
-  resets(db)
+/** Reads a reset for its confirmer. @throws Refusal as `requireRecoveryInScope` does */
+export async function loadReset(db: Reader, ability: Ability, id: string, today: string) {
+  const reset = await resets(db)
     .where('id', '=', id)
     .where(visible(ability, 'read', 'AccountLink', 'accountFactorReset'))
     .executeTakeFirst()
+  return requireRecoveryInScope(db, ability, reset, today)
+}
 
 /** Resets that the owner has not seen yet, or first saw within `shownDays`. */
 export function resetsToShow(db: Reader, accountId: string, now: string): Promise<Reset[]> {
