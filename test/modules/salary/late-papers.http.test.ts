@@ -172,6 +172,15 @@ test('a promotion that comes after a later move gives both postings its level, u
   t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการ', salary: 2_900_000})
 })
 
+test('a late increase leaves the salary of a promotion that was cancelled and issued again', async (t) => {
+  const {people, ordered, cancel, draft, issue, salaryOf} = await lateOffice(t)
+  const promotion = {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '32000'}
+  await cancel(await ordered(people.เอก.id, 'promote', '1/5/2570', promotion))
+  await ordered(people.เอก.id, 'promote', '1/6/2570', promotion)
+  await issue((await draft('04')).order)
+  t.is(await salaryOf(people.เอก.id), 3_200_000)
+})
+
 test('the file takes a salary from before a later one, but not in place of an order’s', async (t) => {
   const {deps, hr, people, draft, issue, salaryOf} = await lateOffice(t)
   await issue((await draft('04')).order)

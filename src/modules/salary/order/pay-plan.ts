@@ -24,7 +24,9 @@ function onlyRepeats(row: PayRow, all: readonly PayRow[]): boolean {
   if (!appoints.some((action) => action === row.action)) return false
   const isBefore = (other: PayRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
-  return all.some((other) => other.salary === row.salary && isBefore(other))
+  // An appointment that is cancelled and issued again for a later day gives its salary anew.
+  const isReplaced = (other: PayRow) => other.supersededAt !== null && other.action === row.action
+  return all.some((other) => other.salary === row.salary && isBefore(other) && !isReplaced(other))
 }
 
 /** The increase of 30 September is for those who retire, and is never paid out (SR-14). */

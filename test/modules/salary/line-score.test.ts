@@ -1,0 +1,38 @@
+import test from 'ava'
+import {type Answers, answersOverRecord, meanScore, type Recorded, standingOf} from '#modules/salary/line/line.ts'
+import type {SalaryRoundTable} from '#modules/salary/tables.ts'
+
+const round = {
+  grades: JSON.stringify([
+    {grade: 'excellent', from: 9500},
+    {grade: 'good', from: 7500},
+  ]),
+} as SalaryRoundTable
+
+const standing = (recorded: Partial<Recorded>, answers: Answers) =>
+  standingOf({recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)}, round)
+
+test('the mean of two half-years is rounded down, so that rounding never reaches a higher grade', (t) => {
+  t.like(standing({}, {firstScore: 9499, score: 9500}), {score: 9499, grade: 'good', halfYearsScored: 2})
+  t.like(standing({}, {firstScore: 9499, score: 9501}), {score: 9500, grade: 'excellent'})
+})
+
+test('a score of zero counts in the mean, and a missing score does not', (t) => {
+  t.is(meanScore({firstScore: 0, score: 8000}), 4000)
+  t.is(meanScore({score: 8000}), 8000)
+  t.is(meanScore({}), null)
+})
+
+test('a recorded figure counts before an answer, even if the figure is zero', (t) => {
+  t.like(standing({score: 8000, leaveDays: 0}, {score: 9900, leaveDays: 5, lateTimes: 2}), {
+    score: 8000,
+    leaveDays: 0,
+    lateTimes: 2,
+    leaveTimes: null,
+  })
+})
+
+test('an answer contradicts the record only if the answer is higher than a recorded figure', (t) => {
+  const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as Recorded
+  t.deepEqual(answersOverRecord(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
+})
