@@ -1,8 +1,18 @@
 // What somebody has taken and has left in a fiscal year, and what follows for one more leave.
 
 import type {Facts} from '#core/rules'
-import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
-import {daysCounted, daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays, withGaps} from './days.ts'
+import {addDays, addMonths, addYears, type Day, fiscalYearOf} from '#thai'
+import {
+  daysCounted,
+  daysInARow,
+  firstHalf,
+  type Leave,
+  lastHalf,
+  ofSameBirth,
+  runsOf,
+  sumOfDays,
+  withGaps,
+} from './days.ts'
 import {daysOf} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
 import {fiscalPeriod, halfYearOf, isIllness, type LeaveKind} from './leave.ts'
@@ -116,20 +126,12 @@ export function daysInRun(person: Person, leave: Leave, law: LeaveLaw): number {
   return run.length > 1 ? (Math.max(...run.map(lastHalf)) - Math.min(...run.map(firstHalf)) + 1) / 2 : daysInARow(leave)
 }
 
-/** Not law: no two births are closer, so twins and a mistyped day of birth stay one. */
-const minDaysBetweenBirths = 180
-
-const ofSameBirth = ({leaves}: Person, {kind, birthOn, fromDay}: Request) =>
-  leaves.filter(
-    (other) =>
-      other.kind === kind &&
-      Math.abs(daysBetween(other.birthOn ?? other.fromDay, birthOn ?? fromDay)) < minDaysBetweenBirths,
-  )
-
 /** One birth has one limit, in however many forms. */
 function underOneLimit(person: Person, request: Request, law: LeaveLaw): Leave[] {
   if (request.kind === 'child-care') return runOf(person, request, law)
-  return ['paternity', 'maternity'].includes(request.kind) ? [...ofSameBirth(person, request), request] : [request]
+  return ['paternity', 'maternity'].includes(request.kind)
+    ? [...ofSameBirth(person.leaves, request), request]
+    : [request]
 }
 
 /** `earlier` has only the leave that this one comes on top of. The yearly limits are those of its first day. */
@@ -178,7 +180,7 @@ export function unpaidFromOf(person: Person, request: Request, law: LeaveLaw): D
   const within = (day: Day) => (day > toDay ? null : day < fromDay ? fromDay : day)
   if (kind === 'child-care') return fromDay
   if (kind === 'maternity' && isEmployee(person)) {
-    const used = Math.floor(sumOfDays(ofSameBirth(person, request), law.calendar))
+    const used = Math.floor(sumOfDays(ofSameBirth(person.leaves, request), law.calendar))
     return within(addDays(fromDay, law.number('employeePaid', 'maternityDays', fromDay) - used))
   }
   if (kind === 'paternity' && birthOn)

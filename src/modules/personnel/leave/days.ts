@@ -1,5 +1,5 @@
 // The two counts of leave: days in a row, and the days that count against a limit.
-import {type Calendar, type Day, dayNumber, isWorkingDay, numberedDay} from '#thai'
+import {type Calendar, type Day, dayNumber, daysBetween, isWorkingDay, numberedDay} from '#thai'
 import {isIllness, type LeaveKind} from './leave.ts'
 
 export type Span = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
@@ -77,3 +77,16 @@ export function runsOf<L extends Span>(leaves: readonly L[], calendar: Calendar)
   }
   return runs
 }
+
+/** Not law: no two births are closer, so twins and a mistyped day of birth stay one. */
+const minDaysBetweenBirths = 180
+
+type BirthLeave = Leave & {birthOn: Day | null}
+
+/** Selects the forms that have the same kind as a maternity or paternity leave and are for the same birth. */
+export const ofSameBirth = (leaves: readonly BirthLeave[], {kind, birthOn, fromDay}: BirthLeave) =>
+  leaves.filter(
+    (other) =>
+      other.kind === kind &&
+      Math.abs(daysBetween(other.birthOn ?? other.fromDay, birthOn ?? fromDay)) < minDaysBetweenBirths,
+  )

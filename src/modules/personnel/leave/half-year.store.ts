@@ -8,7 +8,7 @@ import {addDays, type Calendar, type Day} from '#thai'
 import {servesElsewhere} from '../official/official-status.ts'
 import {breaksOf, overlaps} from '../official/tenure/index.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {daysCounted, isCountable, type Period, runsOf, sumOfDays} from './days.ts'
+import {daysCounted, isCountable, ofSameBirth, type Period, runsOf, sumOfDays} from './days.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
 /** What an official's half-year holds for the salary increase. null: not recorded. */
@@ -29,13 +29,17 @@ export type HalfYearLeave = {
 /** A total may include forms that nobody typed in, but it cannot be less than those that are recorded. */
 export type Contradiction = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
 
+/** Counts a half-year's leave. `leaves` must include earlier maternity leave, because one birth has one allowance. */
 export function fromRecords(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: Period) {
   const law = editions.findLast((edition) => edition.from <= from) ?? editions[0]!
   const since = (leave: LeaveTable, day: Day) => daysCounted(leave, calendar, {from: day > from ? day : from, to})
   let longIllness = 0
   function against(leave: LeaveTable): number {
     const {kind, fromDay, unpaidFrom} = leave
-    if (kind === 'maternity') return since(leave, addDays(fromDay, law.maternityDays))
+    if (kind === 'maternity') {
+      const earlier = ofSameBirth(leaves, leave).filter((other) => other.fromDay < fromDay)
+      return since(leave, addDays(fromDay, law.maternityDays - Math.floor(sumOfDays(earlier, calendar))))
+    }
     if (law.countedWhenUnpaid.includes(kind)) return unpaidFrom ? since(leave, unpaidFrom) : 0
     if (kind !== 'long-illness') return law.counted.includes(kind) ? since(leave, from) : 0
     longIllness += since(leave, from)
@@ -136,7 +140,9 @@ export async function leaveInHalfYear(
   const totals = new Map<string, LeaveTotalTable>()
   async function read(ids: string[]) {
     const approved = db.selectFrom('officialLeave').selectAll().where('state', '=', 'approved')
-    const within = approved.where('fromDay', '<=', halfYear.to).where('toDay', '>=', halfYear.from)
+    const within = approved
+      .where('fromDay', '<=', halfYear.to)
+      .where((where) => where('toDay', '>=', halfYear.from).or('kind', '=', 'maternity'))
     for (const row of await within.where('officialId', 'in', ids).orderBy('fromDay').execute())
       leaves.getOrInsert(row.officialId, []).push(row)
     const sent = db.selectFrom('officialLeaveTotal').selectAll().where('halfYearFrom', '=', halfYear.from)

@@ -141,7 +141,9 @@ export async function putTotal(
   const row = {officialId, halfYearFrom, ...Object.fromEntries(figures)}
   const half = halfYearOf(halfYearFrom)
   const calendar = await holidayCalendar(tx.db)
-  const leaves = (await activeLeaveOf(tx.db, [officialId], half)).filter(({state}) => state === 'approved')
+  const leaves = (await activeLeaveOf(tx.db, [officialId], {from: '', to: half.to})).filter(
+    ({state}) => state === 'approved',
+  )
   const forms = figuresOfForms(leaves, calendar, half)
   const included = there ? formsIncluded(there, leaves, calendar, half) : forms
   const confirmed = Object.fromEntries(

@@ -36,6 +36,13 @@ test('maternity, vacation, injury on duty and what is not approved do not count 
   t.like(await held(), {leaveDays: 1, leaveTimes: 1})
 })
 
+test('a maternity form of the previous half-year uses up the 90 days that do not count', async (t) => {
+  const {held, took} = await office(t)
+  await took(['maternity', '2027-01-01', '2027-03-31'])
+  await took(['maternity', '2027-04-01', '2027-04-08'])
+  t.like(await held(summer), {leaveDays: 8, leaveTimes: 1})
+})
+
 test('unpaid days count, and long treatment beyond 60 working days', async (t) => {
   const {held, took} = await office(t)
   await took(['paternity', '2026-11-02', '2026-11-06'], {unpaidFrom: '2026-11-05'})

@@ -1,0 +1,23 @@
+// Rows of leave for tests of the calculations, which need no database.
+import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
+import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
+import {calendarOf} from '#thai'
+
+/** Every day from Monday to Friday is a working day. 1 March 2027 is a Monday. */
+export const calendar = calendarOf([], [2025, 2026, 2027])
+
+export const leave = (kind: LeaveKind, fromDay: string, toDay: string, more: Partial<LeaveTable> = {}) =>
+  ({
+    kind,
+    fromDay,
+    toDay,
+    startsAtNoon: 0,
+    endsAtNoon: 0,
+    state: 'approved',
+    birthOn: null,
+    recordedAt: '1',
+    ...more,
+  }) as LeaveTable
+
+export const total = (halfYearFrom: string, figures: Partial<LeaveTotalTable>) =>
+  ({halfYearFrom, vacationHalves: null, recordedAt: '2', ...figures}) as LeaveTotalTable
