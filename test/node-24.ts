@@ -36,9 +36,9 @@ match(await complaints, /^Mukda: Cannot write to .*BACKUP_DIR.*\n$/, 'it complai
 
 const TEST_FILES = [
   'services/accounts/setup.http',
-  'services/health/failures',
+  'services/health/failures.db',
   'core/db/statements',
-  'core/db/slow-reads',
+  'core/db/slow-reads.db',
 ]
   .map((name) => `test/${name}.test.ts`)
   .join(' ')

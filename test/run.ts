@@ -1,19 +1,20 @@
 // `npm test [names]`, `npm run test:all [names]` and `npm run coverage`. CONTRIBUTING.md says what each of them runs.
-import {existsSync, mkdirSync, rmSync, writeFileSync} from 'node:fs'
-import {join, resolve} from 'node:path'
+import {existsSync, mkdirSync, readFileSync, rmSync} from 'node:fs'
+import {resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import '#lib/polyfills.ts'
 import {imageOf} from './support/example-image.ts'
 import {installed} from './support/installed.ts'
 import {summary} from './support/outcome.ts'
-import {readRecords, recordedTests, recordsFolder} from './support/records.ts'
+import {allParts, isDatabaseFile, mariadbPartOf, type Part, partOf, partsInFile} from './support/parts.ts'
+import {recordsFolder} from './support/records.ts'
 import {atOnce, outcomes, start} from './support/services/job-pool.ts'
-import {redundantOnServer} from './support/statements.ts'
 import {allTestFiles, importersOf, isNamed} from './support/test-files.ts'
 
 const {values: options, positionals: names} = parseArgs({
   options: {
     all: {type: 'boolean'},
+    part: {type: 'string', multiple: true},
     mysql: {type: 'boolean'},
     'after-quick': {type: 'boolean'},
     shard: {type: 'string', default: '1/1'},
@@ -43,10 +44,33 @@ const dealt = (files: string[], count: number): string[][] =>
 const ofShard = (files: string[]) => dealt(files, shards)[shard - 1] ?? []
 
 const isWhole = names.length === 0
-const isQuickTier = isWhole && !options.all && !options.mysql
 const chosen = ofShard(everyFile.filter((file) => isWhole || names.some((name) => isNamed(file, name))))
-const inBrowser = importersOf('test/browser/browser.ts', chosen)
-const inNode = chosen.filter((file) => !inBrowser.includes(file))
+
+const browserParts: Part[] = ['browser-main', 'browser-rest', 'every-page']
+
+const parsePart = (name: string): Part =>
+  allParts.find((part) => part === name) ?? refuse(`There is no part ${name}. The parts are: ${allParts.join(', ')}.`)
+
+function requestedParts(): readonly Part[] {
+  if (options.part) return options.part.flatMap((list) => list.split(',')).map(parsePart)
+  if (options.mysql) return ['mysql']
+  if (options.all) return allParts.filter((part) => part !== 'quick' || !options['after-quick'])
+  if (isWhole) return ['quick']
+  const wantsBrowser = names.some((name) => /browser/.test(name)) || chosen.every((file) => isNamed(file, 'browser'))
+  const wantsGalera = chosen.every((file) => file.endsWith('.galera.test.ts'))
+  return wantsGalera ? ['galera'] : ['quick', 'embedded', ...(wantsBrowser ? browserParts : [])]
+}
+
+const parts = requestedParts()
+
+/** The chosen files that may have tests in those of the candidate parts that were requested. */
+function filesOf(candidates: Part[], partOfTest = partOf): string[] {
+  const wanted = candidates.filter((part) => parts.includes(part))
+  if (wanted.length === 0) return []
+  return chosen.filter((file) =>
+    partsInFile(file, readFileSync(file, 'utf8'), partOfTest).some((part) => wanted.includes(part)),
+  )
+}
 
 const byApt = (packages: string) => `Install it with: apt-get install ${packages}`
 
@@ -61,55 +85,67 @@ const common = {
   // many processes load the whole program; a shared cache of compiled code halves the time that takes
   NODE_COMPILE_CACHE: resolve('node_modules', '.cache', 'mukda'),
   TZ: 'America/New_York',
+  TEST_PARTS: parts.join(),
 }
 
 /** Windows takes 32,767 characters in a variable. */
-const maxFilesInPart = 400
+const maxFilesInProcess = 400
 
 /** Splits files among few processes, because loading the program and warming it up take longer than most tests. */
-function partsOf(files: string[]): string[][] {
+function splitAmongProcesses(files: string[]): string[][] {
   // these come last, so that nobody waits while the provinces are built
   const last = importersOf('test/support/example.ts', files)
-  const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInPart))
+  const count = Math.max(Math.min(atOnce, Math.ceil(files.length / 8)), Math.ceil(files.length / maxFilesInProcess))
   return dealt([...files.filter((file) => !last.includes(file)), ...last], count)
 }
 
 function together(title: string, files: string[], env: Record<string, string> = {}) {
-  const jobs = partsOf(files).map((part, at, {length}) => ({
-    title: length > 1 ? `${title}, part ${at + 1} of ${length}` : title,
+  const jobs = splitAmongProcesses(files).map((share, at, {length}) => ({
+    title: length > 1 ? `${title}, process ${at + 1} of ${length}` : title,
     args: ['node_modules/ava/entrypoints/cli.mjs', 'test/together.ts'],
-    env: {...common, ...env, TEST_FILES: part.join(' ')},
+    env: {...common, ...env, TEST_FILES: share.join(' ')},
   }))
   return Promise.all(jobs.map(start))
 }
 
-const embedded = (files: string[], tier: 'quick' | 'rest' | '') =>
-  together('embedded database', files, {TEST_TIER: tier, TEST_RECORDS: recordsFolder})
-
 const wholeRun = () => together('all tests together', ['test/whole-run.ts'])
 
+async function embedded(): Promise<void> {
+  const files = filesOf(['quick', 'embedded'])
+  if (files.length === 0) return
+  if (options.all && parts.includes('embedded') && !(installed('soffice') && installed('pdftotext')))
+    skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
+  if (!options['after-quick']) rmSync(recordsFolder, {recursive: true, force: true})
+  mkdirSync(recordsFolder, {recursive: true})
+  await together('embedded database', files, {TEST_RECORDS: recordsFolder})
+  const hasAllRecords = parts.includes('embedded') && (parts.includes('quick') || options['after-quick'])
+  if (hasAllRecords && isWhole && shards === 1) await wholeRun()
+}
+
 async function browser(): Promise<unknown> {
-  if (inBrowser.length === 0) return
+  if (filesOf(browserParts).length === 0) return
   if (!installed('chromium-headless-shell') && !installed('chromium'))
     return skip('browser', byApt('chromium-headless-shell fonts-thai-tlwg'))
   // the walks through all pages take longest, so they begin first and by themselves
-  const walks = importersOf('test/browser/every-page.ts', inBrowser)
-  const others = inBrowser.filter((file) => !walks.includes(file))
-  return Promise.all([...walks.map((file) => together(file, [file])), together('browser', others)])
+  const walks = filesOf(['every-page']).map((file) => together(file, [file]))
+  return Promise.all([...walks, together('browser', filesOf(['browser-main', 'browser-rest']))])
 }
 
-/** Needs the records of the embedded tests, which say what statements each of them sends. */
 async function mariadb(): Promise<void> {
-  const files = importersOf('test/support/database.ts', inNode)
+  const files = filesOf(['mariadb-main', 'mariadb-rest'], mariadbPartOf).filter(isDatabaseFile)
   if (files.length === 0) return
   if (!installed('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
-  const redundant = join(recordsFolder, 'redundant.json')
-  // a test that never runs on MariaDB cannot stand in for another one there
-  const tests = recordedTests().filter(({file, once}) => !once && files.includes(file))
-  writeFileSync(redundant, JSON.stringify(redundantOnServer(tests)))
   const server = await (await import('./support/servers/mariadb.ts')).privateServer()
-  const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SKIP: redundant}
+  const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket}
   await together('MariaDB', files, env).finally(server.stop)
+}
+
+/** These tests start their own servers. */
+async function galera(): Promise<unknown> {
+  const files = filesOf(['galera'])
+  if (files.length === 0) return
+  const {hasGalera} = await import('./support/servers/galera.ts')
+  return hasGalera ? together('Galera', files) : skip('Galera', byApt('mariadb-server galera-4 rsync lsof'))
 }
 
 /** Where MySQL differs from MariaDB, and a few tests that send many statements: three minutes at most. */
@@ -124,8 +160,10 @@ const mysqlPart = [
 ]
 
 async function mysql(): Promise<void> {
-  const wanted = inNode.filter((file) => options.mysql || mysqlPart.some((name) => isNamed(file, name)))
-  const files = importersOf('test/support/database.ts', wanted)
+  if (!parts.includes('mysql')) return
+  const files = chosen
+    .filter(isDatabaseFile)
+    .filter((file) => options.mysql || mysqlPart.some((name) => isNamed(file, name)))
   if (files.length === 0) return
   const {mysqld, privateServer} = await import('./support/servers/mariadb.ts')
   if (!mysqld || !existsSync(mysqld))
@@ -135,7 +173,7 @@ async function mysql(): Promise<void> {
     )
   const server = await privateServer([], true)
   const env = {TEST_DATABASE_SERVER: server.address, TEST_DATABASE_SOCKET: server.socket, TEST_SERVER_KIND: 'MySQL'}
-  await together('MySQL', files, env).finally(server.stop)
+  await together('MySQL', files, {...env, TEST_PARTS: ''}).finally(server.stop)
 }
 
 function installations(): Promise<unknown> {
@@ -144,46 +182,22 @@ function installations(): Promise<unknown> {
     {script: 'test/package.ts', what: 'Git and a Unix', isThere: isUnix && installed('git')},
     {script: 'test/windows-clone.ts', what: 'Git', isThere: installed('git')},
     {script: 'test/node-24.ts', what: 'micromamba and a Unix', isThere: isUnix && installed('micromamba')},
-  ]
+  ].filter(({script}) => parts.some((part) => script === `test/${part}.ts`))
   for (const {script, what, isThere} of needs)
     if (!isThere) process.stdout.write(`\n── ${script}: skipped. It needs ${what}.\n`)
   const scripts = needs.flatMap(({script, isThere}) => (isThere ? script : []))
   return Promise.all(ofShard(scripts).map((script) => start({title: script, args: [script], isShort: true})))
 }
 
-function everything(): Promise<unknown> {
-  if (!installed('soffice') || !installed('pdftotext'))
-    skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
-  const recorded = embedded(inNode, options['after-quick'] && isWhole ? 'rest' : '')
-  return Promise.all([
-    browser(),
-    isWhole && installations(),
-    recorded.then(mariadb),
-    recorded.then(mysql),
-    isWhole && shards === 1 && recorded.then(wholeRun),
-  ])
-}
-
-function tests(): Promise<unknown> {
-  if (!options['after-quick']) rmSync(recordsFolder, {recursive: true, force: true})
-  mkdirSync(recordsFolder, {recursive: true})
+function runParts(): Promise<unknown> {
   // a build that fails is reported by the tests that need it
   if (isWhole) void Promise.allSettled([imageOf('example'), imageOf('province')])
-  process.stdout.write(`Loading ${chosen.length} test files.\n`)
-  if (options.mysql) return mysql()
-  if (options.all) return everything()
-  // the browser's files are loaded only to count their tests
-  if (isQuickTier) return embedded(chosen, 'quick')
-  return Promise.all([
-    embedded(inNode, ''),
-    (inNode.length === 0 || names.some((name) => /browser/.test(name))) && browser(),
-  ])
+  process.stdout.write(`Running: ${parts.join(', ')}.\n`)
+  return Promise.all([embedded(), browser(), mariadb(), mysql(), galera(), isWhole && installations()])
 }
 
-await (options['after-shards'] ? wholeRun() : tests())
+await (options['after-shards'] ? wholeRun() : runParts())
+if (outcomes.length === 0) refuse('No test was selected.')
 process.stdout.write(summary(outcomes, performance.now() - begun))
-if (isQuickTier)
-  process.stdout.write(
-    `${readRecords('deferred').length} more tests, MariaDB and MySQL are left to \`npm run test:all\`.\n`,
-  )
+if (parts.join() === 'quick') process.stdout.write('These were the quick tests. `npm run test:all` runs all tests.\n')
 process.exitCode = outcomes.some(({failed}) => failed.length > 0) ? 1 : 0

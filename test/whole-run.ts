@@ -1,10 +1,8 @@
 // What must hold of all tests together. It runs after them, because it reads their records.
-import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {addresses} from './support/addresses.ts'
 import {correctedBy} from './support/correctable.ts'
-import {isDeferred, pinnedList, titlesIn} from './support/quick-tier.ts'
-import {readRecords, recordedTests} from './support/records.ts'
+import {readRecords} from './support/records.ts'
 import {isReplayed} from './support/replay.ts'
 
 const writes = readRecords('forms')
@@ -26,15 +24,4 @@ test('for every table, a test has sent one of its corrections, and the form has 
     return writes.some(({path, tables}) => tables.includes(table) && listed.test(path)) ? [] : table
   })
   t.deepEqual(unproven, [])
-})
-
-test('the tests that must stay in the quick tier exist, and are in it', (t) => {
-  const quick = new Set(recordedTests().flatMap(({title, slow}) => (slow || isDeferred(title) ? [] : title)))
-  const pinned = titlesIn(pinnedList)
-  t.deepEqual(
-    pinned.filter((title) => !quick.has(title)),
-    [],
-  )
-  for (const module of readdirSync('src/modules'))
-    t.true(pinned.filter((title) => title.startsWith(`modules/${module}/`)).length >= 2, module)
 })

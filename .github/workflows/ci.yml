@@ -29,7 +29,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init --shm-size=6g
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:

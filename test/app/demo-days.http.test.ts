@@ -7,7 +7,6 @@ import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {seeded} from '../support/example.ts'
 import {signedIn} from '../support/people.ts'
-import {slow} from '../support/slow.ts'
 
 const dayOfAct = /^(approved|closed|decided|done|issued|ordered|published|received|sent|signed|submitted|worked)_on$/
 
@@ -23,29 +22,26 @@ async function columnsAfterToday({db, clock}: Deps): Promise<string[]> {
   return found
 }
 
-slow(onceOf(test))(
-  'the example is whole on the first day of its year, and when Songkran delays an inquiry',
-  async (t) => {
-    t.timeout(900_000)
-    for (const today of ['2026-10-01', '2027-08-28']) {
-      // wrapped, or `seeded` would copy the example of the usual day
-      const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
-      t.deepEqual(await columnsAfterToday(deps), [], today)
-      const nobody = await serve(t, deps)
-      for (const {account} of (await nobody.getJson('/demo/people')).json()) {
-        const client = await signedIn(deps, nobody, account)
-        t.is((await client.get('/')).status, 200, `${today} ${account}`)
-      }
-      const paths = []
-      for (const {account, steps} of (await nobody.getJson('/sign-in')).json().tours) {
-        const client = await signedIn(deps, nobody, account)
-        for (const at of steps.keys()) {
-          const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
-          t.is((await client.get(path)).status, 200, `${today} ${path}`)
-          paths.push(path)
-        }
-      }
-      t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 13, today)
+onceOf(test)('the example is whole on the first day of its year, and when Songkran delays an inquiry', async (t) => {
+  t.timeout(900_000)
+  for (const today of ['2026-10-01', '2027-08-28']) {
+    // wrapped, or `seeded` would copy the example of the usual day
+    const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
+    t.deepEqual(await columnsAfterToday(deps), [], today)
+    const nobody = await serve(t, deps)
+    for (const {account} of (await nobody.getJson('/demo/people')).json()) {
+      const client = await signedIn(deps, nobody, account)
+      t.is((await client.get('/')).status, 200, `${today} ${account}`)
     }
-  },
-)
+    const paths = []
+    for (const {account, steps} of (await nobody.getJson('/sign-in')).json().tours) {
+      const client = await signedIn(deps, nobody, account)
+      for (const at of steps.keys()) {
+        const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
+        t.is((await client.get(path)).status, 200, `${today} ${path}`)
+        paths.push(path)
+      }
+    }
+    t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 13, today)
+  }
+})

@@ -1,4 +1,5 @@
 // `npm run demo` and `npm run dev`, in a copy of the program whose example is only its first step.
+
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import {cpSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync} from 'node:fs'
@@ -8,7 +9,7 @@ import {join, resolve} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import {clientOf} from '../support/client.ts'
-import {slow} from '../support/slow.ts'
+import {slow} from '../support/marks.ts'
 
 /** It blocks its thread while the file `hold` is there. */
 const example = `

@@ -5,6 +5,7 @@ import {preparingApp} from '#app/preparing.routes.ts'
 import {readConfig} from '#core'
 import {steps} from '#example'
 import {clientOf} from '../support/client.ts'
+import {quick} from '../support/marks.ts'
 
 async function preparing(t: ExecutionContext, progress = {step: 'audit', percent: 25}) {
   const config = readConfig({PORT: '0'}, {demo: true})
@@ -13,25 +14,28 @@ async function preparing(t: ExecutionContext, progress = {step: 'audit', percent
   return clientOf(urlOf(config, server), new Agent(), null)
 }
 
-test('while the demo is prepared, any address shows the progress in the reader’s language and asks again', async (t) => {
-  const client = await preparing(t)
-  const {status, headers, text} = await client.get('/audit?year=2570')
-  t.deepEqual(
-    [status, headers.get('Refresh'), headers.get('Cache-Control')],
-    [503, `2; url=${client.url}/audit?year=2570`, 'no-store'],
-  )
-  t.regex(text, /ตรวจสอบภายใน.*<progress[^>]* value="25"/s)
-  t.is((await client.get(/\/assets\/mukda\.\w+\.css/.exec(text)?.[0] ?? '')).status, 200)
-  t.regex((await client.get('/', {'accept-language': 'en-GB'})).text, /<h1>Preparing/)
-  t.regex((await client.get('/?lang=th', {'accept-language': 'en-GB'})).text, /<h1>กำลังเตรียม/)
-})
+quick(test)(
+  'while the demo is prepared, any address shows the progress in the reader’s language and asks again',
+  async (t) => {
+    const client = await preparing(t)
+    const {status, headers, text} = await client.get('/audit?year=2570')
+    t.deepEqual(
+      [status, headers.get('Refresh'), headers.get('Cache-Control')],
+      [503, `2; url=${client.url}/audit?year=2570`, 'no-store'],
+    )
+    t.regex(text, /ตรวจสอบภายใน.*<progress[^>]* value="25"/s)
+    t.is((await client.get(/\/assets\/mukda\.\w+\.css/.exec(text)?.[0] ?? '')).status, 200)
+    t.regex((await client.get('/', {'accept-language': 'en-GB'})).text, /<h1>Preparing/)
+    t.regex((await client.get('/?lang=th', {'accept-language': 'en-GB'})).text, /<h1>กำลังเตรียม/)
+  },
+)
 
 test('every step of the preparation has a label', async (t) => {
   for (const step of ['database', ...Object.keys(steps), 'opening'])
     t.is((await (await preparing(t, {step, percent: 0})).get('/')).status, 503, step)
 })
 
-test('programs learn that the demo is not ready, and other hosts are refused', async (t) => {
+quick(test)('programs learn that the demo is not ready, and other hosts are refused', async (t) => {
   const client = await preparing(t)
   const health = await client.get('/health')
   t.deepEqual([health.status, health.json()], [503, {status: 'preparing'}])

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {onceOf} from '../support/database.ts'
-import {slow} from '../support/slow.ts'
+import {slow} from '../support/marks.ts'
 import {fuzz, targets} from './watch.ts'
 
 for (const target of targets)

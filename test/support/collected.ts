@@ -1,27 +1,23 @@
 // What test files import in place of AVA when `test/together.ts` runs them: it keeps their tests until all files are
 // loaded, because AVA takes none after the first has begun.
-import {readFileSync} from 'node:fs'
 import test, {type ExecutionContext} from 'ava'
+import {recordFormWrites} from './form-writes.ts'
 import {marks} from './marks.ts'
-import {isDeferred} from './quick-tier.ts'
-import {testRecorder} from './record-tests.ts'
-import {record} from './records.ts'
+import {mariadbPartOf, partOf, runningTest} from './parts.ts'
 
-export type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
+type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
 type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => string}
 
 const kept: (() => void)[] = []
 
-// the runner sets these for each of its passes; without them every test runs
-const {TEST_TIER, TEST_SKIP, TEST_RECORDS} = process.env
-const skipped = new Set<string>(TEST_SKIP ? JSON.parse(readFileSync(TEST_SKIP, 'utf8')) : [])
-const recorded = TEST_RECORDS ? testRecorder() : undefined
+// The runner sets these. Without TEST_PARTS every test runs.
+const {TEST_PARTS, TEST_RECORDS, TEST_DATABASE_SERVER} = process.env
+if (TEST_RECORDS) recordFormWrites()
 
-function isInThisPass(title: string): boolean {
-  if (!TEST_TIER) return !skipped.has(title)
-  const tier = marks.has('slow') || isDeferred(title) ? 'rest' : 'quick'
-  if (tier === 'rest' && TEST_TIER === 'quick') record('deferred', title)
-  return tier === TEST_TIER
+/** Whether the test that is being declared belongs to a part that this process runs. */
+function isSelected(file: string): boolean {
+  const part = (TEST_DATABASE_SERVER ? mariadbPartOf : partOf)(`test/${file}`, marks)
+  return !TEST_PARTS || TEST_PARTS.split(',').includes(part)
 }
 
 /**
@@ -38,6 +34,7 @@ export function testOf(file: string) {
   const around = (exec: Exec) => {
     left++
     return async (t: ExecutionContext, ...args: unknown[]) => {
+      runningTest.file = `test/${file}`
       begun ??= inTurn(before, t)
       let context = failing(t)
       try {
@@ -57,15 +54,14 @@ export function testOf(file: string) {
       const [run, ...given] = all as [Run, ...unknown[]]
       const {exec, title}: Exclude<Run, Exec> = typeof run === 'function' ? {exec: run} : run
       const name = `${file} › ${title?.(raw, ...given) ?? raw}`
-      if (!isInThisPass(name)) return
-      const within = around(recorded?.(`test/${file}`, name, exec) ?? exec)
+      if (!isSelected(file)) return
+      const within = around(exec)
       kept.push(() => declare(name, within, ...given))
     }
   const one = test.serial as (title: string, exec: Exec, ...args: unknown[]) => void
   return Object.assign(keeping(one), {
     serial: Object.assign(keeping(one), {
-      skip: (title: string) =>
-        isInThisPass(`${file} › ${title}`) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
+      skip: (title: string) => isSelected(file) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
     }),
     before: (hook: Exec) => before.push(hook),
     afterEach: {always: (hook: Exec) => afterEach.push(hook)},
@@ -90,5 +86,5 @@ async function inTurn(hooks: Exec[], t: ExecutionContext): Promise<void> {
 export function declareAll(): void {
   for (const declare of kept) declare()
   // AVA fails a run without tests
-  if (kept.length === 0) test.skip('these files have no test for this pass', () => {})
+  if (kept.length === 0) test.skip('these files have no test for this part', () => {})
 }

@@ -8,6 +8,7 @@ import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
 import {removeFolder} from './folder.ts'
 import {marked} from './marks.ts'
+import {requireDatabaseFile} from './parts.ts'
 import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
 
 /** `mysql://...` of a private server, without a database name, if the test runner sets it; else tests use a file. */
@@ -17,13 +18,13 @@ const socket = process.env.TEST_DATABASE_SOCKET
 const urlOf = (name: string): string => `${server}/${name}${socket ? `?socketPath=${socket}` : ''}`
 
 /** For tests whose result is the same on every database: they run on the embedded one only. */
-export const onceOf = (test: TestFn): TestFn => marked('embedded-only', server ? () => {} : test.serial)
+export const onceOf = (test: TestFn): TestFn => (server ? () => {} : test.serial) as TestFn
 
-/** For tests of values that the databases may treat differently: they run on both, whoever else sends their statements. */
-export const onBoth = (test: TestFn): TestFn => marked('both-databases', test.serial)
+/** For tests of values that the databases may treat differently: they belong to the main MariaDB tests. */
+export const onBoth = (test: TestFn): TestFn => marked('server', test.serial)
 
-/** For tests of what only a server can do. */
-export const onServer = (test: TestFn): TestFn => (server ? test : () => {}) as TestFn
+/** For tests of what only a server can do. They belong to the main MariaDB tests too. */
+export const onServer = (test: TestFn): TestFn => marked('server', server ? test : () => {})
 
 /**
  * How often a property is tried: on a server, which takes longer, a few cases are enough to show that it reads and writes
@@ -41,6 +42,7 @@ let image: Promise<string> | undefined
 
 /** The address of an empty, migrated database for this test alone; on a server, the test file's schema, emptied. */
 export async function freshDatabaseUrl(): Promise<string> {
+  requireDatabaseFile()
   return server ? emptiedSchema() : `sqlite:${await migratedFile()}`
 }
 
@@ -53,6 +55,7 @@ async function migratedFile(): Promise<string> {
 
 /** The address of a database without any tables. */
 export async function emptyDatabaseUrl(): Promise<string> {
+  requireDatabaseFile()
   if (!server) return `sqlite:${join(folder, `${newId()}.db`)}`
   const name = `empty_${newId().toLowerCase()}`
   const admin = openDatabase(urlOf('mysql'))
@@ -63,6 +66,7 @@ export async function emptyDatabaseUrl(): Promise<string> {
 
 /** An empty, migrated database, closed when the test ends. */
 export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Database>> {
+  requireDatabaseFile()
   if (!server) {
     const [db, giveBack] = await borrowDatabase(migratedFile)
     t.teardown(giveBack)

@@ -1,4 +1,4 @@
-// Run by test/worked-example.test.ts in a copy of the program with one entity more: uses its pages and prints what it saw.
+// Run by test/worked-example.http.test.ts in a copy of the program with one entity more: uses its pages and prints what it saw.
 import {auditOffice} from './audit/audit-office.ts'
 import {parseSheet} from './formats/sheet.ts'
 

@@ -1,7 +1,7 @@
-// Marks that tell the runner in which of its passes a test belongs. AVA alone ignores them and runs the test.
+// Marks on single tests, which `parts.ts` uses to decide where a test runs. AVA alone ignores the marks.
 import type {TestFn} from 'ava'
 
-export type Mark = 'slow' | 'embedded-only' | 'both-databases'
+export type Mark = 'quick' | 'slow' | 'server'
 
 /** The marks of the test that is being declared. */
 export const marks = new Set<Mark>()
@@ -13,3 +13,9 @@ export function marked(mark: Mark, declare: (...args: never[]) => void): TestFn 
     marks.delete(mark)
   }) as unknown as TestFn
 }
+
+/** Adds a test of a database file to `npm test`, as in `quick(test)('…', …)`: a main workflow, a secret or a pure test. */
+export const quick = (test: TestFn | TestFn['serial']): TestFn => marked('quick', test)
+
+/** Keeps a test that takes many seconds out of `npm test` and out of the main MariaDB tests. */
+export const slow = (test: TestFn | TestFn['serial']): TestFn => marked('slow', test)

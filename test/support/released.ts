@@ -38,7 +38,7 @@ export async function releasedDatabase(t: ExecutionContext, format: ReleasedForm
   return db
 }
 
-/** They go through every record of the province. `released-data.test.ts` runs them on each format. */
+/** They go through every record of the province. `released-data.db.test.ts` runs them on each format. */
 export const longJobs = ['compliance.check', 'compliance.check-secret', 'compliance.forecast', 'search.index']
 
 /**

@@ -23,7 +23,7 @@ const patterns = Map.groupBy(
 const addressOf = (request: string) =>
   patterns.get(prefixOf(request))?.find(({pattern}) => pattern.test(request))?.address
 
-/** Pages without a record are opened in every role by `crawl.test.ts`. */
+/** Pages without a record are opened in every role by `crawl.db.test.ts`. */
 export function isReplayed(address: string): boolean {
   const may = addresses[address]
   const [isPost, hasRecord] = [address.startsWith('POST'), address.includes(':')]

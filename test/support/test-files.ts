@@ -10,7 +10,9 @@ export const allTestFiles = (): string[] => globSync('test/**/*.test.ts').map(wi
 /** Whether `name` is a folder of the file at any depth, several folders in a row, or the file itself. */
 export function isNamed(file: string, name: string): boolean {
   const steps = (path: string) => `/${normalize(withSlashes(path)).split('/').filter(Boolean).join('/')}/`
-  return [file, file.replace(/(\.http)?\.test\.ts$/, '')].some((path) => steps(path).includes(steps(name)))
+  return [file, file.replace(/(\.(http|db|galera|main))?\.test\.ts$/, '')].some((path) =>
+    steps(path).includes(steps(name)),
+  )
 }
 
 /** Those of the files that import `helper`, themselves or through other helpers. */

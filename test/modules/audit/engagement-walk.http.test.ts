@@ -10,27 +10,31 @@ import {
   steps,
   type Who,
 } from '../../support/audit/engagement-walk.ts'
+import {quick} from '../../support/marks.ts'
 
-test('an engagement goes from the plan to its closure by the ways its pages show, each in his part', async (t) => {
-  const office = await engagementOffice(t)
-  for (const {state, come} of stages) {
-    await come(t, office)
-    t.is((await stateOf(office)).state, state)
-    await readable(office, state)
-  }
-  t.is((await read(office.people.chief, office.engagement)).badge.label, 'ปิดงาน')
-
-  /** Every page of the engagement opens for its team and for the governor, and none has a broken link. */
-  async function readable({people: {chief, auditor, governor}, engagement}: Office, state: string) {
-    for (const who of [chief, auditor, governor]) {
-      const page = await read(who, engagement)
-      const ways = [...page.rooms, ...page.prints, ...page.papers].map(({href}: {href: string}) => href)
-      const next = page.gate?.go ? [page.gate.go.href] : []
-      for (const href of [engagement, ...ways, ...next])
-        t.is((await who.client.get(href)).status, 200, `${state} ${href}`)
+quick(test)(
+  'an engagement goes from the plan to its closure by the ways its pages show, each in his part',
+  async (t) => {
+    const office = await engagementOffice(t)
+    for (const {state, come} of stages) {
+      await come(t, office)
+      t.is((await stateOf(office)).state, state)
+      await readable(office, state)
     }
-  }
-})
+    t.is((await read(office.people.chief, office.engagement)).badge.label, 'ปิดงาน')
+
+    /** Every page of the engagement opens for its team and for the governor, and none has a broken link. */
+    async function readable({people: {chief, auditor, governor}, engagement}: Office, state: string) {
+      for (const who of [chief, auditor, governor]) {
+        const page = await read(who, engagement)
+        const ways = [...page.rooms, ...page.prints, ...page.papers].map(({href}: {href: string}) => href)
+        const next = page.gate?.go ? [page.gate.go.href] : []
+        for (const href of [engagement, ...ways, ...next])
+          t.is((await who.client.get(href)).status, 200, `${state} ${href}`)
+      }
+    }
+  },
+)
 
 test('at every state each later step refuses, with its reason to who may take it in its time', async (t) => {
   const office = await engagementOffice(t)

@@ -8,6 +8,7 @@ import {read, send} from '../../support/audit/audit-plans.ts'
 import {engagementOffice, fill, type Office, stages} from '../../support/audit/engagement-walk.ts'
 import {row, rowsOf, uncontrolled} from '../../support/audit/matrices.ts'
 import {documentOf} from '../../support/formats/word.ts'
+import {quick} from '../../support/marks.ts'
 
 const rows = [
   row({risk: 'เสี่ยงที่คุมได้', test: 'วิธีลับหนึ่ง'}),
@@ -100,7 +101,7 @@ test('a result is judged again when its finding is withdrawn, and the report say
   }
 })
 
-test('every starting row is one that the form would take as it is, and cites no law', (t) => {
+quick(test)('every starting row is one that the form would take as it is, and cites no law', (t) => {
   const all = startingRows()
   t.is(new Set(all.map(({id}) => id)).size, all.length)
   t.is(new Set(all.map(({risk}) => risk)).size, all.length)

@@ -3,6 +3,7 @@ import {formatHours, formatWorkDays} from '#modules/audit/planning/schedule/work
 import {problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {audited} from '../../support/audit/findings.ts'
 import {meeting, programmed} from '../../support/audit/programmes.ts'
+import {quick} from '../../support/marks.ts'
 
 test('opening and closing meetings are recorded, changed by one at a time, and printed', async (t) => {
   const {head, aide, address: path} = await programmed(t)
@@ -70,7 +71,7 @@ test('hours of longer ago than thirty days stand', async (t) => {
   t.is((await aide.client.post(`${base}/${items[0].id}/removal`, {reason: 'ผิด'})).status, 409)
 })
 
-test('minutes are said as hours and as days of seven hours', (t) => {
+quick(test)('minutes are said as hours and as days of seven hours', (t) => {
   t.deepEqual([105, 420, 630].map(formatHours), ['1.75', '7', '10.5'])
   t.deepEqual([105, 420, 630].map(formatWorkDays), ['0.3', '1', '1.5'])
 })

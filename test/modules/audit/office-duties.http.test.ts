@@ -3,6 +3,7 @@ import duties from '../../../src/modules/audit/planning/universe/office-duties.j
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {approval, item, planned, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {thing} from '../../support/audit/auditables.ts'
+import {quick} from '../../support/marks.ts'
 
 const page = '/audit/universe/duties'
 
@@ -88,7 +89,7 @@ test('where a thing is typed, the words of the duties are offered', async (t) =>
   t.regex(text, /<datalist id="f-name-list">.*<option value="งานรัฐพิธี ราชพิธี">/)
 })
 
-test('every duty can be the name of a thing, and none stands twice', (t) => {
+quick(test)('every duty can be the name of a thing, and none stands twice', (t) => {
   const all = duties.groups.flatMap((group) => group.duties)
   t.true(all.every((name) => name === name.trim() && name.length <= 240))
   t.is(new Set(all).size, all.length)

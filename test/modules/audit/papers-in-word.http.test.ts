@@ -9,7 +9,6 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {documentOf, inLibreOffice, pagesOf} from '../../support/formats/word.ts'
 import {meant} from '../../support/html.ts'
 import {signedIn} from '../../support/people.ts'
-import {slow} from '../../support/slow.ts'
 
 /**
  * All print pages, except the disclosure of an impairment and the copies of a secret item: the example has none, and
@@ -228,29 +227,26 @@ async function wordOf({address, reader}: Place): Promise<{headers: Headers; byte
   return {headers: response.headers, bytes: new Uint8Array(await response.arrayBuffer())}
 }
 
-slow(once)(
-  'every print page of the example is known to this test, and leads to its Word file and to Thai digits',
-  (t) => {
-    const {papers} = house
-    t.deepEqual(
-      papers.map(({kind}) => kind),
-      kinds,
+once('every print page of the example is known to this test, and leads to its Word file and to Thai digits', (t) => {
+  const {papers} = house
+  t.deepEqual(
+    papers.map(({kind}) => kind),
+    kinds,
+  )
+  for (const {address, html} of papers) {
+    const links = [...html.matchAll(/<a class="btn" href="([^"]*)"/g)].map(([, href = '']) => meant(href))
+    t.true(
+      links.some((href) => new URL(href, 'http://here').searchParams.get('as') === 'word'),
+      address,
     )
-    for (const {address, html} of papers) {
-      const links = [...html.matchAll(/<a class="btn" href="([^"]*)"/g)].map(([, href = '']) => meant(href))
-      t.true(
-        links.some((href) => new URL(href, 'http://here').searchParams.get('as') === 'word'),
-        address,
-      )
-      t.true(
-        links.some((href) => new URL(href, 'http://here').searchParams.get('digits') === 'thai'),
-        address,
-      )
-    }
-  },
-)
+    t.true(
+      links.some((href) => new URL(href, 'http://here').searchParams.get('digits') === 'thai'),
+      address,
+    )
+  }
+})
 
-slow(once)('whoever may open a print page may have its Word file, and nobody else', async (t) => {
+once('whoever may open a print page may have its Word file, and nobody else', async (t) => {
   const {papers, cookies} = house
   for (const {address: path} of papers) {
     let hasWord = false
@@ -267,7 +263,7 @@ slow(once)('whoever may open a print page may have its Word file, and nobody els
   }
 })
 
-slow(once)('a Word file bears its title in Thai, and a program still hears the model', async (t) => {
+once('a Word file bears its title in Thai, and a program still hears the model', async (t) => {
   const plan = {
     address: house.papers.find(({kind}) => kind === '/audit/plans/:id/print')?.address ?? '',
     reader: 'chief-auditor',
@@ -284,7 +280,7 @@ slow(once)('a Word file bears its title in Thai, and a program still hears the m
   t.true(document.blocks.length > 0)
 })
 
-slow(once)('every run of every file is set in TH SarabunPSK, for Latin and for Thai', async (t) => {
+once('every run of every file is set in TH SarabunPSK, for Latin and for Thai', async (t) => {
   for (const paper of house.papers) {
     const {address} = paper
     const xml = await documentOf((await wordOf(paper)).bytes)
@@ -349,7 +345,7 @@ function joined(pages: readonly string[], heads: readonly string[], expected: st
   return text
 }
 
-slow(once)('a paper is the same for a reader whose pages are in English', async (t) => {
+once('a paper is the same for a reader whose pages are in English', async (t) => {
   const sheetIn = (html: string) => meant(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>|\s/g, '')
   const others: string[] = []
   for (const {kind, address, html, reader} of house.papers) {

@@ -5,6 +5,7 @@ import {fieldwork} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
 import {answerAt, mixtures} from '../../support/formats/table-answers.ts'
 import {type CleanTable, type Layout, laidOut, layouts, workbookOf} from '../../support/formats/table-forms.ts'
+import {quick} from '../../support/marks.ts'
 
 const once = onceOf(test)
 const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
@@ -45,7 +46,7 @@ once('a register gives the sample of its pasted items in every layout, once what
   }
 })
 
-test('titles, totals, signatures and repeated headings are no items in any mixture', (t) => {
+quick(test)('titles, totals, signatures and repeated headings are no items in any mixture', (t) => {
   const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
   for (const forms of mixtures) {
     for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
@@ -53,7 +54,7 @@ test('titles, totals, signatures and repeated headings are no items in any mixtu
   }
 })
 
-test('items that only look like notes or totals stay in the population', (t) => {
+quick(test)('items that only look like notes or totals stay in the population', (t) => {
   const odd = [
     '1',
     '#12',
@@ -77,7 +78,7 @@ test('items that only look like notes or totals stay in the population', (t) => 
   t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
 })
 
-test('a list of one column is not passed over for a wider sheet after it, which is named', (t) => {
+quick(test)('a list of one column is not passed over for a wider sheet after it, which is named', (t) => {
   const list = laidOut({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
   const table = readTable([...list, ...laidOut(register, [])], populationForm(''), {today: '2026-12-01'})
   t.is(populationIn(table, 'ก').source, 'ก · ฎีกา')

@@ -6,7 +6,6 @@ import {read, send} from '../../support/audit/audit-plans.ts'
 import {scheduleYear, toPlace} from '../../support/audit/schedule.ts'
 import {leaveIn} from '../../support/personnel/leave.ts'
 import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
-import {slow} from '../../support/slow.ts'
 
 const leaves = '/audit/schedule/leaves'
 const days = {fromDay: '1/11/2570', toDay: '2/11/2570'}
@@ -50,24 +49,21 @@ test('training stays in the schedule, moves when its kind is changed, and other 
 })
 
 for (const format of earlyFormats)
-  slow(test.serial)(
-    `auditors' leave of release ${format} moves into the record of leave, and training stays`,
-    async (t) => {
-      const db = await releasedDatabase(t, format)
-      const {id: officialId} = await db.selectFrom('official').select('id').orderBy('id').executeTakeFirstOrThrow()
-      const rows = ['vacation', 'sick', 'training', 'other-work'].map((kind, at) => ({
-        ...{id: newId(), officialId, kind, fromDay: `2031-03-0${at + 1}`, toDay: `2031-03-0${at + 1}`},
-        ...{note: at === 0 ? null : 'หมายเหตุ', recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ก', version: 2},
-      }))
-      await db.insertInto('auditorLeave').values(rows).execute()
-      await upgraded(db)
-      t.like(await leavesOf(db, [officialId], {fromDay: '2031-01-01', toDay: '2031-12-31'}), rows)
-      const left = await sql<{kind: string}>`select distinct kind from auditor_leave order by kind`.execute(db)
-      t.deepEqual(
-        left.rows.map(({kind}) => kind),
-        ['other-work', 'training'],
-      )
-      const moved = await db.selectFrom('officialLeave').selectAll().where('id', '=', rows[0]!.id).execute()
-      t.like(moved, [{state: 'waiting', askedOn: '2026-10-01', decidedOn: null}])
-    },
-  )
+  test.serial(`auditors' leave of release ${format} moves into the record of leave, and training stays`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const {id: officialId} = await db.selectFrom('official').select('id').orderBy('id').executeTakeFirstOrThrow()
+    const rows = ['vacation', 'sick', 'training', 'other-work'].map((kind, at) => ({
+      ...{id: newId(), officialId, kind, fromDay: `2031-03-0${at + 1}`, toDay: `2031-03-0${at + 1}`},
+      ...{note: at === 0 ? null : 'หมายเหตุ', recordedAt: '2026-10-01T02:00:00.000Z', recordedByName: 'ก', version: 2},
+    }))
+    await db.insertInto('auditorLeave').values(rows).execute()
+    await upgraded(db)
+    t.like(await leavesOf(db, [officialId], {fromDay: '2031-01-01', toDay: '2031-12-31'}), rows)
+    const left = await sql<{kind: string}>`select distinct kind from auditor_leave order by kind`.execute(db)
+    t.deepEqual(
+      left.rows.map(({kind}) => kind),
+      ['other-work', 'training'],
+    )
+    const moved = await db.selectFrom('officialLeave').selectAll().where('id', '=', rows[0]!.id).execute()
+    t.like(moved, [{state: 'waiting', askedOn: '2026-10-01', decidedOn: null}])
+  })

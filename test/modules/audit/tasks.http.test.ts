@@ -9,6 +9,7 @@ import {read, send} from '../../support/audit/audit-plans.ts'
 import {paperOf, past} from '../../support/audit/findings.ts'
 import {answer, auditedAgency} from '../../support/audit/follow-up.ts'
 import {onceOf} from '../../support/database.ts'
+import {quick} from '../../support/marks.ts'
 import {letter, step, versionAt} from '../../support/others.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
@@ -115,7 +116,7 @@ test('a reply is owed by all auditors, a tort case by the one in charge, and by 
   t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
 })
 
-onceOf(test)('every task stands in the list exactly once, whatever its day', (t) => {
+quick(onceOf(test))('every task stands in the list exactly once, whatever its day', (t) => {
   const today = '2027-01-15'
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
   fc.assert(

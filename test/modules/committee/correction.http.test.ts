@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import {movedInto} from '#modules/committee/correction/correction.ts'
 import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const text = (html: string) =>
@@ -80,7 +81,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   t.is((await secretary.post(record, {...real, came})).status, 409)
 })
 
-test('whatever times a meeting really had, what happened in it keeps its order', (t) => {
+quick(test)('whatever times a meeting really had, what happened in it keeps its order', (t) => {
   const at = fc.integer({min: 0, max: 10_000}).map((minutes) => new Date(minutes * 60_000).toISOString())
   const span = fc.tuple(at, at).map((pair) => {
     const [from = '', to = ''] = pair.toSorted()

@@ -9,7 +9,6 @@ import {attach, meetingWithPack, secretWords} from '../../support/committee/pack
 import {bytesAt, enclosure, pagesAt, pagesIn} from '../../support/formats/pdf.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {programOf} from '../../support/services/tokens.ts'
-import {slow} from '../../support/slow.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
 const idOf = (path: string) => path.split('/').at(-1) ?? ''
@@ -140,27 +139,20 @@ test('minutes are in the pack once they are sent, as each reader may see them an
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
 })
 
-slow(test)(
-  'the upgrade numbers the packs of called meetings, and their minutes come in as lettered pages',
-  async (t) => {
-    const {db} = await upgraded(await releasedDatabase(t, 3))
-    const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
-    const sections = (await Promise.all(called.map(({id}) => pageLabelsOf(db, id)))).flatMap((each) => [...each])
-    t.true(sections.some(([id]) => id.startsWith('minutes')))
-    for (const [id, [first = '']] of sections) t.is(/\D/.test(first), id.startsWith('minutes'))
-    const renditions = await db
-      .selectFrom('fileRendition')
-      .select(['fileId', 'text'])
-      .where('outcome', '=', 'pdf')
-      .execute()
-    const readAgain = renditions.filter(({fileId, text}) => text !== null && sections.some(([id]) => id === fileId))
-    t.deepEqual(
-      new Set(readAgain.map(({text}) => text?.includes('\f'))),
-      new Set([true]),
-      'their texts know their pages',
-    )
-  },
-)
+test('the upgrade numbers the packs of called meetings, and their minutes come in as lettered pages', async (t) => {
+  const {db} = await upgraded(await releasedDatabase(t, 3))
+  const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
+  const sections = (await Promise.all(called.map(({id}) => pageLabelsOf(db, id)))).flatMap((each) => [...each])
+  t.true(sections.some(([id]) => id.startsWith('minutes')))
+  for (const [id, [first = '']] of sections) t.is(/\D/.test(first), id.startsWith('minutes'))
+  const renditions = await db
+    .selectFrom('fileRendition')
+    .select(['fileId', 'text'])
+    .where('outcome', '=', 'pdf')
+    .execute()
+  const readAgain = renditions.filter(({fileId, text}) => text !== null && sections.some(([id]) => id === fileId))
+  t.deepEqual(new Set(readAgain.map(({text}) => text?.includes('\f'))), new Set([true]), 'their texts know their pages')
+})
 
 for (const isSecret of [false, true])
   test(`the scan of minutes ${isSecret ? 'with secret matters stays out of' : 'on paper is in'} the pack`, async (t) => {

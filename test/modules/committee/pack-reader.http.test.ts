@@ -7,6 +7,7 @@ import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {meetingWithPack, secretWords} from '../../support/committee/packs.ts'
 import {idOf, numberPages} from '../../support/committee/page-labels.ts'
 import {enclosure, pagesAt} from '../../support/formats/pdf.ts'
+import {quick} from '../../support/marks.ts'
 import {found, searchFor, shelve} from '../../support/services/search.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
@@ -33,7 +34,7 @@ async function numbered(t: ExecutionContext) {
   return {...office, paper, secretPaper}
 }
 
-test('a page number is read however it is typed', (t) => {
+quick(test)('a page number is read however it is typed', (t) => {
   const ways = fc.tuple(
     fc.constantFrom('', 'หน้า ', 'P. ', '0'),
     fc.integer({min: 1, max: 9999}),

@@ -4,6 +4,7 @@ import {wordType} from '#services/documents'
 import type {Client} from '../../support/app.ts'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 
 test('the attendance sheet has a line to sign for each member called, and for who comes in his place', async (t) => {
   const {secretary, members, meeting} = await heldMeeting(t, {there: 0, kind: 'working-group', items: []})
@@ -33,7 +34,7 @@ test('the letter of invitation is written for the secretary, with its number onc
   t.is((await members[0]?.client.get(letter))?.status, 403)
 })
 
-test('a paper says where a meeting is, in a room or online', (t) => {
+quick(test)('a paper says where a meeting is, in a room or online', (t) => {
   const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30'}
   t.is(documentHead({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
   t.is(documentHead({...held, place: null}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')

@@ -2,6 +2,7 @@ import test from 'ava'
 import {checkAll} from '#modules/compliance'
 import {confirmWithCorrections} from '../../support/committee/meeting-room.ts'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {quick} from '../../support/marks.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 import {person} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
@@ -27,7 +28,7 @@ const wherever = (meeting: string, word: string) => [
   '/compliance/results/export.xlsx',
 ]
 
-test('once it is decided and judged, whom an item concerned still finds nothing of it anywhere', async (t) => {
+quick(test)('once it is decided and judged, whom an item concerned still finds nothing of it anywhere', async (t) => {
   const secret = 'ย้ายปิติไปต่างอำเภอ'
   const {
     deps,

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {standingOf} from '#modules/committee/statistics/statistics.ts'
 import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -65,7 +66,7 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   t.is(queries.count(), asked, 'as many questions whatever happened')
 })
 
-test('a task is done in time on its last day, and overdue from the next', (t) => {
+quick(test)('a task is done in time on its last day, and overdue from the next', (t) => {
   const dueOn = '2027-01-15'
   t.is(standingOf({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
   t.is(standingOf({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')

@@ -11,6 +11,7 @@ import {parseSheet} from '../../support/formats/sheet.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {callerFor, person} from '../../support/people.ts'
 import {compared} from '../../support/personnel/comparison.ts'
 import {restingWith} from '../../support/personnel/leaving.ts'
@@ -74,7 +75,7 @@ test('a duty that is still due is assigned, waits on Today, and leaves it when t
   t.false(await isOnToday(officer, path))
 })
 
-test('a met duty that comes back is done only when its next day has moved, and stays done', (t) => {
+quick(test)('a met duty that comes back is done only when its next day has moved, and stays done', (t) => {
   const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01'} as const
   const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01'} as const
   t.is(settledOn([met, met, breached]), null)

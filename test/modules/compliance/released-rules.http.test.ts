@@ -7,7 +7,6 @@ import type {Edit} from '#modules/compliance/change/change.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {releasedFormats} from '../../support/released-formats.ts'
 import {releasedRules} from '../../support/released-rules.ts'
-import {slow} from '../../support/slow.ts'
 import {lawOffice} from './law-office.ts'
 
 const independence = 'internal-auditors/independence-confirmed-yearly'
@@ -69,7 +68,7 @@ test('rules that an earlier release exported are imported and approved', async (
 
 // Offices can change rules since data format 3.
 for (const format of releasedFormats.filter((each) => each >= 3))
-  slow(test.serial)(
+  test.serial(
     `format ${format}: approved imports, numbers and added rules judge records after the upgrade`,
     async (t) => {
       const db = await releasedDatabase(t, format)

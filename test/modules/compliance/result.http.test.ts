@@ -6,6 +6,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {changeOfficial, officialIn, unitIn} from './support.ts'
@@ -110,22 +111,26 @@ test('an official knows the results of his own record, and of nobody else', asyn
   t.false((await client.get('/compliance')).text.includes('href="/compliance" aria-current'))
 })
 
-test('who may not see a birth date knows that a retirement day is wrong, and neither sentence, day nor reason', async (t) => {
-  const {deps, province, misdated} = await office(t)
-  const client = await serve(t, deps)
-  const governor = await person(deps, {roles: ['governor'], unitId: province})
-  const hr = await person(deps, {roles: ['hr-head'], unitId: province})
-  const find = (items: Item[]) => items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
-  const seen = find(await everyItem(client.as(governor.cookie)))
-  t.like(seen, {outcome: 'breached', sentence: null})
-  const page = await client.as(governor.cookie).getJson(seen?.href ?? '')
-  t.like(page.json(), {withheld: true, reasons: [], law: null, dueOn: null, nextOn: null, mend: null})
-  t.false(page.text.includes('1980'), 'the year of birth')
-  const html = await client.as(governor.cookie).get(seen?.href ?? '')
-  t.false(html.text.includes('2523'), 'the year of birth')
-  const known = find(await everyItem(client.as(hr.cookie)))
-  t.regex(known?.sentence ?? '', /1 พฤษภาคม พ.ศ. 2523/)
-})
+quick(test)(
+  'who may not see a birth date knows that a retirement day is wrong, and neither sentence, day nor reason',
+  async (t) => {
+    const {deps, province, misdated} = await office(t)
+    const client = await serve(t, deps)
+    const governor = await person(deps, {roles: ['governor'], unitId: province})
+    const hr = await person(deps, {roles: ['hr-head'], unitId: province})
+    const find = (items: Item[]) =>
+      items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
+    const seen = find(await everyItem(client.as(governor.cookie)))
+    t.like(seen, {outcome: 'breached', sentence: null})
+    const page = await client.as(governor.cookie).getJson(seen?.href ?? '')
+    t.like(page.json(), {withheld: true, reasons: [], law: null, dueOn: null, nextOn: null, mend: null})
+    t.false(page.text.includes('1980'), 'the year of birth')
+    const html = await client.as(governor.cookie).get(seen?.href ?? '')
+    t.false(html.text.includes('2523'), 'the year of birth')
+    const known = find(await everyItem(client.as(hr.cookie)))
+    t.regex(known?.sentence ?? '', /1 พฤษภาคม พ.ศ. 2523/)
+  },
+)
 
 test('a result says what was found, why, by which law, and where it is put right', async (t) => {
   const {deps, province, absent} = await office(t)

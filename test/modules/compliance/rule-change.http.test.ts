@@ -26,6 +26,7 @@ import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {problemsIn} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {absence, absencePath, lawOffice} from './law-office.ts'
 import {changeOfficial, onDay, unitIn} from './support.ts'
 
@@ -39,29 +40,32 @@ const shorter = {
 }
 const shipped = shippedCatalogue({modules})
 
-test('a corrected number is tried, counts from its day once approved, and leaves the past as it was', async (t) => {
-  const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
-  const change = await save(`${absencePath}/numbers`, shorter)
-  t.is((await hr.post(`${change}/proposal`, {route: 'governor'})).status, 409, 'its impact is not known yet')
-  await runJobs(deps)
-  t.like((await model(change)).impact, {
-    items: [{label: 'นายหายไป ทดสอบ', outcomeBefore: 'not-applicable', outcomeAfter: 'breached'}],
-  })
-  t.is(await outcome(), 'not-applicable')
-  await approve(change)
-  t.like(await checkAll(deps), {outcomes: {breached: 1}, missed: 0})
-  t.is((await checkAll(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
-  t.like(await model(absencePath), {
-    title: shorter.title,
-    casesHold: true,
-    versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
-  })
-  for (const path of [change, absencePath, changes]) t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
-  const another = {...deps, officeLaw: {changes: [], today: ''}}
-  await refreshOfficeLaw(another)
-  const {number} = await deadlines(another, deps.db, {}, {days: {rule: absence, name: 'days'}})
-  t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
-})
+quick(test)(
+  'a corrected number is tried, counts from its day once approved, and leaves the past as it was',
+  async (t) => {
+    const {deps, hr, model, save, approve, outcome} = await lawOffice(t)
+    const change = await save(`${absencePath}/numbers`, shorter)
+    t.is((await hr.post(`${change}/proposal`, {route: 'governor'})).status, 409, 'its impact is not known yet')
+    await runJobs(deps)
+    t.like((await model(change)).impact, {
+      items: [{label: 'นายหายไป ทดสอบ', outcomeBefore: 'not-applicable', outcomeAfter: 'breached'}],
+    })
+    t.is(await outcome(), 'not-applicable')
+    await approve(change)
+    t.like(await checkAll(deps), {outcomes: {breached: 1}, missed: 0})
+    t.is((await checkAll(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
+    t.like(await model(absencePath), {
+      title: shorter.title,
+      casesHold: true,
+      versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
+    })
+    for (const path of [change, absencePath, changes]) t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+    const another = {...deps, officeLaw: {changes: [], today: ''}}
+    await refreshOfficeLaw(another)
+    const {number} = await deadlines(another, deps.db, {}, {days: {rule: absence, name: 'days'}})
+    t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
+  },
+)
 
 test('only the keeper drafts, nobody approves his own, and an impact shows only what its reader may know', async (t) => {
   const {deps, as, model, save, province} = await lawOffice(t)
@@ -270,7 +274,7 @@ test('every pattern gives a sound rule over every fact that it offers', async (t
       }
 })
 
-test('every number of every shipped rule can be set to both ends of its range', (t) => {
+quick(test)('every number of every shipped rule can be set to both ends of its range', (t) => {
   for (const {id, title, remedy, versions} of shipped.rules.values())
     for (const end of ['min', 'max'] as const) {
       const old = Object.entries(numbersOf({versions}))
@@ -357,7 +361,7 @@ test('an earlier result keeps the citation of its day', async (t) => {
   t.regex(await page(), /ข้อใหม่/)
 })
 
-test('only a rule about the present has no day, so a later change leaves closed matters alone', (t) => {
+quick(test)('only a rule about the present has no day, so a later change leaves closed matters alone', (t) => {
   const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
   const undated = [...shipped.rules.values()].filter(
     ({subject, versions}) =>

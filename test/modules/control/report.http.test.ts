@@ -7,51 +7,58 @@ import {audited, past} from '../../support/audit/findings.ts'
 import {agencyNames, components, controlOffice, fill, pageOf, row, sectionOf} from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
 import {documentOf} from '../../support/formats/word.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {samples} from '../../support/services/files.ts'
 
 const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
-test('the report is signed with its four forms, names who did not send, and is sent with its letter', async (t) => {
-  const {call, secretary, send, decide, deps, live} = await officeOf(t)
-  const {report, reviewed, first, second, state} = await call()
-  t.regex((await secretary.client.get('/')).text, /รวมผลการประเมินของหน่วยงาน/)
-  t.regex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
-  t.is((await pageOf(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
-  await reviewed()
-  const listed = (await sectionOf(secretary, report, 'agencies')).entries
-  t.is(listed[0].badge.label, 'ร่าง · ช้า 10 วัน')
-  t.is(listed[2].name, agencyNames[0])
-  t.is((await fill(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
+quick(test)(
+  'the report is signed with its four forms, names who did not send, and is sent with its letter',
+  async (t) => {
+    const {call, secretary, send, decide, deps, live} = await officeOf(t)
+    const {report, reviewed, first, second, state} = await call()
+    t.regex((await secretary.client.get('/')).text, /รวมผลการประเมินของหน่วยงาน/)
+    t.regex((await first.head.client.get('/')).text, /จัดทำและส่ง ปค.4 และ ปค.5/)
+    t.is((await pageOf(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
+    await reviewed()
+    const listed = (await sectionOf(secretary, report, 'agencies')).entries
+    t.is(listed[0].badge.label, 'ร่าง · ช้า 10 วัน')
+    t.is(listed[2].name, agencyNames[0])
+    t.is((await fill(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
 
-  await decide(await send(secretary, `${report}/proposal`), 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
-  t.is((await pageOf(secretary, report)).notices[0].text, 'ขอดูอีกครั้ง')
-  const paper = await send(secretary, `${report}/proposal`)
-  t.is((await fill(second.head, `${second.own}/components`, components)).status, 409)
-  t.is((await fill(secretary, `${first.own}/return`, {returnedWords: 'แก้'})).status, 409)
-  await decide(paper, 'sign')
-  t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), ['letter', 'sentOn'])
-  await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
-  t.is(await state(), 'ส่งรายงานแล้ว')
-  t.like((await reportRuleSubject.facts(deps, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
+    await decide(await send(secretary, `${report}/proposal`), 'return', {returnTo: '0', words: 'ขอดูอีกครั้ง'})
+    t.is((await pageOf(secretary, report)).notices[0].text, 'ขอดูอีกครั้ง')
+    const paper = await send(secretary, `${report}/proposal`)
+    t.is((await fill(second.head, `${second.own}/components`, components)).status, 409)
+    t.is((await fill(secretary, `${first.own}/return`, {returnedWords: 'แก้'})).status, 409)
+    await decide(paper, 'sign')
+    t.deepEqual(fieldsOf((await fill(secretary, `${report}/sending`, {sentOn: '9/12/2569'})).text), [
+      'letter',
+      'sentOn',
+    ])
+    await send(secretary, `${report}/sending`, {letter: 'มห 0017/1', sentOn: '10/12/2569'})
+    t.is(await state(), 'ส่งรายงานแล้ว')
+    t.like((await reportRuleSubject.facts(deps, {after: null, limit: 5}))[0]?.facts, {filedOn: '2026-12-10'})
 
-  const says = {
-    1: /ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานที่ดิน.*1\.1 ยังมีลูกหนี้ค้าง.*2\.1 เตือนก่อนครบกำหนด.*\(ผู้ว่า\)/s,
-    4: /สภาพแวดล้อมการควบคุม.*มีคำสั่งมอบหมายงาน.*\(ผู้ว่า\)/s,
-    5: /ส่งใช้เงินยืมช้า &lt;b&gt;.*\(ผู้ว่า\)/s,
-    6: /ควรรายงานทุกเดือน.*\(หัวหน้าตรวจสอบ\)/s,
-  }
-  const {url, cookie} = secretary.client
-  for (const [form, labels] of Object.entries(says)) {
-    t.regex((await secretary.client.get(`${report}/print/${form}`)).text, labels)
-    const word = await fetch(`${url}${report}/print/${form}?as=word`, {headers: {cookie: cookie ?? ''}})
-    t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), labels)
-  }
-  t.regex((await live('control-report', 2569)) ?? '', /"หน่วยงานที่แจ้งให้ประเมิน","3".*"ส่งรายงาน","10 ธันวาคม/)
-  t.notRegex((await live('control-report', 2569)) ?? '', /เงินยืม|สมใจ/)
-  t.is(await live('control-report', 2570), null)
-})
+    const says = {
+      1: /ยังไม่ได้ส่งผลการประเมิน ได้แก่ สำนักงานที่ดิน.*1\.1 ยังมีลูกหนี้ค้าง.*2\.1 เตือนก่อนครบกำหนด.*\(ผู้ว่า\)/s,
+      4: /สภาพแวดล้อมการควบคุม.*มีคำสั่งมอบหมายงาน.*\(ผู้ว่า\)/s,
+      5: /ส่งใช้เงินยืมช้า &lt;b&gt;.*\(ผู้ว่า\)/s,
+      6: /ควรรายงานทุกเดือน.*\(หัวหน้าตรวจสอบ\)/s,
+    }
+    const {url, cookie} = secretary.client
+    for (const [form, labels] of Object.entries(says)) {
+      t.regex((await secretary.client.get(`${report}/print/${form}`)).text, labels)
+      const word = await fetch(`${url}${report}/print/${form}?as=word`, {headers: {cookie: cookie ?? ''}})
+      t.regex((await documentOf(await word.bytes())).replace(/<[^>]*>|\u200b/g, ''), labels)
+    }
+    t.regex((await live('control-report', 2569)) ?? '', /"หน่วยงานที่แจ้งให้ประเมิน","3".*"ส่งรายงาน","10 ธันวาคม/)
+    t.notRegex((await live('control-report', 2569)) ?? '', /เงินยืม|สมใจ/)
+    t.is(await live('control-report', 2570), null)
+  },
+)
 
 test('a head sends only the rows that he saw', async (t) => {
   const {call, send, deps} = await officeOf(t)
@@ -242,7 +249,7 @@ test("last year's rows are evaluated anew and their improvements followed up", a
   t.regex((await fill(secretary, `${report}/proposal`)).text, /เสนอได้เมื่อสิ้นปีงบประมาณแล้ว/)
 })
 
-test('open findings are offered once, and only to who may read them', async (t) => {
+quick(test)('open findings are offered once, and only to who may read them', async (t) => {
   const engagement = await audited(t)
   const {call, send, staff, deps, secretary} = await controlOffice(t, engagement)
   const {first, second} = await call()

@@ -7,6 +7,7 @@ import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {letter, linkOffice} from '../../support/damrongtham/links.ts'
 import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const entry = '/damrongtham/matters/new'
@@ -55,7 +56,7 @@ async function office(t: ExecutionContext) {
   return {...centre, ...petitions, enter, called, standIn, propose, sign, statuses, errors}
 }
 
-test('the governor finds nothing of a matter that concerns him, which the Chief reads', async (t) => {
+quick(test)('the governor finds nothing of a matter that concerns him, which the Chief reads', async (t) => {
   const {deps, enter, officer, chief, governor, statuses} = await office(t)
   await governor.get('/')
   const matter = await enter({named: ['governor']})

@@ -9,6 +9,7 @@ import {hiderOf} from '#thai'
 import {up as indexOtherPhones} from '../../../migrations/0108-other-phone.ts'
 import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
+import {quick} from '../../support/marks.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
 const trailOf = async ({db}: Deps) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
@@ -170,7 +171,7 @@ test("the head hides a third person's data in text, notes, joined letters and se
   t.is((await head.get(`/files/${file.value}`)).status, 404)
 })
 
-test('what is hidden is text, whatever signs it has, and the longer phrase goes first', (t) => {
+quick(test)('what is hidden is text, whatever signs it has, and the longer phrase goes first', (t) => {
   t.is(hiderOf(['a.b(', 'คำมี', 'คำมี ใจเย็น'])('A.B( axb( คำมี ใจเย็น'), '[ปกปิด] axb( [ปกปิด]')
 })
 

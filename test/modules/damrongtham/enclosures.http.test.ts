@@ -3,6 +3,7 @@ import type {Entry} from '#modules/damrongtham/matter/matter.actions.ts'
 import {villager} from '../../support/damrongtham/centre.ts'
 import {attempt, putRight, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
 import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {quick} from '../../support/marks.ts'
 import {samples} from '../../support/services/files.ts'
 import {withMail} from '../../support/services/smtp.ts'
 import {jpeg, maker} from '../../support/telling-files.ts'
@@ -21,30 +22,33 @@ async function withPhoto(t: ExecutionContext, entry: Partial<Entry> = {}) {
   return {...office, smtp, matter, attach, chosen, mail}
 }
 
-test('the photo of the bridge reaches the agency on its page, by mail and on paper, without its maker', async (t) => {
-  const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
-  await attach('บัตร.png', samples.png)
-  const link = await matter.proposed({...chosen, enclosures: 'แผนที่สังเขป'})
-  const [file, other] = (await link.page()).text.files
-  t.deepEqual([file.name, other], ['ไฟล์-1.jpg', undefined])
-  t.is((await contact.get(file.href)).status, 404, 'not before it is signed')
-  await link.sign()
-  t.true((await contact.get(link.address)).text.includes(file.href))
-  const {status, text} = await contact.get(file.href)
-  t.deepEqual([status, text.includes(maker)], [200, false])
-  t.is((await contact.get(`/files/${chosen.fileIds}`)).status, 404)
-  t.is((await (await as('centre-contact', land)).get(file.href)).status, 404)
-  const print = (await officer.get(`${link.address}/print`)).text
-  t.regex(print, /สิ่งที่ส่งมาด้วย.*แผนที่สังเขป.*รายการ/)
-  t.true(print.includes(file.href))
-  await mail(link)
-  t.is((await smtp.deliver())[0]?.attachments[1]?.filename, file.name)
+quick(test)(
+  'the photo of the bridge reaches the agency on its page, by mail and on paper, without its maker',
+  async (t) => {
+    const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
+    await attach('บัตร.png', samples.png)
+    const link = await matter.proposed({...chosen, enclosures: 'แผนที่สังเขป'})
+    const [file, other] = (await link.page()).text.files
+    t.deepEqual([file.name, other], ['ไฟล์-1.jpg', undefined])
+    t.is((await contact.get(file.href)).status, 404, 'not before it is signed')
+    await link.sign()
+    t.true((await contact.get(link.address)).text.includes(file.href))
+    const {status, text} = await contact.get(file.href)
+    t.deepEqual([status, text.includes(maker)], [200, false])
+    t.is((await contact.get(`/files/${chosen.fileIds}`)).status, 404)
+    t.is((await (await as('centre-contact', land)).get(file.href)).status, 404)
+    const print = (await officer.get(`${link.address}/print`)).text
+    t.regex(print, /สิ่งที่ส่งมาด้วย.*แผนที่สังเขป.*รายการ/)
+    t.true(print.includes(file.href))
+    await mail(link)
+    t.is((await smtp.deliver())[0]?.attachments[1]?.filename, file.name)
 
-  await mail(link)
-  await link.act(officer, 'ended', {words: 'ส่งผิดหน่วยงาน'})
-  t.deepEqual(await smtp.deliver(), [])
-  t.is((await contact.get(file.href)).status, 404)
-})
+    await mail(link)
+    await link.act(officer, 'ended', {words: 'ส่งผิดหน่วยงาน'})
+    t.deepEqual(await smtp.deliver(), [])
+    t.is((await contact.get(file.href)).status, 404)
+  },
+)
 
 test('refused are files that nobody looked at, that cannot be cleaned or are of another matter, and his name', async (t) => {
   const {matter, chosen, attach, officer, district, sorted} = await withPhoto(t, {petitionerKind: 'secret'})

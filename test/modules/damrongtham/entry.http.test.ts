@@ -3,6 +3,7 @@ import {newId} from '#lib'
 import {takenOn} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
 import {centreOffice, villager} from '../../support/damrongtham/centre.ts'
+import {quick} from '../../support/marks.ts'
 
 const entry = '/damrongtham/matters/new'
 const least = {what: 'ไฟถนนดับทั้งสาย', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'person'}
@@ -53,7 +54,7 @@ test('a matter that is sent again is registered once, whoever sends it and howev
   t.true((await officer.post(`${back}/receipt`, {code: sent.code})).text.includes(sent.code))
 })
 
-test('a matter taken before midnight and sent after it keeps its day', (t) => {
+quick(test)('a matter taken before midnight and sent after it keeps its day', (t) => {
   const at = {now: '2027-01-14T17:10:00.000Z', today: '2027-01-15'}
   t.deepEqual([takenOn(at, 600), takenOn(at, 601)], ['2027-01-15', '2027-01-14'])
 })

@@ -8,6 +8,7 @@ import {send} from '../../support/committee/meetings.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {samples} from '../../support/services/files.ts'
@@ -21,7 +22,7 @@ type Page = {
 }
 const visitsIn = (page: Page) => page.sections.main.flatMap(({model}) => model.visits ?? [])
 
-test('coordinates are read as phones write them, and refused when they are the wrong way round', (t) => {
+quick(test)('coordinates are read as phones write them, and refused when they are the wrong way round', (t) => {
   for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
     t.is(readCoordinates(typed), '16.545300, 104.723500')
   for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(readCoordinates(typed), null)

@@ -6,6 +6,7 @@ import {runJobs} from '#services/jobs'
 import {dayOfReceipt} from '#services/portal/office-hours.ts'
 import {addDays, calendarOf, daysBetween} from '#thai'
 import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {quick} from '../../support/marks.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
@@ -69,7 +70,7 @@ test('reminders of nights without a server are given afterwards, and news begins
   t.is((await link.page()).entries[0].what, 'เตือนครั้งที่ 3')
 })
 
-test('each reminder follows the one before it by its own pause', (t) => {
+quick(test)('each reminder follows the one before it by its own pause', (t) => {
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)

@@ -10,6 +10,7 @@ import {originsOf, periodOf} from '#modules/damrongtham/report/report.ts'
 import {addDays} from '#thai'
 import {consoleCaller} from '../../support/console.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {quick} from '../../support/marks.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await centreOffice(t)
@@ -98,12 +99,12 @@ test('a matter that went to HR leaves no topic in the past', async (t) => {
   t.deepEqual(await deps.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
 })
 
-test('a period that cannot be read or has not begun is the present month', (t) => {
+quick(test)('a period that cannot be read or has not begun is the present month', (t) => {
   for (const params of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
     t.deepEqual(periodOf(params, '2027-01-15'), {year: 2570, month: '2027-01', from: '2027-01-01', until: '2027-01-15'})
 })
 
-test('no total of the chart gives a small number away', (t) => {
+quick(test)('no total of the chart gives a small number away', (t) => {
   const places = ['ก', 'ข', 'ค'].map((district) => ({district, subdistricts: ['1', '2', '3']}))
   const counts = fc.array(fc.integer({min: 0, max: 9}), {minLength: 9, maxLength: 9})
   for (const some of fc.sample(counts, {seed: 30, numRuns: 300})) {

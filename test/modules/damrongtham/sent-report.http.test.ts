@@ -7,7 +7,6 @@ import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
 import {recordsBegin} from '../../support/services/live.ts'
-import {slow} from '../../support/slow.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
 const sheetOf = async (who: Client, path: string) =>
@@ -140,29 +139,26 @@ test('each reminder has its own number from the register, and stays as it was is
   t.is((await (await as('hr-officer')).get(`/registers/${numbers[0]?.registerId}`)).status, 200)
 })
 
-slow(test)(
-  'reminders from before the upgrade are kept without a number, and say that they were drawn later',
-  async (t) => {
-    const deps = await upgraded(await releasedDatabase(t, 2))
-    const {db} = deps
-    const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
-    const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()
-    t.true(reminders.length > 0)
-    t.deepEqual(
-      kept.map(({afterwards}) => afterwards),
-      reminders.map(() => 1),
-    )
-    const [first] = reminders
-    const {unitId} = await db.selectFrom('link').select('unitId').executeTakeFirstOrThrow()
-    const officer = (await serve(t, deps)).as((await person(deps, {roles: ['centre-officer'], unitId})).cookie)
-    t.regex(
-      (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
-      /ระบบไม่มีเลขที่ของหนังสือฉบับนี้/,
-    )
-    t.regex((await officer.get(december())).text, /ระบบไม่มีบันทึกการส่งรายงานของงวดนี้/)
-    const sent = await db.selectFrom('agreementReport').select('id').where('sentOn', 'is not', null).execute()
-    const reports = await db.selectFrom('issuedPaper').select('id').where('kind', '=', 'agreement-report').execute()
-    t.true(sent.length > 0)
-    t.is(reports.length, sent.length)
-  },
-)
+test('reminders from before the upgrade are kept without a number, and say that they were drawn later', async (t) => {
+  const deps = await upgraded(await releasedDatabase(t, 2))
+  const {db} = deps
+  const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
+  const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()
+  t.true(reminders.length > 0)
+  t.deepEqual(
+    kept.map(({afterwards}) => afterwards),
+    reminders.map(() => 1),
+  )
+  const [first] = reminders
+  const {unitId} = await db.selectFrom('link').select('unitId').executeTakeFirstOrThrow()
+  const officer = (await serve(t, deps)).as((await person(deps, {roles: ['centre-officer'], unitId})).cookie)
+  t.regex(
+    (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
+    /ระบบไม่มีเลขที่ของหนังสือฉบับนี้/,
+  )
+  t.regex((await officer.get(december())).text, /ระบบไม่มีบันทึกการส่งรายงานของงวดนี้/)
+  const sent = await db.selectFrom('agreementReport').select('id').where('sentOn', 'is not', null).execute()
+  const reports = await db.selectFrom('issuedPaper').select('id').where('kind', '=', 'agreement-report').execute()
+  t.true(sent.length > 0)
+  t.is(reports.length, sent.length)
+})

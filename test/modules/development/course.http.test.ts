@@ -7,6 +7,7 @@ import {openDuty} from '#modules/duties'
 import {atWork, leftService} from '#modules/personnel'
 import {send} from '../../support/committee/meetings.ts'
 import {course, development, read} from '../../support/development/development.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {appraisalOffice, culture, moved, provinceName, sendNow, treasury} from '../../support/performance/appraisals.ts'
 
@@ -42,32 +43,35 @@ test('an agency names its own people, once each and no more than there are place
   t.notRegex((await otherHead.client.get(path)).text, /วีระ/)
 })
 
-test('who passed gets one entry in his file, which follows a corrected course and a corrected result', async (t) => {
-  const {deps, id, address: path, hr, official, colleague, file, fields} = await planned(t)
-  await moved(deps, official.id, id(culture), '2027-04-03')
-  await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
-  t.is((await read(hr, path)).rows[1].unit, treasury, 'where he worked then')
-  t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
-  const [mana = '', wira = ''] = await fields()
-  const results = {cost: '18,500', [wira]: 'passed', [mana]: 'absent'}
-  await sendNow(t, hr, `${path}/results`, results)
-  await sendNow(t, hr, `${path}/results`, results)
-  const entry = {course: 'ทีมงานที่ดี', trainingKind: 'course', organiser: 'สำนักงาน ก.พ.', hours: 12, certificate: null}
-  t.deepEqual([await file(official.id), await file(colleague.id)], [[{...entry, version: 1}], []])
-  t.is((await read(hr, path)).lead, 'รับ 2 คน เสนอชื่อ 2 คน เข้าอบรม 1 คน')
-  t.is((await hr.post(`${path}/results`, {...results, version: '1'})).status, 409)
-  await sendNow(t, hr, `${path}/edit`, course({hours: '9'}))
-  t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 2}])
-  const swapped = {...results, [wira]: 'failed', [mana]: 'passed'}
-  t.is((await hr.post(`${path}/results`, {...swapped, version: '4'})).status, 422, 'a correction has a reason')
-  await sendNow(t, hr, `${path}/results`, {...swapped, reason: 'สลับชื่อกัน'})
-  t.deepEqual([await file(official.id), await file(colleague.id)], [[], [{...entry, hours: 9, version: 1}]])
-  await sendNow(t, hr, `${path}/results`, {...swapped, [wira]: 'passed', reason: 'สอบซ่อมผ่าน'})
-  t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 3}])
-  const report = (await hr.get(`${development}/report/print`)).text
-  t.regex(report, /ใช้จ่ายแล้ว 18,500 บาท/)
-  t.notRegex(report, /วีระ|มานะ/)
-})
+quick(test)(
+  'who passed gets one entry in his file, which follows a corrected course and a corrected result',
+  async (t) => {
+    const {deps, id, address: path, hr, official, colleague, file, fields} = await planned(t)
+    await moved(deps, official.id, id(culture), '2027-04-03')
+    await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
+    t.is((await read(hr, path)).rows[1].unit, treasury, 'where he worked then')
+    t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
+    const [mana = '', wira = ''] = await fields()
+    const results = {cost: '18,500', [wira]: 'passed', [mana]: 'absent'}
+    await sendNow(t, hr, `${path}/results`, results)
+    await sendNow(t, hr, `${path}/results`, results)
+    const entry = {course: 'ทีมงานที่ดี', trainingKind: 'course', organiser: 'สำนักงาน ก.พ.', hours: 12, certificate: null}
+    t.deepEqual([await file(official.id), await file(colleague.id)], [[{...entry, version: 1}], []])
+    t.is((await read(hr, path)).lead, 'รับ 2 คน เสนอชื่อ 2 คน เข้าอบรม 1 คน')
+    t.is((await hr.post(`${path}/results`, {...results, version: '1'})).status, 409)
+    await sendNow(t, hr, `${path}/edit`, course({hours: '9'}))
+    t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 2}])
+    const swapped = {...results, [wira]: 'failed', [mana]: 'passed'}
+    t.is((await hr.post(`${path}/results`, {...swapped, version: '4'})).status, 422, 'a correction has a reason')
+    await sendNow(t, hr, `${path}/results`, {...swapped, reason: 'สลับชื่อกัน'})
+    t.deepEqual([await file(official.id), await file(colleague.id)], [[], [{...entry, hours: 9, version: 1}]])
+    await sendNow(t, hr, `${path}/results`, {...swapped, [wira]: 'passed', reason: 'สอบซ่อมผ่าน'})
+    t.deepEqual(await file(official.id), [{...entry, hours: 9, version: 3}])
+    const report = (await hr.get(`${development}/report/print`)).text
+    t.regex(report, /ใช้จ่ายแล้ว 18,500 บาท/)
+    t.notRegex(report, /วีระ|มานะ/)
+  },
+)
 
 test('nobody records his own result, and a course that was typed into a file is not written twice', async (t) => {
   const {deps, nobody, id, address: path, hr, official, colleague, file, fields} = await planned(t)

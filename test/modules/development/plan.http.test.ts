@@ -5,6 +5,7 @@ import {planJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {appraisedOffice, course, development, read, teamwork} from '../../support/development/development.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
@@ -64,23 +65,26 @@ test('a gap shows nowhere until the result is told; then it is counted, and begi
   t.notRegex(paper, /การทำงานเป็นทีม|ตารางคำนวณ/)
 })
 
-test('a plan is seen by its official, those above him and HR, and goes with him to a new superior', async (t) => {
-  const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
-  const opens = async (...clients: Client[]) => {
-    const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
-    return [...new Set((await Promise.all(answers)).map(({status}) => status))]
-  }
-  t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
-  t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
-  t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
-  t.is((await governor.get(`${plan}/activities/new`)).status, 403)
-  const {signers} = await read(hr, `${plan}/print`)
-  await moved(deps, official.id, id(culture), '2027-04-05')
-  await planJob(deps.db, {kind: followJob})
-  await doJobs(t, deps)
-  t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
-  t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
-})
+quick(test)(
+  'a plan is seen by its official, those above him and HR, and goes with him to a new superior',
+  async (t) => {
+    const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
+    const opens = async (...clients: Client[]) => {
+      const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
+      return [...new Set((await Promise.all(answers)).map(({status}) => status))]
+    }
+    t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
+    t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
+    t.deepEqual((await read(colleague.client, `${development}/plans`)).items, [])
+    t.is((await governor.get(`${plan}/activities/new`)).status, 403)
+    const {signers} = await read(hr, `${plan}/print`)
+    await moved(deps, official.id, id(culture), '2027-04-05')
+    await planJob(deps.db, {kind: followJob})
+    await doJobs(t, deps)
+    t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
+    t.deepEqual((await read(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
+  },
+)
 
 test('a change asks both again, and nobody agrees to what he has not seen', async (t) => {
   const {plan, first, head, official, hr} = await agreedPlan(t)

@@ -11,7 +11,6 @@ import {controlOffice, sectionOf} from '../../support/control/control.ts'
 import {course, development} from '../../support/development/development.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
 import {releasedDatabase, upgraded} from '../../support/released.ts'
-import {slow} from '../../support/slow.ts'
 
 /** The days of a year's items that are done, by code. */
 const doneIn = async ({db}: Deps, dutyId: string) =>
@@ -136,28 +135,25 @@ test('a year that is opened late finds what was done before', async (t) => {
   t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10', C4: '2026-12-10'})
 })
 
-slow(test)(
-  'stored items are finished by their records after the upgrade, and their lists do not look changed',
-  async (t) => {
-    const db = await releasedDatabase(t, 2)
-    const stored = () => db.selectFrom('dutyItem').innerJoin('duty', 'duty.id', 'dutyItem.dutyId').selectAll('dutyItem')
-    const open = () => stored().where('closedOn', 'is', null).orderBy('dutyItem.id')
-    const closed = async () =>
-      (await stored().where('closedOn', 'is not', null).orderBy('dutyItem.id').execute()).map(({state, doneOn}) => [
-        state,
-        doneOn,
-      ])
-    const closedBefore = await closed()
-    t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [{state: 'open'}, {state: 'open'}])
-    const deps = await upgraded(db)
-    const policy = await db.selectFrom('giftPolicy').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
-    const plan = await db.selectFrom('riskPlan').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
-    t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [
-      {state: 'done', doneOn: policy.declaredOn},
-      {state: 'done', doneOn: plan.approvedOn},
+test('stored items are finished by their records after the upgrade, and their lists do not look changed', async (t) => {
+  const db = await releasedDatabase(t, 2)
+  const stored = () => db.selectFrom('dutyItem').innerJoin('duty', 'duty.id', 'dutyItem.dutyId').selectAll('dutyItem')
+  const open = () => stored().where('closedOn', 'is', null).orderBy('dutyItem.id')
+  const closed = async () =>
+    (await stored().where('closedOn', 'is not', null).orderBy('dutyItem.id').execute()).map(({state, doneOn}) => [
+      state,
+      doneOn,
     ])
-    t.deepEqual(await closed(), closedBefore)
-    for (const {kind, fiscalYear, listHash} of await db.selectFrom('duty').selectAll().execute())
-      t.is(listHash, listFor(deps, kind, fiscalYear).head.listHash, kind)
-  },
-)
+  const closedBefore = await closed()
+  t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [{state: 'open'}, {state: 'open'}])
+  const deps = await upgraded(db)
+  const policy = await db.selectFrom('giftPolicy').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
+  const plan = await db.selectFrom('riskPlan').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
+  t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [
+    {state: 'done', doneOn: policy.declaredOn},
+    {state: 'done', doneOn: plan.approvedOn},
+  ])
+  t.deepEqual(await closed(), closedBefore)
+  for (const {kind, fiscalYear, listHash} of await db.selectFrom('duty').selectAll().execute())
+    t.is(listHash, listFor(deps, kind, fiscalYear).head.listHash, kind)
+})

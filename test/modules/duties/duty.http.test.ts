@@ -7,6 +7,7 @@ import {addDays, fiscalYearOf} from '#thai'
 import type {Answer, Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {retype} from '../../support/retype.ts'
@@ -43,7 +44,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, live, answer, finish, move}
 }
 
-onceOf(test)('a due day lies in its fiscal year, or with a plus in the next', (t) => {
+quick(onceOf(test))('a due day lies in its fiscal year, or with a plus in the next', (t) => {
   const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
     const due = addDays('2001-01-01', days).slice(5)
     t.deepEqual([fiscalYearOf(dueIn(year, due)), fiscalYearOf(dueIn(year, `+${due}`))], [year, year + 1])

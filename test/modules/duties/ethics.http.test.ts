@@ -7,6 +7,7 @@ import {calendarDuties} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {dutyOffice} from '../../support/duties/duties.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {recordsBegin} from '../../support/services/live.ts'
@@ -118,12 +119,15 @@ test('a breach has one of three measures, stands in the file of its official, an
   t.regex(await report(), /ตักเตือน<\/td><td[^>]*>ไม่มี</)
 })
 
-onceOf(test)('the ethics committee of local staff has at most twelve members; seats it had before still show', (t) => {
-  const kind = kindOn('ethics', '2027-01-15')
-  const members = kind.seats.filter(({capacity}) => capacity !== 'secretary')
-  t.is(
-    members.reduce((sum, {most}) => sum + Number(most), 0),
-    12,
-  )
-  t.like(composition(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
-})
+quick(onceOf(test))(
+  'the ethics committee of local staff has at most twelve members; seats it had before still show',
+  (t) => {
+    const kind = kindOn('ethics', '2027-01-15')
+    const members = kind.seats.filter(({capacity}) => capacity !== 'secretary')
+    t.is(
+      members.reduce((sum, {most}) => sum + Number(most), 0),
+      12,
+    )
+    t.like(composition(['chair', 'member', 'member'], kind).at(-1), {capacity: 'member', have: 2, state: 'over'})
+  },
+)

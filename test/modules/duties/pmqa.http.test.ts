@@ -11,6 +11,7 @@ import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 import {formOf, panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
 import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {sent} from '../../support/performance/agreements.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
@@ -92,7 +93,7 @@ test('all that is wrong with an answer is told at once', async (t) => {
   for (const name of Object.keys(texts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
-test('it goes from review to the assessor’s score, each step at its stage', async (t) => {
+quick(test)('it goes from review to the assessor’s score, each step at its stage', async (t) => {
   const office = await pmqaOffice(t)
   const {deps, province, hr, year, step, post, answer, decide} = office
   const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status

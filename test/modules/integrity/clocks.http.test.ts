@@ -9,6 +9,7 @@ import {knownOn} from '#modules/integrity/step/serving.ts'
 import {shippedCalendar} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {countQueries} from '../../support/queries.ts'
 
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}
@@ -157,7 +158,7 @@ test("in a year without a table of holidays a person's day moves over the weeken
   t.like(model.past, [{name: 'fileGrievance', lastDay: '2031-01-06', holiday: 'unknown', state: 'met'}])
 })
 
-test('an absence from 4 January is over 15 days on the 19th', async (t) => {
+quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) => {
   const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
   const on = (asOf: string) =>
     evaluate(shippedCatalogue({modules}), 'civil-service/absence-over-15-days', {

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 
 const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
 
@@ -24,7 +25,7 @@ test('a docket is open to the head of HR and its officer, and to the governor on
   t.deepEqual(await statuses(), [200, 200, 200, 404, 404, 404])
 })
 
-test('a docket goes past whoever it accuses, names, or means by his post', async (t) => {
+quick(test)('a docket goes past whoever it accuses, names, or means by his post', async (t) => {
   const {head, chief, governor, docket} = await docketOffice(t)
   const against = [
     await docket({}, [head]),

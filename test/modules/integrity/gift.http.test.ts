@@ -8,6 +8,7 @@ import {runJobs} from '#services/jobs'
 import {livePagesOf} from '#services/live-pages'
 import type {Client} from '../../support/app.ts'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {retype} from '../../support/retype.ts'
@@ -164,27 +165,30 @@ test('nobody decides his own gift, and the governor’s goes to the ministry', a
   t.regex(JSON.stringify((await page()).history), /มห 0017\/1/)
 })
 
-test('whoever acts for the governor decides neither his own gift nor the governor’s, and a delegate none', (t) => {
-  const decides = (kind: Mandate['kind']) => {
-    const mandate: Mandate = {
-      id: 'm',
-      kind,
-      office: 'governor',
-      position: '',
-      matters: null,
-      limit: null,
-      agencyIds: ['p'],
+quick(test)(
+  'whoever acts for the governor decides neither his own gift nor the governor’s, and a delegate none',
+  (t) => {
+    const decides = (kind: Mandate['kind']) => {
+      const mandate: Mandate = {
+        id: 'm',
+        kind,
+        office: 'governor',
+        position: '',
+        matters: null,
+        limit: null,
+        agencyIds: ['p'],
+      }
+      const reach = new Map([[provinceOfGrant(placeOf(mandate, 'p')), ['p']]])
+      const actor = {...nobody, kind: 'account' as const, accountId: 'he', officialId: 'his', mandates: [mandate]}
+      const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
+      return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
+        can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
+      )
     }
-    const reach = new Map([[provinceOfGrant(placeOf(mandate, 'p')), ['p']]])
-    const actor = {...nobody, kind: 'account' as const, accountId: 'he', officialId: 'his', mandates: [mandate]}
-    const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
-    return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
-      can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
-    )
-  }
-  t.deepEqual(decides('acting-for'), [true, false, false, false])
-  t.deepEqual(decides('delegated'), [false, false, false, false])
-})
+    t.deepEqual(decides('acting-for'), [true, false, false, false])
+    t.deepEqual(decides('delegated'), [false, false, false, false])
+  },
+)
 
 test('only the reporter, the governor and HR find a gift, its photograph or its result', async (t) => {
   const {deps, official, governor, officer, colleague, results, live} = await giftOffice(t)

@@ -11,6 +11,7 @@ import {opened} from '../../support/audit/engagements.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {lineOf, orderHead} from '../../support/personnel/orders.ts'
 import {retype} from '../../support/retype.ts'
@@ -49,7 +50,7 @@ async function orderOffice(t: ExecutionContext) {
   return {...office, order, listed, outcomes}
 }
 
-test('a line of the setting lists a type of position, a type with its level, or a title', (t) => {
+quick(test)('a line of the setting lists a type of position, a type with its level, or a title', (t) => {
   const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
   const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
   t.deepEqual(

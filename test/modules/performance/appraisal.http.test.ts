@@ -2,6 +2,7 @@ import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {
   appraisalOffice,
@@ -14,7 +15,7 @@ import {
   sendNow,
 } from '../../support/performance/appraisals.ts'
 
-test('a round goes from its announcement to the signature of the official', async (t) => {
+quick(test)('a round goes from its announcement to the signature of the official', async (t) => {
   const office = await appraisalOffice(t)
   const {deps, hr, governor, head, official, colleague, clerk, admin} = office
   const round = await openRound(t, office)
@@ -201,31 +202,34 @@ test('a superior agrees to a page of results at once, but not to one that was sc
   for (const {id} of [official, colleague]) t.is((await formOf(deps, id)).form.state, 'reviewed')
 })
 
-test('an official who will not sign has a witness, and his grievance is hidden from who assessed him', async (t) => {
-  const office = await appraisalOffice(t)
-  const {deps, hr, governor, head, official} = office
-  const round = await openRound(t, office)
-  const {address: path, share} = await formOf(deps, official.id)
-  await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
-  t.is((await head.client.get(`${path}/paper`)).status, 403)
-  await sendNow(t, head.client, `${share()}/scores`, levels('2'))
-  t.is((await hr.post(`${round}/results`)).status, 409)
-  await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
-  await send(t, hr, `${round}/results`)
-  const refused = {signed: 'no', on: '5/4/2570'}
-  const unseen = await head.client.post(`${path}/paper`, {...refused, version: '1'})
-  t.is(unseen.status, 422)
-  t.regex(unseen.text, /ระบุพยาน/)
-  await sendNow(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
-  const grievance = {reason: 'ไม่ได้นำงานที่ได้รับมอบหมายเพิ่มมาคิดคะแนน', filedWith: 'ผู้ว่าราชการจังหวัด', filedOn: '5/4/2570'}
-  await send(t, official.client, `${path}/grievances`, grievance)
-  t.regex((await official.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
-  t.notRegex((await head.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
-  const {grievances} = (await hr.getJson(path)).json()
-  await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
-  t.regex((await official.client.get(path)).text, /ยกคำร้อง/)
-  t.like((await verifyTrail(deps)) as object, {problems: []})
-})
+quick(test)(
+  'an official who will not sign has a witness, and his grievance is hidden from who assessed him',
+  async (t) => {
+    const office = await appraisalOffice(t)
+    const {deps, hr, governor, head, official} = office
+    const round = await openRound(t, office)
+    const {address: path, share} = await formOf(deps, official.id)
+    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+    t.is((await head.client.get(`${path}/paper`)).status, 403)
+    await sendNow(t, head.client, `${share()}/scores`, levels('2'))
+    t.is((await hr.post(`${round}/results`)).status, 409)
+    await sendNow(t, governor, `${path}/review`, {agrees: 'yes'})
+    await send(t, hr, `${round}/results`)
+    const refused = {signed: 'no', on: '5/4/2570'}
+    const unseen = await head.client.post(`${path}/paper`, {...refused, version: '1'})
+    t.is(unseen.status, 422)
+    t.regex(unseen.text, /ระบุพยาน/)
+    await sendNow(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
+    const grievance = {reason: 'ไม่ได้นำงานที่ได้รับมอบหมายเพิ่มมาคิดคะแนน', filedWith: 'ผู้ว่าราชการจังหวัด', filedOn: '5/4/2570'}
+    await send(t, official.client, `${path}/grievances`, grievance)
+    t.regex((await official.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
+    t.notRegex((await head.client.get(path)).text, /ไม่ได้นำงานที่ได้รับมอบหมาย/)
+    const {grievances} = (await hr.getJson(path)).json()
+    await sendNow(t, hr, grievances[0].decide, {outcome: 'ยกคำร้อง', decidedOn: '5/4/2570'})
+    t.regex((await official.client.get(path)).text, /ยกคำร้อง/)
+    t.like((await verifyTrail(deps)) as object, {problems: []})
+  },
+)
 
 test('HR records who signed the printed form, for an official without an account', async (t) => {
   const office = await appraisalOffice(t)

@@ -4,6 +4,7 @@ import {educationOf} from '#modules/personnel/entry/education.ts'
 import {testDay} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
+import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {correct, correctionForm} from '../../support/personnel/official-form.ts'
 import {idOf} from '../../support/personnel/personnel-file.ts'
@@ -67,7 +68,7 @@ test('the printed record has the education of a file without degrees', async (t)
 
 const degree = (educationLevel: string) => ({details: {educationLevel, degree: 'ก'}})
 
-test('a degree replaces only what is known to be lower', (t) => {
+quick(test)('a degree replaces only what is known to be lower', (t) => {
   const cases: [string | null, string][] = [
     [null, 'ปริญญาตรี ก'],
     ['ปวส.', 'ปริญญาตรี ก'],
@@ -83,7 +84,7 @@ test('a degree replaces only what is known to be lower', (t) => {
   t.is(educationOf('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
 })
 
-test('whatever was typed, the education that results is stable and fits its field', (t) => {
+quick(test)('whatever was typed, the education that results is stable and fits its field', (t) => {
   const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
   let seed = 98
   const pick = <T>(list: readonly T[]) => {

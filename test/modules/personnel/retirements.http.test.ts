@@ -5,6 +5,7 @@ import {retirementAge, retirementDay} from '#modules/personnel/retirement/retire
 import {spanOf, yearOfLeaving, yearsFrom} from '#modules/personnel/retirement/retirement-filter.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
@@ -30,7 +31,7 @@ async function register(t: ExecutionContext) {
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
 
-test('a fiscal year holds those whose last day in service lies in it', (t) => {
+quick(test)('a fiscal year holds those whose last day in service lies in it', (t) => {
   const {from, until} = spanOf(2570)
   const within = (day: string) => day >= from && day < until
   t.true(within(retirementDay('1967-10-01', retirementAge)))
@@ -125,19 +126,22 @@ test('filters narrow list, chart, paper and workbook alike; only registrars take
   t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
 })
 
-test('whoever is born on 1 October or before leaves with his fiscal year, the next day’s child a year later', (t) => {
-  fc.assert(
-    fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
-      const birthDate = addDays('1950-01-01', days)
-      const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
-      const early = month < 10 || (month === 10 && day === 1)
-      // calculated independently: 30 September of the fiscal year in which the 60th year is completed
-      return yearOfLeaving(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
-    }),
-  )
-  t.is(retirementDay('1967-10-01', retirementAge), '2027-10-01')
-  t.is(retirementDay('1967-10-02', retirementAge), '2028-10-01')
-})
+quick(test)(
+  'whoever is born on 1 October or before leaves with his fiscal year, the next day’s child a year later',
+  (t) => {
+    fc.assert(
+      fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
+        const birthDate = addDays('1950-01-01', days)
+        const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
+        const early = month < 10 || (month === 10 && day === 1)
+        // calculated independently: 30 September of the fiscal year in which the 60th year is completed
+        return yearOfLeaving(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+      }),
+    )
+    t.is(retirementDay('1967-10-01', retirementAge), '2027-10-01')
+    t.is(retirementDay('1967-10-02', retirementAge), '2028-10-01')
+  },
+)
 
 test('the list asks the same number of questions however many leave', async (t) => {
   const {sign, deps, treasuryId} = await register(t)

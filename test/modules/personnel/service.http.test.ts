@@ -4,6 +4,7 @@ import {medalFor, orderFor, type Terms, termsOf} from '#modules/development/deco
 import {type Career, careersFor, countedFrom} from '#modules/personnel'
 import {breaksOf} from '#modules/personnel/official/tenure/index.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {correct, type Fields, officialIn} from '../../support/personnel/official-form.ts'
 
@@ -94,7 +95,7 @@ test('years of service and at a level leave out a break, and the reasons name it
   t.regex(orderFor({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
 })
 
-test('breaks are the days out of service after the entry, and move a first day by their length', (t) => {
+quick(test)('breaks are the days out of service after the entry, and move a first day by their length', (t) => {
   const statuses = [
     [null, left],
     ['2000-01-01', atWork],

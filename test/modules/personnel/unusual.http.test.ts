@@ -6,6 +6,7 @@ import {contentOf, hashOf} from '#services/approvals'
 import type {Answer, Client} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {asShown, correct, filledForm, officialIn} from '../../support/personnel/official-form.ts'
 import {fileOf, idOf, person} from '../../support/personnel/personnel-file.ts'
@@ -22,7 +23,7 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...asShown(form), outcome: 'approve'})
 }
 
-test('for a program, a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
+quick(test)('for a program, a salary is unusual above its ceiling, or when it is doubled or halved', (t) => {
   const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
     ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
   const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>

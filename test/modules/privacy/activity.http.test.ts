@@ -4,12 +4,13 @@ import {readText} from '#lib'
 import {placeOfTable, pointsToPerson} from '#modules/privacy/activity/activity.tables.ts'
 import {processingRecord} from '#modules/privacy/live.store.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
 
-test('every table that points to an official or an account belongs to an activity', (t) => {
+quick(test)('every table that points to an official or an account belongs to an activity', (t) => {
   const tables = readText('migrations/tables.txt')
     .trim()
     .split('\n')

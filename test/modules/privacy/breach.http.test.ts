@@ -6,6 +6,7 @@ import {addDays, bangkokDay, bangkokMinute, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {partOf} from '../../support/formats/word.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 import {retype} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
@@ -20,7 +21,7 @@ const whole = {
   measures: 'เรียกคืนแล้ว',
 }
 
-test('72 hours end at the same time of day, three days later in Bangkok', (t) => {
+quick(test)('72 hours end at the same time of day, three days later in Bangkok', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
     t.is(bangkokMinute(hoursLater(at, 72)), addDays(bangkokDay(at), 3) + bangkokMinute(at).slice(10))

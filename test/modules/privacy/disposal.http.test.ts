@@ -17,6 +17,7 @@ import {petitionsIn} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {pageFaults} from '../../support/page-faults.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {at, disposalsIn} from '../../support/privacy/disposals.ts'
@@ -40,7 +41,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   return {...made, ...disposalsIn(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
-test('a record has run out on the day after its last, also around 29 February', (t) => {
+quick(test)('a record has run out on the day after its last, also around 29 February', (t) => {
   const holds = fc.property(
     fc.nat(1500),
     fc.integer({min: 10, max: 13}),

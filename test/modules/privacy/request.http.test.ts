@@ -8,6 +8,7 @@ import {storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
 import {partOf} from '../../support/formats/word.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {pathOf, privacyOffice, requestsAt, sheetOf} from '../../support/privacy/privacy.ts'
 import {samples} from '../../support/services/files.ts'
@@ -22,56 +23,59 @@ const letter = {
   receivedOn: '10/12/2569',
 }
 
-test('an official asks for his data and takes the copy, with his files; the officer who grants it cannot', async (t) => {
-  const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
-  const paper = (officialId: string, name: string) => ({
-    name,
-    bytes: samples.pdf,
-    subject: 'OfficialDocument',
-    subjectId: officialId,
-    sealWith: deps.keys,
-  })
-  await bySystem(async (tx) => {
-    await storeFile(tx, paper(he.officialId, 'ปริญญา.pdf'))
-    await storeFile(tx, paper(officer.officialId, 'ของคนอื่น.pdf'))
-  })
-  const kin = {kinship: 'spouse', relative: 'นางคู่ชีวิต', neededFor: 'committee', basis: 'แจ้งเอง'}
-  t.is((await head.post(`/personnel/officials/${he.officialId}/entries/family`, kin)).status, 303)
-  t.regex((await he.get(`/personnel/officials/${he.officialId}`)).text, /privacy\/requests\/own/)
+quick(test)(
+  'an official asks for his data and takes the copy, with his files; the officer who grants it cannot',
+  async (t) => {
+    const {accused: he, guardian, head, officer, grant, deps, bySystem} = await privacyOffice(t)
+    const paper = (officialId: string, name: string) => ({
+      name,
+      bytes: samples.pdf,
+      subject: 'OfficialDocument',
+      subjectId: officialId,
+      sealWith: deps.keys,
+    })
+    await bySystem(async (tx) => {
+      await storeFile(tx, paper(he.officialId, 'ปริญญา.pdf'))
+      await storeFile(tx, paper(officer.officialId, 'ของคนอื่น.pdf'))
+    })
+    const kin = {kinship: 'spouse', relative: 'นางคู่ชีวิต', neededFor: 'committee', basis: 'แจ้งเอง'}
+    t.is((await head.post(`/personnel/officials/${he.officialId}/entries/family`, kin)).status, 303)
+    t.regex((await he.get(`/personnel/officials/${he.officialId}`)).text, /privacy\/requests\/own/)
 
-  const pagePath = pathOf(await he.postJson(`${requestsAt}/own`, {}))
-  t.is((await he.postJson(`${requestsAt}/own`, {})).status, 409)
-  t.regex((await guardian.get('/')).text, new RegExp(pagePath))
-  t.regex((await he.get(pagePath)).text, /14 ก\.พ\. 2570/)
-  t.is((await he.get(`${pagePath}/copy`)).status, 409)
-  t.is((await grant(pagePath)).status, 200)
-  t.is((await grant(pagePath)).status, 409)
-  for (const path of ['/copy', '/copy/zip'])
-    t.deepEqual(
-      await Promise.all([guardian, head, officer].map(async (who) => (await who.get(pagePath + path)).status)),
-      [403, 404, 404],
-    )
+    const pagePath = pathOf(await he.postJson(`${requestsAt}/own`, {}))
+    t.is((await he.postJson(`${requestsAt}/own`, {})).status, 409)
+    t.regex((await guardian.get('/')).text, new RegExp(pagePath))
+    t.regex((await he.get(pagePath)).text, /14 ก\.พ\. 2570/)
+    t.is((await he.get(`${pagePath}/copy`)).status, 409)
+    t.is((await grant(pagePath)).status, 200)
+    t.is((await grant(pagePath)).status, 409)
+    for (const path of ['/copy', '/copy/zip'])
+      t.deepEqual(
+        await Promise.all([guardian, head, officer].map(async (who) => (await who.get(pagePath + path)).status)),
+        [403, 404, 404],
+      )
 
-  t.regex((await he.get('/')).text, new RegExp(pagePath))
-  const copy = sheetOf(await he.get(`${pagePath}/copy`))
-  for (const own of [
-    /จำเลย/,
-    /เลขประจำตัวประชาชน.{1,60}\d{13}/s,
-    /สำนักงานคลังจังหวัดมุกดาหาร/,
-    /บัญชีผู้ใช้/,
-    /นางคู่ชีวิต/,
-    /ปริญญา\.pdf/,
-  ])
-    t.regex(copy, own)
-  t.notRegex(copy, /ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
-  t.notRegex((await he.get('/')).text, new RegExp(pagePath))
-  const zip = await (await fetch(`${he.url}${pagePath}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
-  t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
-  t.regex(await partOf(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
+    t.regex((await he.get('/')).text, new RegExp(pagePath))
+    const copy = sheetOf(await he.get(`${pagePath}/copy`))
+    for (const own of [
+      /จำเลย/,
+      /เลขประจำตัวประชาชน.{1,60}\d{13}/s,
+      /สำนักงานคลังจังหวัดมุกดาหาร/,
+      /บัญชีผู้ใช้/,
+      /นางคู่ชีวิต/,
+      /ปริญญา\.pdf/,
+    ])
+      t.regex(copy, own)
+    t.notRegex(copy, /ของคนอื่น|หาญ|พิทักษ์|[0-9a-f]{40}|[0-9A-Z]{26}/)
+    t.notRegex((await he.get('/')).text, new RegExp(pagePath))
+    const zip = await (await fetch(`${he.url}${pagePath}/copy/zip`, {headers: {cookie: he.cookie ?? ''}})).bytes()
+    t.is(await partOf(zip, '1 ปริญญา.pdf'), samples.pdf.toString())
+    t.regex(await partOf(zip, 'สำเนาข้อมูลส่วนบุคคล.docx'), /word\/document\.xml/)
 
-  const later = (await serve(t, {...deps, clock: clockOn('2027-02-15')})).as(he.cookie)
-  t.is((await later.get(`${pagePath}/copy`)).status, 409)
-})
+    const later = (await serve(t, {...deps, clock: clockOn('2027-02-15')})).as(he.cookie)
+    t.is((await later.get(`${pagePath}/copy`)).status, 409)
+  },
+)
 
 test('a proposal for a decoration stands in his copy and in that of its bearer, without HR’s reasons', async (t) => {
   const {accused: he, guardian, head, grant, deps} = await privacyOffice(t)
@@ -101,7 +105,7 @@ test('a proposal for a decoration stands in his copy and in that of its bearer, 
   }
 })
 
-test('the copy is the same whether or not there is a docket about him', async (t) => {
+quick(test)('the copy is the same whether or not there is a docket about him', async (t) => {
   const {accused: he, docket, grant, deps} = await privacyOffice(t)
   const path = pathOf(await he.postJson(`${requestsAt}/own`, {}))
   await grant(path)

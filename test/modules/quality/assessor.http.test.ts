@@ -1,5 +1,6 @@
 import test from 'ava'
 import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {quick} from '../../support/marks.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
 import {assessedUnit, assessor, assessors, invited, selected} from '../../support/quality/assessors.ts'
@@ -107,7 +108,7 @@ test('everything an assessor opens stands in the trail of those who may know of 
   t.is((await read(outsider, views)).items.length, 0)
 })
 
-test('notes are the assessor’s own: the unit finds neither them nor the page', async (t) => {
+quick(test)('notes are the assessor’s own: the unit finds neither them nor the page', async (t) => {
   const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} = await invited(t)
   const notes = `${assessment}/notes`
   t.is((await outsider.client.post(notes, {words: ''})).status, 422)

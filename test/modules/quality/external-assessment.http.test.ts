@@ -2,6 +2,7 @@ import test from 'ava'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {read, send, takenNote} from '../../support/audit/audit-plans.ts'
 import {past} from '../../support/audit/findings.ts'
+import {quick} from '../../support/marks.ts'
 import {restingWith} from '../../support/personnel/leaving.ts'
 import {conclude, practice, score} from '../../support/quality/assessments.ts'
 import {assessed, external, externals} from '../../support/quality/quality.ts'
@@ -12,57 +13,60 @@ const awaits = async (who: Parameters<typeof read>[0]): Promise<string[]> =>
 const codesOf = (page: {groups: {items: {code: string}[]}[]}): string[] =>
   page.groups.flatMap(({items}) => items.map(({code}) => code))
 
-test('an assessment from outside is drafted, answered and concluded, and goes to the governor and the Department', async (t) => {
-  const {chief, auditor, governor, assessor, assessment} = await assessed(t)
-  t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
-  t.like(await read(auditor, assessment), {
-    title: 'การประเมินโดยหน่วยตรวจสอบภายในจังหวัดอื่น ปีงบประมาณ 2570',
-    lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อส่งร่างผลแล้ว หน่วยตรวจสอบภายในชี้แจงได้เป็นรายข้อ',
-  })
-  await score(t, assessor, assessment, '4')
-  t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว ส่งร่างผล/)
-  const [first = ''] = codesOf(await read(assessor, assessment))
-  await practice(t, assessor, assessment, first, {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
-  const early = await assessor.client.post(`${assessment}/conclusion`, {
-    summary: 'ดี',
-    completedOn: '15/1/2570',
-    version: '2',
-  })
-  t.is(early.status, 409, 'the unit was not heard')
-  const preparing = /^เตรียมรับการประเมิน/
-  t.true((await awaits(chief)).some((label) => preparing.test(label)))
-  await send(t, assessor, `${assessment}/draft`, {version: '2'})
-  t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
-  const answer = `${assessment}/practices/${first}/answer`
-  t.is((await assessor.client.get(answer)).status, 403)
-  const params = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
-  t.deepEqual((await read(auditor, assessment)).remarks.items, [params], 'what it will want to answer')
-  const {form} = await read(auditor, answer)
-  await send(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
-  t.regex((await read(auditor, assessment)).remarks.items[0].text, /ชี้แจงแล้ว/)
-  await send(t, auditor, `${assessment}/answers`, {})
-  t.regex((await read(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
-  await practice(t, assessor, assessment, first, {score: '3'})
-  t.regex((await read(assessor, `${assessment}/practices/${first}`)).draft, /2/)
-  await conclude(t, assessor, assessment)
-  t.false(
-    (await awaits(chief)).some((label) => preparing.test(label)),
-    'nothing is left to prepare',
-  )
-  t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
-  const paper = await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
-  t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
-  await send(t, governor, `${paper}/signature`, takenNote)
-  const letter = await chief.client.get(`${assessment}/letter`)
-  t.regex(letter.text, /อธิบดีกรมบัญชีกลาง[\s\S]*เผยแพร่แล้วเมื่อเดือนตุลาคม/)
-  const {version} = (await read(chief, `${assessment}/sending`)).form
-  const sent = {sentLetter: 'มห 0017.5/120', sentOn: '14/1/2570', version: String(version)}
-  t.is((await chief.client.post(`${assessment}/sending`, sent)).status, 422, 'before it was reported')
-  await send(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
-  t.true((await chief.client.get(`${assessment}/letter`)).text.includes('<span>ที่ มห 0017.5/120<'), 'its number')
-  const cycle = (await read(chief, '/audit/quality/assessments')).cycle
-  t.is(cycle.dueOn, '2032-01-15', 'five years later')
-})
+quick(test)(
+  'an assessment from outside is drafted, answered and concluded, and goes to the governor and the Department',
+  async (t) => {
+    const {chief, auditor, governor, assessor, assessment} = await assessed(t)
+    t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
+    t.like(await read(auditor, assessment), {
+      title: 'การประเมินโดยหน่วยตรวจสอบภายในจังหวัดอื่น ปีงบประมาณ 2570',
+      lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อส่งร่างผลแล้ว หน่วยตรวจสอบภายในชี้แจงได้เป็นรายข้อ',
+    })
+    await score(t, assessor, assessment, '4')
+    t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว ส่งร่างผล/)
+    const [first = ''] = codesOf(await read(assessor, assessment))
+    await practice(t, assessor, assessment, first, {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
+    const early = await assessor.client.post(`${assessment}/conclusion`, {
+      summary: 'ดี',
+      completedOn: '15/1/2570',
+      version: '2',
+    })
+    t.is(early.status, 409, 'the unit was not heard')
+    const preparing = /^เตรียมรับการประเมิน/
+    t.true((await awaits(chief)).some((label) => preparing.test(label)))
+    await send(t, assessor, `${assessment}/draft`, {version: '2'})
+    t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
+    const answer = `${assessment}/practices/${first}/answer`
+    t.is((await assessor.client.get(answer)).status, 403)
+    const params = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
+    t.deepEqual((await read(auditor, assessment)).remarks.items, [params], 'what it will want to answer')
+    const {form} = await read(auditor, answer)
+    await send(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
+    t.regex((await read(auditor, assessment)).remarks.items[0].text, /ชี้แจงแล้ว/)
+    await send(t, auditor, `${assessment}/answers`, {})
+    t.regex((await read(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
+    await practice(t, assessor, assessment, first, {score: '3'})
+    t.regex((await read(assessor, `${assessment}/practices/${first}`)).draft, /2/)
+    await conclude(t, assessor, assessment)
+    t.false(
+      (await awaits(chief)).some((label) => preparing.test(label)),
+      'nothing is left to prepare',
+    )
+    t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
+    const paper = await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+    t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
+    await send(t, governor, `${paper}/signature`, takenNote)
+    const letter = await chief.client.get(`${assessment}/letter`)
+    t.regex(letter.text, /อธิบดีกรมบัญชีกลาง[\s\S]*เผยแพร่แล้วเมื่อเดือนตุลาคม/)
+    const {version} = (await read(chief, `${assessment}/sending`)).form
+    const sent = {sentLetter: 'มห 0017.5/120', sentOn: '14/1/2570', version: String(version)}
+    t.is((await chief.client.post(`${assessment}/sending`, sent)).status, 422, 'before it was reported')
+    await send(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
+    t.true((await chief.client.get(`${assessment}/letter`)).text.includes('<span>ที่ มห 0017.5/120<'), 'its number')
+    const cycle = (await read(chief, '/audit/quality/assessments')).cycle
+    t.is(cycle.dueOn, '2032-01-15', 'five years later')
+  },
+)
 
 test('a draft goes out only when every low score has its gap, which the unit can answer', async (t) => {
   const {deps, auditor, assessor, assessment} = await assessed(t)

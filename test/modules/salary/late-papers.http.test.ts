@@ -2,6 +2,7 @@ import test from 'ava'
 import {problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
+import {quick} from '../../support/marks.ts'
 import {doJobs, treasury} from '../../support/performance/appraisals.ts'
 import {recordedPaper} from '../../support/personnel/hr-desk.ts'
 import {energy, model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
@@ -39,32 +40,35 @@ test('proposing, signing and issuing each stop with the differences, and one but
   t.deepEqual((await model(hr, amendments)).items, [])
 })
 
-test('what was signed on paper is applied as signed, and its amendment is a task with arrears by month', async (t) => {
-  const office = await lateOffice(t)
-  const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
-  const {round, order, row} = await draft('04')
-  const request = await save(`${order}/proposal`)
-  await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
-  await signOnPaper(request)
-  t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
-  await save(`${order}/issue`)
-  await doJobs(t, deps)
-  t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
-  t.is(await salaryOf(people.เอก.id), 2_849_000)
-  t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
-  t.deepEqual(await htmlProblems((await hr.get(amendments)).text), [])
-  t.is((await hr.post(amendments, {remark: 'ไม่เลือกใคร'})).status, 422)
-  const amending = await amend()
-  t.is(await salaryOf(people.เอก.id), 2_899_000)
-  for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
-    t.regex(await text(path), /ตกเบิก 4,000 บาท/)
-    t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
-  }
-  const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
-  t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกตามคำสั่งเลื่อน: (28_490 - 28_500) * 8, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
-  t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
-  t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
-})
+quick(test)(
+  'what was signed on paper is applied as signed, and its amendment is a task with arrears by month',
+  async (t) => {
+    const office = await lateOffice(t)
+    const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
+    const {round, order, row} = await draft('04')
+    const request = await save(`${order}/proposal`)
+    await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
+    await signOnPaper(request)
+    t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
+    await save(`${order}/issue`)
+    await doJobs(t, deps)
+    t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
+    t.is(await salaryOf(people.เอก.id), 2_849_000)
+    t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
+    t.deepEqual(await htmlProblems((await hr.get(amendments)).text), [])
+    t.is((await hr.post(amendments, {remark: 'ไม่เลือกใคร'})).status, 422)
+    const amending = await amend()
+    t.is(await salaryOf(people.เอก.id), 2_899_000)
+    for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
+      t.regex(await text(path), /ตกเบิก 4,000 บาท/)
+      t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
+    }
+    const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
+    t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกตามคำสั่งเลื่อน: (28_490 - 28_500) * 8, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
+    t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
+    t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
+  },
+)
 
 test('a typed order prints the salary that it was signed with, and asks before it is issued', async (t) => {
   const {hr, governor, people, ordered, save, text} = await lateOffice(t)

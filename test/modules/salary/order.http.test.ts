@@ -7,6 +7,7 @@ import {parseSheet} from '../../support/formats/sheet.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {screeningCommittee} from '../../support/integrity/screening.ts'
+import {quick} from '../../support/marks.ts'
 import {doJobs, treasury} from '../../support/performance/appraisals.ts'
 import {recordedPaper} from '../../support/personnel/hr-desk.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
@@ -24,94 +25,101 @@ async function settled(t: ExecutionContext) {
   return {...office, ...begun, ofTreasury, order}
 }
 
-test('no file changes before the order; then each has his result, his letter, and the lists agree', async (t) => {
-  const {deps, hr, people, colleague, round, pool, order, ofTreasury, row, issue, save, salaryOf} = await settled(t)
-  const {href} = await row('เอก')
-  const own = people.เอก.client
-  t.is(await salaryOf(people.เอก.id), 2_800_000)
-  t.is((await own.get(href)).status, 404)
-  t.is((await hr.post(pool, {...fitting, version: '2'})).status, 409)
-  for (const end of ['payer.xlsx', 'letters/print', 'publication']) t.is((await hr.get(`${round}/${end}`)).status, 409)
-  await issue(order)
-  t.is(await salaryOf(people.เอก.id), 2_886_000)
-  t.is(await salaryOf(colleague.id), 2_547_000)
-  t.true((await own.get(`/personnel/officials/${people.เอก.id}`)).text.includes(href))
-  t.deepEqual(
-    (await model(own, href)).working.map(({value}: {value: string}) => value),
-    ['95.00 ดีเด่น', '28,000 บาท', '24,410 บาท', '3.50', '854.35 บาท', '860 บาท', '28,860 บาท'],
-  )
-  const letter = (await own.get(`${href}/print`)).text
-  t.regex(letter, /เรียน นายเอก ทดสอบ[\s\S]*ที่ 2\/2570[\s\S]*28,860/)
-  t.notRegex(letter, /นายโท/)
-  t.regex((await hr.get(`${ofTreasury}/print`)).text, /นายมานะ อดทน.*25,470.*คะแนนต่ำกว่าเกณฑ์/)
-  const dpis = await rowsAt(hr, `${round}/dpis.xlsx`)
-  t.deepEqual(dpis.find((cells) => cells[1] === 'นายเอก ทดสอบ')?.slice(5, 18), [
-    ...[28_000, 58_390, 24_410, 95, 3.5, 854.35, 860, 0, 860, 28_860, 'ดีเด่น', null, '21345'],
-  ])
-  t.is(dpis.find((cells) => cells[1] === 'นายมานะ อดทน')?.[17], '21375')
-  const paid = (await rowsAt(hr, `${round}/payer.xlsx`)).slice(1)
-  t.is(paid.length, 6)
-  t.is(
-    paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0),
-    (await model(hr, round)).totals.used,
-  )
+quick(test)(
+  'no file changes before the order; then each has his result, his letter, and the lists agree',
+  async (t) => {
+    const {deps, hr, people, colleague, round, pool, order, ofTreasury, row, issue, save, salaryOf} = await settled(t)
+    const {href} = await row('เอก')
+    const own = people.เอก.client
+    t.is(await salaryOf(people.เอก.id), 2_800_000)
+    t.is((await own.get(href)).status, 404)
+    t.is((await hr.post(pool, {...fitting, version: '2'})).status, 409)
+    for (const end of ['payer.xlsx', 'letters/print', 'publication'])
+      t.is((await hr.get(`${round}/${end}`)).status, 409)
+    await issue(order)
+    t.is(await salaryOf(people.เอก.id), 2_886_000)
+    t.is(await salaryOf(colleague.id), 2_547_000)
+    t.true((await own.get(`/personnel/officials/${people.เอก.id}`)).text.includes(href))
+    t.deepEqual(
+      (await model(own, href)).working.map(({value}: {value: string}) => value),
+      ['95.00 ดีเด่น', '28,000 บาท', '24,410 บาท', '3.50', '854.35 บาท', '860 บาท', '28,860 บาท'],
+    )
+    const letter = (await own.get(`${href}/print`)).text
+    t.regex(letter, /เรียน นายเอก ทดสอบ[\s\S]*ที่ 2\/2570[\s\S]*28,860/)
+    t.notRegex(letter, /นายโท/)
+    t.regex((await hr.get(`${ofTreasury}/print`)).text, /นายมานะ อดทน.*25,470.*คะแนนต่ำกว่าเกณฑ์/)
+    const dpis = await rowsAt(hr, `${round}/dpis.xlsx`)
+    t.deepEqual(dpis.find((cells) => cells[1] === 'นายเอก ทดสอบ')?.slice(5, 18), [
+      ...[28_000, 58_390, 24_410, 95, 3.5, 854.35, 860, 0, 860, 28_860, 'ดีเด่น', null, '21345'],
+    ])
+    t.is(dpis.find((cells) => cells[1] === 'นายมานะ อดทน')?.[17], '21375')
+    const paid = (await rowsAt(hr, `${round}/payer.xlsx`)).slice(1)
+    t.is(paid.length, 6)
+    t.is(
+      paid.reduce((sum, cells) => sum + Number(cells[5]) * 100, 0),
+      (await model(hr, round)).totals.used,
+    )
 
-  t.is((await own.get(`${round}/publication/print`)).status, 404)
-  t.is((await hr.post(`${round}/publication`, {publishedOn: '19/5/2570'})).status, 422, 'it is before the order')
-  t.is((await hr.post(`${round}/letters`, {letterSentOn: '21/5/2570'})).status, 422, 'it has not come')
-  for (const form of ['publication', 'letters', 'payer']) await save(`${round}/${form}`)
-  const published = (await own.get(`${round}/publication/print`)).text
-  t.regex(published, /3\.50/)
-  t.notRegex(published, / ทดสอบ|860/)
-  t.is((await model(hr, round)).next, null)
-  for (const path of [round, pool, href, `${round}/letters/print`])
-    t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
-  await doJobs(t, deps)
-  const results = await deps.db
-    .selectFrom('ruleResult')
-    .selectAll()
-    .where('ruleId', 'like', '%pay-rise%')
-    .where('subject', '<>', 'pay-rise-half-year')
-    .execute()
-  t.deepEqual(
-    results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({ruleId}) => ruleId),
-    ['civil-service/pay-rise-results-told'],
-    'the names are not published yet',
-  )
-  t.is(results.filter(({ruleId, outcome}) => ruleId.endsWith('arithmetic') && outcome === 'met').length, 7)
-})
+    t.is((await own.get(`${round}/publication/print`)).status, 404)
+    t.is((await hr.post(`${round}/publication`, {publishedOn: '19/5/2570'})).status, 422, 'it is before the order')
+    t.is((await hr.post(`${round}/letters`, {letterSentOn: '21/5/2570'})).status, 422, 'it has not come')
+    for (const form of ['publication', 'letters', 'payer']) await save(`${round}/${form}`)
+    const published = (await own.get(`${round}/publication/print`)).text
+    t.regex(published, /3\.50/)
+    t.notRegex(published, / ทดสอบ|860/)
+    t.is((await model(hr, round)).next, null)
+    for (const path of [round, pool, href, `${round}/letters/print`])
+      t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
+    await doJobs(t, deps)
+    const results = await deps.db
+      .selectFrom('ruleResult')
+      .selectAll()
+      .where('ruleId', 'like', '%pay-rise%')
+      .where('subject', '<>', 'pay-rise-half-year')
+      .execute()
+    t.deepEqual(
+      results.filter(({outcome}) => outcome !== 'met' && outcome !== 'not-applicable').map(({ruleId}) => ruleId),
+      ['civil-service/pay-rise-results-told'],
+      'the names are not published yet',
+    )
+    t.is(results.filter(({ruleId, outcome}) => ruleId.endsWith('arithmetic') && outcome === 'met').length, 7)
+  },
+)
 
-test('nobody sees another’s result, a head sees no money, and HR does not work on its own increase', async (t) => {
-  const office = await salaryOffice(t)
-  const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
-  const officialId = await officialIn(office.deps, id(energy), {firstName: 'บุคคล'})
-  const officer = await as({roles: ['hr-officer'], officialId})
-  const {round, pool, row} = await office.answered(() => office.score(['บุคคล ใจดี,65']))
-  const mine = await row('เอก')
-  const his = await row('บุคคล')
-  for (const path of [`${his.href}/answers`, his.own]) {
-    t.is((await officer.get(path)).status, 403)
-    t.is((await officer.post(path, {version: '1', ownPercent: '1', remark: 'ตนเอง'})).status, 403)
-  }
-  t.is((await model(governor, pool)).canEdit, false)
-  t.is((await governor.post(pool, {...fitting, version: '1'})).status, 403)
-  await save(pool, fitting)
-  const [, order = ''] = await settle(round)
-  await issue(order)
-  const head = await as({roles: ['unit-head'], unitId: id(energy)})
-  const deputy = await as({roles: ['deputy-governor']})
-  const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasury)})
-  const paths = [round, pool, mine.href, `${mine.href}/print`, `${round}/dpis.xlsx`, `${round}/letters/print`]
-  for (const other of [people.โท.client, head, deputy, clerk, admin, ofAgency])
-    for (const path of paths) t.is((await other.get(path)).status, 404, path)
-  t.is((await people.เอก.client.get(round)).status, 404)
-  t.is((await people.เอก.client.get(`${mine.href}/amendment`)).status, 403)
-  t.is((await head.get(roundsPath)).status, 404)
-  for (const path of [order, `${order}/print`, `/personnel/officials/${people.เอก.id}`]) {
-    t.regex((await hr.get(path)).text, /28,860/, path)
-    t.notRegex((await deputy.get(path)).text, /28,860|854\.35|ดีเด่น|ต่ำกว่าเกณฑ์/, path)
-  }
-})
+quick(test)(
+  'nobody sees another’s result, a head sees no money, and HR does not work on its own increase',
+  async (t) => {
+    const office = await salaryOffice(t)
+    const {hr, id, as, people, governor, clerk, admin, save, settle, issue} = office
+    const officialId = await officialIn(office.deps, id(energy), {firstName: 'บุคคล'})
+    const officer = await as({roles: ['hr-officer'], officialId})
+    const {round, pool, row} = await office.answered(() => office.score(['บุคคล ใจดี,65']))
+    const mine = await row('เอก')
+    const his = await row('บุคคล')
+    for (const path of [`${his.href}/answers`, his.own]) {
+      t.is((await officer.get(path)).status, 403)
+      t.is((await officer.post(path, {version: '1', ownPercent: '1', remark: 'ตนเอง'})).status, 403)
+    }
+    t.is((await model(governor, pool)).canEdit, false)
+    t.is((await governor.post(pool, {...fitting, version: '1'})).status, 403)
+    await save(pool, fitting)
+    const [, order = ''] = await settle(round)
+    await issue(order)
+    const head = await as({roles: ['unit-head'], unitId: id(energy)})
+    const deputy = await as({roles: ['deputy-governor']})
+    const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasury)})
+    const paths = [round, pool, mine.href, `${mine.href}/print`, `${round}/dpis.xlsx`, `${round}/letters/print`]
+    for (const other of [people.โท.client, head, deputy, clerk, admin, ofAgency])
+      for (const path of paths) t.is((await other.get(path)).status, 404, path)
+    t.is((await people.เอก.client.get(round)).status, 404)
+    t.is((await people.เอก.client.get(`${mine.href}/amendment`)).status, 403)
+    t.is((await head.get(roundsPath)).status, 404)
+    for (const path of [order, `${order}/print`, `/personnel/officials/${people.เอก.id}`]) {
+      t.regex((await hr.get(path)).text, /28,860/, path)
+      t.notRegex((await deputy.get(path)).text, /28,860|854\.35|ดีเด่น|ต่ำกว่าเกณฑ์/, path)
+    }
+  },
+)
 
 test('the annex has national ids for HR, whose look is recorded, and none for others, programs or the archive', async (t) => {
   const {deps, hr, governor, as, id: unitOf, round, order, issue} = await settled(t)

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {freeAccountName} from '#services/accounts/invitation/invitation.ts'
 import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
@@ -137,7 +138,7 @@ test('mail goes to plain officials with an address, and the others get slips', a
   t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
 })
 
-test('an account name is never given twice, and an address that makes none gives a number', (t) => {
+quick(test)('an account name is never given twice, and an address that makes none gives a number', (t) => {
   t.is(freeAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
   t.is(freeAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
 })

@@ -16,6 +16,7 @@ import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {isWindows} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
+import {quick} from '../../support/marks.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {programOf} from '../../support/services/tokens.ts'
 
@@ -202,7 +203,7 @@ once('whatever links a program follows, it meets no docket, national id or petit
 
 const manual = readText('docs/developing/api.md')
 
-once('the manual has the examples of the page', (t) => {
+quick(once)('the manual has the examples of the page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))
   t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
 })

@@ -12,6 +12,7 @@ import {villager} from '../../support/damrongtham/centre.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
 import {onDay, takeOver} from '../../support/secrecy.ts'
@@ -104,7 +105,7 @@ once('refused tokens stand in the traffic log, but not on the way to a docket or
   ])
 })
 
-once('the longest names of owner and token fit into the trail', (t) => {
+quick(once)('the longest names of owner and token fit into the trail', (t) => {
   t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(longestName)}}).length, 255)
 })
 

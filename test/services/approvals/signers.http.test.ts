@@ -13,11 +13,11 @@ import {fill, scan, unitWithPast} from '../../support/audit/audit-paper.ts'
 import {ordered, send} from '../../support/audit/audit-plans.ts'
 import {problemsIn} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
+import {quick} from '../../support/marks.ts'
 import {clientOf} from '../../support/people.ts'
 import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
 import {errorAt, hrPapers} from '../../support/personnel/hr-papers.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
-import {slow} from '../../support/slow.ts'
 
 /** Gives an office in which a request of this kind waits. */
 type Office = (t: ExecutionContext, matter: string) => Promise<Deps>
@@ -106,7 +106,7 @@ const offices: Record<string, Office> = {
 /** The other kinds concern nobody but the office that types them. */
 const aboutSomebody = ['discipline', 'performance-agreement', 'personnel-order', 'rule-exception']
 
-test('every kind of approval has a row in the table of pen signatures', async (t) => {
+quick(test)('every kind of approval has a row in the table of pen signatures', async (t) => {
   const kinds = await approvalKinds((await testDeps(t)).modules)
   t.deepEqual([...kinds.keys()].sort(), Object.keys(offices).sort())
 })
@@ -114,50 +114,47 @@ test('every kind of approval has a row in the table of pen signatures', async (t
 const thai = translator('th')
 
 for (const [matter, office] of Object.entries(offices))
-  slow(test)(
-    `${matter}: neither the typist, the person concerned nor an official without the power signs by pen`,
-    async (t) => {
-      const deps = await office(t, matter)
-      const {db, clock} = deps
-      const {id, subjectId, proposedBy, unitId} = await latest(deps, matter)
-        .where('state', '=', 'open')
-        .executeTakeFirstOrThrow()
-      const nobody = await serve(t, deps)
-      const actor = await actorOf(deps, proposedBy)
-      const typist = await clientOf(deps, nobody, proposedBy ?? '')
-      const {provinceId} = await db
-        .selectFrom('unit')
-        .select('provinceId')
-        .where('id', '=', unitId)
-        .executeTakeFirstOrThrow()
-      const powerless = await officialIn(deps, provinceId, {firstName: 'เสมียน', surname: 'จดดี'})
-      const {concerned = [], listed = []} =
-        (await (await approvalKind(deps.modules, matter)).stake?.({...deps, actor}, subjectId)) ?? {}
-      const other = [...concerned, ...listed].find(({name}) => name !== actor.name)
-      if (aboutSomebody.includes(matter)) t.truthy(other)
-      const governor = await db
-        .selectFrom('roleGrant')
-        .select('accountId')
-        .where('role', '=', 'governor')
-        .executeTakeFirstOrThrow()
-      const steps = await stepsOf(db, id)
-      for (const step of steps) {
-        if (currentStep(await stepsOf(db, id))?.id !== step.id) continue
-        const signature = {outcome: outcomesOf(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
-        const record = (who: Record<string, string>) =>
-          fill(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
-        const refusal = async (signerName: string) => errorAt(await record({signer: 'typed', signerName}), 'signerName')
-        if (step === steps.at(-1)) {
-          t.is(await refusal(actor.name), thai('decision.problem.ownName'))
-          if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
-          t.regex(await refusal('นายเสมียน จดดี'), /อำนาจ/)
-          for (const signer of [proposedBy ?? '', powerless]) t.not(errorAt(await record({signer}), 'signer'), '')
-        }
-        const [holder] = await penHolders(deps, db, step, clock.today())
-        const answer = await record({signer: holder?.id ?? ''})
-        t.is(answer.status, 303, problemsIn(answer.text))
-        if (awaitsComparison(answer)) await compared(await clientOf(deps, nobody, governor.accountId), answer)
+  test(`${matter}: neither the typist, the person concerned nor an official without the power signs by pen`, async (t) => {
+    const deps = await office(t, matter)
+    const {db, clock} = deps
+    const {id, subjectId, proposedBy, unitId} = await latest(deps, matter)
+      .where('state', '=', 'open')
+      .executeTakeFirstOrThrow()
+    const nobody = await serve(t, deps)
+    const actor = await actorOf(deps, proposedBy)
+    const typist = await clientOf(deps, nobody, proposedBy ?? '')
+    const {provinceId} = await db
+      .selectFrom('unit')
+      .select('provinceId')
+      .where('id', '=', unitId)
+      .executeTakeFirstOrThrow()
+    const powerless = await officialIn(deps, provinceId, {firstName: 'เสมียน', surname: 'จดดี'})
+    const {concerned = [], listed = []} =
+      (await (await approvalKind(deps.modules, matter)).stake?.({...deps, actor}, subjectId)) ?? {}
+    const other = [...concerned, ...listed].find(({name}) => name !== actor.name)
+    if (aboutSomebody.includes(matter)) t.truthy(other)
+    const governor = await db
+      .selectFrom('roleGrant')
+      .select('accountId')
+      .where('role', '=', 'governor')
+      .executeTakeFirstOrThrow()
+    const steps = await stepsOf(db, id)
+    for (const step of steps) {
+      if (currentStep(await stepsOf(db, id))?.id !== step.id) continue
+      const signature = {outcome: outcomesOf(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
+      const record = (who: Record<string, string>) =>
+        fill(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
+      const refusal = async (signerName: string) => errorAt(await record({signer: 'typed', signerName}), 'signerName')
+      if (step === steps.at(-1)) {
+        t.is(await refusal(actor.name), thai('decision.problem.ownName'))
+        if (other) t.is(await refusal(other.name), thai('paperRecord.signer.concerned'))
+        t.regex(await refusal('นายเสมียน จดดี'), /อำนาจ/)
+        for (const signer of [proposedBy ?? '', powerless]) t.not(errorAt(await record({signer}), 'signer'), '')
       }
-      t.like((await stepsOf(db, id)).at(-1), {state: 'done', onPaper: 1})
-    },
-  )
+      const [holder] = await penHolders(deps, db, step, clock.today())
+      const answer = await record({signer: holder?.id ?? ''})
+      t.is(answer.status, 303, problemsIn(answer.text))
+      if (awaitsComparison(answer)) await compared(await clientOf(deps, nobody, governor.accountId), answer)
+    }
+    t.like((await stepsOf(db, id)).at(-1), {state: 'done', onPaper: 1})
+  })

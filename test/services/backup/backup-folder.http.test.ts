@@ -8,7 +8,7 @@ import {clockOn, readText} from '#lib'
 import {copyBeforeUpgrade, makeBackupJob, restoreBackup} from '#services/backup'
 import {planJob, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {onceOf} from '../../support/database.ts'
+import {onBoth, onceOf} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
 import {installed} from '../../support/installed.ts'
 import {person} from '../../support/people.ts'
@@ -49,7 +49,7 @@ test('pressing “Back up now” twice in a day keeps both files', async (t) => 
   t.regex((await admin.get('/health')).text, /สำเนาสำรอง[\s\S]*ครั้งล่าสุด/)
 })
 
-test('old backups are deleted except the first of each month, also after the folder has moved', async (t) => {
+onBoth(test)('old backups are deleted except the first of each month, also after the folder has moved', async (t) => {
   const {deps, folder} = await office(t, join(tempFolder(t), 'backups'))
   await backUpOn(deps, '2026-12-30', '2026-12-31', ...january(1, 3))
   writeFileSync(join(folder, 'notes.txt'), 'not a backup')

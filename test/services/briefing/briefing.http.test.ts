@@ -13,6 +13,7 @@ import {linkOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {inLibreOffice, pagesOf} from '../../support/formats/word.ts'
+import {quick} from '../../support/marks.ts'
 import {person, signedIn} from '../../support/people.ts'
 import {giveAddress, withMail} from '../../support/services/smtp.ts'
 
@@ -44,7 +45,7 @@ onceOf(test)('each thing is shown or counted among the more, and no part is crow
 
 const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
-onceOf(test)('a part that is shown whole needs no line for the more', (t) => {
+quick(onceOf(test))('a part that is shown whole needs no line for the more', (t) => {
   t.deepEqual(
     fitted(full, translator('th')).map(({rest}) => rest),
     [null, null, null, null],

@@ -4,6 +4,7 @@ import {serve} from '../../support/app.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const evidence = '/audit/quality/standards/7.2/evidence/new'
@@ -19,7 +20,7 @@ test('a field for attachments says the limit that the office has set, before any
   t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
 })
 
-test('there is one field for files, so that none is without its limit', (t) => {
+quick(test)('there is one field for files, so that none is without its limit', (t) => {
   const views = [...readViews(viewsFolder)].filter(([, source]) => source.includes('type="file"'))
   t.deepEqual(
     views.map(([name]) => name),

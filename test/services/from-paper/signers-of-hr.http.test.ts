@@ -3,6 +3,7 @@ import {translator} from '#core'
 import {leavePath} from '#modules/personnel/leave/leave.ts'
 import {type Answer, testDeps} from '../../support/app.ts'
 import {problemsIn} from '../../support/committee/meetings.ts'
+import {quick} from '../../support/marks.ts'
 import {markOf} from '../../support/performance/paper-rounds.ts'
 import {awaitsComparison} from '../../support/personnel/comparison.ts'
 import {errorAt, type HrPapers, hrPapers, ofProvince} from '../../support/personnel/hr-papers.ts'
@@ -155,7 +156,7 @@ const rows: Record<string, Row> = {
 /** Their forms take no name: the record says who its superior is. */
 const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed', 'own-increase-answered']
 
-test('every act of HR from paper is in the table, or takes no signer', async (t) => {
+quick(test)('every act of HR from paper is in the table, or takes no signer', async (t) => {
   const ofHr = (await testDeps(t)).modules.filter(({name}) =>
     ['personnel', 'performance', 'salary', 'development'].includes(name),
   )

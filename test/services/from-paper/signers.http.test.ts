@@ -4,6 +4,7 @@ import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
 import {send} from '../../support/audit/audit-plans.ts'
 import {auditSigners} from '../../support/audit/audit-signers.ts'
+import {quick} from '../../support/marks.ts'
 import {controlYear, record, seatedCommittee, today} from '../../support/services/paper-acts.ts'
 import {type SignerRow, signerTable} from '../../support/services/signer-table.ts'
 
@@ -165,7 +166,7 @@ const withoutSigner = [
 /** HR's acts have a table of their own, and a signature on a route is tested with the approvals. */
 const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision']
 
-test('every act from paper is in the table, or has no signer', async (t) => {
+quick(test)('every act from paper is in the table, or has no signer', async (t) => {
   const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))
   const declared = modules.flatMap(({paperActs = {}}) => Object.keys(paperActs))
   t.deepEqual(declared.sort(), [...new Set(rows.map(({act}) => act)), ...withoutSigner].sort())

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
 import {planJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const token = 'sixteen-letters-and-more'
@@ -29,7 +30,7 @@ test('only the token opens the metrics, and it opens nothing else', async (t) =>
   t.is((await client.get('/accounts', asPrometheus)).status, 303)
 })
 
-test('a short token is refused without being shown', (t) => {
+quick(test)('a short token is refused without being shown', (t) => {
   t.throws(() => readConfig({METRICS_TOKEN: 'short'}), {message: /^METRICS_TOKEN="…" is not a secret/})
 })
 

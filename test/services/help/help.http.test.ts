@@ -6,6 +6,7 @@ import {htmlOf} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems, meant} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 
 const once = onceOf(test)
@@ -96,12 +97,12 @@ once('no file outside the manual is served', async (t) => {
     t.is((await client.get(`/help/${path}`)).status, 404, path)
 })
 
-test('raw HTML stays text, and a link to the source keeps only its words', (t) => {
+quick(test)('raw HTML stays text, and a link to the source keeps only its words', (t) => {
   const html = htmlOf(manualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
   t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
 })
 
-test('an anchor keeps Thai marks, and holds nothing that would end an address', (t) => {
+quick(test)('an anchor keeps Thai marks, and holds nothing that would end an address', (t) => {
   t.is(anchorOf('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
   fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(anchorOf(text))))
 })

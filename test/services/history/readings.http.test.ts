@@ -3,6 +3,7 @@ import {can, type Role, readAreas, recordKinds, roles, transact} from '#core'
 import {readingTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {officialIn} from '../../support/personnel/official-form.ts'
 import {office} from '../../support/personnel/personnel-file.ts'
@@ -64,7 +65,7 @@ onceOf(test)('some role sees who downloaded the files of each confidential kind 
   t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
 })
 
-test('every event whose words say that somebody looked or took a copy counts as a reading', (t) => {
+quick(test)('every event whose words say that somebody looked or took a copy counts as a reading', (t) => {
   const flat = (tree: unknown, path: string): string[][] =>
     typeof tree === 'string'
       ? [[path, tree]]

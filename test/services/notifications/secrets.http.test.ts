@@ -1,10 +1,12 @@
 // That a mail could not be sent tells the administrator that something happened: of secrets he is told nothing.
+
 import test from 'ava'
 import {toNotify, usual} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
 import {heldMeeting} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
+import {quick} from '../../support/marks.ts'
 import {person} from '../../support/people.ts'
 import {mailOf, withNotices} from '../../support/services/notices.ts'
 
@@ -27,7 +29,7 @@ test('the administrator sees no failed mail of a docket on its way to be signed 
   t.true(mails.some(({rcpt}) => rcpt === mailOf(secretary.accountId)))
 })
 
-onceOf(test)('a first mail that a secret sets off is secret, though it sums up everything', (t) => {
+quick(onceOf(test))('a first mail that a secret sets off is secret, though it sums up everything', (t) => {
   const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}
   const paper = {...one, key: 'a', kind: 'decide', unlisted: true} as const
   const chore = {...one, key: 'b', kind: 'other', unlisted: false} as const

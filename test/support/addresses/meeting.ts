@@ -2,7 +2,7 @@ import type {May, Who} from '../addresses.ts'
 
 const keeps: May = ['secretary']
 const follows: Who[] = ['secretary', 'member']
-/** `member` opens these only once she has a seat: see `crawl.test.ts`. */
+/** `member` opens these only once she has a seat: see `crawl.db.test.ts`. */
 const hasLists = keeps
 
 /** Those who keep records that can be offered to a committee. */

@@ -8,7 +8,7 @@ import type {TestFn} from 'ava'
 import {openParts} from '#lib/sheets/parse/zip-parts.ts'
 import {onceOf} from '../database.ts'
 import {installed} from '../installed.ts'
-import {slow} from '../slow.ts'
+import {slow} from '../marks.ts'
 
 /** The text of one part of a Word file. */
 export async function partOf(file: Uint8Array, name: string): Promise<string> {

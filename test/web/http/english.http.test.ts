@@ -3,6 +3,7 @@ import {createRenderer} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
+import {quick} from '../../support/marks.ts'
 import {signedIn} from '../../support/people.ts'
 import {viewsWith} from './sample.ts'
 
@@ -18,16 +19,16 @@ const render = createRenderer(
 )
 const model = {level, count: 0, rows: [{label: level, value: level}]}
 
-test('an English page translates the terms that it shows, and a Thai page does not', (t) => {
+quick(test)('an English page translates the terms that it shows, and a Thai page does not', (t) => {
   t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
   t.notRegex(render('sample/shown', model, 'th'), /Professional/)
 })
 
-test('what is posted or typed, the help of a field, papers and sent files stay Thai', (t) => {
+quick(test)('what is posted or typed, the help of a field, papers and sent files stay Thai', (t) => {
   for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
 })
 
-test('markup beside a term is still escaped', (t) => {
+quick(test)('markup beside a term is still escaped', (t) => {
   t.true(render('sample/shown', {...model, level: `<b>${level}`}, 'en').includes('>&lt;b&gt;Professional'))
 })
 

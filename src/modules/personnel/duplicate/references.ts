@@ -1,5 +1,5 @@
 // Every column that names an official, and what becomes of it when his file is merged into another or voided.
-// `test/modules/personnel/duplicate/references.test.ts` fails for such a column that is not here.
+// `test/modules/personnel/duplicate/references.db.test.ts` fails for such a column that is not here.
 import type {Database, Table} from '#core'
 
 type Column<T extends Table> = keyof Database[T] & string

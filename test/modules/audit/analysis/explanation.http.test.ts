@@ -12,6 +12,7 @@ import {textOf} from '../../../support/answers.ts'
 import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
 import {comeTo} from '../../../support/audit/working-papers.ts'
+import {quick} from '../../../support/marks.ts'
 
 /** The 7th is a Saturday. */
 const payments = [
@@ -206,7 +207,7 @@ test('long results of an earlier version are exported as they were found, or say
   t.regex(String(changed[0]?.ที่มาของข้อมูล), /^ไฟล์นี้มีไม่ครบ/)
 })
 
-test('packed hits come back as they were', async (t) => {
+quick(test)('packed hits come back as they were', async (t) => {
   const holds = fc.asyncProperty(
     fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
     async (hits) => {

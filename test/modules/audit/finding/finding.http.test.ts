@@ -4,6 +4,7 @@ import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.action
 import {beginRemedies} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
 import {read, send} from '../../../support/audit/audit-plans.ts'
 import {audited, finding, paperOf} from '../../../support/audit/findings.ts'
+import {quick} from '../../../support/marks.ts'
 
 test('a draft finding may lack parts, which are shown; complete and issued it changes no more', async (t) => {
   const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await audited(t)
@@ -170,34 +171,37 @@ test('a file belongs to a finding, and nobody else reads it', async (t) => {
   t.is((await read(auditor, made)).files.length, 0)
 })
 
-test('what the audit unit drafts is nobody else’s: no page, no list, no trail, before issue and after', async (t) => {
-  const {deps, chief, governor, staff, id, add, address: path, engagement} = await audited(t)
-  const made = await add({severity: 'ร้ายแรง'})
-  const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const strangers = [
-    await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
-    await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
-    await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
-    await staff('deputy-governor', 'รองผู้ว่า'),
-    await staff('hr-head', 'ฝ่ายบุคคล'),
-    await staff('administrator', 'ผู้ดูแล'),
-    await staff(null, 'ข้าราชการ'),
-  ]
-  const places = ['', '/print', '/urgent-report/print', '/edit', '/withdrawal', '/urgent-report', '/files/new'].map(
-    (end) => made + end,
-  )
-  const everywhere = [...places, `${path}/findings`, `${path}/findings/new`, '/audit/findings/urgent']
-  const tried = async (when: string) => {
-    for (const {client} of strangers)
-      for (const place of everywhere)
-        for (const {status} of [await client.get(place), await client.getJson(place)])
-          t.is(status, 404, `${when} ${place}`)
-    for (const {client} of strangers)
-      t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
-  }
-  await tried('before')
-  await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
-  await tried('after')
-  for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
-  t.is((await governor.client.get(`${made}/edit`)).status, 403)
-})
+quick(test)(
+  'what the audit unit drafts is nobody else’s: no page, no list, no trail, before issue and after',
+  async (t) => {
+    const {deps, chief, governor, staff, id, add, address: path, engagement} = await audited(t)
+    const made = await add({severity: 'ร้ายแรง'})
+    const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
+    const strangers = [
+      await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
+      await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
+      await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
+      await staff('deputy-governor', 'รองผู้ว่า'),
+      await staff('hr-head', 'ฝ่ายบุคคล'),
+      await staff('administrator', 'ผู้ดูแล'),
+      await staff(null, 'ข้าราชการ'),
+    ]
+    const places = ['', '/print', '/urgent-report/print', '/edit', '/withdrawal', '/urgent-report', '/files/new'].map(
+      (end) => made + end,
+    )
+    const everywhere = [...places, `${path}/findings`, `${path}/findings/new`, '/audit/findings/urgent']
+    const tried = async (when: string) => {
+      for (const {client} of strangers)
+        for (const place of everywhere)
+          for (const {status} of [await client.get(place), await client.getJson(place)])
+            t.is(status, 404, `${when} ${place}`)
+      for (const {client} of strangers)
+        t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
+    }
+    await tried('before')
+    await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
+    await tried('after')
+    for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
+    t.is((await governor.client.get(`${made}/edit`)).status, 403)
+  },
+)

@@ -3,6 +3,7 @@ import {opennessFacts} from '#modules/duties/openness/index.ts'
 import {type Answer, serve} from '../../../support/app.ts'
 import {dutyOffice} from '../../../support/duties/duties.ts'
 import {addMeasure, publishLinkOf, publishReady, readyAtOnce} from '../../../support/duties/openness.ts'
+import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const refusedAt = (answer: Answer) => Object.keys(answer.json().error?.fields ?? {})
@@ -135,7 +136,7 @@ test('the report of gifts counts as published while its item stands', async (t) 
   t.deepEqual(Object.values(await opennessFacts(deps.db, province, 2569)), [null, null, null])
 })
 
-test("the assessor's score is explained and made final, and the public sees none of it", async (t) => {
+quick(test)("the assessor's score is explained and made final, and the public sees none of it", async (t) => {
   const {hr, nobody, open} = await opened(t)
   await publishReady(hr, open.address, ['O1', 'O16'])
   const score = async (code: string, fields: object) =>

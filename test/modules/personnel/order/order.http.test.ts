@@ -4,6 +4,7 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {quick} from '../../../support/marks.ts'
 import {person} from '../../../support/people.ts'
 import {officialIn} from '../../../support/personnel/official-form.ts'
 import {office} from '../../../support/personnel/personnel-file.ts'
@@ -62,7 +63,7 @@ test('HR with a file of their own find whom to put into an order, but not themse
   )
 })
 
-test('an order of the province is drafted, decided, numbered and applied', async (t) => {
+quick(test)('an order of the province is drafted, decided, numbered and applied', async (t) => {
   const {deps, hr, governor, official, id} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', draft)
   t.regex(order ?? '', /^\/personnel\/orders\/\w{26}$/)
@@ -107,7 +108,7 @@ test('an order of the province is drafted, decided, numbered and applied', async
   t.is((await hr.getJson(`/personnel/orders?official=${official.id}&state=applied`)).json().items.length, 1)
 })
 
-test('what is secret is read by HR and the governor alone; a draft by HR', async (t) => {
+quick(test)('what is secret is read by HR and the governor alone; a draft by HR', async (t) => {
   const {deps, hr, governor, deputy, as} = await house(t)
   const {location: order} = await hr.post('/personnel/orders', {...draft, secret: 'yes'})
   for (const reader of [governor, deputy]) t.is((await reader.get(order ?? '')).status, 404)

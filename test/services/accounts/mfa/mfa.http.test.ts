@@ -6,12 +6,13 @@ import {askingAt} from '#services/accounts/mfa/passkey.ts'
 import {thaiDigits} from '#thai'
 import {routesOf} from '#web'
 import {onceOf} from '../../../support/database.ts'
+import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 import {codeOf, factorOffice, holding, isIn, password, withPassword} from '../../../support/services/mfa.ts'
 
 const once = onceOf(test)
 
-once('the codes are those of RFC 6238', (t) => {
+quick(once)('the codes are those of RFC 6238', (t) => {
   const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
   t.is(stepOf(key, '287082', '1970-01-01T00:00:59Z'), 1)
   t.is(stepOf(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
@@ -177,12 +178,16 @@ test('recovery codes outlive the keys of the installation', async (t) => {
   t.is((await pass(who, who.codes[0] ?? '')).status, 303)
 })
 
-once('passkeys are offered only at addresses where browsers have them, and each proof has its challenge', (t) => {
-  const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
-  const session = {id: 'a', accountId: 'b', createdAt: '', awaitsSecond: 0, provenAt: null, appVersion: null}
-  const at = (address: string, changes = {}) => askingAt(address, keys, {...session, ...changes})
-  for (const address of ['http://mukda.go.th', 'https://10.0.0.5', 'https://[::1]', 'http://']) t.is(at(address), null)
-  const url = 'https://mukda.go.th:8443'
-  t.like(at(url), {rpID: 'mukda.go.th', origin: url})
-  t.is(new Set([{}, {id: 'c'}, {provenAt: '2027'}].map((changes) => at(url, changes)?.challenge)).size, 3)
-})
+quick(once)(
+  'passkeys are offered only at addresses where browsers have them, and each proof has its challenge',
+  (t) => {
+    const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
+    const session = {id: 'a', accountId: 'b', createdAt: '', awaitsSecond: 0, provenAt: null, appVersion: null}
+    const at = (address: string, changes = {}) => askingAt(address, keys, {...session, ...changes})
+    for (const address of ['http://mukda.go.th', 'https://10.0.0.5', 'https://[::1]', 'http://'])
+      t.is(at(address), null)
+    const url = 'https://mukda.go.th:8443'
+    t.like(at(url), {rpID: 'mukda.go.th', origin: url})
+    t.is(new Set([{}, {id: 'c'}, {provenAt: '2027'}].map((changes) => at(url, changes)?.challenge)).size, 3)
+  },
+)

@@ -2,6 +2,7 @@ import test from 'ava'
 import {ConfigError, readConfig, translator} from '#core'
 import {variables} from '#services/accounts/sign-on/trial.routes.ts'
 import {onceOf} from '../../../support/database.ts'
+import {quick} from '../../../support/marks.ts'
 import {clientSecret, type TestProvider} from '../../../support/services/provider.ts'
 import {office} from './office.ts'
 
@@ -87,7 +88,7 @@ test('the trial shows each step, signs nobody in and shows neither secret nor na
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })
 
-once('ThaiD is known by its name or address, and wrong variables are named without their values', (t) => {
+quick(once)('ThaiD is known by its name or address, and wrong variables are named without their values', (t) => {
   const read = (OIDC_ISSUER: string) => readConfig({OIDC_ISSUER, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider
   t.like(read('ThaiD'), {name: 'ThaiD', scopes: 'openid pid', nationalIdClaim: 'pid', trialOnly: false})
   t.deepEqual(read(read('thaid')?.issuer ?? ''), read('thaid'))
@@ -117,7 +118,7 @@ once('the next person at a shared PC is asked who he is, unless the office has s
   t.true(shared.isIn())
 })
 
-once('Google is asked for its choice of accounts, and a mistyped prompt is named', (t) => {
+quick(once)('Google is asked for its choice of accounts, and a mistyped prompt is named', (t) => {
   const read = (OIDC_ISSUER: string, OIDC_PROMPT = '') =>
     readConfig({OIDC_ISSUER, OIDC_PROMPT, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider?.prompt
   t.deepEqual(

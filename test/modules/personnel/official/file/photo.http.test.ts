@@ -1,6 +1,7 @@
 import test from 'ava'
 import {sexOf} from '#modules/personnel/official/sex.ts'
 import {wholeFile} from '#services/files'
+import {quick} from '../../../../support/marks.ts'
 import {correct, correctionForm, filledForm} from '../../../../support/personnel/official-form.ts'
 import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
 import {samples} from '../../../../support/services/files.ts'
@@ -18,7 +19,7 @@ function pngWith(name: string, content: Buffer): Buffer {
 const photo = (bytes: Buffer) => ({field: 'photo', name: 'IMG_1.png', bytes})
 const scan = (name: string, bytes: Buffer) => ({field: 'document', name, bytes})
 
-test('sex follows a title that says it, and is never guessed from a rank', (t) => {
+quick(test)('sex follows a title that says it, and is never guessed from a rank', (t) => {
   const of = (title: string) => sexOf({title, sex: null})
   t.deepEqual(['นาย', 'นาง', 'นางสาว', 'ว่าที่ร้อยตรีหญิง'].map(of), ['ชาย', 'หญิง', 'หญิง', 'หญิง'])
   t.deepEqual(['ว่าที่ร้อยตรี', 'พันตำรวจโท', 'ม.ล.', 'นาวาเอก'].map(of), [null, null, null, null])

@@ -2,9 +2,10 @@ import test from 'ava'
 import {transact} from '#core'
 import {orderRegister, readPaperNumber, takeNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
+import {quick} from '../../../../support/marks.ts'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 
-test('what follows the last stroke of a number is its year, if it can be one', (t) => {
+quick(test)('what follows the last stroke of a number is its year, if it can be one', (t) => {
   for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
     t.deepEqual(readPaperNumber(typed), {number: '245', year: 2570}, typed)
   for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(readPaperNumber(number), {number, year: null})

@@ -1,0 +1,132 @@
+import {execFile, execFileSync, spawnSync} from 'node:child_process'
+import {readdirSync, symlinkSync, writeFileSync} from 'node:fs'
+import {join, resolve} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {confirmKeys, type Deps, openDatabase, pendingMigrations} from '#core'
+import {isServer} from '#core/db/dialect.ts'
+import {systemClock} from '#lib'
+import {contentsOf} from '../support/contents.ts'
+import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
+import {keys} from '../support/example.ts'
+import {isWindows, tempFolder} from '../support/folder.ts'
+import {git} from '../support/git.ts'
+import {withInterruption} from '../support/interruption.ts'
+import {releasedDatabase} from '../support/released.ts'
+import type {ReleasedFormat} from '../support/released-formats.ts'
+import {isMysqlPass} from '../support/servers/mariadb.ts'
+
+async function urlOf(db: Deps['db']): Promise<string> {
+  const query = isServer(db) ? 'select database() as name' : 'select file as name from pragma_database_list'
+  const {rows} = await sql.raw<{name: string}>(query).execute(db)
+  return (isServer(db) ? `${process.env.TEST_DATABASE_SERVER}/` : 'sqlite:') + rows[0]?.name
+}
+
+function installation(t: ExecutionContext, url: string) {
+  const folder = tempFolder(t)
+  const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+  writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
+  const run = (args: string[], settings = {}, cwd = '.') =>
+    new Promise<{code: unknown; out: string; err: string}>((settle) => {
+      const env = {...process.env, MUKDA_LANG: 'en', DATA_DIR: folder, DATABASE_URL: url, ...settings}
+      execFile(
+        process.execPath,
+        ['--import=./src/quick-start.js', 'src/cli.ts', ...args],
+        {env, cwd},
+        (error, out, err) => settle({code: error ? error.code : 0, out, err}),
+      )
+    })
+  const copies = () =>
+    readdirSync(folder).flatMap((name) => (name.startsWith('before-upgrade') ? join(folder, name) : []))
+  return {folder, run, copies}
+}
+
+async function oldInstallation(t: ExecutionContext, format: ReleasedFormat) {
+  const db = await releasedDatabase(t, format)
+  return {db, ...installation(t, await urlOf(db))}
+}
+
+/** The released program; null in a clone without its history. */
+function release(t: ExecutionContext, commit: string): string | null {
+  if (isWindows || spawnSync('git', ['cat-file', '-e', commit]).status !== 0) return null
+  const cwd = tempFolder(t)
+  git('.', 'archive', '-o', join(cwd, 'all.tar'), commit, 'package.json', 'src', 'migrations', 'rules', 'views')
+  execFileSync('tar', ['xf', 'all.tar'], {cwd})
+  symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'))
+  return cwd
+}
+
+const once = onceOf(test)
+
+once('backup, doctor and trail verify answer on old data and leave it as it is', async (t) => {
+  const {db, run, folder, copies} = await oldInstallation(t, 2)
+  const before = await contentsOf(db)
+  t.is((await run(['backup', join(folder, 'own')])).code, 0)
+  const {out, err} = await run(['doctor'])
+  t.regex(err, /leaves it as it is/)
+  t.regex(out, /– migrations: .*0092/)
+  t.notRegex(out, /Could not check/)
+  t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
+  t.deepEqual(await contentsOf(db), before)
+  t.deepEqual(copies(), [])
+  await sql`delete from event_payload where event_id = (select min(event_id) from event_payload)`.execute(db)
+  t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: false})
+})
+
+test.serial('an upgrade that starts again keeps its first copy, which the released version restores', async (t) => {
+  const {db, run, copies, folder} = await oldInstallation(t, 3)
+  const before = await contentsOf(db)
+  const away = {BACKUP_DIR: join(folder, 'secret', 'away')}
+  const failure = await withInterruption(db, '0150-leave-as-known', () => run(['migrate'], away))
+  t.regex(failure.err, /before-upgrade-0\.145.*Upgrading 1\/\d+ 0146.*0150-leave-as-known failed \(power cut/s)
+  const [copy = ''] = copies()
+  const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
+  t.is(code, 0, err)
+  t.truthy(JSON.parse(out))
+  t.regex(err, /Upgrading 1\/\d+ 0150.*is done/s)
+  t.deepEqual(copies(), [copy])
+
+  // no earlier release ran on MySQL
+  const old = isMysqlPass ? null : release(t, '27743b3f')
+  const back = {DATABASE_URL: await emptyDatabaseUrl()}
+  t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
+  const restored = openDatabase(back.DATABASE_URL)
+  t.teardown(() => restored.destroy())
+  t.deepEqual(await contentsOf(restored), before)
+})
+
+once('an upgrade without its copy is refused with the cause, until the copy is waived', async (t) => {
+  const {db, run, folder, copies} = await oldInstallation(t, 1)
+  await confirmKeys(db, keys, '')
+  const pending = await pendingMigrations(db)
+  const noKey = {SECRET_FILE: join(folder, 'other')}
+  t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)
+  const noFolder = {SECRET_FILE: join(folder, 'secret'), DATA_DIR: join(folder, 'secret', 'data')}
+  t.regex((await run(['migrate'], noFolder)).err, /Nothing was upgraded.*mkdir.*BACKUP_DIR/)
+  t.deepEqual(JSON.parse((await run(['migrate', '--no-copy', '--json'], noKey)).out), {migrations: pending})
+  t.deepEqual(copies(), [])
+})
+
+once('work after a failed upgrade gets a new copy, which can be restored as the first release had it', async (t) => {
+  const {db, run, copies} = await oldInstallation(t, 1)
+  const fail = () => withInterruption(db, '0042-issued-paper', () => run(['migrate']))
+  await fail()
+  const [first] = copies()
+  const event = await db.selectFrom('event').selectAll().limit(1).executeTakeFirstOrThrow()
+  await db
+    .insertInto('event')
+    .values({...event, id: '0'.repeat(26)})
+    .execute()
+  await fail()
+  const url = await emptyDatabaseUrl()
+  await run(['restore', copies().find((file) => file !== first) ?? '', '--no-upgrade'], {DATABASE_URL: url})
+  const restored = openDatabase(url)
+  t.teardown(() => restored.destroy())
+  t.deepEqual(await contentsOf(restored), await contentsOf(db))
+})
+
+once('an empty database gets its tables and no copy', async (t) => {
+  const {run, copies} = installation(t, await emptyDatabaseUrl())
+  t.like(await run(['trail', 'verify']), {code: 0, err: 'Creating the tables of a new database.\n'})
+  t.deepEqual(copies(), [])
+})

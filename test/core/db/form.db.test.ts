@@ -1,0 +1,46 @@
+import {hash} from 'node:crypto'
+import {globSync, writeFileSync} from 'node:fs'
+import test from 'ava'
+import {sql} from 'kysely'
+import {confirmTables, pendingMigrations, tablesOf} from '#core'
+import {unsuitable} from '#core/db/measure.ts'
+import {readText} from '#lib'
+import {renameColumn} from '../../../migrations/columns.ts'
+import {freshDatabase} from '../../support/database.ts'
+import {quick} from '../../support/marks.ts'
+
+quick(test)('the program knows the tables that its migrations make', async (t) => {
+  const file = 'migrations/tables.txt'
+  const made = `${(await tablesOf(await freshDatabase(t))).join('\n')}\n`
+  const known = readText(file)
+  if (made !== known && !process.env.CI) writeFileSync(file, made)
+  t.is(known, made, `${file} was written anew: commit it with the migration`)
+})
+
+quick(test)('a migration that landed is never edited, because databases have it already', (t) => {
+  const landed = JSON.parse(readText('migrations/landed.json')) as Record<string, string>
+  const now = Object.fromEntries(
+    Object.keys(landed).map((name) => [name, hash('sha256', readText(`migrations/${name}`))]),
+  )
+  t.deepEqual(now, landed, 'add a further migration instead')
+  const files = globSync('migrations/0*.ts').map((file) => file.slice('migrations/'.length))
+  const young = files.filter((name) => !landed[name])
+  t.true(young.length <= 3, `these landed long ago; add them to migrations/landed.json: ${young}`)
+})
+
+quick(test)('a kind of database that cannot hold the tables is named before anything is made in it', (t) => {
+  for (const version of ['MySQL 5.7.44', 'MySQL 8.0.40', 'MySQL 8.3.0'])
+    t.regex(unsuitable(version) ?? '', new RegExp(`${version}.*too old.*MySQL 8.4 or MariaDB`))
+  for (const version of ['MySQL 8.4.0', 'MySQL 9.1.0', 'MariaDB 10.11.14']) t.is(unsuitable(version), null)
+})
+
+test('a database of another form is named as one, not opened', async (t) => {
+  const db = await freshDatabase(t)
+  await t.notThrowsAsync(confirmTables(db))
+  await renameColumn(db, 'submission', 'location', 'place')
+  await t.throwsAsync(confirmTables(db), {message: /before the first release.*column submission\.location/})
+  await renameColumn(db, 'submission', 'place', 'location')
+  await sql`insert into kysely_migration (name, timestamp) values ('9999-later', '')`.execute(db)
+  await t.throwsAsync(pendingMigrations(db), {message: /later version \(migration 9999-later\)/})
+  await sql`delete from kysely_migration where name = '9999-later'`.execute(db)
+})

@@ -1,0 +1,43 @@
+import {spawn} from 'node:child_process'
+import {once} from 'node:events'
+import test, {type ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {openDatabase} from '#core'
+import {isServer} from '#core/db/dialect.ts'
+import {withLease} from '#core/db/migration-lease.ts'
+import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
+import {slow} from '../../support/marks.ts'
+
+async function leasedToAnother(t: ExecutionContext) {
+  const url = await emptyDatabaseUrl()
+  const program = `import {openDatabase} from '#core/db/dialect.ts'
+    import {withLease} from '#core/db/migration-lease.ts'
+    await withLease(openDatabase(process.argv[1]), () => new Promise(() => console.log('leased')))`
+  const other = spawn(process.execPath, ['--input-type=module', '-e', program, url])
+  await once(other.stdout, 'data')
+  const db = openDatabase(url)
+  t.teardown(() => db.destroy())
+  const end = (signal: NodeJS.Signals) => Promise.all([once(other, 'exit'), other.kill(signal)])
+  return {db, other, end}
+}
+
+slow(test.serial)('after Ctrl+C the next program does not wait', async (t) => {
+  const {db, end} = await leasedToAnother(t)
+  await end('SIGINT')
+  await withLease(db, async () => t.pass(), {onWait: () => t.fail()})
+})
+
+slow(onceOf(test))('a living program is waited for, with a word, until it is killed', async (t) => {
+  const {db, other, end} = await leasedToAnother(t)
+  await withLease(db, async () => t.true(other.killed), {leaseMs: 1e9, onWait: () => void end('SIGKILL')})
+})
+
+test.serial('a lease that was left under a clock years ahead is taken over', async (t) => {
+  const db = openDatabase(await emptyDatabaseUrl())
+  t.teardown(() => db.destroy())
+  await withLease(db, async () => {})
+  await sql`insert into migration_lease values ('migrate', 'dead', '2569-01-01T00:00:00.000Z')`.execute(db)
+  let waits = 0
+  await withLease(db, async () => {}, {leaseMs: 600, onWait: () => void waits++})
+  t.is(waits, isServer(db) ? 1 : 0)
+})

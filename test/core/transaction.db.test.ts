@@ -1,0 +1,122 @@
+import test from 'ava'
+import {historyOf, transact} from '#core'
+import {newId, Refusal} from '#lib'
+import {testDeps} from '../support/app.ts'
+import {onceOf} from '../support/database.ts'
+import {quick} from '../support/marks.ts'
+import {person} from '../support/people.ts'
+
+const renamed = (id: string, name: string) => ({
+  type: 'identity.account.renamed',
+  subject: 'Account',
+  subjectId: id,
+  after: {name},
+})
+
+test('a change and its trail record are committed together', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  const {caller, accountId} = await person(deps)
+  await transact(deps, caller, async (tx) => {
+    await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
+    tx.record(renamed(accountId, 'ใหม่'))
+  })
+  const [event] = await historyOf(deps.db, 'Account', accountId)
+  t.is(event?.type, 'identity.account.renamed')
+  t.deepEqual(event?.payload, {after: {name: 'ใหม่'}})
+})
+
+test('a change that nobody recorded is not committed', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  const {caller, accountId} = await person(deps, {name: 'เดิม'})
+  const write = transact(deps, caller, (tx) =>
+    tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
+  )
+  await t.throwsAsync(write, {message: /without a trail record: account/})
+  const row = await deps.db.selectFrom('account').select('name').where('id', '=', accountId).executeTakeFirstOrThrow()
+  t.is(row.name, 'เดิม')
+})
+
+test('events about other records than those somebody hears of do not reach him', async (t) => {
+  const heard: string[] = []
+  const deps = await testDeps(t, {
+    modules: [
+      {
+        name: 'test',
+        listeners: [
+          {hears: ['Thing'], listen: async (_, events) => void heard.push(...events.map(({subject}) => subject))},
+        ],
+      },
+    ],
+  })
+  const {caller, accountId} = await person(deps)
+  const said = (subject: string) => ({type: 'test.thing.done', subject, subjectId: accountId})
+  await transact(deps, caller, async (tx) => tx.record(said('Other')))
+  t.deepEqual(heard, [])
+  await transact(deps, caller, async (tx) => tx.record(said('Other'), said('Thing')))
+  t.deepEqual(heard, ['Thing'])
+})
+
+quick(onceOf(test))('whoever hears of records names those that there are', async (t) => {
+  const {listeners, modules} = await testDeps(t)
+  const known = new Set(modules.flatMap(({records = {}}) => Object.keys(records)))
+  t.true(listeners.some(({hears}) => hears?.includes('Official')))
+  t.deepEqual(
+    listeners.flatMap(({hears = []}) => hears.filter((subject) => !known.has(subject))),
+    [],
+  )
+})
+
+test('what was said before the end stands in the trail with the rest, and listeners hear of all of it', async (t) => {
+  const heard: string[] = []
+  const deps = await testDeps(t, {
+    modules: [
+      {name: 'test', listeners: [{listen: async (_, events) => void heard.push(...events.map(({type}) => type))}]},
+    ],
+  })
+  const {caller, accountId} = await person(deps)
+  const said = (verb: string) => ({type: `test.thing.${verb}`, subject: 'Thing', subjectId: accountId})
+  await transact(deps, caller, async (tx) => {
+    tx.record(said('begun'))
+    await tx.flush()
+    await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
+    await tx.flush()
+    tx.record(said('done'))
+  })
+  t.deepEqual(heard, ['test.thing.begun', 'test.thing.done'])
+  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2)
+  const broken = transact(deps, caller, async (tx) => {
+    tx.record(said('begun'))
+    await tx.flush()
+    throw new Error('broken off')
+  })
+  await t.throwsAsync(broken, {message: 'broken off'})
+  t.is((await historyOf(deps.db, 'Thing', accountId)).length, 2, 'with the work its trail is gone')
+})
+
+test('the trail refuses to be changed, shortened or replaced', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  const {caller, accountId} = await person(deps)
+  await transact(deps, caller, async (tx) => tx.record(renamed(accountId, 'ก')))
+  const event = await deps.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
+  await t.throwsAsync(deps.db.updateTable('event').set({type: 'other'}).execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.deleteFrom('event').execute(), {message: /append-only/})
+  await t.throwsAsync(deps.db.replaceInto('event').values(event).execute())
+  await t.throwsAsync(deps.db.updateTable('eventPayload').set({body: '{}'}).execute(), {message: /append-only/})
+})
+
+test('the same form sent twice has one effect, and the second is told where the first went', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  const {caller, accountId} = await person(deps)
+  const sent = {...caller, submission: newId()}
+  const rename = () =>
+    transact(deps, sent, async (tx) => {
+      tx.record(renamed(accountId, 'ข'))
+      return '/there'
+    })
+  const both = await Promise.allSettled([rename(), rename()])
+  t.is(both.filter((each) => each.status === 'fulfilled').length, 1)
+  const refused = both.find((each) => each.status === 'rejected')?.reason as Refusal
+  t.true(refused instanceof Refusal)
+  t.is(refused.detail.location, '/there')
+  t.is((await historyOf(deps.db, 'Account', accountId)).length, 1)
+})

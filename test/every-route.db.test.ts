@@ -1,0 +1,167 @@
+import test, {type ExecutionContext} from 'ava'
+import {can, type Deps} from '#core'
+import {demoPeople} from '#example/people.ts'
+import {seedProvince} from '#example/province.ts'
+import {newId} from '#lib'
+import {accountIdOf, actorOfAccount, sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session.store.ts'
+import {portalsOf, publicRoutesOf, type Router, routesBehind, routesOf} from '#web'
+import {addresses, type Who, who} from './support/addresses.ts'
+import {type Answer, type Client, serve} from './support/app.ts'
+import {onceOf} from './support/database.ts'
+import {seeded} from './support/example.ts'
+import {quick} from './support/marks.ts'
+import {withoutReplay} from './support/replay.ts'
+
+type Reader = {who: Who; client: Client; ability: Awaited<ReturnType<Deps['abilityOf']>>}
+
+type House = {deps: Deps; readers: Reader[]; nobody: Client}
+
+/** For what is refused before any record is read. */
+const once = onceOf(test)
+
+const closing: (() => unknown)[] = []
+let house: House
+
+/** The example province with somebody of every role, and nobody: built once, it takes seconds. */
+test.before(async () => {
+  const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
+  const deps = await seeded(t, seedProvince)
+  withoutReplay(deps)
+  const nobody = await serve(t, deps)
+  const readers: Reader[] = []
+  for (const {account} of demoPeople) readers.push(await readerFor(deps, nobody, account))
+  house = {deps, readers, nobody}
+})
+
+test.after.always(async () => {
+  for (const close of closing.reverse()) await close()
+})
+
+async function readerFor(deps: Deps, nobody: Client, account: string): Promise<Reader> {
+  const accountId = (await accountIdOf(deps.db, account)) ?? ''
+  const actor = await actorOfAccount(deps.db, accountId, deps.clock.today())
+  if (!actor) throw new Error(account)
+  const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
+  return {who: account as Who, client: nobody.as(`${sessionCookie}=${token}`), ability: await deps.abilityOf(actor)}
+}
+
+const methodsOf = ({stack}: Router) =>
+  stack.flatMap((layer) =>
+    layer.methods.filter((method) => method !== 'HEAD').map((method) => `${method} ${String(layer.path)}`),
+  )
+
+const json = {accept: 'application/json'}
+const onServer = Boolean(process.env.TEST_DATABASE_SERVER)
+/** As a page and as JSON; both are made from the same records, so on a server one is enough. */
+const forms = onServer ? [json] : [{}, json]
+
+quick(test.serial)('every address is known to this test, with who may open it', async (t) => {
+  const {deps} = house
+  const forStrangers = await Promise.all(portalsOf(deps).map((portal) => routesBehind(portal, deps)))
+  const found = [...new Set([await routesOf(deps), publicRoutesOf(deps), ...forStrangers].flatMap(methodsOf))].sort()
+  t.deepEqual(found, Object.keys(addresses).sort())
+})
+
+test.serial('a page is found by the first word of its address', async (t) => {
+  // the tours have their pages only in the demo
+  const deps = {...house.deps, config: {...house.deps.config, demo: true}}
+  for (const module of deps.modules) {
+    const words = (await routesOf(deps, [module])).stack.map(({path}) => String(path).split('/')[1])
+    t.deepEqual(new Set(words), new Set(module.pages?.under), module.name)
+  }
+})
+
+test.serial('no address is taken by another one that stands before it', async (t) => {
+  const {deps} = house
+  const routes = [...publicRoutesOf(deps).stack, ...(await routesOf(deps)).stack]
+  for (const route of routes) {
+    const address = String(route.path).replace(/:\w+/g, newId())
+    for (const method of route.methods) {
+      const first = routes.find((each) => each.methods.includes(method) && each.match(address))
+      t.is(first?.path, route.path, `${method} ${route.path}`)
+    }
+  }
+})
+
+once('nobody gets past the door: pages lead to the sign-in, programs hear 401', async (t) => {
+  const {deps, nobody} = house
+  // for machines /health answers with one word before the door
+  for (const address of methodsOf(await routesOf(deps)).filter((each) => each !== 'GET /health')) {
+    const [method = '', path = ''] = address.split(' ')
+    const target = path.replace(/:\w+/g, newId())
+    const page = method === 'GET' ? await nobody.get(target) : await nobody.post(target)
+    t.is(page.status, 303, address)
+    t.regex(page.location ?? '', /^\/sign-in/, address)
+    const program = method === 'GET' ? await nobody.get(target, json) : await nobody.postJson(target)
+    t.is(program.status, 401, address)
+    t.is(program.json().error.kind, 'unauthenticated', address)
+  }
+})
+
+test.serial('every page opens in a province that has only its people', async (t) => {
+  const pages = Object.entries(addresses).filter(([address, may]) => /^GET [^:]*$/.test(address) && may !== 'public')
+  for (const [address, may] of pages) {
+    // the contact reads others' leave only while acting for his head, and this province has no such order
+    const onlyActing = address.startsWith('GET /personnel/leave/officials') && 'unit-contact'
+    const allowed = house.readers.filter((each) => who(may, each.who) && each.who !== onlyActing)
+    // on the embedded database `crawl.db.test.ts` asks in every role
+    for (const reader of onServer ? allowed : allowed.slice(0, 1))
+      for (const headers of forms) {
+        const {status} = await reader.client.get(address.slice(4), headers)
+        t.true(status === 200 || status === 303, `${address} as ${reader.who}: ${status}`)
+      }
+  }
+})
+
+once('nothing anybody sends makes a fault, and no empty form makes a record', async (t) => {
+  const {readers} = house
+  const changes = Object.entries(addresses).filter(([address, may]) => address.startsWith('POST ') && may !== 'public')
+  for (const [address, may] of changes) {
+    const reader = readers.find((each) => who(may, each.who))
+    if (!reader || /sign-out|sessions/.test(address)) continue
+    const path = address.slice(5).replace(/:\w+/g, newId())
+    const sent: Answer[] = [
+      await reader.client.post(path, {submission: newId(), version: 'x', __proto__: 'x', name: '<script>'}),
+      await reader.client.postJson(path, {version: -1, name: {a: 1}, reason: ['a', 'b'], unitId: 'x'.repeat(5000)}),
+    ]
+    for (const {status, text} of sent)
+      t.true(status < 500, `${address} as ${reader.who}: ${status} ${text.slice(0, 200)}`)
+  }
+})
+
+once("another's official answers exactly as one that does not exist", async (t) => {
+  const {deps, readers} = house
+  const rows = await deps.db.selectFrom('official').selectAll().orderBy('id').limit(400).execute()
+  for (const reader of readers) {
+    const hidden = rows.find((row) => !can(reader.ability, 'read', 'Official', row))
+    const seen = rows.find((row) => can(reader.ability, 'read', 'Official', row))
+    if (seen) t.is((await reader.client.get(`/personnel/officials/${seen.id}`)).status, 200, reader.who)
+    if (!hidden) continue
+    // a handover also opens for those who may pass on what he holds, such as a role
+    const idle = rows.findLast((row) => !can(reader.ability, 'read', 'Official', row))
+    for (const [address] of Object.entries(addresses).filter(([each]) => each.includes('/personnel/officials/:id')))
+      await sameAsAbsent(t, reader, address, address.includes('/handover') ? (idle ?? hidden).id : hidden.id)
+  }
+})
+
+/** The same status, words and headers, but for the ids of request and record themselves. */
+async function sameAsAbsent(t: ExecutionContext, reader: Reader, address: string, hidden: string) {
+  const [method = '', pattern = ''] = address.split(' ')
+  const ask = async (id: string) => {
+    const path = pattern.replace(':id', id).replace(/:\w+/g, '01ARZ3NDEKTSV4RRFFQ69G5FAV')
+    const answers =
+      method === 'GET'
+        ? [await reader.client.get(path), await reader.client.get(path, json)]
+        : [await reader.client.post(path), await reader.client.postJson(path)]
+    return answers.map(({status, text, headers}) => ({
+      status,
+      text: plain(text, id),
+      names: [...headers.keys()].sort(),
+    }))
+  }
+  t.deepEqual(await ask(hidden), await ask(newId()), `${address} as ${reader.who}`)
+}
+
+const plain = (text: string, id: string) =>
+  text.replaceAll(id, 'ID').replace(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'REQUEST')

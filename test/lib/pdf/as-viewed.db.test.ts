@@ -1,0 +1,259 @@
+import {execFileSync} from 'node:child_process'
+import {PDFDocument, PDFHexString, PDFName, PDFString} from '@cantoo/pdf-lib'
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {bindBook, copyOf, examine, type Section} from '#lib/pdf'
+import {withoutLayers} from '#lib/pdf/layers.ts'
+import {loadPdf} from '#lib/pdf/load.ts'
+import {entryOf, stringOf} from '#lib/pdf/objects.ts'
+import {bytesOf, newSheet, paginate} from '#lib/pdf/typeset.ts'
+import {isWindows} from '../../support/folder.ts'
+import {pagesIn} from '../../support/formats/pdf.ts'
+import {installed} from '../../support/installed.ts'
+import {quick} from '../../support/marks.ts'
+
+const examined = (...files: Uint8Array[]) =>
+  examine(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
+
+async function book(sections: Section[], files: Uint8Array[] = [], stamps = {}) {
+  const copies = files.map((bytes) => new Uint8Array(bytes))
+  const body = await bindBook({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []}, copies)
+  return Buffer.concat(await copyOf(body, stamps))
+}
+const bound = (...files: Uint8Array[]) =>
+  book(
+    files.map((_, pdf) => ({id: `f${pdf}`, content: {pdf, pages: 1}})),
+    files,
+  )
+
+/** What fits between the bands without shrinking. */
+const size: [number, number] = [595.28, 761.89]
+const text = PDFHexString.fromText
+const line = (words: string, y: number) => `BT /F 20 Tf 60 ${y} Td (${words}) Tj ET`
+const Font = {F: {Type: 'Font', Subtype: 'Type1', BaseFont: 'Helvetica'}}
+
+type Parts = {content?: string; resources?: object; annotations?: object[]; catalog?: object}
+
+async function draft() {
+  const pdf = await PDFDocument.create()
+  const {context} = pdf
+  const add = (object: object) => context.register(context.obj(object as Record<string, string>))
+  const form = (content: string, more = {}) =>
+    context.register(context.flateStream(content, {Subtype: 'Form', BBox: [0, 0, ...size], Resources: {Font}, ...more}))
+  function save({content = line('Amount:', 700), resources, annotations = [], catalog = {}}: Parts = {}) {
+    const {node} = pdf.addPage(size)
+    node.set(PDFName.of('Contents'), context.register(context.flateStream(content)))
+    node.set(PDFName.of('Resources'), add({Font, ...resources}))
+    node.set(PDFName.of('Annots'), add(annotations.map((each) => add({Type: 'Annot', ...each}))))
+    for (const [key, value] of Object.entries(catalog)) pdf.catalog.set(PDFName.of(key), add(value))
+    return pdf.save()
+  }
+  return {pdf, add, form, save}
+}
+const fileOf = async (parts: Parts) => (await draft()).save(parts)
+
+/** Of the dots that poppler inks for a file, at most this share may differ on its page of the book. */
+async function looksAlike(t: ExecutionContext, files: Uint8Array[], share: number) {
+  const whole = await bound(...files)
+  if (isWindows || !installed('pdftoppm')) return t.pass()
+  const dots = (input: Uint8Array, page: number, top: number) =>
+    execFileSync('pdftoppm', `-r 72 -f ${page} -l ${page} -y ${top} -W 400 -H 700 -`.split(' '), {input})
+  for (const [at, file] of files.entries()) {
+    const original = dots(file, 1, 0)
+    const differing = dots(whole, at + 1, 40).filter((dot, place) => Math.abs(dot - original[place]!) > 100).length
+    const inked = original.filter((dot) => dot < 200).length
+    t.true(inked > 100 && differing <= inked * share, `file ${at}: ${differing} of ${inked}`)
+  }
+}
+
+test('a file that is locked only against editing is bound, with its strings and its packed objects', async (t) => {
+  const value = 'a) \\n 1,250'
+  const files: Uint8Array[] = []
+  for (const pdfVersion of ['1.3', '1.4', '1.7', '1.7ext3'] as const) {
+    const sheet = newSheet({pdfVersion, font: 'Helvetica', ownerPassword: 'owner', info: {Title: value}})
+    const file = await bytesOf(sheet.addPage({size}).fontSize(20).text('Amount:', 60, 60))
+    const {context} = await loadPdf(file)
+    t.is(stringOf(entryOf(context.lookup(context.trailerInfo.Info), 'Title')), value)
+    files.push(file)
+  }
+  for (const algorithm of ['RC4-128', 'AES-128', 'AES-256'] as const) {
+    const {pdf, save} = await draft()
+    pdf.encrypt({ownerPassword: 'owner', algorithm, allowWeakCryptography: true})
+    files.push(await save())
+  }
+  for (const found of await examined(...files)) t.deepEqual(found, {outcome: 'pages', pages: 1, text: 'Amount:\f'})
+  await looksAlike(t, files, 0.02)
+})
+
+quick(test)('a locked stream of unknown length keeps its end, whatever its last byte', async (t) => {
+  const sheet = newSheet({ownerPassword: 'owner', compress: false})
+  // one in 256 ends in a carriage return
+  for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
+  const file = (await bytesOf(sheet.addPage())).toString('latin1').replace(/\/Length(?= \d+\n>>\nstream)/g, '/Absent')
+  t.regex(file, /Absent/)
+  const {context} = await loadPdf(Buffer.from(file, 'latin1'))
+  t.is(context.enumerateIndirectObjects().filter(([, object]) => stringOf(object) === 'the end').length, 1000)
+})
+
+quick(test)(
+  'a filled form shows its values, also where their stored looks are missing, blank or out of date',
+  async (t) => {
+    const {add, form, save} = await draft()
+    const states = {N: {Yes: form(line('ticked', 9), {BBox: [0, 0, 200, 30]})}}
+    const placed = (fields: object[]) =>
+      fields.map((field, at) => ({
+        Subtype: 'Widget',
+        Rect: [150, 690 - at * 40, 350, 720 - at * 40],
+        MK: {BC: [0]},
+        ...field,
+      }))
+    const annotations = placed([
+      {FT: 'Tx', V: text('ค่าน้ำ ๑,๒๕๐ บาท'), Q: 2},
+      {Parent: add({FT: 'Tx', V: text('inherited')})},
+      {FT: 'Tx', V: text('fresh'), AP: {N: form(line('stale', 9))}},
+      {FT: 'Tx', V: text('first\rsecond'), Ff: 1 << 12},
+      {FT: 'Tx', V: text('pin'), Ff: 1 << 13},
+      {FT: 'Tx', V: text('49000'), Ff: 1 << 24, MaxLen: 5},
+      {FT: 'Tx', V: text('hidden'), F: 2},
+      {FT: 'Ch', V: text('49'), Opt: [[text('49'), text('มุกดาหาร')]]},
+      {FT: 'Btn', V: 'Yes'},
+      {FT: 'Btn', V: 'Off'},
+      {FT: 'Btn', V: 'Yes', AS: 'Off', AP: states},
+      {FT: 'Btn', V: 'Off', AS: 'Yes', AP: states},
+    ])
+    const stale = await save({annotations, catalog: {AcroForm: {Fields: [], NeedAppearances: true}}})
+    const other = await draft()
+    const stored = await other.save({
+      annotations: placed([
+        {FT: 'Tx', V: text('filled'), AP: {N: other.form('/Tx BMC EMC')}},
+        {FT: 'Tx', V: text('1250'), AP: {N: other.form(line('1,250.00', 9), {BBox: [0, 0, 200, 30]})}},
+        {Subtype: 'FreeText', Contents: text('โปรดแก้ไข'), DA: PDFString.of('/Helv 14 Tf 1 0 0 rg')},
+      ]),
+    })
+    t.like(await examined(stale, stored), [{outcome: 'pages'}, {outcome: 'pages'}])
+    t.deepEqual(
+      (await pagesIn(await bound(stale, stored))).map((page) => page.replace(/\s/g, '')),
+      ['Amount:ค่าน้ำ๑,๒๕๐บาทinheritedfreshfirstsecond***49000มุกดาหาร✔ticked', 'Amount:filled1,250.00โปรดแก้ไข'],
+    )
+  },
+)
+
+test('highlights, ink and shapes without a stored look are drawn as a viewer draws them', async (t) => {
+  const QuadPoints = [60, 720, 380, 720, 60, 695, 380, 695]
+  const points = [70, 500, 200, 650, 350, 520]
+  const marks = [
+    {Subtype: 'Highlight', QuadPoints, C: [1, 1, 0]},
+    {Subtype: 'StrikeOut', QuadPoints},
+    {Subtype: 'Ink', InkList: [points]},
+    {Subtype: 'Line', L: points.slice(0, 4), LE: ['None', 'OpenArrow']},
+    {Subtype: 'Polygon', Vertices: points, IC: [0, 1, 0]},
+    {Subtype: 'Square'},
+    {Subtype: 'Circle', IC: [0.5], CA: 0.5},
+  ]
+  const files = marks.map((mark) =>
+    fileOf({annotations: [{Rect: [50, 480, 390, 730], C: [1, 0, 0], BS: {W: 3}, ...mark}]}),
+  )
+  await looksAlike(t, await Promise.all(files), 0.1)
+})
+
+test('what cannot be drawn truly is told apart, and stops no book', async (t) => {
+  const annotated = (more: object) => fileOf({annotations: [{Rect: [60, 600, 200, 620], ...more}]})
+  const untrue = await Promise.all([
+    fileOf({catalog: {AcroForm: {Fields: [], XFA: []}}}),
+    fileOf({catalog: {Collection: {}}}),
+    annotated({Subtype: 'Redact'}),
+    annotated({Subtype: 'Stamp', Name: 'Approved'}),
+    annotated({Subtype: 'Widget', FT: 'Tx', V: text('中文')}),
+    annotated({Subtype: 'Widget', FT: 'Tx', V: text('long '.repeat(99))}),
+  ])
+  for (const found of await examined(...untrue)) t.deepEqual(found, {outcome: 'unfaithful'})
+  t.is((await pagesIn(await bound(...untrue))).length, untrue.length)
+  const harmless = await Promise.all(['Link', 'Popup', 'Text', 'Widget'].map((Subtype) => annotated({Subtype})))
+  for (const {outcome} of await examined(...harmless)) t.is(outcome, 'pages')
+})
+
+async function layered(shown: 'A' | 'B') {
+  const {add, form, save} = await draft()
+  const A = add({Type: 'OCG', Name: text('A')})
+  const B = add({Type: 'OCG', Name: text('B')})
+  const Properties = {
+    A,
+    B,
+    Both: add({Type: 'OCMD', OCGs: [A, B], P: 'AllOn'}),
+    NotA: add({Type: 'OCMD', VE: ['Not', A]}),
+  }
+  const inLayers = Object.keys(Properties).map((key, at) => `/OC /${key} BDC ${line(key, 700 - 30 * at)} EMC`)
+  const XObject = {
+    Whole: form(line('whole', 500), {OC: A}),
+    Part: form(`/OC /B BDC ${line('part', 470)} EMC`, {Resources: {Font, Properties}}),
+  }
+  return save({
+    content: `${inLayers.join('\n')} /OC/A BDC 1 0 0 rg 200 600 50 50 re f EMC /Whole Do /Part Do`,
+    resources: {Properties, XObject},
+    annotations: [{Subtype: 'Stamp', Rect: [0, 0, ...size], OC: B, AP: {N: form(line('stamp', 400))}}],
+    catalog: {OCProperties: {OCGs: [A, B], D: shown === 'A' ? {OFF: [B]} : {BaseState: 'OFF', ON: [B]}}},
+  })
+}
+
+test('hidden layers are neither printed nor found, each file by its own settings', async (t) => {
+  const files = [await layered('A'), await layered('B')]
+  const words = (page: string) => page.replace(/\s/g, '')
+  t.deepEqual(
+    (await examined(...files)).map((found) => 'text' in found && words(found.text)),
+    ['Awhole', 'BNotApart'],
+  )
+  t.deepEqual((await pagesIn(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
+  await looksAlike(t, files, 0.02)
+})
+
+quick(test)('no string, comment or picture ends a hidden layer, and what is outside it stays', (t) => {
+  const hidden = new Set(['L 1'])
+  const piece = fc.constantFrom(
+    'BT (word EMC \\) (EMC)) Tj ET',
+    'BT[(word)-3<454d43>]TJ 1 2(word)" ET',
+    '% EMC (\nq',
+    '/Span<</ActualText(word)/A true>>BDC EMC',
+    'BI /W 9 ID (EI \xff EMC word\nEI',
+    '/word Do',
+  )
+  const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
+  fc.assert(
+    fc.property(pieces, pieces, (inside, outside) => {
+      const {content, movesText} = withoutLayers(`${outside} /OC /L#201 BDC ${inside} EMC ${outside}`, hidden)
+      t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
+      t.notRegex(content.slice(outside.length, -outside.length), /word/)
+    }),
+    {seed: 1},
+  )
+  t.true(withoutLayers('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
+})
+
+quick(test)(
+  'signs that Sarabun lacks are set in text, footer and stamp, and one that no font has is named',
+  async (t) => {
+    const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
+    const [page = ''] = await pagesIn(await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}))
+    t.regex(page.replace(/\s/g, ''), /^✓●➢✓•✔☑\[U\+4E2D\]①.*☒/)
+  },
+)
+
+test('a pasted table keeps its columns and its figures whole, and has its head on every page', async (t) => {
+  const head = ['รายการ', 'หมายเหตุ', 'บาท']
+  const rows = Array.from({length: 40}, (_, at) => `${'โครงการน้ำที่ยั่งยืน'.repeat(1 + (at % 6))}\t\t-1,250,${100 + at}.00`)
+  const wide = Array(2).fill(Array(12).fill('1,250,000.00').join('\t'))
+  const blocks = [
+    {style: 'text', text: [...wide, '➢\tก่อน', '➢\tตาราง', head.join('\t'), ...rows, 'หลัง'].join('\n')} as const,
+  ]
+  const pages = paginate(newSheet(), blocks)
+  t.deepEqual(
+    pages[1]?.[0]?.row?.cells.map((cell) => cell.text),
+    head,
+  )
+  t.is(pages.flat().filter(({row}) => /^-1,250,\d+\.00$/.test(row?.cells[2]?.text ?? '')).length, 40)
+  t.deepEqual(
+    pages.flat().flatMap((each) => each.text || []),
+    ['➢ ก่อน', '➢ ตาราง', 'หลัง'],
+  )
+  const printed = (await pagesIn(await book([{id: 'a', content: {blocks}}]))).join()
+  t.is(printed.match(/1,250,\d+\.00/g)?.length, 64)
+})

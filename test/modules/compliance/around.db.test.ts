@@ -1,0 +1,82 @@
+import test from 'ava'
+import {modules} from '#app/modules.ts'
+import {langs, translator} from '#core'
+import {checkAll, compliance} from '#modules/compliance'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {collectTasks} from '#services/tasks'
+import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
+import {person} from '../../support/people.ts'
+import {officialIn, unitIn} from './support.ts'
+
+test('a record shows on its page what the rules say of it, what is to be done first', async (t) => {
+  const deps = await testDeps(t)
+  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const id = await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await checkAll(deps, {full: true})
+  const hr = await person(deps, {roles: ['hr-head'], unitId: unit})
+  const [panel] = (await compliance.panels?.(deps, hr.caller, {subject: 'Official', id}, 'th')) ?? []
+  const model = panel?.model as {lines: {outcome: string; said: string; href: string}[]; open: number; others: number}
+  t.deepEqual(
+    model.lines.map(({outcome}) => outcome),
+    ['breached', 'met', 'met'],
+  )
+  t.like(model, {open: 1, others: 1})
+  t.regex(model.lines[0]?.said ?? '', /เกิน 15 วัน/)
+  const [open = '', folded = ''] = deps.render(panel?.view ?? '', model, 'th').split('<details')
+  t.true(open.includes('ไม่เป็นไปตามเกณฑ์'))
+  t.false(open.includes('law-met'))
+  t.regex(folded, /เป็นไปตามเกณฑ์ 2 รายการ.*law-met.*law-met/s)
+})
+
+test('who may see nothing of a record sees no panel', async (t) => {
+  const deps = await testDeps(t)
+  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const id = await officialIn(deps, unit)
+  await checkAll(deps, {full: true})
+  const other = await person(deps, {roles: ['administrator'], unitId: unit})
+  t.deepEqual(await compliance.panels?.(deps, other.caller, {subject: 'Official', id}, 'th'), [])
+})
+
+test('the day begins with the breaches in one’s own scope', async (t) => {
+  const deps = await testDeps(t)
+  const province = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const here = await unitIn(deps, 'หน่วย ก', province)
+  const there = await unitIn(deps, 'หน่วย ข', province)
+  for (const unit of [here, there, there]) await officialIn(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await checkAll(deps, {full: true})
+  const counts = async (roles: Parameters<typeof person>[1]) =>
+    (await collectTasks(deps, (await person(deps, roles)).caller, {modules: [compliance]})).flatMap(
+      ({count}) => count ?? [],
+    )
+  t.deepEqual(await counts({roles: ['hr-head'], unitId: province}), [3])
+  t.deepEqual(await counts({roles: ['hr-officer'], unitId: here}), [1])
+  t.deepEqual(await counts({roles: ['administrator']}), [])
+  t.deepEqual(await counts({}), [])
+})
+
+test('the menu leads to the checks for who may know results of others', async (t) => {
+  const deps = await testDeps(t)
+  const unit = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const official = await officialIn(deps, unit)
+  const client = await serve(t, deps)
+  const shows = async (who: Parameters<typeof person>[1]) =>
+    (await client.as((await person(deps, who)).cookie).get('/compliance')).text.includes(
+      'class="rail-link" href="/compliance"',
+    )
+  t.true(await shows({roles: ['hr-head'], unitId: unit}))
+  t.true(await shows({roles: ['governor'], unitId: unit}))
+  t.false(await shows({roles: ['administrator'], unitId: unit}))
+  t.false(await shows({officialId: official}))
+})
+
+quick(test)('every authority and every number of the catalogue has its words', (t) => {
+  for (const lang of langs) {
+    const say = translator(lang)
+    for (const rule of shippedCatalogue({modules}).rules.values()) {
+      t.truthy(say(`compliance.authority.${rule.id.split('/')[0]}`))
+      for (const version of rule.versions)
+        for (const name of Object.keys(version.parameters)) t.truthy(say(`compliance.parameter.${name}`))
+    }
+  }
+})

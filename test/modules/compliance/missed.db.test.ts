@@ -1,0 +1,161 @@
+import test, {type ExecutionContext} from 'ava'
+import {modules} from '#app/modules.ts'
+import {migrate} from '#core'
+import {evalRule} from '#core/rules/engine'
+import {newId} from '#lib'
+import {checkAll} from '#modules/compliance'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {runJobs} from '#services/jobs'
+import {serve, testDeps} from '../../support/app.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
+import {person} from '../../support/people.ts'
+import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/released.ts'
+import {officialIn, unitIn} from './support.ts'
+
+const breach = 'ไม่เป็นไปตามเกณฑ์'
+const missed = 'ไม่ได้ตามแนวปฏิบัติ'
+const probation = 'civil-service/probation-evaluated'
+
+/** The office wants evaluations after four months, not six. One official is late by that, another by the law too. */
+async function strictOffice(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const unitId = await unitIn(deps, 'จังหวัดมุกดาหาร')
+  const id = await officialIn(deps, unitId, {firstName: 'ห้าเดือน', onProbationSince: '2026-08-15'})
+  await officialIn(deps, unitId, {firstName: 'เจ็ดเดือน', onProbationSince: '2026-06-15'})
+  const set = {ruleId: probation, name: 'months', value: '4', fromDay: '2026-01-01', toDay: null, version: 1}
+  const author = {setBy: null, setByName: 'หัวหน้า', setAt: deps.clock.now(), reason: 'มติ อ.ก.พ.'}
+  await deps.db
+    .insertInto('officeParameter')
+    .values({id: newId(), ...set, ...author})
+    .execute()
+  const report = await checkAll(deps, {full: true})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId})
+  return {deps, id, report, cookie, hr: (await serve(t, deps)).as(cookie)}
+}
+
+const labels = (items: {record: {label: string}}[]) => items.map(({record}) => record.label)
+
+test('what is late only by a number of the office’s own is missed, on its record and on its page', async (t) => {
+  const {hr, id} = await strictOffice(t)
+  const [item] = (await hr.getJson('/compliance/results?q=ห้าเดือน&outcome=breached')).json().items
+  t.like(item, {outcome: 'breached', missed: true})
+  for (const address of [`/personnel/officials/${id}`, item.href]) {
+    const {text} = await hr.get(address)
+    t.true(text.includes(missed), address)
+    t.false(text.includes(breach), address)
+  }
+})
+
+test('what is missed is counted and listed apart from breaches', async (t) => {
+  const {hr, report} = await strictOffice(t)
+  t.like(report, {outcomes: {breached: 2}, missed: 1})
+  const list = async (path: string) => (await hr.getJson(path)).json()
+  t.is((await list('/compliance/results?outcome=breached')).total, 2, 'the released filter finds both')
+  const overview = await list('/compliance')
+  const [first, second] = overview.tiles
+  t.like(
+    [first, second],
+    [
+      {label: breach, value: '1'},
+      {label: missed, value: '1'},
+    ],
+  )
+  t.deepEqual(labels((await list(first.href)).items), ['นายเจ็ดเดือน ทดสอบ'])
+  t.like(await list(second.href), {total: 1, items: [{record: {label: 'นายห้าเดือน ทดสอบ'}}]})
+  t.deepEqual(labels(overview.breaches), ['นายเจ็ดเดือน ทดสอบ'])
+  t.like((await list('/compliance/years/2570')).changes[0], {count: 1, lines: [{label: 'นายเจ็ดเดือน ทดสอบ'}]})
+  t.regex((await hr.get('/')).text, /ทบทวนงานตามแนวปฏิบัติ/)
+  for (const path of ['/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
+    const {text} = await hr.get(path)
+    t.true(text.includes(missed), path)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+})
+
+test('the workbook, an earlier year and the history of a result say missed too', async (t) => {
+  const {deps, hr, cookie, id} = await strictOffice(t)
+  const file = await fetch(`${hr.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
+  const {rows} = await parseSheet(new Uint8Array(await file.arrayBuffer()))
+  t.deepEqual(Object.fromEntries(rows.slice(1).map(({cells}) => [cells[0], cells[2]])), {
+    'นายห้าเดือน ทดสอบ': missed,
+    'นายเจ็ดเดือน ทดสอบ': breach,
+  })
+  t.like(await checkAll(deps, {asOf: '2026-09-30'}), {missed: 0})
+  t.like(await checkAll(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
+  const [item] = (await hr.getJson('/compliance/results?missed=yes')).json().items
+  await deps.db.updateTable('official').set({probationEvaluations: 2}).where('id', '=', id).execute()
+  await checkAll(deps, {full: true})
+  t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
+})
+
+quick(test)('the command line says of a rule of practice that it was missed', async (t) => {
+  const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
+  const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
+  const {output} = await evalRule(shippedCatalogue({modules}), question, ({key}) => key)
+  t.like(output, {outcome: 'breached', missed: true})
+})
+
+quick(test)('citations say what their sources say', (t) => {
+  const {rules} = shippedCatalogue({modules})
+  const citation = (id: string) => rules.get(id)?.citation
+  for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
+  t.is(citation('comptroller-general/internal-control-forms-complete')?.clause, 'ข้อ 8')
+  t.is(citation('comptroller-general/annual-plan-from-risk-assessment')?.certainty, 'confirmed-sister')
+  t.is(citation('prime-minister/electronic-meeting-controls')?.certainty, 'confirmed-sister')
+  t.is(rules.get('civil-service/ethics-report-in-october')?.versions[0]?.from, '2023-02-13')
+  t.regex(rules.get('internal-auditors/assessors-independent-and-qualified')?.sentences.met.en ?? '', /departs/)
+})
+
+for (const format of earlyFormats)
+  test(`results stored in format ${format} are worked out anew at the first start`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const old = await db
+      .selectFrom('ruleResult')
+      .select(['id', 'subjectId'])
+      .where('ruleId', '=', probation)
+      .where('outcome', '=', 'met')
+      .executeTakeFirstOrThrow()
+    const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
+    await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
+    const deps = await upgraded(db, longJobs)
+    t.like(await db.selectFrom('ruleResult').selectAll().where('id', '=', old.id).execute(), [{outcome: 'breached'}])
+    await runJobs(deps)
+    const results = db.selectFrom('ruleResult').select(['id', 'outcome', 'missed', 'digest']).orderBy('id')
+    const atStart = await results.execute()
+    await checkAll(deps, {full: true})
+    t.deepEqual(await results.execute(), atStart, 'a full check finds nothing more')
+  })
+
+test('earlier results that only missed a practice or a day of the office’s own are called so', async (t) => {
+  const db = await releasedDatabase(t, 2)
+  const gift = (inTime: boolean) => [['reportedOn', 'onOrBefore', '2026-01-31', '2026-01-03', inTime]]
+  const past = [
+    ['interior/agency-reports-in-15-days', [], 1],
+    ['prime-minister/gift-reported', gift(true), 1],
+    ['prime-minister/gift-reported', gift(false), null],
+    ['civil-service/retirement-date', [], null],
+  ] as const
+  const rows = past.map(([ruleId, reasons]) => ({
+    id: newId(),
+    subject: 'earlier',
+    subjectId: newId(),
+    ruleId,
+    label: 'เรื่องเก่า',
+    outcome: 'breached' as const,
+    since: '2026-02-01',
+    asOf: '2026-02-01',
+    endedOn: '2026-03-01',
+    recordedAt: '2026-03-01T00:00:00.000Z',
+    grounds: JSON.stringify({reasons}),
+  }))
+  await db.insertInto('ruleResultPast').values(rows).execute()
+  await migrate(db)
+  const found = db.selectFrom('ruleResultPast').select('missed').where('subject', '=', 'earlier').orderBy('id')
+  t.deepEqual(
+    await found.execute(),
+    past.map(([, , flag]) => ({missed: flag})),
+  )
+  await t.throwsAsync(db.updateTable('ruleResultPast').set({missed: null}).execute(), {message: /append-only/})
+})

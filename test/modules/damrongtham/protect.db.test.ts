@@ -1,0 +1,95 @@
+import test from 'ava'
+import {addNote} from '#modules/damrongtham/matter/matter.actions.ts'
+import {matters} from '#modules/damrongtham/matter/matter.store.ts'
+import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
+import {tellings} from '#modules/damrongtham/telling/telling.store.ts'
+import {fileName, wholeFile} from '#services/files'
+import {runJobs} from '#services/jobs'
+import {up} from '../../../migrations/0094-protect-petitioners.ts'
+import {linkOffice} from '../../support/damrongtham/links.ts'
+import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+import {jpeg, maker, pdf} from '../../support/telling-files.ts'
+
+const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
+
+test('matters that an earlier version joined are separated, and files and letters of secret petitioners protected', async (t) => {
+  const office = await linkOffice(t)
+  const {deps, bySystem, matter, sorted} = office
+  const {follow, rowOf} = await petitionsIn(t, office)
+  // these write as that version did
+  const change = ({id}: {id: string}, changes: Partial<MatterTable>, verb: string) =>
+    bySystem(async (tx) => matters.change(tx, await matters.locked(tx, id, null), changes, verb))
+  const join = (one: {id: string}, {id}: {id: string}) => change(one, {state: 'joined', joinedToId: id}, 'joined')
+  const tell = ({id}: {id: string}, text: string, stands: number) =>
+    bySystem(async (tx) => {
+      const noteId = await addNote(tx, deps, await matters.locked(tx, id, null), {kind: 'told', words: text})
+      await tellings.add(
+        tx,
+        {matterId: id, noteId, what: stands ? 'result' : 'progress', way: 'phone', onDay: tx.today, stands},
+        'told',
+      )
+    })
+
+  const lead = await matter()
+  const joined = await matter({urgent: 1}, neighbour)
+  await tell(lead, 'ก่อนรวมเรื่อง', 0)
+  await join(joined, lead)
+  await tell(lead, 'ซ่อมให้นางบัวลาแล้ว', 1)
+
+  const solved = await matter()
+  const late = await matter({}, neighbour)
+  await change(solved, {state: 'closed', outcome: 'solved', closedOn: '2027-01-05'}, 'closed')
+  await join(late, solved)
+
+  const withdrawn = await matter()
+  const left = await matter({}, neighbour)
+  await join(left, withdrawn)
+  await change(withdrawn, {state: 'closed', outcome: 'withdrawn', closedOn: '2027-01-05'}, 'closed')
+
+  const secret = await sorted({mayShare: 1})
+  const link = await secret.sent({what: 'นางบัวลาแจ้งว่าถนนขาด'})
+  await secret.put({petitionerKind: 'secret', mayShare: 0})
+  const uploads = [
+    {field: 'files', name: 'ไฟล์-1.pdf', bytes: pdf(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${maker})>>\nendobj\n`)},
+    {field: 'files', name: `${maker}.jpg`, bytes: jpeg()},
+  ]
+  await bySystem(async (tx) =>
+    addNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
+  )
+
+  for (const _ of ['once', 'again after a stop']) {
+    await up(deps.db as never)
+    await deps.db.updateTable('job').set({runAt: '2000-01-01T00:00:00.000Z'}).execute()
+    await runJobs(deps)
+    t.like(await deps.db.selectFrom('job').selectAll().where('kind', 'like', '%protect%').execute(), [{state: 'done'}])
+    await deps.db.deleteFrom('job').where('kind', 'like', '%protect%').execute()
+    const page = await follow(joined.code)
+    t.deepEqual(
+      [page.told.map(({words: text}: {words: string}) => text), page.helped !== null],
+      [['ซ่อมให้นาง[ปกปิด]แล้ว'], true],
+    )
+    t.is((await rowOf(lead.id)).urgent, 1)
+    t.deepEqual([(await follow(late.code)).progress, (await follow(left.code)).progress], ['new', 'ours'])
+    t.is((await link.row()).what, 'นาง[ปกปิด]แจ้งว่าถนนขาด')
+    const files = await deps.db.selectFrom('file').selectAll().orderBy('id').execute()
+    t.deepEqual(
+      files.map(({subject}) => subject),
+      ['Petitioner', 'Petitioner', 'MatterNote'],
+    )
+    for (const copy of files.slice(2))
+      t.false(`${fileName(deps, copy)}${Buffer.from(await wholeFile(deps, copy.id))}`.includes(maker))
+  }
+})
+
+for (const format of earlyFormats)
+  test(`the petitioners of format ${format} are protected at the first start`, async (t) => {
+    const {db} = await upgraded(await releasedDatabase(t, format))
+    const jobs = await db
+      .selectFrom('job')
+      .select('state')
+      .where('kind', '=', 'damrongtham.protect-petitioners')
+      .execute()
+    const hasMatters = (await db.selectFrom('matter').select('id').limit(1).execute()).length > 0
+    t.deepEqual(jobs, hasMatters ? [{state: 'done'}] : [])
+  })

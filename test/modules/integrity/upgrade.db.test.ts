@@ -1,0 +1,47 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {entryHolding, orderedEntryIds} from '#modules/personnel/entry/entry.store.ts'
+import {nextOrderNumber} from '#services/registers'
+import {releasedDatabase, upgraded} from '../../support/released.ts'
+
+for (const isChanged of [false, true])
+  test(`a stored note of a cut says what its order wrote, with baht and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {
+    const db = await releasedDatabase(t, 2)
+    const notes = db.selectFrom('officialEntry').selectAll().where('kind', '=', 'penalty')
+    const note = await notes.where('details', 'like', '%ตัดเงินเดือน%').executeTakeFirstOrThrow()
+    const first = db.updateTable('officialEntry').where('id', '=', note.id)
+    await first.set({validFrom: '2026-12-15'}).execute()
+    if (isChanged) {
+      await first.set({supersededAt: note.recordedAt}).execute()
+      const details = note.details.replace('ตัดเงินเดือน', 'ภาคทัณฑ์')
+      await db
+        .insertInto('officialEntry')
+        .values({...note, id: newId(), details, deed: 'corrected', version: 2})
+        .execute()
+    }
+    await upgraded(db)
+    const entry = await entryHolding(db, note.officialId, 'penalty', note.entryId)
+    t.like(entry, {version: isChanged ? 3 : 1, validFrom: '2026-12-15', details: {penalty: 'ตัดเงินเดือน'}})
+    t.regex(
+      String(entry?.details.penaltyPay),
+      /^เดือนละ [\d,]+ บาท ตั้งแต่เดือนธันวาคม 2569 ถึงเดือนมกราคม 2570 รวม [\d,]+ บาท$/,
+    )
+    t.true((await orderedEntryIds(db, [note.entryId])).has(note.entryId))
+  })
+
+test('a database from before there were dockets is upgraded', async (t) => {
+  await t.notThrowsAsync(upgraded(await releasedDatabase(t, 1)))
+})
+
+test('the register does not give a number that was typed on a stored order of a docket', async (t) => {
+  const db = await releasedDatabase(t, 2)
+  await db
+    .updateTable('docketStep')
+    .set({letter: 'คำสั่งจังหวัด ที่ ๑๙๐๐/๒๕๖๙'})
+    .where('kind', '=', 'inquiry-ordered')
+    .execute()
+  await db.updateTable('docketStep').set({letter: '1950/2569'}).where('kind', '=', 'reported-up').execute()
+  await upgraded(db)
+  const {unitId} = await db.selectFrom('docket').select('unitId').executeTakeFirstOrThrow()
+  t.is(await nextOrderNumber(db, unitId, 2569), 1901)
+})

@@ -1,0 +1,181 @@
+import test, {type ExecutionContext} from 'ava'
+import fc from 'fast-check'
+import {type Deps, transact} from '#core'
+import {packBuckets, unpackBuckets} from '#core/db/buckets.ts'
+import {newId} from '#lib'
+import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
+import {newRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
+import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
+import {bucketOf, rangeOf} from '#modules/personnel/official/search/bucket.ts'
+import {listOfficials, type OfficialListQuestion} from '#modules/personnel/official/search/list.store.ts'
+import type {OfficialRead} from '#modules/personnel/workbook/reading.ts'
+import {searchText, sortKey} from '#thai'
+import {testDeps} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
+import {quick} from '../../../../support/marks.ts'
+import {idOf} from '../../../../support/personnel/personnel-file.ts'
+import {seededUnits} from '../../../../support/personnel/units.ts'
+import {watch} from '../../../../support/plans.ts'
+
+const syllables = [
+  'สม',
+  'ชาย',
+  'ศักดิ์',
+  'วิ',
+  'ประ',
+  'เสริฐ',
+  'น้ำ',
+  'แก้ว',
+  'โคตร',
+  'ใจ',
+  'ดี',
+  'ณ',
+  'ไชย',
+  'ฤทธิ์',
+  'เอ',
+  'ๆ',
+  "O'",
+  '😀',
+]
+const name = fc.array(fc.constantFrom(...syllables), {minLength: 1, maxLength: 4}).map((some) => some.join(''))
+const person = fc.record({
+  firstName: name,
+  surname: name,
+  positionTitle: fc.constantFrom('นักจัดการงานทั่วไป', 'นักวิชาการเงินและบัญชี', 'ครู', null),
+  positionNumber: fc.option(fc.nat(99_999).map(String), {nil: null}),
+})
+
+type Person = Pick<OfficialRead, 'firstName' | 'surname' | 'positionTitle' | 'positionNumber'>
+
+const readFrom = (person: Person, unitId: string): Omit<OfficialRead, 'nationalId'> => ({
+  title: 'นาย',
+  birthDate: '1988-03-05',
+  enteredOn: '2012-10-01',
+  personnelType: 'ข้าราชการ',
+  positionType: 'วิชาการ',
+  positionLevel: 'ชำนาญการ',
+  positionSince: null,
+  unitId,
+  salary: null,
+  education: null,
+  phone: null,
+  email: null,
+  status: 'ปฏิบัติราชการ',
+  ...person,
+})
+
+async function register(t: ExecutionContext, count: number) {
+  const deps = await testDeps(t)
+  const units = (await seededUnits(deps)).units.slice(0, 4).map(({id}) => id)
+  const rows = fc
+    .sample(person, {numRuns: count, seed: 257})
+    .map((each, at) =>
+      newRow(deps.keys, newId(), {...readFrom(each, units[at % 4] ?? ''), nationalId: idOf(at + 1)}, deps.clock.now()),
+    )
+  await write(deps, (tx) => insertOfficials(tx.db, rows, tx), rows[0]?.id)
+  return {deps, units, rows}
+}
+
+const write = async (
+  deps: Deps,
+  act: (tx: Parameters<Parameters<typeof transact>[2]>[0]) => Promise<unknown>,
+  id = '',
+) =>
+  transact(deps, await consoleCaller(deps), async (tx) => {
+    await act(tx)
+    tx.record({type: 'test.officials.written', subject: 'Official', subjectId: id})
+  })
+
+/** A part of somebody's searched text, or a text that matches nobody. */
+const part = (rows: readonly OfficialRow[]) =>
+  fc.oneof(
+    fc
+      .record({row: fc.constantFrom(...rows), from: fc.nat(20), length: fc.integer({min: 1, max: 9})})
+      .map(({row, from, length}) => row.searchText.slice(from, from + length)),
+    name.map((text) => searchText(text)),
+  )
+
+test('whoever a search finds on the shelves is found by looking at everybody, page by page', async (t) => {
+  const {deps, units, rows} = await register(t, 400)
+  const renamed = rows.filter((_, at) => at % 5 === 0)
+  const names = fc.sample(person, {numRuns: renamed.length, seed: 9})
+  const changes = renamed.map((row, at) => ({row, values: {...row, ...names[at]}}))
+  await write(deps, (tx) => changeOfficials(tx.db, changes, tx), renamed[0]?.id)
+  let found = 0
+  await fc.assert(
+    fc.asyncProperty(
+      fc.record({
+        text: part(rows).filter((text) => text !== ''),
+        units: fc.option(fc.subarray(units, {minLength: 1}), {nil: null}),
+        own: fc.option(fc.constantFrom(...rows.slice(0, 40)), {nil: null}),
+        from: fc.option(fc.constantFrom(...rows), {nil: null}),
+        back: fc.boolean(),
+        limit: fc.constantFrom(3, 51),
+      }),
+      async ({own, from, ...rest}) => {
+        const params: OfficialListQuestion = {
+          ...rest,
+          own: own && rest.units ? {id: own.id, within: null} : null,
+          from: from ? {id: from.id, sortKey: from.sortKey} : null,
+          only: {},
+          wide: true,
+        }
+        const everybody = await listOfficials(deps.db, params)
+        const buckets = await bucketsFor(deps.db, rest.text)
+        t.deepEqual(await listOfficials(deps.db, {...params, shelves: buckets}), everybody)
+        found += everybody.length
+      },
+    ),
+    {numRuns: 300},
+  )
+  t.true(found > 1000)
+})
+
+test('who is written one by one is found as well, and what tells of it stays small', async (t) => {
+  const {deps, rows} = await register(t, 60)
+  for (const [at, row] of rows.entries()) {
+    const values = {...row, surname: `ทอง${syllables[at % 12]}`}
+    await write(deps, (tx) => changeOfficials(tx.db, [{row, values}], tx), row.id)
+  }
+  const params = {units: null, own: null, only: {}, from: null, back: false, limit: 100, wide: true, text: 'ทอง'}
+  const buckets = await bucketsFor(deps.db, 'ทอง')
+  t.is((await listOfficials(deps.db, {...params, shelves: buckets})).length, 60)
+  const {rows: many} = await deps.db
+    .selectFrom('officialTrigram')
+    .select(({fn}) => fn.countAll<number>().as('rows'))
+    .groupBy('trigram')
+    .orderBy('rows', 'desc')
+    .limit(1)
+    .executeTakeFirstOrThrow()
+  t.true(many <= 12, `${many} rows of one trigram`)
+})
+
+test('a search for part of a name reads no whole table', async (t) => {
+  const {deps, units} = await register(t, 200)
+  for (const text of ['สมชาย', 'สม', 'ส']) {
+    const {db, plans} = watch(deps.db)
+    const buckets = await bucketsFor(db, text)
+    const params = {own: null, only: {}, from: null, back: false, limit: 51, wide: true, text, shelves: buckets}
+    for (const reach of [null, units]) await listOfficials(db, {...params, units: reach})
+    const told = (await plans()).flat()
+    t.true(told.length >= 3)
+    for (const step of told) t.notRegex(step, /^SCAN official|^official\w* (ALL|index) /, step)
+    t.true(told.some((step) => step.includes('official_by_shelf')))
+  }
+})
+
+quick(test)('shelves follow the order of names, and are told in few bytes', (t) => {
+  const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
+  const ranges = names.sort().map((key) => rangeOf(bucketOf(key)))
+  t.deepEqual(
+    ranges,
+    ranges.toSorted((a, b) => a - b),
+  )
+  fc.assert(
+    fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
+      const buckets = Uint32Array.from(some).sort()
+      t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
+      t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
+    }),
+  )
+})

@@ -1,0 +1,315 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Deps, transact} from '#core'
+import {clockOn, newId, Refusal} from '#lib'
+import {takeEffectNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
+import {datedRowsOf} from '#modules/personnel/official/official-file.store.ts'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
+import {applyOrders, HeldUp} from '#modules/personnel/order/effect/effect.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import type {NewLine} from '#modules/personnel/order/line/line.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {numberOrder} from '#modules/personnel/position/position.ts'
+import type {JobRun} from '#services/jobs'
+import {testDeps} from '../../../../support/app.ts'
+import {consoleCaller} from '../../../../support/console.ts'
+import {quick} from '../../../../support/marks.ts'
+import {person} from '../../../../support/people.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {orderHead as head, lineOf as line} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
+
+async function house(t: ExecutionContext) {
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const provinceId = units[0]?.provinceId ?? ''
+  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const unitId = id(office)
+  const other = id('สำนักงานจังหวัดมุกดาหาร')
+  const official = await officialIn(deps, 1, unitId)
+  const order = (input: RecordedOrder, ...lines: NewLine[]) =>
+    transact(deps, hr.caller, async (tx) => {
+      const orderId = await recordOrder(tx, deps, provinceId, input)
+      for (const each of lines) await addLine(tx, orderId, each)
+      await enforceRecorded(tx, deps, orderId, {version: 1})
+      return orderId
+    })
+  return {deps, hr, unitId, other, official, order, night: nightOf(deps)}
+}
+
+const nightOf = (deps: Deps) => async (today?: string) => {
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  const on = today ? {...deps, clock: clockOn(today)} : deps
+  await applyOrders(on, run)
+  await takeEffectNightly(on, run)
+}
+
+const rowOf = (deps: Deps, id: string) =>
+  deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+const stateOf = async (deps: Deps, id: string) =>
+  deps.db.selectFrom('personnelOrder').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+const keysOf = async (t: ExecutionContext, act: Promise<unknown>) => {
+  const refused = await t.throwsAsync(act, {instanceOf: Refusal})
+  return refused?.problems.map(({message}) => message.key)
+}
+
+test('an order of the past counts from its day, and the file says what held before', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  const id = await order(
+    head({kind: 'relocate'}),
+    line(official.id, {toUnitId: other, toPositionTitle: 'นักทรัพยากรบุคคล', toSalary: 3_000_000}),
+  )
+  await night()
+  t.like(await rowOf(deps, official.id), {unitId: other, positionTitle: 'นักทรัพยากรบุคคล', salary: 3_000_000})
+  const {posting, salary, status} = await datedRowsOf(deps.db, official.id)
+  t.deepEqual(
+    posting.map(({validFrom, unitId}) => [validFrom, unitId]),
+    [
+      ['2027-01-10', other],
+      ['2022-04-01', official.unitId],
+    ],
+  )
+  t.is(salary.length, 2)
+  t.is(status.length, 1)
+  t.is((await stateOf(deps, id)).state, 'applied')
+})
+
+test('an order to come waits for its day, and is applied once, however often the night comes', async (t) => {
+  const {deps, official, order, night} = await house(t)
+  const id = await order(head({effectiveOn: '2027-02-01'}), line(official.id, {toSalary: 3_000_000}))
+  await night()
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
+  await night('2027-02-01')
+  await night('2027-02-02')
+  t.is((await rowOf(deps, official.id)).salary, 3_000_000)
+  t.is((await datedRowsOf(deps.db, official.id)).salary.length, 2)
+  t.is((await stateOf(deps, id)).state, 'applied')
+})
+
+test('an order whose application dies in the middle is applied once, whole', async (t) => {
+  const {deps, unitId, official, order, night} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
+  const id = await order(head(), line(official.id, {toSalary: 3_000_000}), line(second.id, {toSalary: 3_100_000}))
+  const dying = {
+    ...deps,
+    listeners: [
+      {
+        listen() {
+          throw new Error('the power fails')
+        },
+      },
+    ],
+  }
+  const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
+  await t.throwsAsync(() => applyOrders(dying, run), {message: 'the power fails'})
+  t.is((await stateOf(deps, id)).state, 'in-force')
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
+  await night()
+  await night()
+  for (const {id: each} of [official, second]) t.is((await datedRowsOf(deps.db, each)).salary.length, 2)
+  t.is((await rowOf(deps, second.id)).salary, 3_100_000)
+})
+
+test('a secondment ends by itself, and the post stays', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
+  await night()
+  t.like(await rowOf(deps, official.id), {unitId: other, status: 'ช่วยราชการ', positionNumber: official.positionNumber})
+  await night('2027-03-31')
+  t.is((await rowOf(deps, official.id)).unitId, other)
+  await night('2027-04-01')
+  t.like(await rowOf(deps, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
+})
+
+test('an order is taken back by another: the file says again what held before', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  const first = await order(head({kind: 'second'}), line(official.id, {toUnitId: other, untilOn: '2027-03-31'}))
+  await night()
+  await order(head({kind: 'cancel', correctsOrderId: first}))
+  await night()
+  t.like(await rowOf(deps, official.id), {unitId: official.unitId, status: 'ปฏิบัติราชการ'})
+  t.is((await stateOf(deps, first)).state, 'cancelled')
+  await night('2027-04-01')
+  t.is((await rowOf(deps, official.id)).unitId, official.unitId)
+  const {status} = await datedRowsOf(deps.db, official.id)
+  t.is(status.filter(({supersededAt}) => supersededAt === null).length, 1)
+})
+
+test('a correction puts its own lines in the place of those it corrects', async (t) => {
+  const {deps, official, order, night} = await house(t)
+  const first = await order(head(), line(official.id, {toSalary: 3_000_000}))
+  await night()
+  await order(head({kind: 'correct', correctsOrderId: first}), line(official.id, {toSalary: 3_010_000}))
+  await night()
+  t.is((await rowOf(deps, official.id)).salary, 3_010_000)
+  t.is((await stateOf(deps, first)).state, 'cancelled')
+})
+
+test('what a later order rests on cannot be taken back before it: the order waits, and says why', async (t) => {
+  const {deps, official, order, night} = await house(t)
+  const first = await order(head({kind: 'relocate'}), line(official.id, {toPositionTitle: 'นิติกร', toSalary: 3_000_000}))
+  await night()
+  const third = await order(head({kind: 'cancel', correctsOrderId: first, effectiveOn: '2027-02-01'}))
+  const second = await order(
+    head({kind: 'relocate', effectiveOn: '2027-01-12', number: '4521'}),
+    line(official.id, {toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_200_000}),
+  )
+  await night()
+  const refused = await t.throwsAsync(order(head({kind: 'cancel', correctsOrderId: first})), {instanceOf: Refusal})
+  t.like(refused?.problems[0]?.message, {key: 'order.problem.restsOnOrder', values: {order: '4521/2570'}})
+  await night('2027-02-01')
+  t.like(await stateOf(deps, third), {state: 'in-force'})
+  t.true((await stateOf(deps, third)).heldUp?.includes('restsOn'))
+  t.is((await rowOf(deps, official.id)).salary, 3_200_000)
+  await order(head({kind: 'cancel', correctsOrderId: second}))
+  await night('2027-02-01')
+  await night('2027-02-02')
+  t.is((await rowOf(deps, official.id)).salary, 2_547_000)
+  t.is((await stateOf(deps, third)).state, 'applied')
+})
+
+test('an order is refused with all that stands in its way', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  const pay = line(official.id, {toSalary: 3_000_000})
+  const first = head()
+  await order(first, pay)
+  await night()
+  t.deepEqual(await keysOf(t, order(head({effectiveOn: '2027-01-10'}), pay)), ['order.problem.later.salary'])
+  t.true((await keysOf(t, order(head({effectiveOn: '2010-01-10'}), pay)))?.includes('order.problem.beforeEntry'))
+  const backwards = line(official.id, {toUnitId: other, untilOn: '2027-01-01'})
+  t.deepEqual(await keysOf(t, order(head({kind: 'second'}), backwards)), ['order.problem.endsBeforeItBegins'])
+  t.deepEqual(await keysOf(t, order(head({number: first.number}), pay)), ['register.problem.usedBy'])
+  await order(head({kind: 'resign'}), line(official.id))
+  await night()
+  t.is((await rowOf(deps, official.id)).status, 'พ้นจากราชการ')
+  const later = head({effectiveOn: '2027-01-14'})
+  t.deepEqual(await keysOf(t, order(later, pay)), ['order.problem.leftService'])
+})
+
+test('who has retired stands in no order but the one by which he leaves, and is paid more on that day at the latest', async (t) => {
+  const {deps, official, other, order} = await house(t)
+  await deps.db.updateTable('official').set({retiresOn: '2027-01-10'}).where('id', '=', official.id).execute()
+  const moved = line(official.id, {toUnitId: other})
+  const paid = line(official.id, {toSalary: 3_000_000})
+  for (const effectiveOn of ['2027-01-10', '2027-03-01'])
+    t.deepEqual(await keysOf(t, order(head({kind: 'relocate', effectiveOn}), moved)), ['order.problem.retired'])
+  t.deepEqual(await keysOf(t, order(head({effectiveOn: '2027-01-11'}), paid)), ['order.problem.retired'])
+  await t.notThrowsAsync(order(head({effectiveOn: '2027-01-10'}), paid))
+  await t.notThrowsAsync(order(head({kind: 'retire', effectiveOn: '2027-01-10'}), line(official.id)))
+})
+
+test('two orders cannot give one post on one day', async (t) => {
+  const {deps, unitId, other, official, order} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
+  const post = {toUnitId: other, toPositionNumber: '77'}
+  await order(head({kind: 'relocate'}), line(official.id, post))
+  t.deepEqual(await keysOf(t, order(head({kind: 'relocate'}), line(second.id, post))), ['order.problem.postGiven'])
+  const both = [
+    line(official.id, {...post, toPositionNumber: '78'}),
+    line(second.id, {...post, toPositionNumber: '78'}),
+  ]
+  t.deepEqual(await keysOf(t, order(head({kind: 'relocate', effectiveOn: '2027-01-11'}), ...both)), [
+    'order.problem.postTwice',
+  ])
+})
+
+const postNumbered = async (deps: Deps, number: string, unitId: string, more: {frozen?: number} = {}) => {
+  const post = {
+    id: newId(),
+    kind: 'ข้าราชการ',
+    number,
+    title: 'นักจัดการงานทั่วไป',
+    positionType: 'วิชาการ',
+    levelLow: 'ปฏิบัติการ',
+    levelHigh: 'ชำนาญการ',
+    unitId,
+    ministry: 'กระทรวงมหาดไทย',
+    department: 'สำนักงานปลัดกระทรวงมหาดไทย',
+    administration: 'provincial',
+    registerKeeper: null,
+    payer: null,
+    frozen: 0,
+    numberKey: numberOrder(number),
+    sortKey: number,
+    searchText: number,
+    abolishedOn: null,
+    changedAt: '2027-01-01T00:00:00.000Z',
+    version: 1,
+    ...more,
+  }
+  await deps.db.insertInto('position').values(post).execute()
+  return post.id
+}
+
+test('who is transferred holds the post that the order names, of its unit and title', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  const postId = await postNumbered(deps, '901', other)
+  await order(head({kind: 'relocate'}), line(official.id, {toPositionNumber: '901'}))
+  await night()
+  t.like(await rowOf(deps, official.id), {
+    positionId: postId,
+    positionNumber: '901',
+    positionTitle: 'นักจัดการงานทั่วไป',
+    unitId: other,
+  })
+  const {posting} = await datedRowsOf(deps.db, official.id)
+  t.is(posting[0]?.positionId, postId)
+})
+
+test('a number that no post bears stays a number until a post bears it', async (t) => {
+  const {deps, official, other, order, night} = await house(t)
+  await order(
+    head({kind: 'relocate', effectiveOn: '2027-02-01'}),
+    line(official.id, {toPositionNumber: '902', toUnitId: other, toPositionTitle: 'นักจัดการงานทั่วไป'}),
+  )
+  const postId = await postNumbered(deps, '902', other)
+  await night('2027-02-01')
+  t.is((await rowOf(deps, official.id)).positionId, postId)
+})
+
+test('an order gives nobody the post of another ministry or of another title', async (t) => {
+  const {deps, official, other, unitId, order, night} = await house(t)
+  const second = await officialIn(deps, 2, unitId)
+  await postNumbered(deps, '906', other)
+  await order(
+    head({kind: 'relocate', effectiveOn: '2027-02-01'}),
+    line(official.id, {toPositionNumber: '906', toUnitId: unitId}),
+    line(second.id, {toPositionNumber: '907', toUnitId: other}),
+  )
+  await postNumbered(deps, '907', other)
+  await night('2027-02-01')
+  t.like(await rowOf(deps, official.id), {positionNumber: '906', positionId: null})
+  t.like(await rowOf(deps, second.id), {positionNumber: '907', positionId: null})
+})
+
+test('a post is filled by one alone: its holder leaves it first, by the same order or one in force, and none is frozen', async (t) => {
+  const {deps, official, other, unitId, order, night} = await house(t)
+  await postNumbered(deps, '903', other)
+  await postNumbered(deps, '904', other, {frozen: 1})
+  const second = await officialIn(deps, 2, unitId)
+  const third = await officialIn(deps, 3, unitId)
+  const to = (number: string) => ({toPositionNumber: number})
+  await order(head({kind: 'relocate'}), line(official.id, to('903')))
+  await night()
+  const day = {kind: 'relocate' as const, effectiveOn: '2027-02-01'}
+  t.deepEqual(await keysOf(t, order(head(day), line(second.id, to('903')))), ['order.problem.postHeld'])
+  t.deepEqual(await keysOf(t, order(head(day), line(second.id, to('904')))), ['order.problem.postFrozen'])
+  await order(head(day), line(second.id, to('903')), line(official.id, {toUnitId: unitId, toPositionNumber: '905'}))
+  await night('2027-02-01')
+  t.is((await rowOf(deps, official.id)).positionId, null)
+  t.is((await rowOf(deps, second.id)).positionNumber, '903')
+  await order(head({kind: 'resign', effectiveOn: '2027-03-01'}), line(second.id))
+  t.deepEqual(await keysOf(t, order(head({...day, effectiveOn: '2027-02-20'}), line(third.id, to('903')))), [
+    'order.problem.postHeld',
+  ])
+  await order(head({...day, effectiveOn: '2027-03-01'}), line(third.id, to('903')))
+  await night('2027-03-01')
+  t.is((await rowOf(deps, third.id)).positionNumber, '903')
+})
+
+quick(test)('held up is a refusal with its lines', (t) => {
+  t.is(new HeldUp([]).kind, 'conflict')
+})

@@ -1,0 +1,43 @@
+import test from 'ava'
+import {transact} from '#core'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {addLine, changeLine, lastPlace} from '#modules/personnel/order/line/line.actions.ts'
+import {linesOf} from '#modules/personnel/order/order.store.ts'
+import {testDeps} from '../../../../support/app.ts'
+import {quick} from '../../../../support/marks.ts'
+import {person} from '../../../../support/people.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../../../support/personnel/orders.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
+
+quick(test)('a name added after another was taken out gets a place of its own', (t) => {
+  t.is(lastPlace([]), 0)
+  t.is(lastPlace([{place: 2}, {place: 3}]), 3)
+})
+
+test('the history of an order tells what changed for somebody in it, but not what he is paid', async (t) => {
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const provinceId = units[0]?.provinceId ?? ''
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const {id: officialId} = await officialIn(deps, 1, id(office))
+  const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
+  await transact(deps, caller, async (tx) => {
+    const orderId = await recordOrder(tx, deps, provinceId, orderHead({kind: 'relocate'}))
+    await addLine(tx, orderId, lineOf(officialId, {toUnitId, toPositionTitle: 'นักวิชาการคลัง', toSalary: 3_000_000}))
+    const [line] = await linesOf(tx.db, orderId)
+    const input = lineOf(officialId, {toUnitId, toPositionTitle: 'นักจัดการงานทั่วไป', toSalary: 3_100_000})
+    await changeLine(tx, orderId, line?.id ?? '', input)
+  })
+  const {body} = await deps.db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('body')
+    .where('type', '=', 'personnel.order.line-changed')
+    .executeTakeFirstOrThrow()
+  t.deepEqual(JSON.parse(String(body)), {
+    before: {positionTitle: 'นักวิชาการคลัง'},
+    after: {officialId, positionTitle: 'นักจัดการงานทั่วไป'},
+  })
+})

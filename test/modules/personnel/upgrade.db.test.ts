@@ -1,0 +1,31 @@
+import test from 'ava'
+import {numberOrder} from '#modules/personnel/position/position.ts'
+import {serve} from '../../support/app.ts'
+import {signedIn} from '../../support/people.ts'
+import {earlyFormats, releasedDatabase, upgraded} from '../../support/released.ts'
+
+for (const format of earlyFormats)
+  test(`format ${format}: stored degrees and post numbers count`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const {id, positionId, entryId} = await db
+      .selectFrom('official')
+      .innerJoin('officialEntry', 'officialEntry.officialId', 'official.id')
+      .select(['official.id', 'positionId', 'officialEntry.id as entryId'])
+      .where('kind', '=', 'education')
+      .where('positionId', 'is not', null)
+      .orderBy('official.id')
+      .executeTakeFirstOrThrow()
+    const details = JSON.stringify({educationLevel: 'doctor', degree: 'ปร.ด.', institution: 'มข.'})
+    await db.updateTable('officialEntry').set({details}).where('id', '=', entryId).execute()
+    const unlinked = {education: 'ปริญญาตรี', positionNumber: '99001', positionId: null}
+    await db.updateTable('official').set(unlinked).where('id', '=', id).execute()
+    const withComma = {number: '99,001', numberKey: numberOrder('99;001')}
+    await db.updateTable('position').set(withComma).where('id', '=', positionId).execute()
+
+    const deps = await upgraded(db)
+    const served = await serve(t, deps)
+    const hr = await signedIn(deps, served, 'hr-head')
+    t.is((await hr.getJson(`/personnel/officials/${id}`)).json().values.education, 'ปริญญาเอก ปร.ด.')
+    t.is((await hr.getJson('/personnel/positions?q=99001')).json().items.length, 1)
+    t.like(await db.selectFrom('official').select('positionId').where('id', '=', id).execute(), [{positionId}])
+  })

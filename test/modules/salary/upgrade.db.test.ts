@@ -1,0 +1,20 @@
+import test from 'ava'
+import {resultsToAmend} from '#modules/salary/amendment/amendment.ts'
+import {serve} from '../../support/app.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {signedIn} from '../../support/people.ts'
+import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {model, roundsPath} from '../../support/salary/salary.ts'
+
+test('a round that was ordered for all departments at once has nothing to amend, and can be amended', async (t) => {
+  const deps = await upgraded(await releasedDatabase(t, 3))
+  t.deepEqual(
+    (await resultsToAmend(deps, deps.db, {officialIds: null})).map(({line}) => line.reasons),
+    [],
+  )
+  const raised = deps.db.selectFrom('salaryLine').selectAll().where('state', '=', 'ordered').where('retires', '=', 0)
+  const {id} = await raised.where('raised', '>', 0).orderBy('salary').executeTakeFirstOrThrow()
+  const hr = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const order = await send(t, hr, `${roundsPath}/results/${id}/amendment`, {ownPercent: '0', remark: 'ร้อยละผิด'})
+  t.regex((await model(hr, `${order.replace(/\?.*/, '')}/print`)).arrears.rows[0].total, /^เรียกคืน/)
+})

@@ -1,0 +1,49 @@
+// A test's part must be visible from its file, and no test may fall between the parts.
+import {readdirSync} from 'node:fs'
+import test from 'ava'
+import {readText} from '#lib'
+import type {Mark} from './support/marks.ts'
+import {allParts, mariadbPartOf, type Part, partOf, partsInFile} from './support/parts.ts'
+import {allTestFiles} from './support/test-files.ts'
+
+const files = allTestFiles()
+
+test('the name of the file and the marks decide the part of a test', (t) => {
+  const cases: [file: string, marks: Mark[], part: Part, onMariadb?: Part][] = [
+    ['test/lib/a.test.ts', [], 'quick'],
+    ['test/lib/a.test.ts', ['slow'], 'embedded'],
+    ['test/app/a.http.test.ts', [], 'embedded', 'mariadb-rest'],
+    ['test/app/a.http.test.ts', ['quick'], 'quick', 'mariadb-main'],
+    ['test/app/a.db.test.ts', ['server'], 'embedded', 'mariadb-main'],
+    ['test/core/a.db.test.ts', [], 'embedded', 'mariadb-main'],
+    ['test/core/a.db.test.ts', ['slow'], 'embedded', 'mariadb-rest'],
+    ['test/core/a.galera.test.ts', [], 'galera'],
+    ['test/browser/a.main.test.ts', [], 'browser-main'],
+    ['test/browser/a.test.ts', [], 'browser-rest'],
+    ['test/browser/every-page-thai.test.ts', [], 'every-page'],
+  ]
+  const declarations = {quick: 'quick(test)', slow: 'inLibreOffice(test)', server: 'onBoth(test)'}
+  for (const [file, marks, part, onMariadb] of cases) {
+    const source = marks.map((mark) => declarations[mark]).join()
+    t.is(partOf(file, new Set(marks)), part, file)
+    t.true(partsInFile(file, source).includes(part), file)
+    if (!onMariadb) continue
+    t.is(mariadbPartOf(file, new Set(marks)), onMariadb, file)
+    t.true(partsInFile(file, source, mariadbPartOf).includes(onMariadb), file)
+  }
+})
+
+test('each module marks at least two tests as quick, for its main workflow and for its secrets', (t) => {
+  for (const module of readdirSync('src/modules')) {
+    const sources = files.filter((file) => file.startsWith(`test/modules/${module}/`)).map(readText)
+    t.true((sources.join().match(/\bquick\(/g) ?? []).length >= 2, module)
+  }
+})
+
+test('the guide describes every part', (t) => {
+  const guide = readText('docs/developing/tests.md')
+  t.deepEqual(
+    allParts.filter((part) => !guide.includes(`| \`${part}\``)),
+    [],
+  )
+})

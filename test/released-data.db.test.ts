@@ -1,0 +1,123 @@
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {confirmTables, type Deps, migrate, openDatabase, tablesOf} from '#core'
+import {restoreBackup} from '#services/backup'
+import {makeBackup} from '#services/backup/backup.ts'
+import {sealTrail, verifyTrail} from '#services/seals'
+import {textOf} from './support/answers.ts'
+import {depsOn, serve} from './support/app.ts'
+import {ordered, read, send} from './support/audit/audit-plans.ts'
+import {emptyDatabaseUrl, onBoth, onceOf} from './support/database.ts'
+import {keys} from './support/example.ts'
+import {tempFolder} from './support/folder.ts'
+import {signedIn} from './support/people.ts'
+import {longJobs, releasedDatabase, releasedFile, upgraded} from './support/released.ts'
+import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
+import {isMysqlPass} from './support/servers/mariadb.ts'
+
+/** Lists of work to do, which get shorter as it is done. */
+const worked = new Set(['job', 'check_pending', 'session'])
+
+async function restoredCopy(t: ExecutionContext, source: Deps['db']): Promise<Deps['db']> {
+  const {file} = await makeBackup(depsOn(source, {keys}), join(tempFolder(t), 'backup'))
+  const db = openDatabase(await emptyDatabaseUrl())
+  t.teardown(() => db.destroy())
+  await restoreBackup(db, keys, file)
+  return db
+}
+
+/** Upgrades the database, and fails if a table has lost rows or a page of somebody's first page does not open. */
+async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<Deps> {
+  // Formats 1 to 3 never ran on MySQL, so their data gets there by a backup.
+  const viaBackup = isMysqlPass && format <= 3
+  const old = viaBackup ? releasedFile(t, format).embedded : await releasedDatabase(t, format)
+  const tables = (await tablesOf(old)).map((line) => line.split(' ')[0] ?? '').filter((name) => !worked.has(name))
+  const counted = async (db: Deps['db']) => {
+    const counts: Record<string, number> = {}
+    for (const name of tables) {
+      const {rows} = await sql<{count: number}>`select count(*) as count from ${sql.table(name)}`.execute(db)
+      counts[name] = rows[0]?.count ?? 0
+    }
+    return counts
+  }
+  const before = await counted(old)
+  t.true((before.official ?? 0) > 300)
+  const db = viaBackup ? await restoredCopy(t, old) : old
+  const deps = await upgraded(db, longJobs)
+  await confirmTables(db)
+  const after = await counted(db)
+  // auditors' leave has moved into the record of leave
+  after.auditor_leave! += (await db.selectFrom('officialLeave').select('id').execute()).length
+  t.deepEqual(
+    tables.filter((name) => (after[name] ?? 0) < (before[name] ?? 0)),
+    [],
+    'nothing is missing',
+  )
+  t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
+  const nobody = await serve(t, deps)
+  const accounts = await db.selectFrom('account').select('accountName').execute()
+  t.true(accounts.length > 15)
+  for (const {accountName: account} of accounts) {
+    const client = await signedIn(deps, nobody, account)
+    const first = await client.get('/')
+    t.is(first.status, 200, account)
+    const links = new Set([...first.text.matchAll(/href="(\/[a-z][^"#?]*)"/g)].map(([, path]) => path ?? ''))
+    for (const path of links) t.true((await client.get(path)).status < 400, `${account} ${path}`)
+  }
+  const {events} = await sealTrail(deps)
+  t.true(events >= (before.event ?? Number.NaN))
+  const found = await verifyTrail(deps)
+  // the first release's example dated some of its events ahead
+  t.deepEqual([found.sealedEvents, found.problems.filter(({problem}) => problem !== 'time')], [found.events, []])
+  return deps
+}
+
+for (const format of releasedFormats.filter((each) => each > 1))
+  test.serial(`format ${format}: the stored data opens whole`, async (t) => {
+    await opensWhole(t, format)
+  })
+
+// The first format passes through every migration, so every change tries this upgrade on MariaDB too.
+onBoth(test)('format 1: the stored data opens whole, with renewed keys and a new search index', async (t) => {
+  const deps = await opensWhole(t, 1)
+  const {db} = deps
+  const renewals = await db.selectFrom('job').select('state').where('kind', 'like', '%.renew-keys').execute()
+  t.deepEqual(
+    renewals.map(({state}) => state),
+    ['done', 'done'],
+  )
+  const copies = await db.selectFrom('auditable').select('originId').where('copiedFrom', 'is not', null).execute()
+  t.deepEqual([copies.length, new Set(copies.map(({originId}) => originId)).size], [24, 12], 'two copies of each thing')
+  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  for (const {id, title} of await db.selectFrom('finding').select(['id', 'title']).execute())
+    t.true(
+      (await chief.get(`/search?kind=findings&q=${encodeURIComponent(title.slice(3, 20))}`)).text.includes(id),
+      title,
+    )
+  t.deepEqual(await db.selectFrom('searchEntry').select('id').where('shelf', '=', 0).execute(), [])
+})
+
+onceOf(test)('its report on the way is still signed, and its engagement that awaits answers is reported', async (t) => {
+  const db = await releasedDatabase(t, 1)
+  await migrate(db)
+  const deps = depsOn(db, {keys})
+  const nobody = await serve(t, deps)
+  const as = async (account: string) => ({client: await signedIn(deps, nobody, account)}) as Parameters<typeof send>[1]
+  const chief = await as('chief-auditor')
+  const governor = await as('governor')
+  const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
+  const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
+  t.regex(await textOf(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
+  await send(t, governor, `${paper}/signature`, ordered)
+
+  const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'response').executeTakeFirstOrThrow()
+  const over = {responseDueOn: '2027-01-14', conclusion: 'พอใช้'}
+  await db.updateTable('engagement').set(over).where('id', '=', id).execute()
+  await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
+  const report = `/audit/engagements/${id}/report`
+  await send(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  t.deepEqual((await read(chief, report)).blocks, [])
+  const sent = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  t.regex(await textOf(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
+})

@@ -1,0 +1,179 @@
+// Other tests write the bodies that they post. These take each form from its page, as a browser does.
+import test, {type ExecutionContext} from 'ava'
+import {type Module, translator} from '#core'
+import {demoPeople} from '#example/people.ts'
+import {conflict, invalid} from '#lib'
+import {allRoutes} from '#services/api/description.ts'
+import {type Ctx, formSentTo, type Router, routesOf} from '#web'
+import {json, post} from './compare/client.ts'
+import {Crawler, type FoundForm} from './compare/crawler.ts'
+import {routeMatcher} from './compare/routes.ts'
+import {serve} from './support/app.ts'
+import {onceOf} from './support/database.ts'
+import {exampleProvince, seeded} from './support/example.ts'
+import {watchFigures} from './support/figures.ts'
+import {signedIn} from './support/people.ts'
+
+const thai = translator('th')
+
+/** Any message that no form gives by itself. */
+const rolledBack = 'refusal.demoOnlyHere'
+const otherStale = ['official.form', 'order.problem', 'import.problem'].map((area) => thai(`${area}.changedMeanwhile`))
+const absentField = {field: 'absent', message: {key: 'form.pageIncomplete'}}
+
+/** Refuses a form that is sent with `probe` for a field that no page has, and tells the version of its record. */
+const probing = (router: Router): Module => ({
+  name: 'probing',
+  middleware: () => async (ctx, next) => {
+    if (!ctx.state.body.probe) return next()
+    ctx.state.unread = invalid([absentField])
+    try {
+      await next()
+    } finally {
+      const routed = ctx as Ctx
+      ctx.set('version', String((await formSentTo(router, String(routed.routerPath))?.version?.(routed)) ?? ''))
+    }
+  },
+})
+
+/** Those who keep the records go first, since a page that had nothing new for its first readers is not opened again. */
+const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary|privacy-officer)$/
+
+async function crawlExample(t: ExecutionContext) {
+  const deps = await seeded(t, exampleProvince)
+  deps.modules = [...deps.modules, probing(await routesOf(deps))]
+  const figures = watchFigures(deps)
+  const nobody = await serve(t, deps)
+  const users = [{name: 'signed out', origin: nobody.url, cookie: ''}]
+  for (const {account} of demoPeople.toSorted(
+    (a, b) => Number(keepers.test(b.account)) - Number(keepers.test(a.account)),
+  ))
+    users.push({name: account, origin: nobody.url, cookie: (await signedIn(deps, nobody, account)).cookie ?? ''})
+  const routes = (await allRoutes(deps)).map((route) => ({...route, path: route.path.replace(/:(\w+)/g, '{$1}')}))
+  const crawler = new Crawler(
+    null,
+    routes.flatMap(({method, path}) => (method === 'GET' ? path : [])),
+  )
+  for (const user of users) await crawler.crawl(user, ['/', '/sign-in'])
+  await crawler.guess(users)
+  const declared = new Map(routes.flatMap(({path, form}) => (form ? [[path, form]] : [])))
+  // These would sign the reader out.
+  const forms = [...crawler.formVariants.values()].filter(
+    ({form}) => !/^\/(sign-out|account\/sessions)/.test(form.action),
+  )
+  return {deps, figures, declared, forms}
+}
+
+/** Tried one after the other in each field that is refused. */
+const guesses = ['1', '15/1/2570', 'ข้อความสำหรับทดลองกรอกแบบฟอร์ม']
+
+/** Sends the form as it stands, then with guesses where it is refused, because versions are compared only after that. */
+async function fillAndSend({user, form}: FoundForm) {
+  let {fields} = form
+  for (let turn = 0; ; turn++) {
+    const {status, body, headers} = await post(user, {...form, fields}, json)
+    const error = status >= 400 && headers['content-type']?.startsWith(json) ? JSON.parse(String(body)).error : null
+    const refused = Object.keys(error?.fields ?? {}).filter(Boolean)
+    const unseen = refused.filter((name) => !form.controls.some((control) => control.name === name))
+    const guess = guesses[turn]
+    if (!guess || refused.length === 0 || unseen.length > 0) return {status, message: String(error?.message), unseen}
+    const typed = refused.map((name) => {
+      const choices = form.controls.flatMap((control) => (control.name === name ? control.choices : [])).filter(Boolean)
+      return {name, value: choices[turn] ?? choices[0] ?? guess, fixed: false}
+    })
+    fields = [...fields.filter(({name}) => !refused.includes(name)), ...typed]
+  }
+}
+
+const intended = [
+  // A button without fields, which nothing can make invalid.
+  '/account/calendar does not say why it is refused',
+  // The refusal names what is still to be written on the report's own page.
+  '/agreements/{id}/reports/{period}/sending lacks achievements',
+  // It saves while one types, and sends the earlier text in place of a version.
+  "/meetings/{id}/items/{item}/note sends version '' for 0",
+]
+
+/** Conditions on numbers that are never 0, or that count something which is then left out. So is any named `count`. */
+const zeroMeansNone = [
+  'audit/analysis/_hits: more',
+  'audit/risk/index: unscored',
+  'audit/schedule/_timeline: height',
+  'audit/schedule/_timeline: total.proposed',
+  'audit/schedule/proposal: personDays',
+  'committee/agenda/_papers: pages',
+  'compliance/result/_panel: folded',
+  'compliance/result/_panel: met',
+  'compliance/result/_panel: open',
+  'compliance/result/_panel: others',
+  'damrongtham/link/index: reminders',
+  'damrongtham/telling/_panel: joined',
+  'development/course/show: hidden',
+  'development/year/show: needs.rest',
+  'duties/sheet: fiscalYear',
+  'partials/chart/columns: value',
+  'partials/form/file: binaryBytes',
+  'partials/form/text: max',
+  'partials/form/textarea: max',
+  'personnel/leave/_law: met',
+  'personnel/official/retirements: this',
+  'personnel/unit/_branch: peopleInAll',
+  'salary/amendments: more',
+  'settings/setting/index: changed',
+]
+
+onceOf(test)(
+  'every form of the example has its required fields and shows any refusal, and no page drops a zero',
+  async (t) => {
+    const {deps, figures, declared, forms} = await crawlExample(t)
+    const routeOf = routeMatcher([...declared.keys()])
+    const wrong = new Set<string>()
+
+    // Nothing is saved, so that each form meets the record that its page showed.
+    deps.listeners.unshift({
+      listen() {
+        throw conflict(rolledBack)
+      },
+    })
+    let versioned = 0
+    const accepted = new Set<string>()
+    for (const found of forms) {
+      const {user, form} = found
+      const {status, message, unseen} = await fillAndSend(found)
+      const isAccepted = status < 400 || message === thai(rolledBack)
+      if (isAccepted) accepted.add(routeOf(form.action))
+      const probe = await post(user, {...form, fields: [...form.fields, {name: 'probe', value: 'yes', fixed: true}]})
+      const {version} = probe.headers
+      if (version) versioned++
+      const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)
+      // The public's pages are answered before any module's middleware, so they are refused for their empty fields.
+      const saysWhy = probe.body.includes(version === undefined ? 'id="errors"' : thai(absentField.message.key))
+      const isStale = message === thai('refusal.changed') || (sent.length === 0 && otherStale.includes(message))
+      const faults = [
+        // A group of choices is on the page even while there is nothing to choose.
+        ...unseen.filter((name) => !probe.body.includes(`id="f-${name}"`)).map((name) => `lacks ${name}`),
+        ...(version && String(sent) !== version ? [`sends version '${sent}' for ${version}`] : []),
+        ...(saysWhy ? [] : ['does not say why it is refused']),
+        ...(status >= 500 || isStale ? [message] : []),
+      ]
+      for (const fault of faults) wrong.add(`${routeOf(form.action)} ${fault}`)
+    }
+    const reached = new Set(forms.map(({form}) => routeOf(form.action)))
+    t.log(
+      `${forms.length} forms of ${reached.size} of ${declared.size} addresses; ${accepted.size} addresses accepted theirs; ${versioned} with a version`,
+    )
+    t.deepEqual(
+      [...wrong].filter((fault) => !intended.includes(fault)),
+      [],
+    )
+    t.true(reached.size > 650 && accepted.size > 470 && versioned > 400, 'the crawl reaches fewer forms than it did')
+
+    const conditions = figures()
+    t.true(conditions.includes('parts/recordTabs: count'))
+    t.deepEqual(
+      conditions.filter((place) => !/\bcount$/.test(place) && !zeroMeansNone.includes(place)),
+      [],
+      'write `{{#if (known x)}}` if 0 is a value, or else add the place to `zeroMeansNone`',
+    )
+  },
+)

@@ -1,0 +1,138 @@
+import test from 'ava'
+import {modules} from '#app/modules.ts'
+import {console as atConsole, buildAbility, can, canSome, roles, transact} from '#core'
+import {
+  accountIdOf,
+  accounts,
+  actorOfAccount,
+  confirmGrant,
+  grantRole,
+  linkFor,
+  makeAccount,
+  noteSignIn,
+} from '#services/accounts'
+import {abilities} from '#services/accounts/abilities.ts'
+import {records} from '#services/accounts/records.ts'
+import {grantsInForce} from '#services/accounts/role-grant.store.ts'
+import {testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
+import {person} from '../../support/people.ts'
+import {unit} from './office.ts'
+
+const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
+  kind: 'account' as const,
+  mandates: [],
+  accountId,
+  name: 'ผู้ทดสอบ',
+  officialId: null,
+  grants: [{id: 'g', role, scopeKind: 'everywhere', scopeId: null, from: '2020-01-01', to: null}],
+})
+
+test('an administrator’s ability knows accounts, grants and settings, and nothing of officials', async (t) => {
+  const deps = await testDeps(t, {modules})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const subjects = new Set(caller.ability.rules.filter((rule) => !rule.inverted).map(({subject}) => String(subject)))
+  t.false(subjects.has('Official'))
+  t.false(subjects.has('all'))
+  t.false(canSome(caller.ability, 'read', 'Official'))
+  t.true(canSome(caller.ability, 'read', 'Account'))
+  t.true(can(caller.ability, 'change', 'Setting', {}))
+})
+
+quick(test)('nobody, whatever his roles, may grant to himself or confirm what he granted or was granted', (t) => {
+  const mayForOthers = new Set<string>()
+  for (const role of roles) {
+    const ability = buildAbility([abilities], grantOf(role), new Map())
+    t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
+    const waiting = {awaitsSecond: 1, confirmedAt: null, revokedAt: null, role, accountId: 'other', grantedBy: 'third'}
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
+    if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
+    if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
+  }
+  t.is(mayForOthers.size, 2)
+})
+
+quick(test)('a prohibition holds whatever another module allows', (t) => {
+  const everything = modules.flatMap((module) => module.abilities ?? [])
+  const guest = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: 'e', unitId: 'unit'}
+  const givers = roles.filter((role) => {
+    const ability = buildAbility(everything, grantOf(role), new Map([['g', ['unit']]]))
+    t.false(can(ability, 'grant', 'RoleGrant', {...guest, accountId: 'me'}), role)
+    return can(ability, 'grant', 'RoleGrant', {...guest, accountId: 'other'})
+  })
+  t.true(givers.includes('chief-auditor'))
+})
+
+quick(test)('the overseers and a holder of the same role may confirm, nobody else', (t) => {
+  for (const holder of roles)
+    for (const role of ['auditor', 'hr-head', 'governor'] as const) {
+      const ability = buildAbility([abilities], grantOf(holder), new Map())
+      const waiting = {awaitsSecond: 1, confirmedAt: null, revokedAt: null, role, accountId: 'other', grantedBy: null}
+      const may = ['governor', 'head-of-office', 'hr-head', 'chief-auditor', role].includes(holder)
+      t.is(can(ability, 'confirm', 'RoleGrant', waiting), may, `${holder} confirms ${role}`)
+    }
+})
+
+test('the trail of an account and a grant is readable to whom they are', async (t) => {
+  const deps = await testDeps(t, {modules: [accounts]})
+  const admin = await person(deps, {roles: ['administrator']})
+  const governor = await person(deps, {roles: ['governor']})
+  const auditor = await person(deps, {roles: ['auditor']})
+  const ids = async (kind: string, {caller}: typeof admin) => {
+    const readable = records[kind]?.readable(deps.db, caller.ability)
+    if (!readable) return null
+    const rows = await (readable as unknown as {execute(): Promise<{id: string}[]>}).execute()
+    return rows.length
+  }
+  t.is(await ids('Account', admin), 3)
+  t.is(await ids('Account', governor), 1)
+  t.is(await ids('RoleGrant', admin), 3)
+  t.is(await ids('RoleGrant', governor), 2, 'her own and the auditor’s, which is of those she confirms')
+  t.is(await ids('RoleGrant', auditor), 1)
+})
+
+test('the console makes accounts, grants and links by the same rules', async (t) => {
+  const deps = await testDeps(t, {modules: [accounts]})
+  const actor = atConsole('root')
+  const caller = {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  const scopeId = await unit(deps)
+  const give = (role: (typeof roles)[number]) => ({
+    role,
+    scopeKind: 'unit',
+    scopeId,
+    fromDay: '2027-01-01',
+    toDay: null,
+    reason: null,
+  })
+  const make = (accountName: string, role: (typeof roles)[number]) =>
+    transact(deps, caller, async (tx) => {
+      const id = await makeAccount(tx, {accountName, name: accountName, officialId: null, lang: 'th'})
+      return {id, grant: await grantRole(tx, id, give(role)), link: await linkFor(tx, id)}
+    })
+  const governor = await make('governor', 'governor')
+  await transact(deps, caller, (tx) => noteSignIn(tx, governor.id))
+  const auditor = await make('auditor', 'auditor')
+  t.is(await accountIdOf(deps.db, 'auditor'), auditor.id)
+  t.is(await accountIdOf(deps.db, 'nobody'), null)
+  const waived = await deps.db
+    .selectFrom('roleGrant')
+    .select('waived')
+    .where('id', '=', governor.grant)
+    .executeTakeFirst()
+  t.is(waived?.waived, 'nobody-could')
+  t.true(auditor.link.waits)
+  const alone = transact(deps, caller, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))
+  await t.throwsAsync(alone, {message: /needsPerson/})
+  const second = await actorOfAccount(deps.db, governor.id, '2027-01-15')
+  if (!second) return t.fail()
+  const asGovernor = {...caller, actor: second, ability: await deps.abilityOf(second)}
+  await transact(deps, asGovernor, (tx) => confirmGrant(tx, auditor.grant, {version: 1}))
+  t.deepEqual(
+    (await grantsInForce(deps.db, auditor.id, '2027-01-15')).map(({role}) => role),
+    ['auditor'],
+  )
+  const events = await deps.db.selectFrom('event').select('actor').execute()
+  t.deepEqual([...new Set(events.map((event) => event.actor))], ['console:root', 'governor'])
+})

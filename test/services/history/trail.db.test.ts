@@ -1,0 +1,137 @@
+import test, {type ExecutionContext} from 'ava'
+import {type Deps, recordKinds} from '#core'
+import {newId} from '#lib'
+import {eventsReached, reachOf} from '#services/history'
+import {amongNewest, firstIdAt} from '#services/history/trail-list.store.ts'
+import {testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
+import {person, type TestPerson} from '../../support/people.ts'
+import {watch} from '../../support/plans.ts'
+import {happen, makePapers, papers} from '../../support/services/papers.ts'
+
+const open = async (t: ExecutionContext) => {
+  const deps = await testDeps(t, {modules: [papers()]})
+  return {deps, reader: await person(deps), other: await person(deps)}
+}
+
+async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
+  const reached = await reachOf(deps, caller.ability)
+  const found: {id: string; subject: string; subjectId: string}[] = []
+  for (let before: string | null = null; ; ) {
+    const some = await eventsReached(deps.db, caller.ability, reached, {}, before, size)
+    found.push(...some)
+    const last = some.at(-1)
+    if (!last || some.length < size) return found
+    before = last.id
+  }
+}
+
+test('a reader of few records sees their events, newest first, and nobody else’s', async (t) => {
+  const {deps, reader, other} = await open(t)
+  const mine = await makePapers(deps, reader, 3)
+  const theirs = await makePapers(deps, other, 3)
+  for (let round = 0; round < 3; round++) await happen(deps, reader, [...mine, ...theirs])
+  const events = await seen(deps, reader)
+  t.is(events.length, 9)
+  t.true(events.every(({subjectId}) => mine.includes(subjectId)))
+  const ids = events.map(({id}) => id)
+  t.deepEqual(ids, [...ids].sort().reverse())
+})
+
+test('a reader of many records of one kind and few of another sees both in one order, page by page, each once', async (t) => {
+  const {deps, reader, other} = await open(t)
+  const many = await makePapers(deps, reader, 305)
+  const few = await makePapers(deps, reader, 2, 'Note')
+  const theirs = await makePapers(deps, other, 40)
+  const hidden = await makePapers(deps, other, 2, 'Note')
+  await happen(deps, reader, [...many, ...theirs])
+  await happen(deps, reader, [...few, ...hidden], {subject: 'Note'})
+  await happen(deps, other, many.slice(0, 50))
+  const events = await seen(deps, reader, 20)
+  const whole = await deps.db.selectFrom('event').selectAll().orderBy('id', 'desc').execute()
+  const mine = new Set([...many, ...few])
+  t.deepEqual(
+    events.map(({id}) => id),
+    whole.filter(({subjectId}) => mine.has(subjectId)).map(({id}) => id),
+  )
+  t.is(events.length, 357)
+  t.deepEqual(await seen(deps, reader, 2), events, 'also when the few fill a page')
+})
+
+test('a page from the newest events alone is the same page, and none is given if they do not fill it', async (t) => {
+  const {deps, reader, other} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader, 8))
+  await happen(deps, reader, await makePapers(deps, reader, 2, 'Note'), {subject: 'Note'})
+  await happen(deps, other, await makePapers(deps, other, 30))
+  await happen(deps, reader, [...(await makePapers(deps, reader, 5)), ...(await makePapers(deps, other, 2))])
+  const all = await seen(deps, reader)
+  const pageAt = (at: number) =>
+    amongNewest(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
+  for (const at of [0, 2, 6]) t.deepEqual(await pageAt(at), all.slice(at, at + 3))
+  t.is(await pageAt(3), null)
+})
+
+test('a rare type of event is found by its index, not on a way through the whole trail', async (t) => {
+  const {deps, reader} = await open(t)
+  const many = await makePapers(deps, reader, 305)
+  const [note = ''] = await makePapers(deps, reader, 1, 'Note')
+  const type = 'files.file.attached'
+  await happen(deps, reader, [note], {subject: 'Note', type})
+  await happen(deps, reader, many.slice(0, 2), {type})
+  for (let round = 0; round < 5; round++) await happen(deps, reader, many)
+  const reached = await reachOf(deps, reader.caller.ability)
+  const watched = watch(deps.db)
+  const events = await eventsReached(watched.db, reader.caller.ability, reached, {type}, null, 50)
+  t.deepEqual(
+    events.map(({subjectId}) => subjectId),
+    [many[1], many[0], note],
+  )
+  const plans = await watched.plans()
+  const [few = '', back = ''] = plans.map((plan) => plan.join('\n'))
+  t.regex(few, /event_subject/)
+  t.notRegex(few, /event_type/)
+  t.regex(back, /event_type/)
+  t.notRegex(back, /scan event|temp b-tree|filesort/i)
+})
+
+test('an id of one kind gives no sight of another kind’s events', async (t) => {
+  const {deps, reader} = await open(t)
+  const mine = await makePapers(deps, reader, 1)
+  await happen(deps, reader, mine, {subject: 'Note'})
+  await happen(deps, reader, mine, {subject: 'Unknown'})
+  t.deepEqual(await seen(deps, reader), [])
+})
+
+test('who may read nothing sees no event', async (t) => {
+  const {deps, reader, other} = await open(t)
+  await happen(deps, reader, await makePapers(deps, reader, 2))
+  t.deepEqual(await seen(deps, other), [])
+})
+
+test('how many questions a page of the trail asks does not grow with what there is to see', async (t) => {
+  const {deps, reader} = await open(t)
+  const asked = async () => {
+    let count = 0
+    const db = deps.db.withPlugin({
+      transformQuery: ({node}) => {
+        count++
+        return node
+      },
+      transformResult: async ({result}) => result,
+    })
+    await eventsReached(db, reader.caller.ability, await reachOf({...deps, db}, reader.caller.ability), {}, null, 50)
+    return count
+  }
+  await happen(deps, reader, await makePapers(deps, reader, 1))
+  const before = await asked()
+  await happen(deps, reader, await makePapers(deps, reader, 200))
+  t.is(await asked(), before)
+})
+
+quick(test)('the first id of an instant stands before every id made after it', (t) => {
+  const before = new Date(Date.now() - 1).toISOString()
+  const id = newId()
+  t.true(firstIdAt(before) <= id)
+  t.true(firstIdAt(new Date(Date.now() + 1000).toISOString()) > id)
+  t.is(firstIdAt('1970-01-01T00:00:00.000Z'), '0'.repeat(26))
+})

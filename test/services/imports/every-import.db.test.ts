@@ -1,0 +1,230 @@
+// Each registered import is sent on its form with a column that it does not know.
+
+import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {leaveTotalsPath} from '#modules/personnel'
+import {runJobs} from '#services/jobs'
+import {type Client, testDeps} from '../../support/app.ts'
+import {ledgerInFieldwork} from '../../support/audit/analysis.ts'
+import {unitWithPast} from '../../support/audit/audit-paper.ts'
+import {tickSheet} from '../../support/audit/tick-sheets.ts'
+import {committeeOf} from '../../support/committee/meetings.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {onceOf} from '../../support/database.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {cleanTable} from '../../support/formats/table-forms.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
+import {findingHeadings, oldFindings, planItems} from '../../support/moving-in/audit.ts'
+import {agreementOffice} from '../../support/performance/agreements.ts'
+import {leaveOffice} from '../../support/personnel/leave.ts'
+import {idOf} from '../../support/personnel/personnel-file.ts'
+import {salaryOffice} from '../../support/salary/salary.ts'
+import {previewAfter, previewOf, sendingOffice, sendOnForm} from '../../support/services/sent-tables.ts'
+
+const once = onceOf(test)
+const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
+const stranger = 'นายไม่มี ตัวตน'
+
+/** `unmatched`: its last row names nobody. `replaces`: a second file takes the first one's place, so no row is known. */
+type Sample = {
+  deps: Deps
+  client: Client
+  path: string
+  lines: string[]
+  fields?: Record<string, string>
+  unmatched?: true
+  replaces?: true
+}
+
+const officials = [
+  'เลขประจำตัวประชาชน,ชื่อ-สกุล,วันเกิด,วันบรรจุ,ประเภทบุคลากร,ตำแหน่ง,หน่วยงาน',
+  `${idOf(1)},นายสมชาย ใจดี,5/3/2531,1/10/2555,ข้าราชการ,นิติกร,${agency}`,
+]
+
+const byHr =
+  (path: string, lines: string[], fields = {}) =>
+  async (t: ExecutionContext) => ({...(await sendingOffice(t, 'hr-officer')), path, lines, fields})
+
+const byAuditor =
+  (path: string, lines: string[], fields = {}) =>
+  async (t: ExecutionContext) => {
+    const {deps, chief, plan} = await unitWithPast(t)
+    return {deps, client: chief.client, path: path.replace(':plan', plan), lines, fields}
+  }
+
+const bySecretary = (what: string, lines: string[]) => async (t: ExecutionContext) => {
+  const {deps, secretary: client, committeeId} = await committeeOf(t, {kind: 'working-group', members: 1})
+  return {deps, client, path: `/committees/${committeeId}/${what}/import`, lines, unmatched: true as const}
+}
+
+const byCentre = (what: string, lines: string[]) => async (t: ExecutionContext) => {
+  const {deps, officer: client} = await centreOffice(t)
+  return {deps, client, path: `/damrongtham/${what}/import`, lines}
+}
+
+const scores = ['ชื่อ-สกุล,คะแนนรวม', 'วีระ ขยันยิ่ง,90']
+
+const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
+  officials: byHr('/personnel/imports', officials),
+  comparison: byHr('/personnel/liaison/comparisons/new', officials, {system: 'DPIS', covers: 'all'}),
+  positions: byHr('/personnel/positions/imports', [
+    'ประเภทบุคลากร,เลขที่ตำแหน่ง,ชื่อตำแหน่ง,หน่วยงาน,กระทรวง,กรม',
+    `ข้าราชการ,1,นิติกร,${agency},กระทรวงการคลัง,กรมบัญชีกลาง`,
+  ]),
+  'plan-items': byAuditor(':plan/import', planItems(agency)),
+  'earlier-findings': byAuditor('/audit/findings/import', [findingHeadings, ...oldFindings(agency).slice(0, 2)]),
+  universe: byAuditor('/audit/universe/import', ['หน่วยรับตรวจ,ชื่อ,ประเภท', `${agency},ขุดลอกคลอง,โครงการ`], {
+    year: '2571',
+  }),
+  'committee-members': bySecretary('members', [
+    'ชื่อ-สกุล,ตำแหน่งในคณะ,วันครบวาระ',
+    'หัวหน้าสำนักงานจังหวัด,เลขานุการ,30/9/2571',
+    `${stranger},กรรมการ,`,
+  ]),
+  'committee-resolutions': bySecretary('resolutions', [
+    'ครั้งที่,วันที่ประชุม,เรื่อง,มติ,ผู้รับผิดชอบ,กำหนดเสร็จ',
+    `4,18/11/2569,อัตรากำลัง,ให้สำรวจ,${stranger},31/3/2570`,
+  ]),
+  outside: byCentre('outside', ['เลขที่เรื่อง,วันที่รับ,ชื่อเรื่อง', 'T-7,18/11/2569,ถนนชำรุด']),
+  'open-matters': byCentre('matters', [
+    'วันที่รับ,เรื่อง,หน่วยงานนอกทะเบียน,เลขที่หนังสือส่ง,วันที่ส่งต่อ,วันที่รายงานผล,ผลที่รายงาน',
+    '18/11/2569,ถนนชำรุด,เทศบาล,มห 1/2,19/11/2569,25/11/2569,ซ่อมแล้ว',
+  ]),
+  async units(t) {
+    const lines = ['ชื่อหน่วยงาน,อยู่ภายใต้,กระทรวง,ประเภทหน่วยงาน', 'จังหวัดยโสธร,,กระทรวงมหาดไทย,province']
+    return {...(await sendingOffice(t, 'administrator')), path: '/personnel/units/import', lines}
+  },
+  async annex(t) {
+    const {deps, client} = await sendingOffice(t, 'hr-officer')
+    const {location} = await client.post('/personnel/orders', {
+      kind: 'relocate',
+      subject: 'ย้าย',
+      effectiveOn: '1/4/2570',
+    })
+    const lines = ['ชื่อ-สกุล,ตำแหน่งใหม่,เลขที่ตำแหน่งใหม่,หน่วยงานใหม่', `${stranger},นิติกร,5,${agency}`]
+    return {deps, client, path: `${location}/annexes`, lines, unmatched: true}
+  },
+  async 'leave-totals'(t) {
+    const {deps, clerk: client} = await leaveOffice(t)
+    const lines = ['ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,1', `${stranger},2`]
+    return {deps, client, path: `${leaveTotalsPath('2026-10-01')}/import`, lines, unmatched: true}
+  },
+  async agreement(t) {
+    const {deps, hr, drafted} = await agreementOffice(t)
+    const lines = [
+      'ตัวชี้วัด,น้ำหนัก,หน่วยวัด,ระดับ 1,ระดับ 2,ระดับ 3,ระดับ 4,ระดับ 5,ผู้รับผิดชอบ',
+      `การเบิกจ่าย,33.33333,ร้อยละ,60,70,80,90,100,${stranger}`,
+    ]
+    return {deps, client: hr.client, path: `${await drafted()}/imports/indicators`, lines, unmatched: true}
+  },
+  async 'appraisal-scores'(t) {
+    const {deps, hr: client, path} = await salaryOffice(t)
+    return {deps, client, path: `${path}/paper-scores`, lines: scores}
+  },
+  async 'salary-scores'(t) {
+    const {deps, hr: client, confirmTable, begin} = await salaryOffice(t)
+    await confirmTable()
+    return {deps, client, path: `${(await begin()).round}/scores`, lines: scores, replaces: true}
+  },
+  async 'duty-list'(t) {
+    const {deps, hr: client, year} = await dutyOffice(t)
+    return {deps, client, path: `${(await year('ethics')).address}/workbook`, lines: ['ข้อ,รายการ', '1,ประกาศเจตนารมณ์']}
+  },
+  async ledger(t) {
+    const {deps, auditor, address} = await tickSheet(t, 'paper')
+    const lines = ['เลขที่เอกสาร,วันที่,ผู้รับเงิน,จำนวนเงิน', '1,18/11/2569,ร้านช่าง,500']
+    return {
+      deps,
+      client: auditor.client,
+      path: address.replace(/\w+$/, 'new'),
+      lines,
+      fields: {kind: 'payments', title: 'จ่าย'},
+    }
+  },
+  async population(t) {
+    const {deps, auditor, paper} = await ledgerInFieldwork(t, 'payments', [])
+    const fields = {population: 'workbook', column: 'ฎีกา', size: '1', method: 'random'}
+    return {
+      deps,
+      client: auditor.client,
+      path: `${await paper()}/sample`,
+      lines: ['ฎีกา', 'ฎ.1', 'ฎ.2'],
+      fields,
+      replaces: true,
+    }
+  },
+  async ticks(t) {
+    const {
+      deps,
+      auditor: {client, cookie},
+      path,
+    } = await tickSheet(t, 'paper')
+    const {headings, rows} = await cleanTable(
+      await (await fetch(`${client.url}${path}/sheet.xlsx`, {headers: {cookie}})).bytes(),
+    )
+    const lines = [`${headings.at(-2)},ข้อ 2 มีใบเสร็จรับเงิน`, `${rows[0]?.at(-2)},ผ่าน`]
+    return {deps, client, path: `${path}/import`, lines}
+  },
+}
+
+/** A cell of the sample, what it is changed to, and its column. */
+const changedCells = {
+  'plan-items': [',30,', ',40,', 'คนวัน'],
+  'earlier-findings': ['31/3/2570', '30/4/2570', 'กำหนดแล้วเสร็จ'],
+  'committee-members': ['30/9/2571', '30/9/2572', 'วาระสิ้นสุดวันที่'],
+  'committee-resolutions': ['31/3/2570', '30/4/2570', 'กำหนดแล้วเสร็จ'],
+  outside: ['ถนนชำรุด', 'ไฟดับ', '[^<,]*เรื่อง'],
+  'open-matters': ['25/11/2569', '26/11/2569', 'วันที่รายงานผล'],
+  units: ['มหาดไทย', 'การคลัง', 'กระทรวง'],
+} as const
+
+for (const [kind, [before, after, column]] of Object.entries(changedCells))
+  test(`the import ${kind} says in which column a known row differs`, async (t) => {
+    const {client, path, lines} = await samples[kind]!(t)
+    await (await previewOf(client, path, lines)).confirm()
+    const preview = await previewOf(client, path, lines.with(1, lines[1]!.replace(before, after)))
+    t.like(preview, {taken: 0, rows: {differs: [2]}, notes: [{unfolded: true}]})
+    t.regex(preview.html, new RegExp(`ต่างกันที่ ${column}<`))
+  })
+
+test('a further recommendation for a known finding is taken, once', async (t) => {
+  const {client, path, lines} = await samples['earlier-findings']!(t)
+  await (await previewOf(client, path, lines)).confirm()
+  const more = [...lines, lines[1]!.replace('จัดหาให้ครบ', 'อบรมเจ้าหน้าที่')]
+  const preview = await previewOf(client, path, more)
+  t.like(preview, {taken: 1, rows: {known: [2, 3], noted: [4]}})
+  await preview.confirm()
+  t.deepEqual((await previewOf(client, path, more)).rows, {known: [2, 3, 4]})
+})
+
+quick(once)('every registered import has a sample here', async (t) => {
+  const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))
+  t.deepEqual(Object.keys(samples).sort(), kinds.sort())
+})
+
+for (const [kind, sampleIn] of Object.entries(samples))
+  once(`the import ${kind} shows a preview of what it leaves out`, async (t) => {
+    const {deps, client, path, lines, fields, unmatched, replaces} = await sampleIn(t)
+    async function preview() {
+      const sent = await sendOnForm(
+        client,
+        path,
+        lines.map((line, at) => `${line},${at ? 'ฟ้า' : 'สีที่ชอบ'}`),
+        fields,
+      )
+      await runJobs(deps)
+      return previewAfter(client, sent)
+    }
+    const first = await preview()
+    t.like(first, {problems: null, unreadColumns: ['สีที่ชอบ']})
+    t.regex(first.html, /คอลัมน์ที่ไม่ได้อ่าน: สีที่ชอบ/)
+    t.deepEqual(await htmlProblems(first.html), [])
+    if (unmatched) t.deepEqual(first.rows.unmatched ?? first.rows.outside, [lines.length])
+    // an import with a page of its own is applied there, in its own tests
+    if (first.taken === null) return t.false(first.html.includes('ยืนยันและดำเนินการต่อ'))
+    t.true(first.taken > 0)
+    t.is((await preview()).taken, first.taken, 'a preview saves nothing')
+    t.notRegex((await first.confirm()).location ?? '/tables', /^\/tables/)
+    if (!replaces) t.like(await preview(), {taken: 0, problems: null, rows: {known: {0: 2}}})
+  })

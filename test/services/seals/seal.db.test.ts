@@ -1,0 +1,305 @@
+import {randomBytes} from 'node:crypto'
+import {join} from 'node:path'
+import {mock} from 'node:test'
+import test from 'ava'
+import fc from 'fast-check'
+import {eventContent, eventMac, hashPayload, openDatabase, transact} from '#core'
+import {markRestoring, unmarkRestoring} from '#core/db/migration-lease.ts'
+import {newId} from '#lib'
+import {restoreBackup} from '#services/backup'
+import {makeBackup} from '#services/backup/backup.ts'
+import {wipePayloads} from '#services/disposal'
+import {readSeal, retireSigningKeys, sealLineAfter, sealText, sealTrail, verifyTrail} from '#services/seals'
+import {leafOf, rootOf} from '#services/seals/leaves.ts'
+import {merkleRoot} from '#services/seals/merkle.ts'
+import {keepSealing, sealLate, sealUntil} from '#services/seals/seal.actions.ts'
+import {newestSeal} from '#services/seals/seal.store.ts'
+import {noPrevious, sealHash, sealLine, signSeal} from '#services/seals/seal.ts'
+import {testDeps} from '../../support/app.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {onBoth, onceOf} from '../../support/database.ts'
+import {tempFolder} from '../../support/folder.ts'
+import {quick} from '../../support/marks.ts'
+import {dropTriggers, record, sealedTrail} from './support.ts'
+
+const once = onceOf(test)
+const keysOf = (bytes: Buffer) => ({field: bytes, index: bytes, file: bytes})
+const earlyId = '01AAAAAAAAAAAAAAAAAAAAAAAA'
+const early = {id: earlyId, at: '2016-01-01T00:00:00.000Z', payloadHash: null}
+
+onBoth(test)('programs that seal at the same time make one chain, which the database refuses to change', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  t.like(await sealTrail(deps), {number: 1, events: 0})
+  await record(deps, 2100)
+  t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 0})
+  await Promise.all([sealTrail(deps), sealTrail(deps), sealTrail(deps)])
+  t.like(await verifyTrail(deps), {ok: true, events: 2100, sealedEvents: 2100, seals: 4})
+  await t.throwsAsync(deps.db.deleteFrom('trailSeal').execute(), {message: /append-only/})
+})
+
+once('a change of any column of any event is named', async (t) => {
+  const {deps, events, alter, problems} = await sealedTrail(t)
+  await dropTriggers(deps)
+  for (const [at, event] of events.entries())
+    for (const column of Object.keys(event).filter((name) => name !== 'id')) {
+      await alter(at, {[column]: column === 'payloadHash' ? noPrevious : earlyId})
+      t.true((await problems()).includes(`altered ${at}`), column)
+      await alter(at, event)
+    }
+  t.deepEqual(await problems(), [])
+})
+
+once(
+  'removed, inserted and reordered events are named, and so is a payload whose hash was worked out anew',
+  async (t) => {
+    const {deps, events, ids, alter, remove, problems} = await sealedTrail(t)
+    await dropTriggers(deps)
+    await deps.db
+      .insertInto('event')
+      .values({...events[0]!, ...early})
+      .execute()
+    await deps.db.updateTable('eventPayload').set({salt: 's', body: '{}'}).where('eventId', '=', ids[2]!).execute()
+    await alter(2, {payloadHash: hashPayload('s', '{}')})
+    await alter(6, {...events[7], id: ids[6]})
+    await alter(7, {...events[6], id: ids[7]})
+    await remove(14)
+    await sealTrail(deps)
+    t.deepEqual(await problems(), [
+      `inserted ${earlyId}`,
+      'altered 2',
+      'payload-changed 6',
+      'payload-changed 7',
+      'reordered 6',
+      'reordered 7',
+      'removed 14',
+    ])
+  },
+)
+
+once('events are named also when roots, chain and signatures were made anew with another key', async (t) => {
+  const {deps, alter, remove, problems} = await sealedTrail(t)
+  const {db} = deps
+  await dropTriggers(deps)
+  await alter(6, {actor: 'คนอื่น'})
+  await remove(12)
+  const forger = keysOf(randomBytes(32))
+  const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(leafOf)
+  let previous = noPrevious
+  for (const row of await db.selectFrom('trailSeal').selectAll().orderBy('number').execute()) {
+    const seal = signSeal(forger, {...row, previous, root: rootOf(leaves.splice(0, 5))})
+    await db.updateTable('trailSeal').set(seal).where('number', '=', row.number).execute()
+    previous = sealHash(seal)
+  }
+  t.deepEqual(await problems(), [
+    'seal-unknown 3',
+    'seal-unsigned 1',
+    'seal-unsigned 2',
+    'altered 6',
+    'seal-unsigned 3',
+    'removed 12',
+  ])
+})
+
+once('when the seals are thrown away and the program seals again, only a seal kept outside shows it', async (t) => {
+  const {deps, alter, remove, problems} = await sealedTrail(t)
+  await dropTriggers(deps)
+  await alter(0, {actor: 'คนอื่น'})
+  await alter(6, {actor: 'คนอื่น', mac: null})
+  await remove(12)
+  await deps.db.deleteFrom('trailSeal').execute()
+  await sealTrail(deps)
+  t.deepEqual(await problems(), ['seal-unknown 3', 'forged 0', 'forged 6'])
+})
+
+once('a seal that is altered, missing or robbed of its leaves is reported', async (t) => {
+  const {deps, remove, problems} = await sealedTrail(t)
+  await dropTriggers(deps)
+  const change = (number: number, values: object) =>
+    deps.db.updateTable('trailSeal').set(values).where('number', '=', number).execute()
+  await change(1, {sealedAt: early.at})
+  await change(3, {leaves: Buffer.alloc(3), lateIds: '{'})
+  await remove(12)
+  t.deepEqual(await problems(), ['seal-unsigned 1', 'seal-unchained 2', 'seal-differs 3'])
+  await deps.db.deleteFrom('trailSeal').where('number', '=', 1).execute()
+  t.deepEqual(await problems(), ['seal-unchained 2', 'seal-differs 3'])
+})
+
+onBoth(test)(
+  'an event that commits after its place was sealed is no forgery, and gets a seal of its own',
+  async (t) => {
+    const {deps, events, against} = await sealedTrail(t)
+    const event = {...events[0]!, ...early}
+    await deps.db
+      .insertInto('event')
+      .values({...event, mac: eventMac(deps.keys, earlyId, eventContent(event))})
+      .execute()
+    t.like(await verifyTrail(deps, {against}), {ok: true, late: [earlyId]})
+    await Promise.all([sealLate(deps, [earlyId]), sealLate(deps, [earlyId])])
+    await record(deps, 1)
+    await sealTrail(deps)
+    const found = await verifyTrail(deps, {against})
+    t.like(found, {ok: true, events: 17, sealedEvents: 17, seals: 5, sealedLate: [earlyId]})
+    t.deepEqual(found.late, [])
+  },
+)
+
+once('the columns of a seal that are not signed hide nothing and stop nothing', async (t) => {
+  const {deps, events, alter, problems} = await sealedTrail(t)
+  await dropTriggers(deps)
+  await deps.db
+    .insertInto('event')
+    .values({...events[0]!, ...early, mac: null})
+    .execute()
+  await sealLate(deps, [earlyId])
+  t.deepEqual(await problems(), [`forged ${earlyId}`])
+  const lateIds = JSON.stringify(Array.from({length: 40_000}, newId))
+  await deps.db.updateTable('trailSeal').set({lateIds}).where('number', '=', 1).execute()
+  await deps.db.updateTable('trailSeal').set({lastEventId: 'Z'}).where('number', '=', 3).execute()
+  await alter(6, {address: '\x01'})
+  t.deepEqual(await problems(), ['seal-differs 1', 'altered 6', 'seal-differs 3', `forged ${earlyId}`])
+})
+
+onBoth(test)('an event is found whose id sorts before all others', async (t) => {
+  const {deps, events, problems} = await sealedTrail(t)
+  const id = `\t${earlyId.slice(1)}`
+  await deps.db
+    .insertInto('event')
+    .values({...events[0]!, ...early, id})
+    .execute()
+  t.true((await problems()).includes(`inserted ${id}`))
+})
+
+test('a lawful disposal keeps the seals whole, and a forged one is found before and after it is sealed', async (t) => {
+  const {deps, events, ids, problems} = await sealedTrail(t)
+  await transact(deps, await consoleCaller(deps), (tx) => wipePayloads(tx, ids.slice(0, 2)))
+  t.deepEqual(await problems(), [])
+  const disposal = {id: newId(), type: 'trail.payload.disposed', subject: 'Event', subjectId: ids[3]!}
+  await deps.db
+    .insertInto('event')
+    .values({...events[0]!, ...disposal, payloadHash: null, mac: null})
+    .execute()
+  await deps.db.deleteFrom('eventPayload').where('eventId', '=', disposal.subjectId).execute()
+  t.deepEqual(await problems(), [`forged ${disposal.id}`])
+  await sealTrail(deps)
+  t.deepEqual(await problems(), [`forged ${disposal.id}`])
+})
+
+onBoth(test)('seals hold after a backup of either database is restored into an embedded one', async (t) => {
+  const {deps, against} = await sealedTrail(t)
+  const folder = tempFolder(t)
+  const db = openDatabase(`sqlite:${join(folder, 'moved.db')}`)
+  t.teardown(() => db.destroy())
+  await restoreBackup(db, deps.keys, (await makeBackup(deps, join(folder, 'backup'))).file)
+  t.like(await verifyTrail({...deps, db}, {against}), {ok: true, sealedEvents: 15})
+})
+
+test('after the keys were lost, earlier seals count once the new keys have retired theirs', async (t) => {
+  const {deps, problems} = await sealedTrail(t)
+  const renewed = {...deps, keys: keysOf(randomBytes(32))}
+  const caller = await consoleCaller(deps)
+  await transact(deps, caller, (tx) => retireSigningKeys(tx, renewed))
+  t.true((await problems(renewed)).includes('seal-unsigned 1'), 'an event without the new MAC vouches for nothing')
+  await transact(renewed, caller, (tx) => retireSigningKeys(tx, renewed))
+  await sealTrail(renewed)
+  t.deepEqual(await problems(renewed), [])
+})
+
+test('nothing is sealed in a database that is half restored', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  await record(deps, 1)
+  await markRestoring(deps.db)
+  await sealUntil(deps, Date.now())
+  await unmarkRestoring(deps.db)
+  t.is(await newestSeal(deps.db), undefined)
+})
+
+test('a paper keeps the first seal that covers it', async (t) => {
+  const {deps} = await sealedTrail(t)
+  const paperId = newId()
+  await record(deps, 1)
+  const line = String(await sealLineAfter(deps, paperId))
+  await record(deps, 1)
+  await sealTrail(deps)
+  t.regex(line, /^mukda-seal 4( [\da-f]{8}){8}$/)
+  t.is(await sealLineAfter(deps, paperId), line)
+  const last = await deps.db
+    .selectFrom('event')
+    .select('id')
+    .where('id', '>', paperId)
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  t.is(await sealLineAfter(deps, last.id), line, 'so does the last event of that seal')
+})
+
+once('a running program seals by itself', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  await deps.db
+    .insertInto('event')
+    .values({...early, actor: 'x', type: 'test', subject: 'Mark', subjectId: '1'})
+    .execute()
+  await record(deps, 1)
+  mock.timers.enable({apis: ['setTimeout']})
+  t.teardown(keepSealing(deps))
+  mock.timers.tick(30_000)
+  mock.timers.reset()
+  while (!(await newestSeal(deps.db))) await new Promise(setImmediate)
+  t.like(await newestSeal(deps.db), {events: 1}, 'the newest event waits for the next time')
+})
+
+quick(once)('the tree is that of RFC 6962, as the verifier for outsiders builds it from the top', async (t) => {
+  const {treeHash} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
+  t.is(merkleRoot(['']), '6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d')
+  t.is(merkleRoot(['', '\x00', '\x10']), 'aeb6bcfe274b70a14fb067a5e5578264db0fa9b51af5e0ba159158f329e06e77')
+  for (let length = 0; length < 70; length++) {
+    const entries = Array.from({length}, (_, at) => String(at))
+    t.is(merkleRoot(entries), treeHash(entries).toString('hex'))
+  }
+})
+
+const fixedKeys = keysOf(Buffer.alloc(32, 7))
+const fixedEvent = {
+  ...early,
+  accountId: null,
+  actor: 'สุดา',
+  actingFor: '',
+  type: 't',
+  subject: 'S',
+  subjectId: '1',
+  unitId: 'u',
+  address: '::1',
+  requestId: 'r',
+}
+const root = rootOf([leafOf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, eventContent(fixedEvent))})])
+const fixed = signSeal(fixedKeys, {
+  number: 12,
+  events: 1,
+  sealedAt: early.at,
+  since: early.at,
+  root,
+  previous: noPrevious,
+})
+
+quick(once)('the format of seals that were handed out never changes', (t) => {
+  t.is(sealHash(fixed), 'f3820b8908dd7da1876c9cc269d9a8727e7c52895604967be3755f1253733296')
+})
+
+quick(once)('a seal is read however a mail program wraps or quotes it, but never when a letter differs', (t) => {
+  const reference = {number: 12, hash: sealHash(fixed)}
+  const text = sealText(fixed)
+  for (const form of [sealLine(fixed).toUpperCase(), `\uFEFF${text}`, Buffer.from(text, 'utf16le').toString()])
+    t.deepEqual(readSeal(form), reference)
+  for (const form of [
+    '',
+    sealLine(fixed).slice(0, -1),
+    `${sealLine(fixed)}0`,
+    text.slice(0, -2),
+    text + ' '.repeat(20_000),
+  ])
+    t.is(readSeal(form), null)
+  fc.assert(
+    fc.property(fc.nat(text.length - 2), (at) => {
+      t.deepEqual(readSeal(`เรียน\r\n> ${text.slice(0, at)}\r\n> ${text.slice(at)}ขอบคุณ`), reference)
+      t.notDeepEqual(readSeal(`${text.slice(0, at)}${text[at] === '9' ? '8' : '9'}${text.slice(at + 1)}`), reference)
+    }),
+  )
+})

@@ -1,0 +1,32 @@
+import test from 'ava'
+import {migrate} from '#core'
+import {newId} from '#lib'
+import {letterPrefix, readSetting} from '#services/settings'
+import {knownSettings} from '#services/settings/setting.ts'
+import {up} from '../../../migrations/0111-former-defaults.ts'
+import {testDay, testDeps} from '../../support/app.ts'
+import {earlyFormats, releasedDatabase} from '../../support/released.ts'
+
+test('a new installation has nothing of Mukdahan, and numbers no letter without a prefix of its own', async (t) => {
+  const {db} = await testDeps(t)
+  t.notRegex(JSON.stringify(knownSettings), /มุกดาหาร|มห \d/)
+  t.deepEqual(await readSetting(db, 'centre.places', testDay), [])
+  await t.throwsAsync(letterPrefix(db, testDay), {message: /noLetterPrefix/})
+})
+
+for (const format of earlyFormats)
+  test.serial(`an office of format ${format} keeps the former defaults, except where it has set its own`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    const own = {settingKey: 'centre.letterPrefix', value: '"ยส 0017.1"', fromDay: '2027-02-01', toDay: null}
+    const by = {setBy: null, setByName: 'ผู้ดูแลระบบ', setAt: '2027-01-15T03:00:00.000Z', reason: null}
+    await db
+      .insertInto('setting')
+      .values({id: newId(), version: 1, ...own, ...by})
+      .execute()
+    await migrate(db)
+    // as after an interruption
+    await up(db)
+    t.is(await letterPrefix(db, '2027-01-31'), 'มห 0017.1')
+    t.is(await letterPrefix(db, '2027-02-01'), 'ยส 0017.1')
+    t.is((await readSetting(db, 'centre.places', '2020-01-01')).length, 7)
+  })

@@ -1,0 +1,122 @@
+import {setImmediate as turn} from 'node:timers/promises'
+import test from 'ava'
+import {openDatabase, transact} from '#core'
+import type {Refusal} from '#lib'
+import {holidayCalendar, settings} from '#services/settings'
+import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
+import {holidayEntries, readYear} from '#services/settings/holiday.ts'
+import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
+import {depsOn, testDeps} from '../../support/app.ts'
+import {freshDatabaseUrl} from '../../support/database.ts'
+import {quick} from '../../support/marks.ts'
+import {person} from '../../support/people.ts'
+
+const songkran = '2027-04-13'
+const reason = 'มติคณะรัฐมนตรี'
+
+test('with nothing said by the office its calendar is the shipped one', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const calendar = await holidayCalendar(deps.db)
+  for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), shippedCalendar().holiday(day))
+  t.true(calendar.covers(songkran))
+  t.false(calendar.covers('2035-01-01'))
+})
+
+test('a day the office adds is no working day, one it takes out is, and one it puts back is none again', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const {caller} = await person(deps, {roles: ['hr-head']})
+  const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
+  t.true(await open('2027-03-05'))
+  await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  t.false(await open('2027-03-05'))
+  t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
+  await transact(deps, caller, (tx) => removeHoliday(tx, '2027-03-05', {reason, version: 1}))
+  t.true(await open('2027-03-05'))
+  await transact(deps, caller, (tx) => restoreHoliday(tx, '2027-03-05', {reason, version: 2}))
+  t.false(await open('2027-03-05'))
+  await transact(deps, caller, (tx) => removeHoliday(tx, songkran, {reason, version: 0}))
+  t.true(await open(songkran))
+  await transact(deps, caller, (tx) => restoreHoliday(tx, songkran, {reason, version: 1}))
+  t.is((await holidayCalendar(deps.db)).holiday(songkran), shippedCalendar().holiday(songkran))
+})
+
+test('a program sees at once what another one’s office said of holidays', async (t) => {
+  const url = await freshDatabaseUrl()
+  const first = openDatabase(url)
+  const second = openDatabase(url)
+  t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
+  const deps = depsOn(first, {modules: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const before = await holidayCalendar(second)
+  t.is(await holidayCalendar(second), before, 'kept while nothing is said')
+  await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
+  // another program would learn of it no sooner
+  await turn()
+  t.is((await holidayCalendar(second)).holiday('2027-03-05'), 'งานมุกดาหาร')
+})
+
+test('what a work says of holidays counts inside it, and nowhere when it is not committed', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const undone = transact(deps, caller, async (tx) => {
+    await addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
+    t.is((await holidayCalendar(tx.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
+    throw new Error('not this time')
+  })
+  await t.throwsAsync(undone, {message: 'not this time'})
+  t.is((await holidayCalendar(deps.db)).holiday('2027-03-05'), null)
+})
+
+test('a whole year said by the office stands alone: what it does not list is no holiday', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
+  t.is(await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2570, days, reason})), 2)
+  const calendar = await holidayCalendar(deps.db)
+  const year = shippedHolidays().filter(({day}) => day.startsWith('2027'))
+  t.deepEqual(
+    year.filter(({day}) => calendar.holiday(day)).map(({day}) => day),
+    ['2027-01-01', '2027-04-13'],
+  )
+  await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2580, days: '1/1/2580 วันขึ้นปีใหม่', reason}))
+  t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
+})
+
+quick(test)('every line of a year that cannot be read is told by its number', (t) => {
+  const {days, problems} = readYear('1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี', 2571)
+  t.deepEqual(days, [
+    {day: '2028-01-01', name: 'วันขึ้นปีใหม่'},
+    {day: '2028-04-06', name: 'วันจักรี'},
+  ])
+  t.deepEqual(
+    problems.map(({message}) => [message.key, message.values?.line]),
+    [
+      ['setting.holiday.line.unreadable', 2],
+      ['setting.holiday.line.otherYear', 3],
+      ['setting.holiday.line.twice', 4],
+    ],
+  )
+})
+
+quick(test)('a name that is too long is refused, not cut', (t) => {
+  const {days, problems} = readYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
+  t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
+})
+
+test('a day that is a holiday already is not added again', async (t) => {
+  const deps = await testDeps(t, {modules: [settings]})
+  const {caller} = await person(deps, {roles: ['administrator']})
+  const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
+  const refusal = (await t.throwsAsync(add)) as Refusal
+  t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
+})
+
+quick(test)('the shipped table of a year in doubt says so until the office has set that year', (t) => {
+  const doubtful = (years: number[]) =>
+    holidayEntries(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+      (line) => line.certainty === 'doubtful',
+    )
+  t.true(doubtful([]).length > 0)
+  t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
+  t.is(doubtful([2027]).length, 0)
+})

@@ -1,0 +1,75 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {beginningOf} from '#services/settings/records-begin.ts'
+import {addDays} from '#thai'
+import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
+import {person, signedIn} from '../../support/people.ts'
+import {seededUnits} from '../../support/personnel/units.ts'
+import {releasedDatabase, upgraded} from '../../support/released.ts'
+import {linesOf, recordsBegin} from '../../support/services/live.ts'
+
+quick(test)(
+  'records begin in the month of the first, unless that stands alone more than a year before the next',
+  (t) => {
+    t.is(beginningOf([]), null)
+    t.is(beginningOf(['2026-11-20']), '2026-11-01')
+    t.is(beginningOf(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
+    const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
+    fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === beginningOf(all))))
+  },
+)
+
+test.serial(
+  "a year before the records is not known, and is 'none' once the office says that they reach back",
+  async (t) => {
+    const deps = await testDeps(t)
+    const province = (await seededUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
+    const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+    const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
+    for (const [records, page] of Object.entries(pages)) {
+      const lines = async (year: number) => (await linesOf({deps, province}, page, year)) ?? []
+      t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
+      const setting = `/settings/records.${records}`
+      t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
+      t.is((await admin.post(setting, {value: '1/10/2567', reason: 'บันทึกย้อนหลังครบแล้ว'})).status, 303)
+      t.is((await admin.getJson(setting)).json().form.fields.value.value, '1/10/2567')
+      t.regex((await lines(2567)).join(), /^[^,]*เริ่มบันทึก.*1 ต\.ค\. 2567 จึงไม่ทราบจำนวน[^,]*$/)
+      t.regex((await lines(2568)).join(), /ไม่มี|\| 0/)
+      t.notRegex((await lines(2568)).join(), /เริ่มบันทึก|ไม่ได้บันทึก/)
+    }
+  },
+)
+
+test.serial('what was published of a time before the records no longer says that there was nothing', async (t) => {
+  const deps = await upgraded(await releasedDatabase(t, 2))
+  const nobody = await serve(t, deps)
+  const published: Record<string, string> = {}
+  const hrefs: string[] = (await nobody.getJson('/open/2569')).json().items.map(({href}: {href: string}) => href)
+  for (const href of hrefs)
+    for (const part of (await nobody.getJson(href)).json().parts) published[part.title] = JSON.stringify(part.blocks)
+  t.regex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /จึงไม่ทราบจำนวน/)
+  t.notRegex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /"0"/)
+  for (const title of ['สถิติเรื่องร้องเรียนการทุจริตและประพฤติมิชอบ', 'รายงานการรับของขวัญและของกำนัล']) {
+    t.regex(published[title] ?? '', /เริ่มบันทึก/)
+    t.notRegex(published[title] ?? '', /"ไม่มี"|ไม่มีรายงาน/)
+  }
+
+  await recordsBegin(deps, 'records.ethics', '2026-10-01')
+  const ethics = []
+  for (const href of hrefs)
+    for (const part of (await nobody.getJson(href)).json().parts)
+      if (part.title.includes('จริยธรรม') && part.blocks.length > 0) ethics.push(JSON.stringify(part.blocks))
+  t.true(ethics.length > 0)
+  for (const blocks of ethics) {
+    t.regex(blocks, /จึงไม่ทราบจำนวน.*กลุ่มงานบริหารทรัพยากรบุคคล/)
+    t.notRegex(blocks, /"ไม่มี"/)
+  }
+
+  await recordsBegin(deps, 'records.complaints', '2025-07-01')
+  const hr = await signedIn(deps, nobody, 'hr-head')
+  const {tables, unrecorded} = (await hr.getJson('/integrity/statistics?year=2568&report=ita&edition=own')).json()
+  t.regex(unrecorded.text, /1 ก\.ค\. 2568 ตัวเลขจึงไม่ครบ/)
+  const totals = tables[0].rows.map((row: {text: string}[]) => row[1]?.text)
+  t.deepEqual([totals[0], totals[8], totals[11]], ['ไม่ได้บันทึก', 'ไม่ได้บันทึก', 'ไม่มี'])
+})

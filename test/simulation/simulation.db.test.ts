@@ -1,0 +1,36 @@
+import {execFile} from 'node:child_process'
+import {readdirSync, readFileSync} from 'node:fs'
+import test from 'ava'
+import {onceOf} from '../support/database.ts'
+import {slow} from '../support/marks.ts'
+
+/** In a process of its own, whose clock it moves. */
+const simulate = (...args: string[]) =>
+  new Promise<{code: unknown; output: string}>((resolve) => {
+    const heap = ['--min-semi-space-size=64', '--max-semi-space-size=64']
+    const command = [...heap, '--import=./src/quick-start.js', 'test/simulation/run.ts', ...args]
+    execFile(process.execPath, command, (error, out, errors) =>
+      resolve({code: error ? error.code : 0, output: out + errors}),
+    )
+  })
+
+slow(onceOf(test))('an office lives through a year and its October, with and without handovers', async (t) => {
+  const {code, output} = await simulate('--seed', '4', '--years', '1')
+  t.is(code, 0, output)
+  for (const event of ['with a handover', 'without a handover', 'merger', 'restore', 'neglected duty'])
+    t.true(output.includes(event), event)
+})
+
+onceOf(test)('a wrong use of the simulation ends with 2 and says how it is used', async (t) => {
+  for (const wrong of ['--seed=3-1', '--years=0', '--quick']) {
+    const {code, output} = await simulate(wrong)
+    t.is(code, 2)
+    t.regex(output, /npm run simulate/)
+  }
+})
+
+onceOf(test)('the simulation’s model imports nothing but itself', (t) => {
+  const folder = new URL('model/', import.meta.url)
+  for (const name of readdirSync(folder))
+    t.notRegex(readFileSync(new URL(name, folder), 'utf8'), /from '(?!\.\/)/, name)
+})

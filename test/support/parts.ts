@@ -1,0 +1,55 @@
+// The parts of `npm run test:all`. A test's part follows from the name of its file and from its marks.
+import type {Mark} from './marks.ts'
+
+export const allParts = [
+  'quick',
+  'embedded',
+  'browser-main',
+  'mariadb-main',
+  'browser-rest',
+  'every-page',
+  'mariadb-rest',
+  'mysql',
+  'galera',
+  'package',
+  'windows-clone',
+  'node-24',
+] as const
+
+export type Part = (typeof allParts)[number]
+
+export const isDatabaseFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
+
+/** The part in which a test runs when the runner provides no database server. */
+export function partOf(file: string, marks: ReadonlySet<Mark>): Part {
+  if (file.startsWith('test/browser/every-page')) return 'every-page'
+  if (file.startsWith('test/browser/')) return file.endsWith('.main.test.ts') ? 'browser-main' : 'browser-rest'
+  if (file.endsWith('.galera.test.ts')) return 'galera'
+  if (marks.has('slow')) return 'embedded'
+  return marks.has('quick') || !isDatabaseFile(file) ? 'quick' : 'embedded'
+}
+
+/** The part in which a test of a database file runs again on MariaDB. */
+export function mariadbPartOf(file: string, marks: ReadonlySet<Mark>): Part {
+  if (marks.has('slow')) return 'mariadb-rest'
+  return file.startsWith('test/core/') || marks.has('quick') || marks.has('server') ? 'mariadb-main' : 'mariadb-rest'
+}
+
+/** The parts that may have tests in a file. The runner reads this from the source, to avoid loading other files. */
+export function partsInFile(file: string, source: string, partOfTest = partOf): Part[] {
+  // Helpers such as `inLibreOffice` mark tests as slow, so any file may have such tests.
+  const possibleMarks: Mark[][] = [[], ['slow']]
+  if (/\bquick\(/.test(source)) possibleMarks.push(['quick'])
+  if (/\b(onBoth|onServer)\(/.test(source)) possibleMarks.push(['server'])
+  return possibleMarks.map((marks) => partOfTest(file, new Set(marks)))
+}
+
+/** The runner sets the file of the test that is running. */
+export const runningTest: {file?: string} = {}
+
+/** @throws Error if the name of the running test's file says that it is pure, so that it would never run on MariaDB */
+export function requireDatabaseFile(): void {
+  const {file} = runningTest
+  if (file && partOf(file, new Set()) === 'quick')
+    throw new Error(`${file} uses a database, so its name must end in .db.test.ts or .http.test.ts`)
+}

@@ -1,0 +1,120 @@
+import {once} from 'node:events'
+import {request} from 'node:http'
+import test from 'ava'
+import {senderOf} from '#web/http/request.ts'
+import {add} from '#web/http/sent.ts'
+import {serve, testDeps} from '../../support/app.ts'
+import {quick} from '../../support/marks.ts'
+import {person} from '../../support/people.ts'
+
+const policy =
+  "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+
+test('every answer bears the same policy, also a refusal; no https is promised where there is none', async (t) => {
+  const client = await serve(t, await testDeps(t))
+  for (const path of ['/sign-in', '/no-such-page', '/assets/none.css']) {
+    const {headers} = await client.get(path)
+    t.is(headers.get('content-security-policy'), policy, path)
+    t.is(headers.get('strict-transport-security'), null)
+    t.is(headers.get('x-content-type-options'), 'nosniff')
+  }
+  t.is((await client.get('/sign-in')).headers.get('cache-control'), 'no-store')
+})
+
+test('a change from another site, or from nowhere, is refused before anything is read', async (t) => {
+  const deps = await testDeps(t)
+  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  for (const headers of [
+    {origin: 'https://evil.example'},
+    {'sec-fetch-site': 'cross-site'},
+    {'sec-fetch-site': 'same-site'},
+    {origin: 'null'},
+  ]) {
+    const answer = await client.post('/account', {lang: 'en'}, headers as unknown as Record<string, string>)
+    t.is(answer.status, 403, JSON.stringify(headers))
+  }
+  t.is((await client.post('/account', {lang: 'en'}, {'sec-fetch-site': 'same-origin'})).status, 303)
+})
+
+quick(test)('only GET and POST are understood', async (t) => {
+  const client = await serve(t, await testDeps(t))
+  const response = await fetch(`${client.url}/sign-in`, {
+    method: 'DELETE',
+    headers: {origin: client.url, accept: 'application/json'},
+  })
+  t.is(response.status, 400)
+})
+
+test('a form that announces more than all its files may have is refused before it arrives', async (t) => {
+  const deps = await testDeps(t)
+  const {url} = await serve(t, deps)
+  const {cookie} = await person(deps)
+  const headers = {origin: url, cookie, 'content-type': 'multipart/form-data; boundary=x', 'content-length': 2e9}
+  const sending = request(`${url}/personnel/imports`, {method: 'POST', headers})
+  sending.write('--x')
+  const [answer] = await once(sending, 'response')
+  await once(answer.resume(), 'end')
+  sending.destroy()
+  t.is(answer.statusCode, 413)
+})
+
+test('files are read only from somebody signed in, and a body only up to its limit', async (t) => {
+  const deps = await testDeps(t)
+  const nobody = await serve(t, deps)
+  const file = {field: 'file', name: 'a.csv', bytes: Buffer.from('a')}
+  t.is((await nobody.upload('/personnel/imports', {}, file)).location?.startsWith('/sign-in'), true)
+  const {cookie} = await person(deps)
+  t.is((await nobody.as(cookie).post('/account', {lang: 'x'.repeat(2_000_000)})).status, 413)
+  const next = await nobody.as(cookie).post('/account', {a: 'b'}, {'content-type': 'application/json'})
+  t.is(next.status, 400, 'the same connection serves the next request')
+})
+
+quick(test)(
+  'a field that comes again and again is never copied: one small body would hold up everybody for minutes',
+  (t) => {
+    const fields: Parameters<typeof add>[0] = Object.create(null)
+    for (const value of ['1', '2']) add(fields, 'a', value)
+    const before = fields.a
+    add(fields, 'a', '3')
+    t.is(fields.a, before)
+    t.deepEqual(fields.a, ['1', '2', '3'])
+  },
+)
+
+test('as many fields as fit into a body are read at once', async (t) => {
+  const deps = await testDeps(t)
+  const client = await serve(t, deps)
+  await person(deps)
+  const headers = {origin: client.url, 'content-type': 'application/x-www-form-urlencoded'}
+  const before = process.threadCpuUsage()
+  const body = `${'a&'.repeat(500_000)}accountName=%E0%B8%81+%zz`
+  const answer = await fetch(`${client.url}/sign-in`, {method: 'POST', headers, body})
+  t.regex(await answer.text(), /value="ก %zz"/)
+  const {user} = process.threadCpuUsage(before)
+  t.true(user < 1_500_000, `${user / 1000} ms`)
+})
+
+test('the demo answers only to its own name, and to nothing forwarded', async (t) => {
+  const deps = await testDeps(t, {demo: true})
+  await person(deps)
+  const client = await serve(t, deps)
+  t.is((await client.get('/sign-in')).status, 200)
+  t.is((await client.get('/sign-in', {'x-forwarded-for': '10.0.0.1'})).status, 403)
+})
+
+quick(test)('a forwarded address counts only from a proxy the settings name', (t) => {
+  const trusting = {trustedProxies: ['10.0.0.1', '10.0.0.2']}
+  t.is(senderOf({trustedProxies: []}, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
+  t.is(senderOf(trusting, '10.0.0.1', '198.51.100.1'), '198.51.100.1')
+  t.is(senderOf(trusting, '10.0.0.1', '1.2.3.4, 198.51.100.1, 10.0.0.2'), '198.51.100.1')
+  t.is(senderOf(trusting, '::ffff:10.0.0.1', '198.51.100.1'), '198.51.100.1')
+  t.is(senderOf(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
+})
+
+quick(test)('the port that a proxy adds is no part of an address', (t) => {
+  const sender = (forwarded: string) => senderOf({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
+  for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])
+    t.is(sender(each), '198.51.100.1')
+  for (const each of ['[2001:db8::1:80]:50123', '[2001:db8::1:80]', '2001:db8::1:80'])
+    t.is(sender(each), '2001:db8::1:80')
+})
