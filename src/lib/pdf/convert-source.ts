@@ -1,29 +1,10 @@
 // Mends what LibreOffice would misread in a file, or finds that it cannot be printed truly.
-import {buffer} from 'node:stream/consumers'
-import {fromBufferPromise} from 'yauzl'
-import {ZipFile} from 'yazl'
 import {binaryFormats, readableFormat} from './convert-formats.ts'
+import {unzipParts, zipParts} from './zip-parts.ts'
 
-const maxInflated = 128 * 1024 * 1024
-const maxParts = 10_000
-
-/** Tracked changes, which leave open what the text is; text in a foreign format; an equation; a linked picture. */
-const unprintable =
-  /<w:(ins|del|moveFrom|moveTo|altChunk)\s|<m:oMath[\s>]|<text:changed-region\s|<a:blip r:link="\w{1,20}"(?! r:embed)/
+/** Tracked changes, which leave open what the text is; text in a foreign format; an equation. */
+const unprintable = /<w:(ins|del|moveFrom|moveTo|altChunk)\s|<m:oMath[\s>]|<text:changed-region\s/
 const content = /^(word\/(document|header|footer|footnotes|endnotes)\d*|ppt\/slides\/\w+|content)\.xml$/
-
-async function partsOf(file: Buffer): Promise<Map<string, Buffer>> {
-  const zip = await fromBufferPromise(file, {lazyEntries: true})
-  const parts = new Map<string, Buffer>()
-  let inflated = 0
-  for await (const entry of zip.eachEntry()) {
-    // the reader stops at a part that exceeds its declared size
-    inflated += entry.uncompressedSize
-    if (inflated > maxInflated || zip.entryCount > maxParts) throw new Error('too large')
-    if (!entry.fileName.endsWith('/')) parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)))
-  }
-  return parts
-}
 
 function withReadableFormats(xml: string): string {
   return xml.replace(/(?<=\sformatCode=")[^"<]{1,2000}|(?<=<c:formatCode>)[^<]{1,2000}/g, (escaped) => {
@@ -45,7 +26,7 @@ const placeholderResult = /(?<=<\/f>)<v>0<\/v>/g
 const fileNameCode = /&amp;[FZ](?<!&amp;&amp;.)(?=[^<]{0,2000}<\/\w+(?:Header|Footer)>)/g
 
 async function readableWorkbook(file: Buffer): Promise<Buffer> {
-  const parts = await partsOf(file)
+  const parts = await unzipParts(file)
   const isUncalculated = /fullCalcOnLoad="(1|true)"/.test(String(parts.get('xl/workbook.xml')))
   for (const [name, part] of parts) {
     if (/^xl\/(styles|charts\/\w+)\.xml$/.test(name)) parts.set(name, Buffer.from(withReadableFormats(String(part))))
@@ -59,7 +40,7 @@ async function readableWorkbook(file: Buffer): Promise<Buffer> {
         ),
       )
   }
-  return zipOf(parts)
+  return zipParts(parts)
 }
 
 /** Fields that LibreOffice would fill with the day, the file's name or the user of the conversion. */
@@ -81,19 +62,12 @@ const asSaved = (xml: string): string =>
     })
 
 async function readableDocument(file: Buffer): Promise<Buffer | null> {
-  const parts = await partsOf(file)
+  const parts = await unzipParts(file)
   const texts = [...parts].flatMap(([name, part]) => (content.test(name) ? {name, xml: String(part)} : []))
   if (texts.some(({xml}) => unprintable.test(xml))) return null
   const changed = texts.filter(({xml}) => asSaved(xml) !== xml)
   for (const {name, xml} of changed) parts.set(name, Buffer.from(asSaved(xml)))
-  return changed.length > 0 ? zipOf(parts) : file
-}
-
-function zipOf(parts: ReadonlyMap<string, Buffer>): Promise<Buffer> {
-  const zip = new ZipFile()
-  for (const [name, part] of parts) zip.addBuffer(part, name)
-  zip.end()
-  return buffer(zip.outputStream)
+  return changed.length > 0 ? zipParts(parts) : file
 }
 
 /** What to give LibreOffice; null if the file is damaged or too large, or its pages would not be true. */

@@ -4,23 +4,14 @@ import {mkdir, mkdtemp, readFile, rm, writeFile} from 'node:fs/promises'
 import {tmpdir} from 'node:os'
 import {join, parse} from 'node:path'
 import {pathToFileURL} from 'node:url'
+import {inWorker} from '#lib/sheets'
 import {pdfLimits} from './book.ts'
 import {addStandInFonts} from './convert-fonts.ts'
+import {conversionProfile} from './convert-profile.ts'
 import {printableSource} from './convert-source.ts'
-
-const setting = (path: string, name: string, value: string) =>
-  `<item oor:path="/org.openoffice.${path}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`
-
-/** A document runs no macro, and fetches nothing that it links to, from this machine or another. Dates are Thai. */
-const profile = `<?xml version="1.0" encoding="UTF-8"?>
-<oor:items xmlns:oor="http://openoffice.org/2001/registry">
-${setting('Office.Common/Security/Scripting', 'DisableMacrosExecution', 'true')}
-${setting('Office.Common/Security/Scripting', 'DisableActiveContent', 'true')}
-${setting('Office.Common/Security/Scripting', 'BlockUntrustedRefererLinks', 'true')}
-${setting('Office.Writer/Content/Update', 'Link', '2')}
-${setting('Office.Calc/Content/Update', 'Link', '1')}
-${setting('Setup/L10N', 'ooSetupSystemLocale', 'th-TH')}
-</oor:items>`
+import type {UnlinkedFile} from './links/remove-links.ts'
+import type {Task} from './pdf.worker.ts'
+import {bounds, worker} from './pdf-thread.ts'
 
 const mostKilobytes = 1_500_000
 const isWindows = process.platform === 'win32'
@@ -37,23 +28,26 @@ const samples = {
   'Draw.webp': Buffer.from('UklGRiIAAABXRUJQVlA4IBYAAAAwAQCdASoBAAEADsD+JaQAA3AAAAAA', 'base64'),
 }
 
-/** Writer prints whatever nothing else reads as plain text, unless it is told the `filter`. */
-const readers: Record<string, {part: string; filter?: string}> = {
+/** Without a `filter`, LibreOffice guesses the format, and may choose one whose links were not removed, such as RTF or HTML. */
+const readers: Record<string, {part: string; filter: string}> = {
   docx: {part: 'Writer', filter: 'MS Word 2007 XML'},
   doc: {part: 'Writer', filter: 'MS Word 97'},
   odt: {part: 'Writer', filter: 'writer8'},
   xlsx: {part: 'Calc', filter: 'Calc MS Excel 2007 XML'},
   xls: {part: 'Calc', filter: 'MS Excel 97'},
   ods: {part: 'Calc', filter: 'calc8'},
-  pptx: {part: 'Impress'},
-  ppt: {part: 'Impress'},
-  webp: {part: 'Draw'},
+  pptx: {part: 'Impress', filter: 'Impress MS PowerPoint 2007 XML'},
+  ppt: {part: 'Impress', filter: 'MS PowerPoint 97'},
+  webp: {part: 'Draw', filter: 'WEBP - WebP'},
 }
 /** The word Writer, in UTF-16. */
 const byWriter = '/Creator<FEFF005700720069007400650072>'
 
-/** `missing`: LibreOffice, or its part for this file. `failed`: it was cut off, or could not read the file. */
-export type NotConverted = 'missing' | 'failed' | 'unfaithful'
+/**
+ * `missing`: LibreOffice, or its part for this file. `failed`: it was cut off, or could not read the file.
+ * `linked`: the file shows content that is stored outside the file.
+ */
+export type NotConverted = 'missing' | 'failed' | 'unfaithful' | 'linked'
 
 let last: Promise<unknown> = Promise.resolve()
 
@@ -68,8 +62,14 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   const reader = readers[extension]
   const source = reader && (await printableSource(bytes, extension))
   if (!reader || !source) return 'unfaithful'
+  // Links are removed last, so that no other edit can create a link after the check.
+  const task = {officeFile: source, extension}
+  const unlinked = await inWorker<Task, never, UnlinkedFile>(worker, task, undefined, bounds).catch(
+    () => 'failed' as const,
+  )
+  if (typeof unlinked === 'string') return unlinked
   const {part, filter} = reader
-  const printed = await print(command, {[`${part}.${extension}`]: source}, filter)
+  const printed = await print(command, {[`${part}.${extension}`]: unlinked}, filter)
   if (!printed) return 'failed'
   const pdf = printed.get(part)
   if (pdf) return pdf
@@ -92,7 +92,7 @@ export const missingOfficeParts = (command: string): Promise<string[]> =>
   })
 
 /** Each is named after the part that is to read it. */
-type Files = Record<string, string | Buffer>
+type Files = Record<string, string | Uint8Array>
 const partsFor = (files: Files) => Object.keys(files).map((name) => parse(name).name)
 
 /** The PDFs by the part that made them; null if LibreOffice was cut off. */
@@ -100,7 +100,7 @@ async function print(command: string, files: Files, filter?: string): Promise<Ma
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
   try {
     await mkdir(join(folder, 'profile', 'user'), {recursive: true})
-    await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), profile)
+    await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), conversionProfile)
     await addStandInFonts(folder)
     for (const [name, bytes] of Object.entries(files)) await writeFile(join(folder, name), bytes)
     const options = [`-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`, '--headless', '--norestore']

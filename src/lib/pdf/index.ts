@@ -1,21 +1,13 @@
 // Binds text, PDFs and pictures into one book. Foreign files are opened only in a thread, under limits of time and memory.
 import {inWorker} from '#lib/sheets'
-import {type Book, type BoundBook, type Examined, pdfLimits, type Section, type Stamps} from './book.ts'
+import type {Book, BoundBook, Examined, Section, Stamps} from './book.ts'
 import type {Foreign} from './examine.ts'
 import type {Task} from './pdf.worker.ts'
+import {bounds, worker} from './pdf-thread.ts'
 
 export type {Block, Book, BoundBook, Examined, Section, Stamps} from './book.ts'
 export {convertToPdf, missingOfficeParts, type NotConverted} from './convert.ts'
 export type {Foreign}
-
-const worker = new URL('./pdf.worker.ts', import.meta.url)
-
-const bounds = {
-  mostSilentMs: pdfLimits.secondsEach * 1000,
-  mostMb: pdfLimits.heapMb,
-  mostBufferMb: pdfLimits.bufferMb,
-  idleMs: 30_000,
-}
 
 /** The pages and the text of each file. One that ends the thread is broken, and the rest get a new thread. */
 export async function examine(files: readonly Foreign[], limits: Partial<typeof bounds> = {}): Promise<Examined[]> {

@@ -2,10 +2,12 @@ import {answer} from '#lib/sheets'
 import {bind, pageCounts} from './bind.ts'
 import type {Book, BoundBook, Examined, Section, Stamps} from './book.ts'
 import {examineFile, type Foreign} from './examine.ts'
+import {removeLinks, type UnlinkedFile} from './links/remove-links.ts'
 import {stampedEnd} from './stamp.ts'
 
 export type Task =
   | {foreign: readonly Foreign[]}
+  | {officeFile: Uint8Array; extension: string}
   | {book: Book; files: Uint8Array[]}
   | {contents: Section['content'][]}
   | {bound: Omit<BoundBook, 'body'>; stamps: Stamps}
@@ -13,8 +15,9 @@ export type Task =
 // pdf-lib reports each flaw that it passes over, with words from the file
 console.warn = () => {}
 
-await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | number[] | null>(
+await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | UnlinkedFile | number[] | null>(
   async (task, send) => {
+    if ('officeFile' in task) return removeLinks(task.officeFile, task.extension)
     if ('book' in task) return bind(task.book, task.files, send)
     if ('contents' in task) return pageCounts(task.contents)
     if ('bound' in task) return stampedEnd(task.bound, task.stamps)
@@ -22,5 +25,5 @@ await answer<Task, Examined | 'begun' | number, BoundBook | Uint8Array | number[
     for (const file of task.foreign) send(await examineFile(file))
     return null
   },
-  (result) => (result && 'body' in result ? [result.body.buffer] : []),
+  (result) => (result && typeof result === 'object' && 'body' in result ? [result.body.buffer] : []),
 )

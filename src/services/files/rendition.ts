@@ -134,7 +134,7 @@ type Reading = Pick<Rendition, 'outcome' | 'retryAt' | 'failures'> & {
 }
 
 function unread({config, clock}: Deps, reason: NotConverted | 'other', old?: Rendition): Reading {
-  if (reason === 'other' || reason === 'unfaithful') return {outcome: reason}
+  if (reason === 'other' || reason === 'unfaithful' || reason === 'linked') return {outcome: reason}
   const failures = (old?.failures ?? 0) + (reason === 'failed' ? 1 : 0)
   if (failures >= maxFailures) return {outcome: 'unfaithful', failures}
   // while LibreOffice is switched off, nobody is promised pages

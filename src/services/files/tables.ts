@@ -36,12 +36,13 @@ export type FileTable = {
 /**
  * How a file is shown as pages. `converted`: as the PDF that LibreOffice made of it, whose `chunks` are stored encrypted
  * after the file's own, as are those of a `pdf` whose fields were drawn.
+ * `linked`: it was not converted, because it shows content that is stored outside the file.
  * `other`: it has no pages. `unfaithful`: its pages would not be true to it. `waiting`: its
  * conversion failed and is tried again. `text` and the search key of name and text are null for an encrypted file.
  */
 export type RenditionTable = {
   fileId: string
-  outcome: 'pdf' | 'picture' | 'converted' | 'other' | 'encrypted' | 'broken' | 'unfaithful' | 'waiting'
+  outcome: 'pdf' | 'picture' | 'converted' | 'other' | 'encrypted' | 'broken' | 'unfaithful' | 'linked' | 'waiting'
   pages: number
   chunks: number
   text: string | null

@@ -1,55 +1,238 @@
+import {execFile} from 'node:child_process'
+import {mkdirSync, readFileSync, statSync, utimesSync, writeFileSync} from 'node:fs'
 import {createServer} from 'node:http'
 import type {AddressInfo} from 'node:net'
-import {buffer} from 'node:stream/consumers'
-import test from 'ava'
-import {ZipFile} from 'yazl'
+import {join} from 'node:path'
+import {pathToFileURL} from 'node:url'
+import {promisify} from 'node:util'
+import {CFB} from '@e965/xlsx'
+import test, {type ExecutionContext} from 'ava'
 import {convertToPdf} from '#lib/pdf'
+import {conversionProfile} from '#lib/pdf/convert-profile.ts'
+import {tempFolder} from '../../support/folder.ts'
+import {
+  addRelationship,
+  contentXml,
+  editParts,
+  embeddedWidth,
+  filesWithLinkedPicture,
+  frame,
+  image,
+  odfXml,
+  openDocument,
+  paragraph,
+  sheet,
+  squarePicture,
+  svgWith,
+  textWithBackground,
+  wordWithPicture,
+} from '../../support/formats/linked-files.ts'
+import {savedAs} from '../../support/formats/office.ts'
 import {pagesIn} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
 import {samples} from '../../support/services/files.ts'
 
-const mediaType = 'application/vnd.oasis.opendocument.text'
-const names = ['office', 'text', 'manifest'].map(
-  (it) => `xmlns:${it}="urn:oasis:names:tc:opendocument:xmlns:${it}:1.0"`,
-)
+const linkedWidth = 37
+const hasPicture = (pdf: Buffer | string, width: number) =>
+  new RegExp(`/Width ${width}\\b`).test(pdf.toString('latin1'))
 
-function textFile(body: string): Promise<Buffer> {
-  const spaces = `${names.join(' ')} xmlns:draw="urn:oasis:names:tc:opendocument:xmlns:drawing:1.0" xmlns:xlink="http://www.w3.org/1999/xlink"`
-  const entry = (path: string, type: string) =>
-    `<manifest:file-entry manifest:full-path="${path}" manifest:media-type="${type}"/>`
-  const zip = new ZipFile()
-  zip.addBuffer(Buffer.from(mediaType), 'mimetype', {compress: false})
-  zip.addBuffer(
-    Buffer.from(
-      `<manifest:manifest ${spaces}>${entry('/', mediaType)}${entry('content.xml', 'text/xml')}</manifest:manifest>`,
-    ),
-    'META-INF/manifest.xml',
-  )
-  zip.addBuffer(
-    Buffer.from(
-      `<office:document-content ${spaces}><office:body><office:text>${body}</office:text></office:body></office:document-content>`,
-    ),
-    'content.xml',
-  )
-  zip.end()
-  return buffer(zip.outputStream)
-}
-
-inLibreOffice(test)('a document is converted without what it links to', async (t) => {
-  t.timeout(120_000)
-  const requests: unknown[] = []
-  const server = createServer(({url}, response) => {
-    requests.push(url)
-    response.end(samples.png)
+/** A picture and a table on the disk, and a web server, none of which a conversion may read. */
+async function linkTargets(t: ExecutionContext) {
+  t.timeout(480_000)
+  const folder = tempFolder(t)
+  const files = [join(folder, 'private.png'), join(folder, 'private.csv')] as const
+  writeFileSync(files[0], squarePicture(linkedWidth))
+  writeFileSync(files[1], 'Private')
+  let connections = 0
+  const server = createServer((_, response) => response.end(squarePicture(linkedWidth)))
+  server.on('connection', () => {
+    connections += 1
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   t.teardown(() => server.close())
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const picture = `<draw:frame><draw:image xlink:type="simple" xlink:href="${url}/picture.png"/></draw:frame>`
-  const section = `<text:section text:name="a"><text:section-source xlink:type="simple" xlink:href="${url}/part.txt"/><text:p/></text:section>`
-  const pdf = await convertToPdf('soffice', await textFile(`<text:p>Own words${picture}</text:p>${section}`), 'odt')
-  t.regex((await pagesIn(pdf as Buffer)).join(), /Own words/)
-  t.deepEqual(requests, [])
+
+  /** Converts a file, and asserts that no target was read. Returns the PDF, or the reason why there is none. */
+  async function convert(name: string, file: Buffer) {
+    connections = 0
+    for (const path of files) utimesSync(path, 0, 0)
+    const pdf = await convertToPdf('soffice', file, name.split('.')[1]!)
+    const seen = {
+      connections,
+      isRead: files.some((path) => statSync(path).atimeMs > 0),
+      isPrinted: hasPicture(pdf, linkedWidth),
+    }
+    t.deepEqual(seen, {connections: 0, isRead: false, isPrinted: false}, name)
+    return pdf
+  }
+  return {
+    folder,
+    picture: pathToFileURL(files[0]).href,
+    table: pathToFileURL(files[1]).href,
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/private.png`,
+    connections: () => connections,
+    convert,
+  }
+}
+
+const textIn = async (pdf: Buffer | string) =>
+  typeof pdf === 'string' ? pdf : (await pagesIn(new Uint8Array(pdf))).join()
+
+/** A text, a workbook and a presentation with these frames, each in its Microsoft formats. */
+async function inMicrosoftFormats(folder: string, frames: string, options = {}): Promise<Record<string, Buffer>> {
+  const slide = `<draw:page>${frames}${frame(`<draw:text-box>${paragraph()}</draw:text-box>`)}</draw:page>`
+  const originals = [
+    ['odt', 'doc', await openDocument('text', paragraph(frames), options)],
+    ['ods', 'xls', await openDocument('spreadsheet', sheet(frames), options)],
+    ['odp', 'ppt', await openDocument('presentation', slide, options)],
+  ] as const
+  return Object.fromEntries(
+    originals.flatMap(([from, old, file]) =>
+      [old, `${old}x`].map((to) => [`file.${to}`, savedAs(folder, file, from, to)]),
+    ),
+  )
+}
+
+inLibreOffice(test)('a picture is fetched neither from the disk nor from a server', async (t) => {
+  const {picture, url, convert} = await linkTargets(t)
+  for (const address of [picture, url])
+    for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
+      t.is(await textIn(await convert(name, file)), 'linked', name)
+})
+
+inLibreOffice(test)('a linked picture is not read in any Microsoft format', async (t) => {
+  const {folder, picture, convert} = await linkTargets(t)
+  // LibreOffice would save a copy of the picture, so the copy is made to differ from the picture that is linked.
+  writeFileSync(new URL(picture), squarePicture(embeddedWidth))
+  const files = await inMicrosoftFormats(folder, image(picture))
+  writeFileSync(new URL(picture), squarePicture(linkedWidth))
+  for (const [name, file] of Object.entries(files))
+    t.regex(await textIn(await convert(name, file)), /^linked$|Own words/, name)
+})
+
+inLibreOffice(test)('the link of an embedded document is not read', async (t) => {
+  const {folder, picture, convert} = await linkTargets(t)
+  const parts = {'Object 1/content.xml': contentXml('spreadsheet', sheet(image(picture)))}
+  const object = frame('<draw:object xlink:href="./Object 1"/>')
+  writeFileSync(new URL(picture), squarePicture(embeddedWidth))
+  const files = await inMicrosoftFormats(folder, object, {parts, objectKind: 'spreadsheet'})
+  for (const [name, file] of Object.entries(files)) t.regex(await textIn(await convert(name, file)), /Own words/, name)
+})
+
+inLibreOffice(test)('a file is not opened in another format than its name says', async (t) => {
+  const {picture, convert} = await linkTargets(t)
+  const files = {
+    'rtf.ppt': Buffer.from(`{\\rtf1 {\\field{\\*\\fldinst INCLUDEPICTURE "${picture}" \\\\d}{\\fldrslt x}}}`),
+    'svg.webp': Buffer.from(svgWith(picture)),
+    'odt.pptx': await textWithBackground(picture),
+  }
+  for (const [name, file] of Object.entries(files)) t.is(typeof (await convert(name, file)), 'string', name)
+})
+
+inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture', async (t) => {
+  const {folder, url, convert} = await linkTargets(t)
+  // A hyperlink field is saved, and then its text and its type are overwritten.
+  const placeholder = `${url}${'a'.repeat(90)}`
+  const text = await openDocument(
+    'text',
+    paragraph(`<text:a xlink:href="${placeholder}">a${image('Pictures/own.png')}b</text:a>`),
+  )
+  const container = CFB.read(savedAs(folder, text, 'odt', 'doc'), {type: 'buffer'})
+  const document: Buffer = CFB.find(container, 'WordDocument').content
+  const table: Buffer = CFB.find(container, '1Table').content
+  const oldCode = `HYPERLINK "${placeholder}"`
+  document.write(
+    `INCLUDEPICTURE "${url}" \\d`.padEnd(oldCode.length),
+    document.indexOf(oldCode, 0, 'utf16le'),
+    'utf16le',
+  )
+  table.write('1343', table.indexOf('1358', document.readUInt32LE(0x11a), 'hex'), 'hex')
+  t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedWidth))
+})
+
+inLibreOffice(test)('linked text, fields and formulas read nothing', async (t) => {
+  const {folder, picture, table, url, convert} = await linkTargets(t)
+  const sections = [table, url].map(
+    (address, at) =>
+      `<text:section text:name="s${at}"><text:section-source xlink:href="${address}"/>${paragraph()}</text:section>`,
+  )
+  t.regex(await textIn(await convert('section.odt', await openDocument('text', sections.join('')))), /Own words/)
+  const fields = [`INCLUDEPICTURE "${picture}" \\d`, `INCLUDETEXT "${table}"`].map(
+    (code) => `<w:fldSimple w:instr='${code}'><w:r><w:t>Saved</w:t></w:r></w:fldSimple>`,
+  )
+  const word = await editParts(await wordWithPicture(), {
+    'word/document.xml': (xml) => xml.replace('</w:p>', `${fields.join('')}$&`),
+  })
+  t.regex(await textIn(await convert('fields.docx', word)), /Own words/)
+  const formulas = [
+    `['${table}'#$Sheet1.A1]`,
+    `INDIRECT("'${table}'#$Sheet1.A1")`,
+    `COM.MICROSOFT.WEBSERVICE("${table}")`,
+    `DDE("soffice";"${table}";"A1")`,
+  ]
+  const sheets = formulas.map((formula) => sheet('', `table:formula="of:=${formula.replaceAll('"', '&quot;')}"`))
+  const workbook = await openDocument('spreadsheet', sheets.join(''))
+  t.true(Buffer.isBuffer(await convert('formulas.ods', workbook)))
+  for (const to of ['xls', 'xlsx'])
+    t.true(Buffer.isBuffer(await convert(`formulas.${to}`, savedAs(folder, workbook, 'ods', to))))
+})
+
+inLibreOffice(test)(
+  'a file with a hyperlink, a template, a picture and a chart becomes pages in every format',
+  async (t) => {
+    const {folder, table, url, convert} = await linkTargets(t)
+    const chart =
+      '<chart:chart xlink:href=".." chart:class="chart:bar" svg:width="6cm" svg:height="6cm"><chart:title><text:p>Budget</text:p></chart:title><chart:plot-area/></chart:chart>'
+    const parts = {
+      'Object 1/content.xml': contentXml('chart', chart),
+      'meta.xml': odfXml('office:document-meta', `<office:meta><meta:template xlink:href="${table}"/></office:meta>`),
+    }
+    const options = {parts, objectKind: 'chart'}
+    const hyperlink = frame(
+      `<draw:text-box><text:p><text:a xlink:href="${url}">Website</text:a></text:p></draw:text-box>`,
+    )
+    const frames = image('Pictures/own.png') + frame('<draw:object xlink:href="./Object 1"/>') + hyperlink
+    const files = await inMicrosoftFormats(folder, frames, options)
+    files['file.odt'] = savedAs(folder, await openDocument('text', paragraph(frames), options), 'ott', 'odt')
+    files['file.ods'] = await openDocument('spreadsheet', sheet(frames), options)
+    files['file.docx'] = await editParts(files['file.docx']!, {
+      'word/settings.xml': (xml) =>
+        xml.replace(
+          '</w:settings>',
+          '<w:attachedTemplate xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" r:id="added"/>$&',
+        ),
+      'word/_rels/settings.xml.rels': addRelationship('attachedTemplate', table),
+    })
+    for (const [name, file] of Object.entries(files)) {
+      const pdf = await convert(name, file)
+      const text = await textIn(pdf)
+      for (const expected of [/Own words/, /Website/]) t.regex(text, expected, name)
+      // In a .doc, LibreOffice saves the chart's preview as a bitmap, 6 cm wide at 96 dpi.
+      t.true(text.includes('Budget') || hasPicture(pdf, 227), name)
+      t.true(hasPicture(pdf, embeddedWidth), name)
+    }
+  },
+)
+
+inLibreOffice(test)('the profile alone keeps LibreOffice from calling a URL, which it calls by default', async (t) => {
+  const {folder, url, connections} = await linkTargets(t)
+  writeFileSync(join(folder, 'file.odt'), await textWithBackground(url))
+  mkdirSync(join(folder, 'mukda/user'), {recursive: true})
+  writeFileSync(join(folder, 'mukda/user/registrymodifications.xcu'), conversionProfile)
+  const print = async (profile: string) => {
+    const options = [
+      `-env:UserInstallation=${pathToFileURL(join(folder, profile))}`,
+      '--headless',
+      '--convert-to',
+      'pdf',
+    ]
+    const env = {PATH: process.env.PATH, SystemRoot: process.env.SystemRoot, HOME: folder}
+    await promisify(execFile)('soffice', [...options, 'file.odt'], {cwd: folder, env})
+    return readFileSync(join(folder, 'file.pdf'))
+  }
+  t.regex(await textIn(await print('mukda')), /Own words/)
+  t.is(connections(), 0)
+  await print('default')
+  t.true(connections() > 0)
 })
 
 test('without LibreOffice nothing is converted', async (t) => {

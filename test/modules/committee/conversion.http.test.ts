@@ -8,6 +8,7 @@ import type {Client} from '../../support/app.ts'
 import {matter, send} from '../../support/committee/meetings.ts'
 import {attach, meetingWithPack} from '../../support/committee/packs.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
+import {textWithBackground} from '../../support/formats/linked-files.ts'
 import {dayAs, trackedWord, workbookOf} from '../../support/formats/office.ts'
 import {pagesAt, pdfOf} from '../../support/formats/pdf.ts'
 import {inLibreOffice} from '../../support/formats/word.ts'
@@ -61,6 +62,17 @@ withShell('a conversion that is cut off is tried three times', async (t) => {
   t.regex((await model(member.client, last)).papers[1].notShown, /จะลองใหม่/)
   await retry(deps)
   t.regex((await pagesAt(member.client, pack)).join(), /แสดงให้ตรงกับต้นฉบับไม่ได้\sแนบอยู่ในไฟล์นี้/)
+})
+
+test('a file with a linked picture is attached unconverted, and the secretary is told what to do', async (t) => {
+  const {deps, secretary, member, last, pack} = await meetingWithPack(t)
+  deps.config.libreOffice = 'no-such-libreoffice'
+  const file = {field: 'files', name: 'ตรา.odt', bytes: await textWithBackground('../emblem.png')}
+  const sent = await secretary.upload(`${last}/papers`, {}, file)
+  const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(last)
+  t.regex(page.text, /“ตรา\.odt” เชื่อมโยงรูปภาพ.*โปรดฝังรูปภาพ/)
+  t.regex((await model(member.client, last)).papers[1].notShown, /นอกไฟล์/)
+  t.regex((await pagesAt(member.client, pack)).join(), /เชื่อมโยงเนื้อหานอกไฟล์\sแนบอยู่ในไฟล์นี้/)
 })
 
 withShell('pages of an earlier version are made again, unless the meeting is over', async (t) => {

@@ -112,6 +112,6 @@ export async function notJoined(
   const values = {encrypted: namesOf('encrypted'), broken: namesOf('broken')}
   const which = values.encrypted ? (values.broken ? 'both' : 'encrypted') : values.broken ? 'broken' : null
   if (which) return {key: `pack.notJoined.${which}`, values}
-  const outcome = ['unfaithful', 'waiting', 'converted'].find(namesOf)
+  const outcome = ['linked', 'unfaithful', 'waiting', 'converted'].find(namesOf)
   return outcome ? {key: `pack.uploaded.${outcome}`, values: {names: namesOf(outcome)}} : null
 }

@@ -128,7 +128,7 @@ function contentsOf({items}: Pack): Block[] {
 }
 
 const whyNoPages = ({outcome}: Rendition) =>
-  outcome === 'unfaithful' || outcome === 'waiting' ? `${t(`why.${outcome}`)} ` : ''
+  ['unfaithful', 'linked', 'waiting'].includes(outcome) ? `${t(`why.${outcome}`)} ` : ''
 
 const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): Block =>
   way === 'joined'

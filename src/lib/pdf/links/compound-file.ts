@@ -1,0 +1,107 @@
+// Removes external links from .doc, .xls and .ppt files. Offsets and record types are those of [MS-DOC], [MS-XLS] and [MS-PPT].
+import {createRequire} from 'node:module'
+import {hasZlibHeader, removeDrawingLinks} from './drawing-records.ts'
+import {LinkedContentError} from './linked-content.ts'
+
+type Container = {FullPaths: string[]; FileIndex: {name: string; type: number; clsid: string; content?: Uint8Array}[]}
+/** The streams of a file, by their paths in lower case. */
+type Streams = ReadonlyMap<string, Buffer>
+
+const streamType = 2
+/** The library adds this stream to every container, and LibreOffice cannot open a container that has it twice. */
+const librarySignature = '\x01Sh33tJ5'
+/**
+ * The streams in sub-folders that are kept: previews and descriptions of embedded objects, form controls, and the caches of
+ * pivot tables. Without its other streams, an embedded document is printed from its preview.
+ */
+const keptNestedStreams =
+  /\/(.(pic|pict|meta|eprint|print|olepres\d+|objinfo|compobj|ocxname)|contents)$|^_sx_db_cur\/[\da-f]+$/
+
+export function removeCompoundFileLinks(file: Buffer): Buffer {
+  const {CFB}: typeof import('@e965/xlsx') = createRequire(import.meta.url)('@e965/xlsx')
+  const original: Container = CFB.read(file, {type: 'buffer'})
+  const copy: Container = CFB.utils.cfb_new({CLSID: original.FileIndex[0]?.clsid})
+  const streams = new Map<string, Buffer>()
+  for (const [at, {name, type, content}] of original.FileIndex.entries()) {
+    if (type !== streamType || name === librarySignature) continue
+    const path = original.FullPaths[at]?.slice(original.FullPaths[0]?.length) ?? ''
+    const key = path.toUpperCase().toLowerCase()
+    if (key.includes('/') && !keptNestedStreams.test(key)) continue
+    if (streams.has(key) || name.includes('/')) throw new Error('ambiguous stream name')
+    const stream = Buffer.from(content ?? [])
+    streams.set(key, stream)
+    CFB.utils.cfb_add(copy, path, stream, {unsafe: true})
+  }
+  for (const [key, stream] of streams) {
+    if (key === 'worddocument') removeWordLinks(stream, streams)
+    if (key === 'powerpoint document') removeSlideObjects(stream)
+    if (key === 'workbook' || key === 'book') removeWorkbookLinks(stream)
+    else removeDrawingLinks(stream)
+  }
+  return CFB.write(copy, {type: 'buffer'})
+}
+
+/** Where Word's header locates the tables of fields: for the text, headers, footnotes, comments, endnotes and text boxes. */
+const fieldTableOffsets = [0x11a, 0x122, 0x12a, 0x132, 0x21a, 0x262, 0x272]
+/** INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and INCLUDETEXT. */
+const linkFieldTypes = new Set([36, 45, 46, 55, 56, 67, 68])
+/** LibreOffice prints the saved result of an AUTOTEXT field. */
+const autoTextFieldType = 79
+const fieldBegin = 0x13
+
+/** LibreOffice takes a field's type from the table of fields, whatever the field's text says. */
+function removeWordLinks(document: Buffer, streams: Streams): void {
+  const flags = document.readUInt16LE(10)
+  const table = streams.get(flags & 0x200 ? '1table' : '0table')
+  const isWord97 = document.readUInt16LE(0) === 0xa5ec && document.readUInt16LE(2) >= 0xc0
+  if (!table || !isWord97 || flags & 0x100) throw new Error('encrypted, or older than Word 97')
+  for (const offset of fieldTableOffsets) {
+    // A table has count + 1 positions of four bytes, followed by a mark and a type for each entry.
+    const count = Math.floor((document.readUInt32LE(offset + 4) - 4) / 6)
+    const start = document.readUInt32LE(offset) + 4 * (count + 1)
+    for (let at = start; at < start + 2 * count; at += 2)
+      if ((table.readUInt8(at) & 0x1f) === fieldBegin && linkFieldTypes.has(table.readUInt8(at + 1)))
+        table.writeUInt8(autoTextFieldType, at + 1)
+  }
+  rejectPictureFileNames(streams.get('data') ?? document)
+}
+
+/** A picture header begins with the picture's length, its own length of 68, and a mode. Modes 94 and 99 name a file. */
+function rejectPictureFileNames(data: Buffer): void {
+  for (const mark of ['44005e00', '44006300'])
+    for (let at = data.indexOf(mark, 4, 'hex'); at >= 0; at = data.indexOf(mark, at + 1, 'hex')) {
+      const length = data.readUInt32LE(at - 4)
+      if (length > 68 && length <= 0xffff) throw new LinkedContentError()
+    }
+}
+
+const passwordRecord = 0x2f
+/** MsoDrawingGroup, MsoDrawing, a chart's GelFrame, and Continue. */
+const drawingRecords = new Set([0xeb, 0xec, 0x1066, 0x3c])
+
+/** Excel splits its drawings over many records, so they are joined, edited and copied back. */
+function removeWorkbookLinks(workbook: Buffer): void {
+  const pieces: Buffer[] = []
+  for (let at = 0; at + 4 <= workbook.length; at += 4 + workbook.readUInt16LE(at + 2)) {
+    const type = workbook.readUInt16LE(at)
+    // LibreOffice would decrypt a workbook that has Excel's default password.
+    if (type === passwordRecord) throw new Error('encrypted')
+    if (drawingRecords.has(type)) pieces.push(workbook.subarray(at + 4, at + 4 + workbook.readUInt16LE(at + 2)))
+  }
+  const drawings = Buffer.concat(pieces)
+  removeDrawingLinks(drawings)
+  let copied = 0
+  for (const piece of pieces) copied += drawings.copy(piece, 0, copied)
+}
+
+const slideRecords = {mediaAtom: 0x1004, video: 0x1005, embeddedDocument: 0x1011}
+
+/** Clears the type of the records for linked videos and embedded documents, so that LibreOffice skips these records. */
+function removeSlideObjects(slides: Buffer): void {
+  for (let at = 0; at + 16 <= slides.length; at += 1) {
+    const type = slides.readUInt16LE(at + 2)
+    const isVideo = type === slideRecords.video && slides.readUInt16LE(at + 10) === slideRecords.mediaAtom
+    const isDocument = type === slideRecords.embeddedDocument && hasZlibHeader(slides.subarray(at + 12))
+    if (isVideo || isDocument) slides.writeUInt16LE(0, at + 2)
+  }
+}

@@ -1,0 +1,75 @@
+// Removes links from the drawing records that .doc, .xls and .ppt files share ([MS-ODRAW]). A file can point to a record at
+// any position, so every position of a stream is tried. A record's header has a version and an instance in two bytes, a
+// type in two bytes, and a length in four.
+import {constants, inflateRawSync} from 'node:zlib'
+import {maxInflatedBytes} from '../zip-parts.ts'
+import {rejectHiddenSvgLinks} from './hidden-svg.ts'
+import {LinkedContentError} from './linked-content.ts'
+
+const headerSize = 8
+const propertySize = 6
+const propertyTableTypes = new Set([0xf00b, 0xf121, 0xf122])
+/** The instances of the records for EMF, WMF and PICT, whose pictures are compressed. */
+const metafileInstances = new Set([0x3d4, 0x216, 0x542])
+const propertyIds = {picture: 0x104, pictureName: 0x105, pictureFlags: 0x106, printName: 0x110}
+const pictureFlags = {doNotSave: 4, linkToFile: 8}
+/** Marks a property whose value is the length of its data. */
+const complexFlag = 0x8000
+
+/** Edits the stream in place. */
+export function removeDrawingLinks(stream: Buffer): void {
+  rejectHiddenSvgLinks(stream)
+  for (let at = 0; at + headerSize <= stream.length; at += 1) {
+    const type = stream.readUInt16LE(at + 2)
+    if (type < 0xf000 || type > 0xf122) continue
+    if (propertyTableTypes.has(type)) removePictureName(stream.subarray(at))
+    else if (metafileInstances.has((stream.readUInt16LE(at) >> 4) & ~1)) checkMetafile(stream.subarray(at))
+  }
+}
+
+function readProperties(record: Buffer) {
+  const count = Math.min(record.readUInt16LE(0) >> 4, Math.floor((record.length - headerSize) / propertySize))
+  return Array.from({length: count}, (_, index) => {
+    const at = headerSize + index * propertySize
+    const code = record.readUInt16LE(at)
+    return {at, id: code & 0x3fff, isComplex: code >= complexFlag, value: record.readUInt32LE(at + 2)}
+  })
+}
+
+/** Turns a picture's file name into a property that LibreOffice ignores, so that no length in the file changes. */
+function removePictureName(record: Buffer): void {
+  const properties = readProperties(record)
+  const length = record.readUInt32LE(4)
+  // A plausible length tells a real name from bytes of a photograph that resemble a record.
+  const maxNameLength = length <= record.length ? length : 0xffff
+  const names = properties.filter(
+    ({id, isComplex, value}) => id === propertyIds.pictureName && isComplex && value <= maxNameLength,
+  )
+  if (names.length === 0) return
+  const hasCopy = properties.some(({id, value}) => id === propertyIds.picture && value > 0)
+  for (const {at, id, value} of properties) {
+    if (id !== propertyIds.pictureFlags || !(value & pictureFlags.linkToFile)) continue
+    if (!hasCopy || value & pictureFlags.doNotSave) throw new LinkedContentError()
+    record.writeUInt32LE(0, at + 2)
+  }
+  for (const {at} of names) record.writeUInt16LE(complexFlag | propertyIds.printName, at)
+}
+
+export const hasZlibHeader = (bytes: Buffer): boolean =>
+  bytes.length > 2 && (bytes.readUInt8(0) & 0x8f) === 8 && bytes.readUInt16BE(0) % 31 === 0
+
+/** The compressed picture follows one or two identifiers of 16 bytes, and a description of 34 bytes. */
+function checkMetafile(record: Buffer): void {
+  const identifiers = record.readUInt16LE(0) & 0x10 ? 2 : 1
+  const data = record.subarray(headerSize + 16 * identifiers + 34)
+  if (!hasZlibHeader(data)) return
+  let picture: Buffer
+  try {
+    picture = inflateRawSync(data.subarray(2), {finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength: maxInflatedBytes})
+  } catch (error) {
+    // With an impossible length as well, these bytes only resemble a record.
+    if (record.readUInt32LE(4) > record.length) return
+    throw error
+  }
+  rejectHiddenSvgLinks(picture)
+}

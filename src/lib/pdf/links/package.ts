@@ -1,0 +1,132 @@
+// Removes external links from OpenDocument and Office Open XML files. Parts are recognised by their content, because
+// LibreOffice does not rely on their names either.
+import {posix} from 'node:path'
+import {gunzipSync, gzipSync} from 'node:zlib'
+import {maxInflatedBytes, unzipParts, zipParts} from '../zip-parts.ts'
+import {rejectHiddenSvgLinks} from './hidden-svg.ts'
+import {LinkedContentError} from './linked-content.ts'
+import {type Attribute, editTags, readXml, type Tag} from './xml-tags.ts'
+
+/** Replaces every external address. A hyperlink with this address is still printed like a hyperlink. */
+const blankAddress = 'about:blank'
+const addressAttributes = new Set([
+  'href',
+  'src',
+  'url',
+  'base',
+  'image-data',
+  'database-name',
+  'datasource',
+  'dde-topic',
+])
+/** The OpenDocument and SVG elements that cannot be printed correctly without the content that they link to. */
+const contentElements =
+  /^((background-|fill-|symbol-|list-level-style-)?image|feImage|use|object(-ole)?|floating-frame|table-source)$/
+/** The Office Open XML elements that show a picture, which they name by the id of a relationship. */
+const pictureElements = new Set(['blip', 'imagedata', 'fill'])
+const maxNesting = 4
+
+/** Returns a copy without links. An embedded package is cleaned likewise, or emptied if that is not possible. */
+export async function removePackageLinks(file: Buffer, isEmbedded = false): Promise<Buffer> {
+  const parts = await unzipParts(file)
+  const cleaned = new Map<string, Buffer>()
+  for (const [name, part] of parts) {
+    const relationships = parts.get(posix.join(posix.dirname(name), '_rels', `${posix.basename(name)}.rels`))
+    if (relationships) rejectLinkedPictures(part, relationships)
+    if (!isEmbedded && part.toString('latin1', 0, 4) === 'PK\x03\x04')
+      cleaned.set(name, await removePackageLinks(part, true).catch(() => Buffer.alloc(0)))
+    else cleaned.set(name, name.includes('/embeddings/') ? Buffer.alloc(0) : cleanPart(part, 0))
+  }
+  return zipParts(cleaned)
+}
+
+function cleanPart(part: Buffer, depth: number): Buffer {
+  if (depth > maxNesting) throw new Error('nested too deeply')
+  if (part[0] === 0x1f && part[1] === 0x8b) {
+    const content = gunzipSync(part, {maxOutputLength: maxInflatedBytes})
+    const cleaned = cleanPart(content, depth + 1)
+    return cleaned.equals(content) ? part : gzipSync(cleaned)
+  }
+  // An emptied document is printed from the preview picture that is saved beside it.
+  if (isEmbeddedDocument(part)) return Buffer.alloc(0)
+  const xml = readXml(part)
+  if (xml !== null)
+    return Buffer.from(
+      editTags(xml, (tag) => cleanTag(tag, xml, depth)),
+      'latin1',
+    )
+  rejectHiddenSvgLinks(part)
+  return part
+}
+
+/** Recognises a zip file, a compound file, RTF or a playlist, each of which can have links of its own. */
+function isEmbeddedDocument(part: Buffer): boolean {
+  const start = part.toString('latin1', 0, 8)
+  if (['PK\x03\x04', '\xd0\xcf\x11\xe0', '{\\rtf', '#EXTM3U'].some((signature) => start.startsWith(signature)))
+    return true
+  // Such a part can be read both as a picture and as a document, so it can neither stay nor be emptied.
+  if (['PK\x03\x04', 'PK\x01\x02', 'PK\x05\x06'].every((signature) => part.includes(signature)))
+    throw new Error('zip file within a part')
+  return false
+}
+
+function cleanTag(tag: Tag, xml: string, depth: number): void {
+  if (tag.name === 'altChunk') throw new Error('text in a foreign format')
+  if (tag.name === 'binary-data') checkInlineData(elementText(tag, xml), depth)
+  const isExternal = isExternalRelationship(tag)
+  for (const attribute of tag.attributes) {
+    if (isExternal && attribute.name === 'Target') attribute.value = blankAddress
+    else if (addressAttributes.has(attribute.name)) cleanAddress(tag, attribute, depth)
+  }
+}
+
+function cleanAddress(tag: Tag, attribute: Attribute, depth: number): void {
+  const {value} = attribute
+  // A chart names the document that contains it as the source of its data.
+  if (isInternalAddress(value) || (tag.name === 'chart' && /^\.\.\/?$/.test(value))) return
+  const dataPrefix = /^data:[\w/+.-]*;base64,/.exec(value)?.[0]
+  if (dataPrefix) checkInlineData(value.slice(dataPrefix.length), depth)
+  else if (contentElements.test(tag.name)) throw new LinkedContentError()
+  else attribute.value = blankAddress
+}
+
+/** Accepts only a fragment, or a relative path that has no scheme, no parent folder and no escapes. */
+const isInternalAddress = (address: string): boolean =>
+  /^#[\w:.-]*$/.test(address) || !/^#?[\s/~]|\.\.|[:\\&|$\t\r\n]|%(?!20)/.test(address)
+
+const isExternalRelationship = (tag: Tag): boolean =>
+  tag.name === 'Relationship' &&
+  tag.attributes.some(({name, value}) =>
+    name === 'TargetMode' ? value !== 'Internal' : name === 'Target' && /:|&#|^[/\\]{2}/.test(value),
+  )
+
+/** @throws if the element has anything but text, since a comment or a child element would hide the rest of the text */
+function elementText({end}: Tag, xml: string): string {
+  const start = xml.indexOf('>', end) + 1
+  if (xml[start - 2] === '/') return ''
+  const next = xml.indexOf('<', start)
+  if (xml[next + 1] !== '/') throw new Error('markup within inline data')
+  return xml.slice(start, next)
+}
+
+/** Checks a picture or an object that is written into the XML as Base64. */
+function checkInlineData(text: string, depth: number): void {
+  const base64 = text.replace(/\s|&#(10|13|x[ad]);/gi, '')
+  if (/[^A-Za-z\d+/=]|=[^=]/.test(base64)) throw new Error('invalid Base64')
+  const data = Buffer.from(base64, 'base64')
+  if (!cleanPart(data, depth + 1).equals(data)) throw new LinkedContentError()
+}
+
+/** Rejects a part that shows a linked picture of which the file has no copy. */
+function rejectLinkedPictures(part: Buffer, relationships: Buffer): void {
+  const isExternalById = new Map<string | undefined, boolean>()
+  editTags(readXml(relationships) ?? '', (tag) => {
+    isExternalById.set(tag.attributes.find(({name}) => name === 'Id')?.value, isExternalRelationship(tag))
+  })
+  if (!isExternalById.values().some(Boolean)) return
+  editTags(readXml(part) ?? '', ({name, attributes}) => {
+    if (!pictureElements.has(name)) return
+    const sources = attributes.flatMap(({value}) => isExternalById.get(value) ?? [])
+    if (sources.length > 0 && sources.every(Boolean)) throw new LinkedContentError()
+  })
+}

@@ -1,0 +1,11 @@
+// The thread in which uploaded files are opened, and its limits of time and memory.
+import {pdfLimits} from './book.ts'
+
+export const worker = new URL('./pdf.worker.ts', import.meta.url)
+
+export const bounds = {
+  mostSilentMs: pdfLimits.secondsEach * 1000,
+  mostMb: pdfLimits.heapMb,
+  mostBufferMb: pdfLimits.bufferMb,
+  idleMs: 30_000,
+}

@@ -1,0 +1,148 @@
+import {deflateSync, gzipSync} from 'node:zlib'
+import {CFB} from '@e965/xlsx'
+import test from 'ava'
+import fc from 'fast-check'
+import {conversionProfile} from '#lib/pdf/convert-profile.ts'
+import {removeLinks} from '#lib/pdf/links/remove-links.ts'
+import {unzipParts} from '#lib/pdf/zip-parts.ts'
+import {
+  addRelationship,
+  compoundFile,
+  editParts,
+  embeddedPicture,
+  filesWithLinkedPicture,
+  svgWith,
+  textWithBackground,
+  textWithPicture,
+  wordWithPicture,
+} from '../../support/formats/linked-files.ts'
+
+const address = 'file:///outside/picture.png'
+
+async function outcome(file: Buffer | Promise<Buffer>, extension = 'odt') {
+  const result = await removeLinks(await file, extension)
+  return typeof result === 'string' ? result : 'accepted'
+}
+const cleaned = async (file: Buffer, extension: string) =>
+  Buffer.from((await removeLinks(file, extension)) as Uint8Array)
+const streamIn = (file: Buffer, name: string) => Buffer.from(CFB.find(CFB.read(file, {type: 'buffer'}), name).content)
+const words = (...values: number[]) => Buffer.from(Uint16Array.from(values).buffer)
+
+test('Writer and Calc are each given their own value for never updating links', (t) => {
+  t.regex(conversionProfile, /Writer\/Content\/Update.*<value>0</)
+  t.regex(conversionProfile, /Calc\/Content\/Update.*<value>1</)
+})
+
+test('a file that needs a linked picture is refused, wherever the link is', async (t) => {
+  for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
+    t.is(await outcome(file, name.split('.')[1]), 'linked', name)
+  t.is(
+    await outcome(textWithPicture(svgWith(`data:image/png;base64,${embeddedPicture.toString('base64')}`))),
+    'accepted',
+  )
+})
+
+test('only an address within the file is accepted for a picture', async (t) => {
+  const external = [
+    '/a.png',
+    '../a.png',
+    'Pictures/../../a.png',
+    '%2e%2e/a.png',
+    '&#47;a.png',
+    ' /a.png',
+    '\\\\host\\a.png',
+    'C:a.png',
+    '#../a.png',
+  ]
+  for (const each of external) t.is(await outcome(textWithBackground(each)), 'linked', each)
+  for (const each of ['Pictures/own.png', './Pictures/ภาพ 1.png', ''])
+    t.is(await outcome(textWithBackground(each)), 'accepted', each)
+})
+
+test('an address is removed and the rest is kept, however the XML is written', async (t) => {
+  const space = fc.constantFrom('', ' ', '\r\n\t')
+  const spelling = fc.tuple(
+    fc.constantFrom('', '<!-- <a b=" -->', "<![CDATA[<a b=']]>", '<br>', 'ภาพ href="/text"'),
+    fc.constantFrom('', 'a=">"', `a='"/>'`, `a=" href='"`),
+    fc.constantFrom('', 'xlink:', 'ภ:'),
+    fc.constantFrom('"', "'"),
+    space,
+    space,
+  )
+  const property = fc.asyncProperty(spelling, async ([before, other, prefix, quote, left, right]) => {
+    const xml = (target: string) =>
+      `<root>${before}<${prefix}any ${other} ${prefix}href${left}=${right}${quote}${target}${quote}/></root>`
+    const parts = await unzipParts(await cleaned(await textWithPicture(xml(address)), 'odt'))
+    return String(parts.get('Pictures/other.png')) === xml('about:blank')
+  })
+  await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 40}))
+})
+
+test('XML that could hide a link is refused', async (t) => {
+  const unreadable = [
+    `<!DOCTYPE svg [<!ATTLIST image href CDATA "${address}">]><svg/>`,
+    '<!DOCTYPE svg [<!ENTITY a "b">]><svg/>',
+    '<?xml version="1.0" encoding="UTF-7"?><svg/>',
+    '<\0\0\0a\0\0\0',
+    '<binary-data>AAAA<!---->AAAA</binary-data>',
+    '<x:altChunk/>',
+  ]
+  for (const xml of unreadable) t.is(await outcome(textWithPicture(xml)), 'unfaithful', xml)
+  t.is(await outcome(textWithPicture('<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "svg11.dtd"><svg/>')), 'accepted')
+})
+
+test('a linked picture with a saved copy loses its link, and an embedded document is kept only if it can be cleaned', async (t) => {
+  const ordinary = await textWithBackground('Pictures/own.png')
+  const inner = await textWithBackground(address)
+  const file = await editParts(await wordWithPicture(), {
+    'word/document.xml': (xml) => xml.replace('r:embed', 'r:link="added" r:embed'),
+    'word/_rels/document.xml.rels': addRelationship('image', address),
+    zip: () => inner,
+    ordinary: () => ordinary,
+    rtf: () => '{\\rtf1 text}',
+    compound: () => compoundFile({Package: inner}),
+  })
+  const parts = await unzipParts(await cleaned(file, 'docx'))
+  t.false(parts.values().some((part) => part.includes(address)))
+  t.true(parts.values().some((part) => part.equals(embeddedPicture)))
+  t.deepEqual(await unzipParts(parts.get('ordinary')!), await unzipParts(ordinary))
+  for (const name of ['zip', 'rtf', 'compound']) t.is(parts.get(name)?.length, 0, name)
+})
+
+test('content of another format than the extension names is refused', async (t) => {
+  for (const extension of ['doc', 'xls', 'ppt', 'docx', 'xlsx', 'pptx', 'odt', 'ods', 'webp'])
+    for (const text of ['{\\rtf1 text}', '<html></html>', svgWith(address)])
+      t.is(await outcome(Buffer.from(text), extension), 'failed')
+})
+
+/** A table of drawing properties: the number of a saved picture, a file name, and the picture's flags. */
+const pictureProperties = (picture: number, flags: number, nameId = 0xc105) =>
+  words(0x33, 0xf00b, 22, 0, 0x4104, picture, 0, nameId, 4, 0, 0x106, flags, 0, 0x61, 0)
+
+test('a linked picture in an .xls is unlinked or refused, wherever its record is split', async (t) => {
+  for (let split = 0; split <= 30; split += 1) {
+    const workbook = (drawing: Buffer) =>
+      Buffer.concat([words(0xec, split), drawing.subarray(0, split), words(0x3c, 30 - split), drawing.subarray(split)])
+    t.is(await outcome(compoundFile({Workbook: workbook(pictureProperties(0, 14))}), 'xls'), 'linked')
+    const copy = await cleaned(compoundFile({Workbook: workbook(pictureProperties(1, 10))}), 'xls')
+    t.deepEqual(streamIn(copy, 'Workbook'), workbook(pictureProperties(1, 0, 0x8110)))
+  }
+})
+
+test('SVG with a link is found among the pictures of an old Office file, also when it is compressed', async (t) => {
+  const forms = (picture: Buffer) =>
+    [
+      picture,
+      gzipSync(picture),
+      Buffer.concat([words(0x3d40, 0xf01a, 50, 0), Buffer.alloc(50), deflateSync(picture)]),
+    ].map((form) => compoundFile({Pictures: Buffer.concat([embeddedPicture, form, embeddedPicture])}))
+  for (const file of forms(Buffer.from(svgWith(address)))) t.is(await outcome(file, 'ppt'), 'linked')
+  for (const file of forms(embeddedPicture)) t.is(await outcome(file, 'ppt'), 'accepted')
+})
+
+test('picture data in an old Office file is copied unchanged', async (t) => {
+  const property = fc.asyncProperty(fc.uint8Array({minLength: 1, maxLength: 6000, size: 'max'}), async (bytes) =>
+    streamIn(await cleaned(compoundFile({Pictures: Buffer.from(bytes)}), 'ppt'), 'Pictures').equals(bytes),
+  )
+  await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 20}))
+})
