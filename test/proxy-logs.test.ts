@@ -12,9 +12,9 @@ import {readText} from '#lib'
 import {onceOf} from './support/database.ts'
 import {tempFolder} from './support/folder.ts'
 import {installed} from './support/installed.ts'
+import {slow} from './support/marks.ts'
 import {certificateFor} from './support/servers/certificate.ts'
 import {freePort} from './support/servers/mariadb.ts'
-import {slow} from './support/slow.ts'
 
 const nginx = process.platform === 'linux' ? installed('nginx') : undefined
 const withNginx = slow(nginx ? onceOf(test) : (test.serial.skip as unknown as TestFn))

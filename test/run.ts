@@ -115,6 +115,7 @@ async function embedded(): Promise<void> {
   if (files.length === 0) return
   if (options.all && parts.includes('embedded') && !(installed('soffice') && installed('pdftotext')))
     skip('papers in Word', byApt('libreoffice-writer poppler-utils fonts-thai-tlwg'))
+  if (options.all && parts.includes('embedded') && !installed('nginx')) skip('proxy logs', byApt('nginx'))
   if (!options['after-quick']) rmSync(recordsFolder, {recursive: true, force: true})
   mkdirSync(recordsFolder, {recursive: true})
   await together('embedded database', files, {TEST_RECORDS: recordsFolder})

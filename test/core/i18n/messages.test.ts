@@ -57,7 +57,7 @@ test('no message is empty or ends in a space', (t) => {
 
 /** Names of products, formats and file types. Messages about rule files are exempt: they quote names. */
 const names = new Set(
-  `Excel LibreOffice Writer Calc Impress Draw Linux Word Office CSV JSON XML Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
+  `Excel LibreOffice Writer Calc Impress Draw Linux Windows Word Office CSV JSON XML Unicode UTF PDF QR IP MB GB JPG PNG Node js GET POST English CIA CGIA TH Sarabun PUBLIC
   Google Calendar URL Outlook iPhone iPad Android LINE
   SHA New GFMIS Thai e GP ITA OIT IIT EIT PMQA No Gift Policy DPIS SEIS systemd ReadWritePaths`.split(/\s+/),
 )

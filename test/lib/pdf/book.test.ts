@@ -6,6 +6,7 @@ import {getDocumentProxy} from 'unpdf'
 import {type Book, bindBook, copyOf, examine, type Section} from '#lib/pdf'
 import {linesOf, newSheet, widthOf} from '#lib/pdf/typeset.ts'
 import {pagesIn, pdfOf} from '../../support/formats/pdf.ts'
+import {slow} from '../../support/marks.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
 const bookOf = (sections: Section[]): Book => ({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []})
@@ -38,7 +39,7 @@ test('a file is read with its Thai as it was typed; one with a password or a fla
   ])
 })
 
-test('a file that needs more memory than allowed is broken, and the next is still read', async (t) => {
+slow(test)('a file that needs more memory than allowed is broken, and the next is still read', async (t) => {
   const large = await PDFDocument.create()
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))

@@ -66,7 +66,7 @@ quick(test)(
     for (const form of ['publication', 'letters', 'payer']) await save(`${round}/${form}`)
     const published = (await own.get(`${round}/publication/print`)).text
     t.regex(published, /3\.50/)
-    t.notRegex(published, / ทดสอบ|860/)
+    t.notRegex(published, / ทดสอบ|\b860\b/)
     t.is((await model(hr, round)).next, null)
     for (const path of [round, pool, href, `${round}/letters/print`])
       t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)

@@ -4,6 +4,7 @@ import * as fc from 'fast-check'
 import {Refusal} from '#lib'
 import {limits, mediaTypes, readSheets, sheetKind} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
+import {slow} from '../../../support/marks.ts'
 import {ods, windows874, xml2003} from './written-as.ts'
 
 const written = (sheet: WorkSheet, bookType: BookType): Buffer =>
@@ -50,7 +51,7 @@ for (const kind of ['xls', 'xlsb'] as const) {
   })
 }
 
-test('a binary workbook that is too large, too slow or cut off is refused', async (t) => {
+slow(test)('a binary workbook that is too large, too slow or cut off is refused', async (t) => {
   const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
   const file = written(sheet, 'xls')
   await t.throwsAsync(parseSheets(file, {...limits, binaryBytes: 100}), {message: /binaryTooLarge/})

@@ -4,6 +4,7 @@ import * as fc from 'fast-check'
 import {type Cell, type Limits, limits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {zipOf} from '../../../support/formats/zip.ts'
+import {slow} from '../../../support/marks.ts'
 import {type RawWorkbook, rawWorkbook} from './raw-workbook.ts'
 
 const parseWorkbook = async (bytes: Uint8Array, most: Limits) =>
@@ -180,7 +181,7 @@ test('a bomb is refused while it inflates, whatever size it declares', async (t)
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
 })
 
-test('one endless text is refused before it fills the memory', async (t) => {
+slow(test)('one endless text is refused before it fills the memory', async (t) => {
   const endless = await rawWorkbook({
     sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
   })

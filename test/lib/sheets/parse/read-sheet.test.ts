@@ -1,5 +1,6 @@
 import test from 'ava'
 import {inWorker, readSheets} from '#lib/sheets'
+import {slow} from '../../../support/marks.ts'
 import {rawWorkbook} from './raw-workbook.ts'
 
 test('a sheet crosses from its thread whole and in order', async (t) => {
@@ -30,7 +31,7 @@ test('a file over 64 MB is refused before it is copied anywhere', async (t) => {
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
 })
 
-test('a task that needs more memory than it may have is refused, and the next one runs', async (t) => {
+slow(test)('a task that needs more memory than it may have is refused, and the next one runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
   const module = new URL(`data:text/javascript,${encodeURIComponent(greedy)}`)
   const error = await t.throwsAsync(inWorker(module, null))
