@@ -1,4 +1,4 @@
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import {type FrameworkVersion, frameworks} from '#modules/performance/framework/framework.ts'
 import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../support/html.ts'
@@ -11,10 +11,12 @@ import {sign} from '../../support/services/paper-office.ts'
 const april = {today: '2027-04-05'}
 
 /** From May on, the framework requires three levels and one report a year. */
-const midYear = (framework: string): void => {
+const midYear = (t: ExecutionContext, framework: string): void => {
   const versions = frameworks.find((each) => each.framework === framework)?.versions as FrameworkVersion[]
   const [last] = versions.slice(-1)
-  if (last) versions.push({...last, from: '2027-05-01', scale: '50-75-100', periods: [12]})
+  versions.push({...last!, from: '2027-05-01', scale: '50-75-100', periods: [12]})
+  // The frameworks are shared by all tests of the process.
+  t.teardown(() => void versions.pop())
 }
 
 test('a report stays as it was sent, also after it was reopened and sent again', async (t) => {
@@ -51,7 +53,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   await sent(t, head.client, `${pagePath}/reports/6/edit`, {achievements: 'ตามแผน', version: '1'})
   await sent(t, head.client, `${pagePath}/reports/6/sending`, {version: '2'})
   t.is((await pageOf(hr, pagePath)).news, null)
-  midYear('governor')
+  midYear(t, 'governor')
   deps.clock.today = () => '2027-05-03'
   t.regex((await hr.client.get(pagePath)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
   const version = async () => String((await office.pageVersion(pagePath)).version)
