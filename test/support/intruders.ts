@@ -1,10 +1,10 @@
 // Those who may not use an address. Their accounts and sessions last for one request, so that the test never meets them.
 import {cachedQuery, type Deps, type Reader, type Role} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {hashToken} from '#lib'
+import {hashToken, newId} from '#lib'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session.store.ts'
-import {type May, type Who, who} from './addresses.ts'
+import {addresses, type May, type Who, who} from './addresses.ts'
 import {addAccount} from './people.ts'
 
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
@@ -23,10 +23,10 @@ async function inSession<T>({db, clock}: Deps, accountId: string, act: (cookie: 
   return result
 }
 
-const stranger = (deps: Deps, roles: Role[]): Intruder => ({
+const stranger = (deps: Deps, roles: Role[], unitId: string | null = null): Intruder => ({
   name: `a stranger (${roles})`,
   async withSession(act) {
-    const {accountId} = await addAccount(deps, {roles})
+    const {accountId} = await addAccount(deps, {roles, unitId})
     const result = await inSession(deps, accountId, act)
     await deps.db.deleteFrom('roleGrant').where('accountId', '=', accountId).execute()
     // an account that a record names cannot go, and the replay reports that write
@@ -38,6 +38,8 @@ const stranger = (deps: Deps, roles: Role[]): Intruder => ({
     return result
   },
 })
+
+const tokenHashOf = (cookie: string) => hashToken(cookie.split(/[=;]/)[1] ?? '')
 
 const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}) =>
   db
@@ -52,7 +54,7 @@ const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}
 
 /** The test's own people can read what no stranger can, as members of a team or a committee. One of each kind is tried. */
 async function colleagues(deps: Deps, may: May, forbidden: Role[], cookie: string): Promise<Intruder[]> {
-  const grants = await grantsOfOthers(deps.db, {tokenHash: hashToken(cookie.split(/[=;]/)[1] ?? '')})
+  const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
   const byRoles = new Map<string, string>()
   for (const [id, own] of Map.groupBy(grants, ({id}) => id))
     if (own.every(({role, officialId}) => forbidden.includes(role) && !(officialId && who(may, 'official'))))
@@ -82,4 +84,57 @@ export async function intrudersAt(deps: Deps, may: May, cookie: string): Promise
       cookie,
     )),
   ]
+}
+
+/** The roles that each agency fills for itself. The other roles serve the whole province. */
+const agencyRoles: Role[] = ['agency-hr-clerk', 'unit-head', 'auditee-contact', 'centre-contact', 'control-contact']
+
+const unitGrantsOfSender = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}) =>
+  db
+    .selectFrom('session')
+    .innerJoin('roleGrant', 'roleGrant.accountId', 'session.accountId')
+    .innerJoin('unit', 'unit.id', 'roleGrant.scopeId')
+    .select(['role', 'provinceId', 'ministry', 'kind'])
+    .where('tokenHash', '=', tokenHash)
+    .where('revokedAt', 'is', null)
+    .orderBy('role'),
+)
+
+/** Lists the agency roles that `addresses.ts` names for a form that changes a record. */
+function agencyRolesAt(address: string): Role[] {
+  const may = addresses[address]
+  if (!Array.isArray(may) || !/^POST .*:id/.test(address)) return []
+  return agencyRoles.filter((role) => demoPeople.some((one) => one.role === role && who(may, one.account as Who)))
+}
+
+/**
+ * Returns somebody of another agency in the sender's province, or null if the request concerns no agency role. That person
+ * holds the sender's agency roles or, if the sender has none, the agency roles that may send the form. The other agency
+ * exists for one request, so none of the test's records can belong to it.
+ */
+export async function counterpartOf(deps: Deps, address: string, cookie: string): Promise<Intruder | null> {
+  const grants = await unitGrantsOfSender(deps.db, {tokenHash: tokenHashOf(cookie)})
+  const ownRoles = agencyRoles.filter((role) => grants.some((grant) => grant.role === role))
+  const roles = ownRoles.length > 0 ? ownRoles : agencyRolesAt(address)
+  if (!grants[0] || roles.length === 0) return null
+  const {provinceId, ministry, kind} = grants[0]
+  return {
+    name: `somebody of another agency (${roles})`,
+    async withSession(act) {
+      const id = newId()
+      const place = {provinceId, parentId: provinceId, reportsToId: provinceId, ministry}
+      await deps.db
+        .insertInto('unit')
+        .values({id, name: 'หน่วยงานอื่น', kind: kind === 'district-office' ? kind : 'agency', ...place, version: 1})
+        .execute()
+      const result = await stranger(deps, roles, id).withSession(act)
+      // A unit that a record names cannot be deleted, and the replay reports that write.
+      await deps.db
+        .deleteFrom('unit')
+        .where('id', '=', id)
+        .execute()
+        .catch(() => {})
+      return result
+    },
+  }
 }

@@ -8,6 +8,8 @@ type Records = {
   forms: {path: string; tables: string[]}
   /** An address that refused those who may not use it, and served the same request to somebody who may. */
   guarded: string
+  /** An address that served somebody of one agency, and refused the same request from the same role in another agency. */
+  'agency-guarded': string
 }
 
 // not the process id, because the records of several machines may be put together

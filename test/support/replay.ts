@@ -1,12 +1,13 @@
 // Tests permissions with real records and valid input: what a test sends is also sent by those whom `addresses.ts` does not
-// allow it. The test's own request is the positive control.
+// allow it, and by somebody who holds the sender's role in another agency. The test's own request is the positive control.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import type {createApp} from '#app/app.ts'
 import {allRecorded, type Deps} from '#core'
 import {authenticate} from '#services/accounts'
+import {openAcrossAgencies, refusedByField} from './across-agencies.ts'
 import {addresses} from './addresses.ts'
 import type {Answer, Interceptor, Send} from './client.ts'
-import {type Intruder, intrudersAt} from './intruders.ts'
+import {counterpartOf, type Intruder, intrudersAt} from './intruders.ts'
 import {record} from './records.ts'
 import {replayState, watchStatements, writtenTable} from './watch-statements.ts'
 
@@ -29,6 +30,10 @@ export function isReplayed(address: string): boolean {
   const [isPost, hasRecord] = [address.startsWith('POST'), address.includes(':')]
   return may === 'everybody' ? isPost && hasRecord : may !== 'public' && (isPost || hasRecord)
 }
+
+/** Whether an address must refuse the right role in the wrong agency. This includes a record's page that is open to every role. */
+const isLimitedToAgency = (address: string): boolean =>
+  addresses[address] !== 'public' && (isReplayed(address) || address.includes(':')) && !openAcrossAgencies.has(address)
 
 /** Any request may write these, and a refused one takes its `submission` back. Seals and a pack's page numbers are written beside requests. */
 const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_seal', 'pack_section', 'table_change'])
@@ -77,11 +82,10 @@ export function replaying(app: App, deps: Deps): Interceptor {
   authenticateIntrudersApart(app, deps)
   let underWay = 0
   let refusedInARow = 0
+  // Each test has its own set, so that what is tried does not depend on the tests that ran earlier in the process.
+  const provenAcrossAgencies = new Set<string>()
 
-  async function replay(address: string, cookie: string, send: Send): Promise<Answer> {
-    // a test that sends several requests at once is about their race
-    await nextTurn()
-    if (underWay > 1) return send(cookie)
+  async function replayInOtherRoles(address: string, cookie: string, send: Send): Promise<Answer> {
     const attempts: Attempt[] = []
     const intruders = refusedInARow < sweepLength ? await intrudersAt(deps, addresses[address]!, cookie) : []
     for (const intruder of intruders)
@@ -97,11 +101,32 @@ export function replaying(app: App, deps: Deps): Interceptor {
     return answer
   }
 
+  async function replay(address: string, cookie: string, send: Send): Promise<Answer> {
+    // a test that sends several requests at once is about their race
+    await nextTurn()
+    if (underWay > 1) return send(cookie)
+    const sendOwn = () => (isReplayed(address) ? replayInOtherRoles(address, cookie, send) : send(cookie))
+    const counterpart =
+      isLimitedToAgency(address) && refusedInARow < sweepLength && (await counterpartOf(deps, address, cookie))
+    if (!counterpart || provenAcrossAgencies.has(`${address} ${counterpart.name}`)) return sendOwn()
+    const tried = await attempt(counterpart, send)
+    const answer = await sendOwn()
+    const isRefused = tried.isRefused || (refusedByField.has(address) && [409, 422].includes(tried.status))
+    if (tried.written.length > 0 || (isAccepted(answer) && !isRefused))
+      throw new Error(
+        `${address} must refuse another agency and write nothing, or be listed in across-agencies.ts: ${JSON.stringify(tried)}`,
+      )
+    if (isAccepted(answer)) {
+      provenAcrossAgencies.add(`${address} ${counterpart.name}`)
+      record('agency-guarded', address)
+    }
+    return answer
+  }
+
   return (request, cookie, send) => {
     const address = addressOf(request)
+    const isTried = cookie && address && (isReplayed(address) || isLimitedToAgency(address)) && !exempt.has(deps)
     underWay++
-    return (
-      cookie && address && isReplayed(address) && !exempt.has(deps) ? replay(address, cookie, send) : send(cookie)
-    ).finally(() => underWay--)
+    return (isTried ? replay(address, cookie, send) : send(cookie)).finally(() => underWay--)
   }
 }

@@ -1,0 +1,56 @@
+// The exceptions to the replay's rule that the right role in the wrong agency gets 403 or 404.
+
+/** These forms name no agency's record. They create a record for the sender or for the sender's own agency. */
+const createOwnRecord = ['POST /duties/ethics/questions/new', 'POST /personnel/leave/totals/:half/statement']
+
+/** These forms store the sender's table, and match its rows only within the sender's own agency. */
+const importIntoOwnAgency = [
+  'POST /personnel/imports',
+  'POST /personnel/leave/totals/:half/import',
+  'POST /personnel/liaison/comparisons/new',
+  'POST /personnel/positions/imports',
+]
+
+/** These pages and exports list only what the sender may read. Their parameters are periods, not records. */
+const listOwnAgency = [
+  'GET /compliance/years/:year',
+  'GET /personnel/leave/totals/:half',
+  'GET /personnel/leave/totals/:half/import',
+  'GET /personnel/leave/totals/:half/import/example.xlsx',
+  'GET /personnel/leave/totals/:half/statement',
+  'POST /appraisal/waiting/export',
+  'POST /personnel/lists/export',
+  'POST /personnel/officials/export',
+]
+
+/** The province publishes these records to all agencies. */
+const published = [
+  'GET /appraisal/rounds/:id',
+  'GET /audit/charter/:id/print',
+  'GET /audit/plans/:id',
+  'GET /compliance/rules/:authority/:rule',
+  'GET /duties/development/courses/:id',
+  'GET /duties/ethics/years/:id/report',
+  'GET /duties/items/:id',
+  'GET /duties/years/:id',
+  'GET /duties/years/:id/pmqa/print',
+  'GET /help/:name',
+  'GET /personnel/units/:id',
+  // A file follows the permission of its record, which may be one of the above.
+  'GET /files/:id',
+]
+
+/** The addresses that rightly serve somebody of another agency. The replay does not send them in that role. */
+export const openAcrossAgencies = new Set([...createOwnRecord, ...importIntoOwnAgency, ...listOwnAgency, ...published])
+
+/**
+ * Every agency may open these forms, and a field names the unit or the people. Another agency's choice is therefore refused
+ * as invalid (422) or outdated (409). The replay sends them, and they must write nothing.
+ */
+export const refusedByField = new Set([
+  'POST /agreements',
+  'POST /agreements/renewal',
+  'POST /duties/development/courses/:id/participants',
+  'POST /personnel/officials',
+  'POST /personnel/positions',
+])
