@@ -57,7 +57,7 @@ export const restore: Command = {
         onProgress: printBackupProgress(lang),
         upgrades: !values['no-upgrade'],
       })
-      answer(values.json, restored, () => [t('backup.restored', restored)])
+      answer(values.json, restored, () => [t('backup.restored', restored), t('backup.restoredAsOf', restored)])
       return 0
     } catch (error) {
       const why = whyNot(error)

@@ -1,6 +1,7 @@
 // Replaces everything in a database, in steps that are small enough for a cluster.
 
 import type {Kysely} from 'kysely'
+import {yieldToEventLoop} from './batches.ts'
 import type {Database} from './database.ts'
 import {dropTable, insertCopied} from './fill.ts'
 import {isRestoring, markRestoring, unmarkRestoring, withLease} from './migration-lease.ts'
@@ -35,7 +36,9 @@ export async function rebuild(
   if (!(await isRestoring(db)) && !(await isUnused())) throw new NotEmpty()
   await withLease(
     db,
-    async (renew) => {
+    async (renewLease) => {
+      // The embedded database is synchronous, so requests for the progress are answered only between the steps.
+      const renew = () => renewLease().then(() => yieldToEventLoop())
       if (!(await isRestoring(db))) await claim(db, isUnused)
       const tables = (await tablesOf(db)).map((line) => line.split(' ')[0] ?? '')
       for (const table of [...tables, 'kysely_migration']) {

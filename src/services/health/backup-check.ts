@@ -3,7 +3,7 @@ import {stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
 import {hourMs} from '#lib'
-import {firstInstant, lastBackup, makeBackupJob} from '#services/backup'
+import {firstInstant, lastBackup, makeBackupJob, recordedBackupFiles} from '#services/backup'
 import {causeText, lastAttempt} from '#services/jobs'
 import {bangkokDay, type Lang} from '#thai'
 import {type Answer, answer, type HealthCheck} from './check.ts'
@@ -14,9 +14,14 @@ async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Ans
   const job = await lastAttempt(db, makeBackupJob)
   const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
   if (why) return answer(false, 'health.backup.failed', {why})
-  const {file} = JSON.parse(job?.result ?? '{}') as {file?: string}
+  const {file, bytes} = JSON.parse(job?.result ?? '{}') as {file?: string; bytes?: number}
   if (!file || dirname(file) !== folder) return null
-  return (await stat(file).catch(() => null)) ? null : answer(false, 'health.backup.gone', {file})
+  const found = await stat(file).catch(() => null)
+  if (!found) return answer(false, 'health.backup.gone', {file})
+  if (found.size === bytes) return null
+  // The command `backup` may have replaced the job's file since.
+  const isRecorded = (await recordedBackupFiles(db)).some((made) => made.file === file && made.bytes === found.size)
+  return isRecorded ? null : answer(false, 'health.backup.changed', {file})
 }
 
 const oldAfter = {nightly: 30 * hourMs, byHand: 8 * 24 * hourMs}

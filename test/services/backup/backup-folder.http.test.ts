@@ -95,7 +95,7 @@ test('the copy before an upgrade does not replace a copy that was made with anot
 
 const withRsync = installed('rsync') && !isWindows ? onceOf(test) : test.serial.skip
 
-withRsync('the guide’s command copies new backups, and passes on neither damage, deletions nor the key', async (t) => {
+withRsync('the guide’s command copies new and changed backups, loses no earlier copy, and omits the key', async (t) => {
   const {deps, folder} = await office(t)
   const destination = tempFolder(t)
   const [command = ''] = /rsync -.*/.exec(readText('docs/operating/backup.md')) ?? []
@@ -104,10 +104,15 @@ withRsync('the guide’s command copies new backups, and passes on neither damag
   await backUpOn(deps, '2027-01-01', '2027-01-02')
   copy()
   await backUpOn(deps, '2027-01-02')
-  const goodFiles = contentsIn(folder)
+  const before = contentsIn(folder)
+  const reused = fileName('2027-01-02')
   rmSync(join(folder, fileName('2027-01-01')))
-  writeFileSync(join(folder, fileName('2027-01-02')), 'damaged')
+  writeFileSync(join(folder, reused), 'other content')
+  const expected = {...before, ...contentsIn(folder)}
   writeFileSync(join(folder, 'secret'), 'the key')
   copy()
-  t.deepEqual(contentsIn(destination), goodFiles)
+  const replaced = join(destination, namesIn(destination).at(-1) ?? '')
+  t.deepEqual(contentsIn(replaced), {[reused]: before[reused]})
+  rmSync(replaced, {recursive: true})
+  t.deepEqual(contentsIn(destination), expected)
 })

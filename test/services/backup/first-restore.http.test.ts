@@ -48,7 +48,7 @@ test('a backup takes the place of a new installation, and everybody signs in as 
     progress += (await client.getJson(`${path}?lang=en`)).text
     meanwhile.push((await client.get('/')).status, (await client.post(path, {code: 'A', file})).status)
   }
-  t.regex(progress, /Restoring records and attachments: \d+%/)
+  t.regex(progress, /Creating the tables: \d+%.*Restoring records and attachments: \d+%/)
   t.deepEqual(
     meanwhile.filter((status) => status === 500),
     [],

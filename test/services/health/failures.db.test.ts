@@ -43,6 +43,8 @@ test('a backup is OK only once it is made, while it is new and still there', asy
   await runJobs(later(0.01))
   t.like([await check('backup'), await check('jobs'), await check('backup', 31)], [{ok: true}, {ok: true}, {ok: false}])
   t.notRegex((await admin.get('/?lang=en')).text, /why the backup failed/)
+  writeFileSync(join(backups, readdirSync(backups)[0]!), 'cut short')
+  t.regex((await check('backup')).message, /may be damaged/)
   rmSync(backups, {recursive: true})
   t.regex((await check('backup')).message, /no longer at/)
 })
