@@ -14,6 +14,7 @@ const importIntoOwnAgency = [
 /** These pages and exports list only what the sender may read. Their parameters are periods, not records. */
 const listOwnAgency = [
   'GET /compliance/years/:year',
+  'GET /compliance/years/:year/statement/print',
   'GET /personnel/leave/totals/:half',
   'GET /personnel/leave/totals/:half/import',
   'GET /personnel/leave/totals/:half/import/example.xlsx',
@@ -26,15 +27,20 @@ const listOwnAgency = [
 /** The province publishes these records to all agencies. */
 const published = [
   'GET /appraisal/rounds/:id',
+  'GET /appraisal/rounds/:id/honours/print',
+  'GET /appraisal/rounds/:id/print',
   'GET /audit/charter/:id/print',
   'GET /audit/plans/:id',
   'GET /compliance/rules/:authority/:rule',
   'GET /duties/development/courses/:id',
   'GET /duties/ethics/years/:id/report',
+  'GET /duties/evidence/:id',
   'GET /duties/items/:id',
   'GET /duties/years/:id',
   'GET /duties/years/:id/pmqa/print',
+  'GET /duties/years/:id/print',
   'GET /help/:name',
+  'GET /integrity/gift-policies/:id/print',
   'GET /personnel/units/:id',
   // A file follows the permission of its record, which may be one of the above.
   'GET /files/:id',
