@@ -7,6 +7,7 @@ import {centreAddresses} from './addresses/centre.ts'
 import {controlAddresses} from './addresses/control.ts'
 import {developmentAddresses} from './addresses/development.ts'
 import {dispatchAddresses} from './addresses/dispatch.ts'
+import {documentAddresses} from './addresses/documents.ts'
 import {dutyAddresses, keepsDuties} from './addresses/duty.ts'
 import {ethicsAddresses} from './addresses/ethics.ts'
 import {giftAddresses} from './addresses/gift.ts'
@@ -278,6 +279,7 @@ export const addresses: Record<string, May> = {
   ...noticeAddresses,
   ...calendarAddresses,
   ...dispatchAddresses,
+  ...documentAddresses,
   ...searchAddresses,
   'GET /help': 'everybody',
   'GET /help/:name': 'everybody',

@@ -18,6 +18,7 @@ import {assertNoDifferences, differencesOf} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {headNames, namesOn, officeNames} from './office-names.ts'
+import {drawRequest} from './request-wording.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
 import {eventOf, moveOn, newStep} from './steps.ts'
@@ -41,10 +42,10 @@ type Proposal = {
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
-  const asToday = orNotFound(await kind.draw(tx.db, subjectId, undefined, Boolean(earlier)))
+  const asToday = orNotFound(await drawRequest(tx.db, kind, subjectId, {isCopy: Boolean(earlier)}))
   const names = earlier && asToday.names && (await namesOn(deps, tx.db, asToday.names, earlier.doneOn))
   const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
-  const drawn = isRenamed ? orNotFound(await kind.draw(tx.db, subjectId, names)) : asToday
+  const drawn = isRenamed ? orNotFound(await drawRequest(tx.db, kind, subjectId, {names})) : asToday
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
   const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))

@@ -1,19 +1,14 @@
 // How a frozen request differs from what the records say now. Proposing, signing and issuing all ask here.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {conflict, type Message} from '#lib'
+import {linesOfBlock} from '#services/documents'
 import {confirmButton} from '#web'
 import type {Known} from './decision.store.ts'
 import {approvalKinds, contentOf, hashOf, namesOf, readsTheSame} from './decision.ts'
 import type {DocumentBlock, DocumentBody} from './paper.ts'
+import {drawRequest} from './request-wording.ts'
 import {redacted} from './secret-paper.ts'
 import type {DecisionTable} from './tables.ts'
-
-function linesOfBlock(block: DocumentBlock): string[] {
-  if (block.kind === 'table') return block.rows.map((row) => row.map(({text}) => text).join(' · '))
-  if (block.kind === 'facts') return block.rows.map(({label, value}) => `${label} ${value}`)
-  if (block.kind === 'list') return block.items.map(({marker, text}) => `${marker} ${text}`)
-  return [block.kind === 'labelled' ? `${block.label} ${block.text}` : block.text]
-}
 
 type Paper = DocumentBody & {title?: string}
 
@@ -47,7 +42,8 @@ export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Mess
 /** Names that have changed are no difference. Null: its record is gone, or its text is not the one that was frozen. */
 export async function textDifferences(deps: Deps, db: Reader, decision: DecisionTable): Promise<Message[] | null> {
   const kind = (await approvalKinds(deps.modules)).get(decision.matter)
-  const now = await kind?.draw(db, decision.subjectId, namesOf(decision) ?? {})
+  const now =
+    kind && (await drawRequest(db, kind, decision.subjectId, {names: namesOf(decision) ?? {}, requestId: decision.id}))
   const frozen = {...decision, document: contentOf(decision)}
   if (!now || hashOf(frozen) !== decision.contentHash) return null
   if (readsTheSame(frozen, now)) return []

@@ -7,6 +7,7 @@ import {overview, requestsToSign} from './inbox.briefing.ts'
 import {listPath} from './inbox.page.ts'
 import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.store.ts'
 import {records} from './records.ts'
+import {editableRequests} from './request-wording.ts'
 import {isSecretRequest} from './secret-paper.ts'
 
 export {proposerActions} from './abilities.ts'
@@ -46,6 +47,7 @@ export {
 export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
+export {drawRequest, requestDocumentName} from './request-wording.ts'
 export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {correctSignedDay, penApproval} from './signed-day.actions.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'
@@ -93,6 +95,7 @@ export const approvals: Module = {
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
   records,
+  editableDocuments: editableRequests,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
   tasks: [

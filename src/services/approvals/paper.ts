@@ -2,45 +2,20 @@
 
 import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
-import type {DocumentTemplate, Note, Sheet} from '#services/documents'
+import type {
+  DocumentBlock,
+  DocumentBody,
+  DocumentCell,
+  DocumentTemplate,
+  Note,
+  RequireAuthor,
+  Sheet,
+  Wording,
+} from '#services/documents'
 import type {Stake, Typing} from '#services/from-paper'
-import {type Day, type ListBlock, typedBlocks} from '#thai'
+import {type Day, typedBlocks} from '#thai'
 
-export type DocumentCell = {text: string; number: boolean}
-
-/** The blocks of an official document. Their text is always Thai. */
-export type DocumentBlock =
-  | {kind: 'heading'; text: string}
-  | {kind: 'text'; text: string}
-  | {kind: 'labelled'; label: string; text: string}
-  | ListBlock
-  | {kind: 'facts'; rows: {label: string; value: string}[]}
-  | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
-
-/** What is frozen when a request is proposed, shown to those who decide, and printed. */
-export type DocumentBody = {
-  opening: string
-  blocks: DocumentBlock[]
-  closing: string
-  /** The text of the paper that a memorandum asks to have signed. In print its clean copy takes its place. */
-  attached?: DocumentBlock[]
-}
-
-/** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
-export const shownBlocks = (blocks: readonly DocumentBlock[]) =>
-  blocks.map((block) =>
-    block.kind === 'table'
-      ? {
-          ...block,
-          rows: block.rows.map((row) => row.map((cell, at) => ({...cell, column: block.head[at]?.text ?? ''}))),
-        }
-      : block,
-  )
-
-export const shownDocument = ({blocks, attached, ...document}: DocumentBody) => ({
-  ...document,
-  blocks: shownBlocks(blocks),
-})
+export {type DocumentBlock, type DocumentBody, shownBlocks, shownDocument} from '#services/documents'
 
 export type ApprovalRequest = {
   /** The unit that the request belongs to; it determines who may decide. */
@@ -51,6 +26,8 @@ export type ApprovalRequest = {
   /** In satang, if the request is about money: a delegate decides up to his limit. */
   amount: number | null
   document: DocumentBody
+  /** Makes `document` editable before it is proposed. `shippedBody` gives both. */
+  wording?: Wording | undefined
   /** What the request asks of the last office; left out where it asks for approval. */
   asks?: 'information' | 'orders'
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
@@ -134,6 +111,8 @@ export type ApprovalKind = {
   propose?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** In place of both, where the record has to be worked out again first. @returns the page to go to */
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
+  /** Lets whoever may propose the record reword the request. An open request is always frozen. */
+  requireAuthor?: RequireAuthor
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */

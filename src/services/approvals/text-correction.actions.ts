@@ -7,6 +7,7 @@ import {archiveCorrected, lastApproval} from './approved-earlier.ts'
 import {updateDecision} from './decision.store.ts'
 import {approvalKind, hashOf, namesOf} from './decision.ts'
 import {textDifferences} from './differences.ts'
+import {drawRequest} from './request-wording.ts'
 import {eventOf} from './steps.ts'
 
 /** `decisionId`: its approval, if a later request may have come to nothing. */
@@ -58,7 +59,7 @@ export async function correctText(
   await correction.settle(tx, id, reason, deps)
   const kind = await approvalKind(deps.modules, decision.matter)
   const names = namesOf(decision) ?? {}
-  const drawn = await kind.draw(tx.db, id, names)
+  const drawn = await drawRequest(tx.db, kind, id, {names, requestId: decision.id})
   const differences = await textDifferences(deps, tx.db, decision)
   if (!drawn || !differences) throw conflict('decision.problem.changedSince')
   if (differences.length === 0 && !events.some(changesField)) throw conflict('textCorrection.problem.unchanged')

@@ -37,6 +37,14 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
   return idsOf(rows)
 }
 
+/** Deletes the signed originals of archived editions, with their scans. */
+async function wipeOriginals(tx: Tx, editionIds: string[]): Promise<void> {
+  const ids = idsOf(await tx.db.selectFrom('signedOriginal').select('id').where('id', 'in', editionIds).execute())
+  if (ids.length === 0) return
+  await tx.db.deleteFrom('signedOriginal').where('id', 'in', ids).execute()
+  await wipeSome(tx, 'IssuedPaper', ids, [])
+}
+
 async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: readonly string[]): Promise<void> {
   const {db} = tx
   const of = <T extends 'file' | 'event' | 'paperComparison'>(table: T) =>
@@ -47,6 +55,8 @@ async function wipeSome(tx: Tx, subject: string, ids: string[], keepIssued: read
   const files = idsOf(await of('file').select('id').execute())
   const issued = await db.selectFrom('issuedPaper').select(['id', 'subjectId']).where('subjectId', 'in', ids).execute()
   const issuedIds = idsOf(issued.filter(({subjectId}) => !keepIssued.includes(subjectId)))
+  await inBatches(issuedIds, (some) => wipeOriginals(tx, some))
+  await db.deleteFrom('documentWording').where('subjectId', 'in', ids).execute()
   const events = await of('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select(['subjectId', 'unitId', 'eventPayload.eventId'])

@@ -3,6 +3,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {archiveIssued} from './issued.ts'
+import {documentTemplates} from './template.ts'
 
 const atOnce = 20
 
@@ -10,9 +11,9 @@ const atOnce = 20
 export const archiveEarlier: JobRunner = async (deps, run) => {
   const {caller, signal} = run
   let archived = 0
-  const forms = await Promise.all(deps.modules.flatMap(({issuedDocuments: sends}) => (sends ? [sends()] : [])))
+  const forms = await documentTemplates(deps)
   const {only} = (run.payload ?? {}) as {only?: string[]}
-  for (const form of forms.flat().filter(({name}) => only?.includes(name) ?? true))
+  for (const form of forms.filter(({name}) => only?.includes(name) ?? true))
     for (let after = ''; ; ) {
       if (signal.aborted) return null
       const sent = await form.unkept(deps.db, after, atOnce)

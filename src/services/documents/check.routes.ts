@@ -4,9 +4,10 @@ import type {Deps} from '#core'
 import {Refusal} from '#lib'
 import {type Ctx, show, translatorFor} from '#web'
 import {codeAndHash, idInCode} from './check-code.ts'
-import {type DocumentElement, elementsIn, hasClass, textOf} from './elements.ts'
 import {lastEdition} from './enclosure.ts'
 import {issuedById} from './issued.store.ts'
+import {originalOf} from './original/original.store.ts'
+import {numbersIn} from './original/original.ts'
 import {readSheet} from './sheet-html.ts'
 import {readBy} from './withheld.ts'
 
@@ -22,16 +23,10 @@ export async function showCheck(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'verify', {
     title: translatorFor(ctx)('print.check.title'),
     crumbs: [],
-    number: numbersIn(readSheet(readBy(row.sheet, () => false)))[0] ?? null,
+    number:
+      numbersIn(readSheet(readBy(row.sheet, () => false)))[0] ?? (await originalOf(deps.db, row.id))?.letter ?? null,
     issuedOn: row.issuedOn,
     hash: genuine.hash,
     superseded: (await lastEdition(deps.db, row.kind, row.subjectId)) > row.edition,
   })
-}
-
-/** What follows ที่ in the head of a letter, a memorandum or an order, unless it is left blank for a pen. */
-function numbersIn(node: DocumentElement): string[] {
-  if (!['letter-line', 'memo-line', 'sign-sample'].some((name) => hasClass(node, name)))
-    return elementsIn(node).flatMap(numbersIn)
-  return /^ที่ (.*[\d๐-๙].*)/.exec(textOf(elementsIn(node)[0] ?? node))?.slice(1) ?? []
 }

@@ -3,6 +3,8 @@ import type {Deps, Reader} from '#core'
 import {type DocumentElement, isMarked} from './elements.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
+import {originalOf} from './original/original.store.ts'
+import {withRegistryNumber} from './original/original.ts'
 import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, emptyLayout} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
@@ -33,7 +35,8 @@ export async function issuedEnclosure(
 ): Promise<Enclosure> {
   const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
   const {title} = JSON.parse(row.model) as DocumentPage
-  const main = readSheet(readBy(filled(row.sheet, fill, written), may))
+  const sheet = readSheet(readBy(filled(row.sheet, fill, written), may))
+  const main = withRegistryNumber(sheet, await originalOf(deps.db, row.id))
   const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
   return {title: readBy(filled(title, fill), may), main, imprint}
 }

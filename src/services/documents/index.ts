@@ -1,16 +1,30 @@
 // Official documents: a print page and a Word file from one template and view model, archived once they are issued.
 
-import type {Module} from '#core'
+import {canSome, type Module} from '#core'
 import {archiveEarlier} from './archive-earlier.ts'
 import {showCheck} from './check.routes.ts'
 import {checkPath} from './check-code.ts'
+import {officeWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
+export {
+  type DocumentBlock,
+  type DocumentBody,
+  type DocumentCell,
+  linesOfBlock,
+  shownBlocks,
+  shownDocument,
+} from './body.ts'
 export {textWidth} from './column-widths.ts'
+export {draftCallout} from './draft-callout.ts'
 export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition, lastModel} from './enclosure.ts'
 export {sealImprint} from './imprint.ts'
 export {unarchivedIn} from './issued.store.ts'
-export {archiveIssued, type DocumentTemplate, type Drawn, type Named, showIssued} from './issued.ts'
+export {archiveIssued, showIssued} from './issued.ts'
+export {attachOriginal} from './original/original.actions.ts'
+export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
+export {duplicateNumberQuestions} from './original/original.ts'
+export {originalPath, wordingPath} from './paths.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {
   emptyLayout,
@@ -22,10 +36,28 @@ export {
   wordFile,
   wordType,
 } from './show-document.ts'
+export {
+  type Authorship,
+  applyWording,
+  type DocumentTemplate,
+  type Drawn,
+  type Named,
+  type RequireAuthor,
+} from './template.ts'
 export {filledIn, modelReadBy, withheld} from './withheld.ts'
+export {rewordedBody} from './wording/current-wording.ts'
+export type {EditableDocument} from './wording/editable.ts'
+export {type Fact, shippedBody, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {
   name: 'documents',
+  pages: {under: ['documents'], read: async () => (await import('./routes.ts')).routes},
+  records: {
+    DocumentWording: {
+      label: 'wording.version.office',
+      readable: (db, ability) => (canSome(ability, 'read', 'Setting') ? officeWordingIds(db) : null),
+    },
+  },
   publicRoutes(router, deps) {
     router.get(checkPath(':code'), (ctx) => showCheck(ctx, deps))
   },

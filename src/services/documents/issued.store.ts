@@ -33,13 +33,13 @@ export const unarchivedIn =
 
 export const insertIssued = (db: Writer, row: IssuedDocumentTable) => db.insertInto('issuedPaper').values(row).execute()
 
-export type Edition = Pick<IssuedDocumentTable, 'edition' | 'issuedOn' | 'reason' | 'hash'>
+export type Edition = Pick<IssuedDocumentTable, 'id' | 'edition' | 'issuedOn' | 'reason' | 'hash'>
 
 /** All editions of an issued document, the first one first, without their text. */
 export const editionsOf = (db: Reader, kind: string, subjectId: string): Promise<Edition[]> =>
   db
     .selectFrom('issuedPaper')
-    .select(['edition', 'issuedOn', 'reason', 'hash'])
+    .select(['id', 'edition', 'issuedOn', 'reason', 'hash'])
     .where('subjectId', '=', subjectId)
     .where('kind', '=', kind)
     .orderBy('edition')

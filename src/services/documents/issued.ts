@@ -1,44 +1,22 @@
 // An issued document is archived as it was; later changes are shown as notes beside it.
 
 import {hash} from 'node:crypto'
-import type {Deps, Reader, Translate, Tx} from '#core'
+import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
-import {idsOf, newId, orNotFound} from '#lib'
+import {idsOf, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {imprintOf} from './imprint.ts'
-import {type Edition, editionOf, editionsOf, insertIssued, type Sent} from './issued.store.ts'
+import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
+import {originalNotes, sendScan} from './original/original.page.ts'
+import {originalOf} from './original/original.store.ts'
+import {isRewordable, mayOpenScan, withRegistryNumber} from './original/original.ts'
+import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {
-  bareLayout,
-  type DocumentPage,
-  emptyLayout,
-  type Note,
-  pathWith,
-  sendDocument,
-  showDocument,
-} from './show-document.ts'
+import {bareLayout, type DocumentPage, emptyLayout, type Note, pathWith, sendDocument} from './show-document.ts'
 import type {IssuedDocumentTable} from './tables.ts'
+import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
-
-/** Somebody or some unit that a document names; `kind` is its subject's name in abilities. */
-export type Named = {kind: string; id: string; name: string}
-
-export type Drawn<Model extends DocumentPage = DocumentPage> = {model: Model; named: Named[]}
-
-/** A kind of document that is issued. */
-export type DocumentTemplate = {
-  /** Its name in the archive. */
-  name: string
-  view: string
-  /**
-   * Builds it from the record as it is now; null if there is none. What only some may read is `withheld`.
-   * @param on use the names of this day, for a document that was issued then and not archived
-   */
-  draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
-  /** Those that were issued but not archived, in order of id after `after`. */
-  unkept(db: Reader, after: string, most: number): Promise<Sent[]>
-}
 
 /** `isAnew`: it is a further edition even if it reads like the last. */
 type Issued = {on: Day; reason?: string | null; afterwards?: boolean; isAnew?: boolean}
@@ -51,7 +29,8 @@ const withoutLineEnds = (sheet: string) => sheet.replace(/(?<=>)\n+|\n+(?=<)/g, 
  * the next edition.
  */
 export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
-  const drawn = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
+  const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
+  const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
   const layout = issued.afterwards ? emptyLayout : await bareLayout(tx.db, tx.today)
   const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
@@ -117,19 +96,43 @@ export async function showIssued(
     modelReadBy(filledIn({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill), may)
   const requested = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
+  const {as} = queryOf(ctx)
+  const isForProgram = as !== 'word' && wantsJson(ctx)
+  const t = translatorFor(ctx)
+  const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
+  const reword = {label: t('wording.form.edit.title'), href: wordingPath(form.name, subjectId)}
   if (!edition) {
-    const drawn = orNotFound(await form.draw(deps, deps.db, subjectId))
-    return showDocument(ctx, deps, form.view, shown(drawn.model), since)
+    if (as === 'scan') throw notFound()
+    const drawn = await applyWording(
+      deps.db,
+      form.name,
+      subjectId,
+      orNotFound(await form.draw(deps, deps.db, subjectId)),
+    )
+    if (isForProgram) return show(ctx, deps, form.view, shown(drawn.model))
+    const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
+    return sendDocument(ctx, deps, form.view, shown(drawn.model), {notes: since, actions})
   }
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
-  const model = shown(JSON.parse(row.model))
-  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, form.view, model)
-  const t = translatorFor(ctx)
-  const notes = [...since, ...(await changedSince(deps, row, t)), ...editionNotes(ctx, row, editions, t)]
-  const main = readSheet(readBy(filled(row.sheet, fill, written), may))
+  if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
+  const original = await originalOf(deps.db, row.id)
+  const model = shown({...JSON.parse(row.model), ...(original?.letter && {letter: original.letter})})
+  if (isForProgram) return show(ctx, deps, form.view, model)
+  const notes = [
+    ...(await originalNotes(ctx, deps, {template: form, row, author}, editions)),
+    ...since,
+    ...(await changedSince(deps, row, t)),
+    ...editionNotes(ctx, row, editions, t),
+  ]
+  const recordOriginal = {label: t('original.form.record.title'), href: originalPath(form.name, subjectId, row.edition)}
+  const actions = [
+    ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
+    ...(author && mayOpenScan(form, row, author) ? [recordOriginal] : []),
+  ]
+  const main = withRegistryNumber(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await imprintOf(deps, row, main, {site, withSeal})
-  await sendDocument(ctx, deps, 'issued', model, {notes, main, imprint})
+  await sendDocument(ctx, deps, 'issued', model, {notes, main, imprint, actions})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */
@@ -161,11 +164,4 @@ function editionNotes(ctx: Ctx, row: IssuedDocumentTable, editions: readonly Edi
       href: pathWith(ctx, {edition: String(edition)}),
     })),
   ]
-}
-
-declare module '#core' {
-  interface Module {
-    /** Documents that go out and are archived as they were. */
-    issuedDocuments?(): Promise<DocumentTemplate[]>
-  }
 }

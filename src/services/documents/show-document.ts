@@ -81,19 +81,34 @@ const secretTitle = 'เอกสารลับ'
 /** A note shown beside a document, never within it. */
 export type Note = {text: string; href: string | null}
 
-/** `kept.main`: an archived sheet to show in place of the view's own. */
+type Extras = {
+  /** An archived sheet to show in place of the view's own. */
+  main?: DocumentElement
+  notes: Note[]
+  imprint?: Imprint | null
+  /** Links to the forms that this reader may use on the document. */
+  actions?: {label: string; href: string}[]
+}
+
 export async function sendDocument(
   ctx: Ctx,
   deps: Deps,
   view: string,
   model: DocumentPage,
-  archived: {main?: DocumentElement; notes: Note[]; imprint?: Imprint | null} = {notes: []},
+  archived: Extras = {notes: []},
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
   const thai = digits === 'thai'
-  const {notes, imprint = null} = archived
+  const {notes, imprint = null, actions = []} = archived
   const isLocal = deps.config.publicUrl === null
-  const sheet = {...toolsOf(ctx, thai), notes, imprint, isLocal, ...(await contactOn(deps.db, deps.clock.today()))}
+  const sheet = {
+    ...toolsOf(ctx, thai),
+    notes,
+    actions,
+    imprint,
+    isLocal,
+    ...(await contactOn(deps.db, deps.clock.today())),
+  }
   const filled = {...model, layout: layoutModel(ctx, deps), sheet}
   const rendered = deps.render(view, filled, ctx.state.lang)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
@@ -129,7 +144,7 @@ export async function wordFile(
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
   layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null},
-  sheet: {word: '', digits: {label: '', href: ''}, notes: [], imprint: null, address: '', phone: ''},
+  sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
 }
 
 /** How the office is reached, for the head and foot of its letters. */

@@ -1,8 +1,11 @@
 import type {Day} from '#thai'
+import type {Urgency} from './body.ts'
 
 declare module '#core' {
   interface Database {
     issuedPaper: IssuedDocumentTable
+    documentWording: WordingTable
+    signedOriginal: SignedOriginalTable
   }
 }
 
@@ -26,4 +29,31 @@ export type IssuedDocumentTable = {
   named: string
   recordedAt: string
   recordedByName: string
+}
+
+/** One version of a wording. Rows are only added. */
+export type WordingTable = {
+  id: string
+  /** The `kind` of its `Wording`. */
+  kind: string
+  unitId: string
+  /** The record whose document has this wording, or null for the unit's default. */
+  subjectId: string | null
+  /** Null restores the shipped wording. */
+  wording: string | null
+  urgency: Urgency | null
+  recordedAt: string
+  recordedByName: string
+}
+
+/** What is known of the paper that was signed. `id` is that of the archived edition. */
+export type SignedOriginalTable = {
+  id: string
+  /** The number and date, for an edition that was archived before the registry numbered it. */
+  letter: string | null
+  signedOn: Day | null
+  /** What the signer changed by hand, if anything. */
+  signerChanges: string | null
+  fileId: string | null
+  version: number
 }

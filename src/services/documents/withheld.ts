@@ -13,6 +13,9 @@ export function withheld(what: string, text: string): string {
   return `${begin}${what}${of}${gap}${text}${gap}${end}`
 }
 
+export const passagesIn = (text: string): {name: string; text: string}[] =>
+  [...text.matchAll(passage)].map(([, name = '', text = '']) => ({name, text}))
+
 /** The text with those passages that this reader may read. */
 export const readBy = (text: string, may: (what: string) => boolean): string =>
   text.replace(passage, (_, what: string, text: string) => (may(what) ? text : translator('th')('print.withheld')))

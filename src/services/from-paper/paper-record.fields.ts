@@ -1,10 +1,11 @@
 import {z} from 'zod'
 import {acceptedFiles} from '#lib/file-kinds'
+import {scanKinds} from '#services/documents'
 import {field, type Upload} from '#web'
 import {anyTicked} from '#web/fields'
 
 /** The kinds of file accepted for a scanned or photographed paper. */
-export const scanKinds = ['pdf', 'png', 'jpg'] as const
+export {scanKinds}
 
 const scans = field.files({label: 'paperRecord.field.scans', accept: acceptedFiles(scanKinds)})
 

@@ -87,6 +87,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   uncheckedIf?: keyof NoInfer<F>
   /** Rules over several fields. A field that is wrong in itself is undefined here. */
   check?(input: Partial<Input<NoInfer<F>>>, record: R, ctx: Ctx): Awaitable<readonly Problem[]>
+  /** A field that a second button sends. The form is then validated and shown again as typed, and nothing is saved. */
+  previewIf?: keyof NoInfer<F>
   /** What a person is asked once before valid input is saved. */
   questions?(record: R, input: Input<NoInfer<F>>): Awaitable<readonly Message[]>
   /** What depends on the record. It is read before and after `run`, and what differs is shown before anything is saved. */

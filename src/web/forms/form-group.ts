@@ -29,7 +29,7 @@ import {
 import {formModel} from './form.ts'
 import type {Form, Group} from './form-declaration.ts'
 import {type FormPlace, formPage} from './form-page.ts'
-import {callerOf, type Done, type FormState, formRoute} from './form-route.ts'
+import {callerOf, type Done, type FormState, formRoute, fresh} from './form-route.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -138,6 +138,12 @@ export const formGroup =
       const input = () => {
         if (problems.length > 0) throw invalid(form.path || wantsJson(ctx) ? problems : rewordUnseen(problems, fields))
         return read.partial as Input<F>
+      }
+      if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
+        // The page comes back with the present version, so the person must learn of a change that was made meanwhile.
+        const isStale = version !== ((await form.version?.(record)) ?? 0)
+        await showForm(ctx, {...fresh, values: ctx.state.body, refused: isStale ? {key: 'refusal.changed'} : null})
+        return null
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       const t = translatorFor(ctx)

@@ -85,7 +85,8 @@ export const stages: Stage[] = [
   {state: 'closed', come: followUpAndClose},
 ]
 
-async function planAndNotify(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {
+/** Enters everything that the notice needs. */
+export async function planEngagement(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {
   const form = `${engagement}/team/members/new`
   const {options} = (await read(chief, form)).form.fields.officialId
   const idOf = ({caller}: Staff) => {
@@ -98,7 +99,11 @@ async function planAndNotify(t: ExecutionContext, {people: {chief, auditor}, eng
   const page = await read(auditor, engagement)
   await fill(t, auditor, page.editPlan, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
   await fill(t, auditor, page.addObjective, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
-  await go(t, chief, engagement, {onDay: today, letter: 'มห 0017.6/1'})
+}
+
+async function planAndNotify(t: ExecutionContext, office: Office) {
+  await planEngagement(t, office)
+  await go(t, office.chief, office.engagement, {onDay: today, letter: 'มห 0017.6/1'})
 }
 
 async function writeProgramme(t: ExecutionContext, {people: {chief, auditor}, engagement}: Office) {

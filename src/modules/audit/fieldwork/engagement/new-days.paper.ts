@@ -18,12 +18,13 @@ const newDaysKind = 'audit-new-days'
  */
 export async function notifiedDays(db: Reader, engagement: EngagementTable) {
   const {id, notifiedOn} = engagement
-  const notice = notifiedOn && (await lastModel<{opening: string}>(db, noticeLetter.name, id))
+  const notice = notifiedOn && (await lastModel<{opening: string; period?: string | null}>(db, noticeLetter.name, id))
   if (!notice) return null
   const period = await periodOf(db, engagement)
   const {periods} = (await lastModel<{periods: Record<string, string>}>(db, newDaysKind, id)) ?? {}
   const last = periods && (await distributionsOf(db, id)).findLast((entry) => entry.id in periods)
-  const isMoved = period !== null && !notice.opening.includes(period)
+  // Notices of earlier releases have their period only in the first paragraph.
+  const isMoved = period !== null && !(notice.period ?? notice.opening).includes(period)
   const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
   return {
     period,

@@ -2,11 +2,11 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {holderName, letterheadOf, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, type Named, unarchivedIn} from '#services/documents'
+import {heading, holderName, letterheadOf, officeNames, postOf, shownDocument, text} from '#services/approvals'
+import {type DocumentTemplate, type Named, shippedBody, unarchivedIn} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
 import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
-import {type EngagementRow, engagementById} from './engagement.store.ts'
+import {type EngagementRow, engagementById, engagements} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
@@ -33,37 +33,52 @@ export async function periodOf(
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
 }
 
-function noticeSheet(
-  engagement: EngagementRow,
-  {small}: EngagementFile,
+const shipped = `
+  ด้วย{หน่วยตรวจสอบ} จะเข้า{เรื่องที่ตรวจสอบ} ประเภท{ประเภทการตรวจสอบ} ปีงบประมาณ พ.ศ. {ปีงบประมาณ} {ช่วงวันที่เข้าตรวจสอบ} โดยมีวัตถุประสงค์ ดังนี้
+  {วัตถุประสงค์}
+  {ขอบเขต}
+  {คณะผู้ตรวจสอบ}
+  {เอกสารที่ขอให้จัดเตรียม}
+  จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป`
+
+const section = (title: string, paragraphs: string[]) =>
+  paragraphs.length === 0 ? [] : [heading(title), ...paragraphs.map(text)]
+
+/** The parts of the notice that programs also read as fields of their own. */
+const noticeParts = (engagement: EngagementRow, {small}: EngagementFile, day: Day, period: string | null) => ({
+  period,
+  objectives: small.objective.map(({words}, at) => `${at + 1}. ${words ?? ''}`),
+  scope: engagement.scope,
+  team: visitingTeam({engagement, small}, day).map(
+    ({whoName, more, toDay}) =>
+      `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
+  ),
+  requests: small.request.filter(({more}) => more === null).map(({words}) => words ?? ''),
+})
+
+const noticeBody = (
+  {unitId, title, kind, fiscalYear}: EngagementRow,
   names: Names,
-  to: string,
-  period: string | null,
-) {
-  const day = engagement.notifiedOn ?? ''
-  const objectives = small.objective.map(({words: text}, at) => `${at + 1}. ${text ?? ''}`)
-  return {
-    title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
-    crumbs: [],
-    back: engagementPath(engagement.id),
-    letter: engagement.noticeLetter ?? '',
-    from: names.unit,
-    office: names.office,
-    date: formatDay(day, 'th', 'long'),
-    subject: 'แจ้งการเข้าตรวจสอบ',
-    to,
-    opening: `ด้วย${names.unit} จะเข้า${engagement.title.startsWith('ตรวจสอบ') ? '' : 'ตรวจสอบเรื่อง '}${engagement.title} ประเภท${t(`audit.kind.${engagement.kind}`)} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}${period ? ` ${period}` : ''} โดยมีวัตถุประสงค์ ดังนี้`,
-    objectives,
-    scope: engagement.scope,
-    team: visitingTeam({engagement, small}, day).map(
-      ({whoName, more, toDay}) =>
-        `${whoName ?? ''}${more === 'lead' ? ' (หัวหน้าคณะ)' : ''}${toDay ? ` ถึงวันที่ ${formatDay(toDay, 'th', 'long')}` : ''}`,
-    ),
-    requests: small.request.filter(({more}) => more === null).map(({words: what}) => what ?? ''),
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ และขอความอนุเคราะห์จัดเตรียมเอกสารและผู้ประสานงานต่อไป',
-    signer: postOf('governor', names),
-  }
-}
+  parts: ReturnType<typeof noticeParts>,
+) =>
+  shippedBody({
+    kind: 'audit-notice',
+    unitId,
+    shipped,
+    required: {
+      เรื่องที่ตรวจสอบ: title.startsWith('ตรวจสอบ') ? title : `ตรวจสอบเรื่อง ${title}`,
+      ช่วงวันที่เข้าตรวจสอบ: parts.period ?? '',
+      คณะผู้ตรวจสอบ: section('คณะผู้ตรวจสอบ', parts.team),
+      เอกสารที่ขอให้จัดเตรียม: section('เอกสารที่ขอให้จัดเตรียม', parts.requests),
+    },
+    optional: {
+      หน่วยตรวจสอบ: names.unit,
+      ประเภทการตรวจสอบ: t(`audit.kind.${kind}`),
+      ปีงบประมาณ: String(fiscalYear),
+      วัตถุประสงค์: parts.objectives.map(text),
+      ขอบเขต: section('ขอบเขต', parts.scope ? [parts.scope] : []),
+    },
+  })
 
 /** The letter stays as it went out, so one without audit days, or with days that have passed, is asked back. */
 export function noticeQuestions(slots: readonly {fromDay: Day | null; toDay?: Day | null}[], onDay: Day): Message[] {
@@ -78,13 +93,36 @@ export const noticeLetter: DocumentTemplate = {
   view: 'audit/engagement/letter',
   async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
-    if (!engagement?.notifiedOn) return null
+    if (!engagement || (!engagement.notifiedOn && engagement.state !== 'planned')) return null
+    const {unitId, notifiedOn} = engagement
+    const day = notifiedOn ?? deps.clock.today()
     const file = await readEngagementFile(db, engagement, deps.clock.today())
-    const names = await officeNames(deps, db, engagement.unitId)
-    const to = await addresseeOf(deps, db, engagement)
-    const signerName = await holderName(deps, db, 'governor', engagement.unitId, engagement.notifiedOn)
-    const model = {...noticeSheet(engagement, file, names, to, await periodOf(db, engagement)), signerName}
-    return {model, named: await partiesOf(deps, db, engagement)}
+    const names = await officeNames(deps, db, unitId)
+    const parts = noticeParts(engagement, file, day, await periodOf(db, {...engagement, notifiedOn: day}))
+    const {document, wording} = noticeBody(engagement, names, parts)
+    const model = {
+      title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
+      crumbs: [],
+      back: engagementPath(id),
+      letter: engagement.noticeLetter ?? '',
+      from: names.unit,
+      office: names.office,
+      date: notifiedOn && formatDay(notifiedOn, 'th', 'long'),
+      subject: 'แจ้งการเข้าตรวจสอบ',
+      to: await addresseeOf(deps, db, engagement),
+      ...parts,
+      opening: document.opening,
+      closing: document.closing,
+      document: shownDocument(document),
+      signer: postOf('governor', names),
+      signerName: await holderName(deps, db, 'governor', unitId, day),
+    }
+    return {model, wording, named: await partiesOf(deps, db, engagement)}
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, state} = await engagements.require(db, ability, id, 'lead')
+    const record = {subject: 'Engagement', subjectId: id, unitId}
+    return {record, href: `${engagementPath(id)}/notice/print`, stage: state === 'planned' ? 'draft' : 'frozen'}
   },
   unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
 }

@@ -3,7 +3,7 @@
 
 import type {Deps, NewEvent, Reasoned, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {withdrawMarks} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
@@ -158,12 +158,14 @@ export async function issueNotice(
   tx: Tx,
   deps: Deps,
   id: string,
-  {onDay, letter, version}: Step & {letter: string},
+  {onDay, letter, version, ...original}: Step & OriginalInput & {letter: string},
 ): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', version)
   await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await recordSent(tx, row, 'notice', letter, onDay)
   await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
+  const record = {subject: 'Engagement', subjectId: id, unitId: row.unitId}
+  await attachOriginal(tx, deps, {kind: noticeLetter.name, subjectId: id, record}, original)
 }
 
 /** Records the letter with the days that the schedule has now. @throws Refusal conflict: the agency knows them */

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {
   type Ctx,
@@ -61,9 +61,15 @@ export function stepRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${one}/notice`,
     ...step,
-    fields: {onDay: dayOf('notice'), letter},
-    questions: async (row, {onDay}) =>
-      noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
+    fields: {onDay: dayOf('notice'), letter, ...originalFields},
+    page: ({id, state}, t) => ({
+      callout:
+        state === 'planned' ? draftCallout(t, noticeLetter.name, id, `${engagementsPath}/${id}/notice/print`) : null,
+    }),
+    questions: async (row, {onDay, letter}) => [
+      ...noticeQuestions((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
+      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: noticeLetter.name, subjectId: row.id})),
+    ],
     async run(tx, {id}, input, {version}) {
       await issueNotice(tx, deps, id, {...input, version})
       // a programme that was signed before the notice takes effect with it
@@ -134,7 +140,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
   const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
-  await showIssued(ctx, deps, noticeLetter, row.id, {since})
+  await showIssued(ctx, deps, noticeLetter, row.id, {since, drafting: row.state === 'planned'})
 }
 
 async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,0 +1,41 @@
+// Connects the memorandum of an approval request to the wording editor of `services/documents`.
+import type {Deps, Reader} from '#core'
+import {idPattern} from '#lib'
+import {type EditableDocument, rewordedBody} from '#services/documents'
+import {openDecision} from './decision.store.ts'
+import {approvalKinds} from './decision.ts'
+import type {ApprovalKind, ApprovalRequest} from './paper.ts'
+
+/** The name under which the wording editor knows the requests of a matter. */
+export const requestDocumentName = (matter: string): string => `${matter}-request`
+
+/** `requestId`: draw it in the wording that this request was proposed with. */
+type Drawing = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
+
+/** Builds a request from its record, in the office's wording. Returns null if there is no such record. */
+export async function drawRequest(db: Reader, kind: ApprovalKind, subjectId: string, drawing: Drawing = {}) {
+  const drawn = await kind.draw(db, subjectId, drawing.names, drawing.isCopy)
+  const body = drawn?.wording && (await rewordedBody(db, drawn.wording, subjectId, drawing))
+  return drawn && body ? {...drawn, document: {...drawn.document, ...body}} : drawn
+}
+
+export async function editableRequests({modules}: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+  return [...(await approvalKinds(modules))].flatMap(([matter, kind]): EditableDocument | [] => {
+    const {requireAuthor} = kind
+    if (!requireAuthor) return []
+    return {
+      name: requestDocumentName(matter),
+      async requireAuthor(deps, db, caller, subjectId) {
+        const author = await requireAuthor(deps, db, caller, subjectId)
+        return (await openDecision(db, kind.subject, subjectId)) ? {...author, stage: 'frozen'} : author
+      },
+      async draft(_, db, subjectId) {
+        const drawn = await kind.draw(db, subjectId)
+        if (!drawn) return null
+        // `names` also freezes other values, under keys that are not ids.
+        const names = Object.entries(drawn.names ?? {}).flatMap(([key, name]) => (idPattern.test(key) ? name : []))
+        return {title: drawn.title, wording: drawn.wording, names, takesUrgency: true}
+      },
+    }
+  })
+}

@@ -1,0 +1,88 @@
+import type {Caller, Deps, Reader, Tx} from '#core'
+import {conflict, notFound, orNotFound} from '#lib'
+import {storeFile} from '#services/files'
+import type {Day} from '#thai'
+import {editionOf, editionsOf} from '../issued.store.ts'
+import {readSheet} from '../sheet-html.ts'
+import {type Authorship, documentTemplates} from '../template.ts'
+import {type OriginalInput, scanKinds} from './original.fields.ts'
+import {insertOriginal, originalOf, updateOriginal} from './original.store.ts'
+import {hasBlankNumber, mayOpenScan} from './original.ts'
+
+type Numbered = {letter: string | null; signedOn: Day | null}
+type Changes = OriginalInput & {numbered?: Numbered; removeScan?: boolean; reason?: string | null}
+
+/** A replaced or removed scan is no longer shown, but stays stored until its record is destroyed. */
+async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
+  const {scan, signerChanges = null, numbered, removeScan, reason} = changes
+  const before = await originalOf(tx.db, id)
+  const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
+  const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanKinds, sealWith: keys}))
+  const fileId = newFileId ?? (removeScan ? null : (before?.fileId ?? null))
+  const {letter = null, signedOn = null} = numbered ?? before ?? {}
+  const row = {id, letter, signedOn, signerChanges, fileId, version: (before?.version ?? 0) + 1}
+  await (before ? updateOriginal(tx.db, row) : insertOriginal(tx.db, row))
+  // The signer's changes may quote withheld values, so the history only says whether there are any.
+  const payload = ({letter, signedOn, fileId, signerChanges}: typeof row) => ({
+    letter,
+    signedOn,
+    fileId,
+    changedBySigner: signerChanges !== null,
+  })
+  tx.record({
+    type: before ? 'documents.original.corrected' : 'documents.original.recorded',
+    ...record,
+    ...(before && {before: payload(before)}),
+    after: payload(row),
+    ...(reason && {reason}),
+  })
+}
+
+/**
+ * Stores the input of `originalFields` with the last edition of a document. A form that issues the document calls this
+ * after `archiveIssued`, and has checked the permission. `numbered` is for a document whose record has no number.
+ */
+export async function attachOriginal(
+  tx: Tx,
+  deps: Deps,
+  {kind, subjectId, record}: {kind: string; subjectId: string; record: Authorship['record']},
+  {scan, signerChanges, numbered}: OriginalInput & {numbered?: Numbered},
+): Promise<void> {
+  if (!scan && !signerChanges && !numbered?.letter) return
+  const {id} = orNotFound((await editionsOf(tx.db, kind, subjectId)).at(-1))
+  await saveOriginal(tx, deps, id, record, {scan, signerChanges, ...(numbered?.letter && {numbered})})
+}
+
+export type EditionAddress = {kind: string; subjectId: string; edition: number}
+export type ArchivedEdition = Awaited<ReturnType<typeof loadEdition>>
+
+/** @throws Refusal not-found, forbidden */
+export async function loadEdition(deps: Deps, db: Reader, caller: Caller, address: EditionAddress) {
+  const {kind, subjectId, edition} = address
+  const template = (await documentTemplates(deps)).find(({name}) => name === kind)
+  if (!template?.requireAuthor) throw notFound()
+  const author = await template.requireAuthor(deps, db, caller, subjectId)
+  const editions = await editionsOf(db, kind, subjectId)
+  if (!editions.some((each) => each.edition === edition)) throw notFound()
+  const row = await editionOf(db, kind, subjectId, edition)
+  if (!mayOpenScan(template, row, author)) throw notFound()
+  const isLast = editions.at(-1)?.edition === edition
+  const takesNumber = hasBlankNumber(readSheet(row.sheet)) && (isLast || !template.recordNumber)
+  return {...address, ...author, template, row, takesNumber, original: await originalOf(db, row.id)}
+}
+
+/** Records or corrects the signed original of an archived edition. @throws Refusal not-found, forbidden, conflict */
+export async function recordOriginal(
+  tx: Tx,
+  deps: Deps,
+  address: EditionAddress,
+  {letter, signedOn, version, ...changes}: Changes & Numbered & {version: number},
+): Promise<void> {
+  const {template, row, record, original, takesNumber} = await loadEdition(deps, tx.db, tx.caller, address)
+  if (version !== (original?.version ?? 0)) throw conflict('refusal.changed')
+  if (takesNumber && template.recordNumber && letter && signedOn) {
+    await template.recordNumber(tx, deps, address.subjectId, {letter, signedOn})
+    return attachOriginal(tx, deps, {...address, record}, changes)
+  }
+  await saveOriginal(tx, deps, row.id, record, {...changes, numbered: {letter, signedOn: letter && signedOn}})
+}

@@ -1,0 +1,43 @@
+// What a print page says about signed originals, and the download of their scans.
+import {extname} from 'node:path'
+import type {Deps} from '#core'
+import {notFound, orNotFound} from '#lib'
+import {fileById, fileName, sendFile} from '#services/files'
+import {type Ctx, translatorFor} from '#web'
+import {type Edition, editionOf} from '../issued.store.ts'
+import {type Note, pathWith} from '../show-document.ts'
+import type {IssuedDocumentTable} from '../tables.ts'
+import type {Authorship, DocumentTemplate} from '../template.ts'
+import {originalOf} from './original.store.ts'
+import {mayOpenScan} from './original.ts'
+
+type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: Authorship | null}
+
+/** The caller has checked that the reader may open the edition. @throws Refusal not-found */
+export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
+  const fileId = (await originalOf(deps.db, row.id))?.fileId
+  if (!fileId || !mayOpenScan(template, row, author)) throw notFound()
+  const file = orNotFound(await fileById(deps.db, fileId))
+  await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(fileName(deps, file))}`})
+}
+
+/** Describes the original of the shown edition. A corrected edition without one refers to the last edition that has one. */
+export async function originalNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
+  const t = translatorFor(ctx)
+  const {template, row, author} = shown
+  for (const {id, edition} of editions.filter((each) => each.edition <= row.edition).reverse()) {
+    const {fileId, signerChanges} = (await originalOf(db, id)) ?? {}
+    if (!fileId && !signerChanges) continue
+    const mayOpen = mayOpenScan(template, await editionOf(db, row.kind, row.subjectId, edition), author)
+    const href = mayOpen ? pathWith(ctx, {edition: String(edition), as: 'scan'}) : null
+    const scan = {text: t(mayOpen ? 'original.note.scan' : 'original.note.scanWithheld'), href}
+    const changes = mayOpen ? signerChanges : t('print.withheld')
+    const notes = [
+      ...(fileId ? [scan] : []),
+      ...(signerChanges ? [{text: t('original.note.changed', {changes}), href: null}] : []),
+    ]
+    if (id === row.id) return notes
+    return notes.map((note) => ({...note, text: t('original.note.ofEdition', {edition, note: note.text})}))
+  }
+  return []
+}

@@ -1,0 +1,44 @@
+import type {Deps} from '#core'
+import type {Problem} from '#lib'
+import {field, formGroup, type Routes} from '#web'
+import {originalPath} from '../paths.ts'
+import {type ArchivedEdition, loadEdition, recordOriginal} from './original.actions.ts'
+import {originalFields} from './original.fields.ts'
+import {duplicateNumberQuestions} from './original.ts'
+
+const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
+  condition ? [{field, message: {key}}] : []
+
+export function originalRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup<ArchivedEdition>(router, deps, {
+    messages: 'original',
+    load: ({state, params: {kind = '', id = '', edition}}) =>
+      loadEdition(deps, deps.db, state.caller, {kind, subjectId: id, edition: Number(edition)}),
+    above: ({href}, t) => [{label: t('original.document'), href}],
+  })
+  form('record', {
+    path: originalPath(':kind', ':id', ':edition'),
+    fields: {
+      letter: field.text(120, {optional: true, help: true}),
+      signedOn: field.date({optional: true, usualWithin: 330}),
+      ...originalFields,
+      removeScan: field.checkbox(),
+      reason: field.omissible(field.text(500)),
+    },
+    adapt: ({takesNumber, original}) => ({
+      ...(!takesNumber && {letter: null, signedOn: null}),
+      ...(!original && {reason: null}),
+    }),
+    widgets: ({original}) => (original?.fileId ? {} : {removeScan: null}),
+    values: ({original, row}) => ({...original, signedOn: original?.signedOn ?? row.issuedOn}),
+    version: ({original}) => original?.version ?? 0,
+    check: ({letter, signedOn, scan, signerChanges}, {original}) => [
+      ...problemIf(letter && signedOn === null, 'signedOn', 'form.required'),
+      ...problemIf(signedOn && signedOn > deps.clock.today(), 'signedOn', 'original.problem.future'),
+      ...problemIf(!original && letter === null && !scan && !signerChanges, 'scan', 'original.problem.empty'),
+    ],
+    questions: (edition, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn, edition),
+    run: (tx, {kind, subjectId, edition}, input, {version}) =>
+      recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, version}),
+  })
+}

@@ -1,0 +1,82 @@
+// The signed original of an archived document: the number and date that the registry gave it, and its scan.
+import type {Reader} from '#core'
+import type {Message} from '#lib'
+import {arabicDigits, type Day, formatDay} from '#thai'
+import {type DocumentElement, type DocumentNode, elementsIn, hasClass, isMarked, textOf} from '../elements.ts'
+import {issuedById} from '../issued.store.ts'
+import {readSheet} from '../sheet-html.ts'
+import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
+import type {Authorship, DocumentTemplate} from '../template.ts'
+import {passagesIn} from '../withheld.ts'
+import {letterNumbersOfYear, originalOf} from './original.store.ts'
+
+/** What follows ที่ in the head of a letter, a memorandum or an order, unless it is left blank for a pen. */
+export function numbersIn(node: DocumentElement): string[] {
+  if (!['letter-line', 'memo-line', 'sign-sample'].some((name) => hasClass(node, name)))
+    return elementsIn(node).flatMap(numbersIn)
+  return /^ที่ (.*[\d๐-๙].*)/.exec(textOf(elementsIn(node)[0] ?? node))?.slice(1) ?? []
+}
+
+/** Whether the head of a letter or memorandum has a blank in place of its number. */
+export const hasBlankNumber = (node: DocumentElement): boolean =>
+  hasClass(node, 'memo-blank') || elementsIn(node).some(hasBlankNumber)
+
+/**
+ * Writes the registry's number and date into the first head that was archived with a blank. The archived sheet itself
+ * stays as it is, so the QR code on the signed paper remains valid.
+ */
+export function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
+  const {letter, signedOn} = original ?? {}
+  if (!letter || !signedOn) return main
+  const date = formatDay(signedOn, 'th', 'long').replace('พ.ศ. ', '')
+  const fill = (node: DocumentNode): DocumentNode => {
+    if (typeof node === 'string') return node
+    if (hasClass(node, 'memo-blank')) return letter
+    if (hasClass(node, 'letter-date')) return {...node, children: [date]}
+    const [label] = elementsIn(node)
+    if (label && hasClass(label, 'memo-label') && textOf(label) === 'วันที่')
+      return {...node, children: [label, ` ${date}`]}
+    return {...node, children: node.children.map(fill)}
+  }
+  const head = elementsIn(main).find(hasBlankNumber)
+  return {...main, children: main.children.map((node) => (node === head ? fill(node) : node))}
+}
+
+/** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */
+export async function isRewordable(db: Reader, stage: Authorship['stage'], lastEdition?: {id: string}) {
+  if (stage !== 'unsigned' || !lastEdition) return stage !== 'frozen'
+  const original = await originalOf(db, lastEdition.id)
+  if (original?.letter || original?.fileId) return false
+  const row = await issuedById(db, lastEdition.id)
+  return row !== undefined && numbersIn(readSheet(row.sheet)).length === 0
+}
+
+const comparable = (number: string): string => arabicDigits(number).replace(/^ที่|\s/g, '')
+
+/**
+ * For a form's `questions`: asks back a number that another letter of the same year has. The number is not refused,
+ * because the copies of a circular share one. The other letter is not named, because it may be secret.
+ */
+export async function duplicateNumberQuestions(
+  db: Reader,
+  letter: string | null | undefined,
+  day: Day | null | undefined,
+  own?: {kind: string; subjectId: string},
+): Promise<Message[]> {
+  if (!letter || !day || !/\d/.test(comparable(letter))) return []
+  const isTaken = (await letterNumbersOfYear(db, day)).some(
+    ({kind, subjectId, number}) =>
+      comparable(number) === comparable(letter) && (kind !== own?.kind || subjectId !== own.subjectId),
+  )
+  return isTaken ? [{key: 'original.question.duplicate', values: {letter}}] : []
+}
+
+/**
+ * Whether a reader of an edition may also open its scan and read the signer's changes. Nothing can be withheld in a scan,
+ * so that of a secret or partly withheld document is only for authors who may read all of the document.
+ */
+export function mayOpenScan(template: DocumentTemplate, {sheet}: IssuedDocumentTable, author: Authorship | null) {
+  const passages = passagesIn(sheet)
+  if (!author) return passages.length === 0 && !template.hasPrivateScan && !isMarked(readSheet(sheet))
+  return passages.every(({name}) => author.may?.(name) || author.fill?.[name] !== undefined)
+}

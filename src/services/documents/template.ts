@@ -1,0 +1,92 @@
+// What a module declares of a kind of document, and how the document is drawn from that declaration.
+import type {Caller, Deps, Reader, Tx} from '#core'
+import {Refusal} from '#lib'
+import type {Day} from '#thai'
+import {shownDocument} from './body.ts'
+import {editionsOf, type Sent} from './issued.store.ts'
+import type {DocumentPage} from './show-document.ts'
+import type {Fill} from './withheld.ts'
+import {rewordedBody} from './wording/current-wording.ts'
+import type {Wording} from './wording/wording.ts'
+
+/** Somebody or some unit that a document names; `kind` is its subject's name in abilities. */
+export type Named = {kind: string; id: string; name: string}
+
+export type Drawn<Model extends DocumentPage = DocumentPage> = {
+  model: Model
+  named: Named[]
+  /** Makes the body editable. The office's wording then replaces `document` in the model. */
+  wording?: Wording | undefined
+  /** The approval request that has frozen the wording, if there is one. */
+  requestId?: string | null | undefined
+}
+
+/** What somebody who writes a document may do with it now. */
+export type Authorship = {
+  /** The record whose history shows changes to the document. */
+  record: {subject: string; subjectId: string; unitId: string | null}
+  /** The page that shows the document. */
+  href: string
+  /**
+   * A `draft` can be reworded. An `unsigned` document was archived when its record was made; until it has a number or a
+   * scan, rewording it makes a further edition. A `frozen` document is proposed or signed.
+   */
+  stage: 'draft' | 'unsigned' | 'frozen'
+  /** Whether the author may read a withheld passage. By default the author may read none. */
+  may?: (passage: string) => boolean
+  fill?: Fill
+}
+
+/** @throws Refusal not-found or forbidden, unless the caller may write this document */
+export type RequireAuthor = (deps: Deps, db: Reader, caller: Caller, subjectId: string) => Promise<Authorship>
+
+/** A kind of document that is issued. */
+export type DocumentTemplate = {
+  /** Its name in the archive. */
+  name: string
+  view: string
+  /**
+   * Builds it from the record as it is now; null if there is none. What only some may read is `withheld`.
+   * @param on use the names of this day, for a document that was issued then and not archived
+   */
+  draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
+  /** Those that were issued but not archived, in order of id after `after`. */
+  unkept(db: Reader, after: string, most: number): Promise<Sent[]>
+  /** Lets the document's authors reword it and record its signed original. */
+  requireAuthor?: RequireAuthor
+  /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */
+  recordNumber?(tx: Tx, deps: Deps, subjectId: string, numbered: {letter: string; signedOn: Day}): Promise<void>
+  /** The signed paper shows more than the archived copy, such as a sealed name, so only authors may open its scan. */
+  hasPrivateScan?: boolean
+}
+
+declare module '#core' {
+  interface Module {
+    /** Documents that go out and are archived as they were. */
+    issuedDocuments?(): Promise<DocumentTemplate[]>
+  }
+}
+
+export const documentTemplates = async ({modules}: Pick<Deps, 'modules'>): Promise<DocumentTemplate[]> =>
+  (await Promise.all(modules.map((module) => module.issuedDocuments?.() ?? []))).flat()
+
+/** For `catch` after `requireAuthor`: gives null for a caller who is no author. */
+export function nullIfRefused(error: unknown): null {
+  if (error instanceof Refusal) return null
+  throw error
+}
+
+/** Puts the office's wording into a drawn document. `name` is that of its template. */
+export async function applyWording<D extends Drawn>(db: Reader, name: string, subjectId: string, drawn: D): Promise<D> {
+  const {wording, requestId, model} = drawn
+  if (!wording) return drawn
+  const [first] = await editionsOf(db, name, subjectId)
+  const body = await rewordedBody(db, wording, subjectId, {requestId, firstEditionId: first?.id})
+  if (!body) return drawn
+  // Some models also give programs these two paragraphs beside `document`.
+  const copies = {
+    ...('opening' in model && {opening: body.opening}),
+    ...('closing' in model && {closing: body.closing}),
+  }
+  return {...drawn, model: {...model, ...copies, document: shownDocument(body)}}
+}

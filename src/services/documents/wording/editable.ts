@@ -1,0 +1,76 @@
+// Finds the document that an address of the wording editor names.
+import type {Caller, Deps, Reader} from '#core'
+import {notFound, orNotFound} from '#lib'
+import {editionsOf} from '../issued.store.ts'
+import {isRewordable} from '../original/original.ts'
+import {type DocumentTemplate, documentTemplates, type RequireAuthor} from '../template.ts'
+import {chooseWording} from './current-wording.ts'
+import {wordingVersions} from './wording.store.ts'
+import type {Wording} from './wording.ts'
+
+type Draft = {
+  title: string
+  wording?: Wording | undefined
+  /** The people and units that the document names. */
+  names: string[]
+  /** Only letters and memoranda bear a mark of urgency. */
+  takesUrgency: boolean
+}
+
+export type EditableDocument = {
+  name: string
+  requireAuthor: RequireAuthor
+  draft(deps: Deps, db: Reader, subjectId: string): Promise<Draft | null>
+  template?: DocumentTemplate
+}
+
+declare module '#core' {
+  interface Module {
+    /** Documents that can be reworded although they have no template, such as approval requests. */
+    editableDocuments?(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]>
+  }
+}
+
+function fromTemplate(template: DocumentTemplate): EditableDocument[] {
+  const {name, requireAuthor} = template
+  const draft: EditableDocument['draft'] = async (deps, db, subjectId) => {
+    const drawn = await template.draw(deps, db, subjectId)
+    if (!drawn) return null
+    const {model, wording, named} = drawn
+    const takesUrgency = 'to' in model && Boolean(model.to)
+    return {title: model.title, wording, names: named.map((each) => each.name), takesUrgency}
+  }
+  return requireAuthor ? [{name, requireAuthor, draft, template}] : []
+}
+
+export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+  const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
+  return [...(await documentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
+}
+
+export type EditedDocument = Awaited<ReturnType<typeof loadForEditing>>
+
+/** @throws Refusal not-found, forbidden */
+export async function loadForEditing(deps: Deps, db: Reader, caller: Caller, name: string, subjectId: string) {
+  const editable = orNotFound((await editableDocuments(deps)).find((each) => each.name === name))
+  const {may = () => false, fill = {}, ...author} = await editable.requireAuthor(deps, db, caller, subjectId)
+  const draft = await editable.draft(deps, db, subjectId)
+  if (!draft?.wording) throw notFound()
+  const {wording} = draft
+  const editions = await editionsOf(db, name, subjectId)
+  const versions = await wordingVersions(db, wording, subjectId)
+  return {
+    ...draft,
+    ...author,
+    name,
+    subjectId,
+    template: editable.template,
+    may,
+    fill,
+    wording,
+    versions,
+    lastEdition: editions.at(-1),
+    current: chooseWording(versions, wording, {firstEditionId: editions[0]?.id}),
+    isOpen: await isRewordable(db, author.stage, editions.at(-1)),
+  }
+}

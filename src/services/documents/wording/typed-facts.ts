@@ -1,0 +1,47 @@
+// Finds the facts of a case that somebody has typed into a wording in place of their placeholders.
+import {arabicDigits} from '#thai'
+import {linesOfBlock} from '../body.ts'
+import {type Fill, passagesIn, readBy} from '../withheld.ts'
+import {factsOf, type Wording} from './wording.ts'
+
+type MayRead = (passage: string) => boolean
+
+const comparable = (text: string): string => arabicDigits(text).replace(/[\s,]|พ\.ศ\./g, '')
+
+const textsOf = (wording: Wording): string[] =>
+  [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
+
+/** Shorter values occur in any text by chance. */
+const minLength = 4
+
+function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
+  const [typed = '', proposed = ''] = [text, shipped].map((each) => comparable(each.replace(/\{[^{}]*\}/g, '|')))
+  return [...new Set(values)].filter((value) => {
+    const sought = comparable(value)
+    return sought.length >= minLength && typed.includes(sought) && !proposed.includes(sought)
+  })
+}
+
+/**
+ * Returns the withheld values that a text spells out, which every reader of the document would then see. Only values
+ * that the writer may read are compared, because a refusal would confirm a guess.
+ */
+export function typedWithheldValues(text: string, wording: Wording, may: MayRead, fill: Fill): string[] {
+  const passages = textsOf(wording).flatMap(passagesIn)
+  const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
+  return typedAmong(readable, text, wording)
+}
+
+const datesAndFigures = /\d{1,2} [ก-๎]+ (?:พ\.ศ\. )?\d{4}|\d{1,3}(?:,\d{3})+|\d+\/\d+/g
+
+/** A short phrase without a digit is an ordinary word, such as ตรวจสอบ, rather than something of one case. */
+const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.test(phrase)
+
+/** Returns the facts that a text spells out. `names` are the people and units that the document names. */
+export function typedCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
+  const phrases = [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? readBy(fact, may) : []))
+  const allText = readBy(textsOf(wording).join('\n'), may)
+  const nameParts = names.filter((name) => allText.includes(name)).flatMap((name) => name.split(' '))
+  const values = [...phrases.filter(isDistinctive), ...(allText.match(datesAndFigures) ?? []), ...nameParts]
+  return typedAmong(values, text, wording)
+}

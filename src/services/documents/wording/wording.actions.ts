@@ -1,0 +1,58 @@
+import {hash} from 'node:crypto'
+import {type Deps, type Tx, translator} from '#core'
+import {conflict, invalid, type Message, newId, type Problem} from '#lib'
+import type {Urgency} from '../body.ts'
+import {archiveIssued} from '../issued.ts'
+import {type EditedDocument, loadForEditing} from './editable.ts'
+import {typedCaseValues, typedWithheldValues} from './typed-facts.ts'
+import {insertWording} from './wording.store.ts'
+import {normaliseWording, validateWording} from './wording.ts'
+
+export function wordingProblems({wording, names, may, fill}: EditedDocument, text: string, asDefault: boolean) {
+  const problem = (key: string, values: string[]): Message[] =>
+    values.length === 0 ? [] : [{key, values: {values: values.slice(0, 5).join(', ')}}]
+  return [
+    ...validateWording(text, wording),
+    ...problem('wording.problem.withheld', typedWithheldValues(text, wording, may, fill)),
+    ...problem('wording.problem.ofCase', asDefault ? typedCaseValues(text, wording, names, may) : []),
+  ].map((message): Problem => ({field: 'wording', message}))
+}
+
+/** `version` is the number of versions that the writer saw. */
+type WordingInput = {wording: string; urgency: Urgency | null; asDefault: boolean; version: number}
+
+/**
+ * Saves a new version of one document's wording and, with `asDefault`, of its unit's wording for that kind.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
+export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: string, input: WordingInput) {
+  const document = await loadForEditing(deps, tx.db, tx.caller, name, subjectId)
+  if (!document.isOpen) throw conflict('wording.problem.frozen')
+  if (input.version !== document.versions.length) throw conflict('refusal.changed')
+  const text = normaliseWording(input.wording)
+  const problems = wordingProblems(document, text, input.asDefault)
+  if (problems.length > 0) throw invalid(problems)
+
+  const {kind, unitId, shipped} = document.wording
+  const {urgency} = input
+  const common = {kind, unitId, recordedAt: tx.now, recordedByName: tx.actor.name}
+  await insertWording(tx.db, {...common, id: newId(), subjectId, wording: text, urgency})
+  // More people read a record's history than its drafts, so the event identifies the text by its hash.
+  const after = {contentHash: hash('sha256', text), ...(urgency && {urgencyMark: thai(`wording.urgency.${urgency}`)})}
+  tx.record({type: 'documents.wording.changed', ...document.record, after})
+  if (input.asDefault) {
+    const id = newId()
+    const isShipped = text === normaliseWording(shipped)
+    await insertWording(tx.db, {...common, id, subjectId: null, wording: isShipped ? null : text, urgency: null})
+    const type = isShipped ? 'documents.wording.restored' : 'documents.wording.saved-as-default'
+    tx.record({type, subject: 'DocumentWording', subjectId: id, unitId, after: {documentKind: kind, wording: text}})
+  }
+  const {stage, template, lastEdition} = document
+  if (stage === 'unsigned' && template && lastEdition)
+    await archiveIssued(tx, deps, template, subjectId, {
+      on: lastEdition.issuedOn,
+      reason: thai('wording.editionReason'),
+    })
+}
+
+const thai = translator('th')

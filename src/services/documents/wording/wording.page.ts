@@ -1,0 +1,45 @@
+// The view model of the wording editor: the preview, the placeholders with their values, and the earlier versions.
+import type {Translate} from '#core'
+import {linesOfBlock, shownDocument} from '../body.ts'
+import {wordingPath} from '../paths.ts'
+import {filledIn, modelReadBy} from '../withheld.ts'
+import type {EditedDocument} from './editable.ts'
+import {factsOf, fillWording, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
+
+const maxShownValue = 120
+const maxShownVersions = 30
+
+/** Returns a part of a view model without the passages that are withheld from this author. */
+export const seenByAuthor = <Model extends object>(model: Model, {fill, may}: EditedDocument): Model =>
+  modelReadBy(filledIn(model, fill), may)
+
+/** The text with which the editor opens. `from` is 'shipped' or the id of an earlier version. */
+export function startingText({versions, wording, current}: EditedDocument, from: string | undefined): string {
+  const version = versions.find(({id}) => id === from)
+  if (version || from === 'shipped') return version?.wording ?? normaliseWording(wording.shipped)
+  return current.saved ?? current.text
+}
+
+export function editorModel(document: EditedDocument, text: string, t: Translate) {
+  const wording = seenByAuthor(document.wording, document)
+  const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
+  const path = wordingPath(document.name, document.subjectId)
+  return {
+    preview: isValid ? shownDocument(fillWording(text, wording)) : null,
+    placeholders: [...factsOf(wording)].map(([name, fact]) => {
+      const value = typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock).join(' ')
+      return {
+        name: `{${name}}`,
+        value: value.length > maxShownValue ? `${value.slice(0, maxShownValue)}…` : value,
+        isRequired: Object.hasOwn(wording.required, name),
+      }
+    }),
+    shippedHref: `${path}?from=shipped`,
+    versions: document.versions.slice(0, maxShownVersions).map(({id, subjectId, recordedAt, recordedByName}) => ({
+      label: t(subjectId === null ? 'wording.version.office' : 'wording.version.document'),
+      href: `${path}?from=${id}`,
+      at: recordedAt,
+      by: recordedByName,
+    })),
+  }
+}

@@ -1,0 +1,23 @@
+import {cachedQuery, type Reader, type Writer} from '#core'
+import type {WordingTable} from '../tables.ts'
+
+const versionsQuery = cachedQuery((db, {kind, unitId, subjectId}: {kind: string; unitId: string; subjectId: string}) =>
+  db
+    .selectFrom('documentWording')
+    .selectAll()
+    .where('kind', '=', kind)
+    .where((eb) => eb('subjectId', '=', subjectId).or(eb('subjectId', 'is', null).and('unitId', '=', unitId)))
+    .orderBy('id', 'desc'),
+)
+
+/** Returns the versions of one document's wording and of its unit's default wording, the newest first. */
+export const wordingVersions = (
+  db: Reader,
+  {kind, unitId}: Pick<WordingTable, 'kind' | 'unitId'>,
+  subjectId: string,
+): Promise<WordingTable[]> => versionsQuery(db, {kind, unitId, subjectId})
+
+export const insertWording = (db: Writer, row: WordingTable) => db.insertInto('documentWording').values(row).execute()
+
+export const officeWordingIds = (db: Reader) =>
+  db.selectFrom('documentWording').select('id').where('subjectId', 'is', null)

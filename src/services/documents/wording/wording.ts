@@ -1,0 +1,91 @@
+// Wording is plain text with placeholders such as {ชื่อ}. It is never compiled, and a fact is never searched for placeholders.
+import type {Message} from '#lib'
+import type {DocumentBlock, DocumentBody} from '../body.ts'
+
+/** A phrase within a sentence, or blocks such as a table, whose placeholder needs a line of its own. */
+export type Fact = string | readonly DocumentBlock[]
+
+/** What a module provides so that the office can reword one document. */
+export type Wording = {
+  /** Documents of one kind share the office's wording, so all of them must have the same placeholders. */
+  kind: string
+  /** The unit that writes the document. Each unit has its own default wording. */
+  unitId: string
+  /** The proposed text. It holds no fact of the case. A line is a paragraph, or a heading if it begins with '# '. */
+  shipped: string
+  /** The facts that Mukda applies or relies on, by placeholder. A wording must use all of them, also the empty ones. */
+  required: Readonly<Record<string, Fact>>
+  /** The facts that a wording may leave out. */
+  optional?: Readonly<Record<string, Fact>>
+}
+
+export const maxWordingLength = 20_000
+
+/** A table can have thousands of rows, so the number of times that a wording repeats facts is limited. */
+const maxPlaceholders = 200
+
+const placeholder = /\{([^{}\n]*)\}/g
+const headingMark = /^#\s+/
+
+export const factsOf = ({required, optional = {}}: Wording): Map<string, Fact> =>
+  new Map([...Object.entries(required), ...Object.entries(optional)])
+
+const linesIn = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || [])
+
+/** Removes indentation and empty lines, which have no effect on the document. */
+export const normaliseWording = (text: string): string => linesIn(text).join('\n')
+
+const placeholdersIn = (text: string): string[] => [...text.matchAll(placeholder)].map(([, name = '']) => name)
+
+/** Returns everything that is wrong with a text as the wording of this kind of document. */
+export function validateWording(text: string, wording: Wording): Message[] {
+  const facts = factsOf(wording)
+  const used = placeholdersIn(text)
+  if (used.length > maxPlaceholders) return [{key: 'wording.problem.tooMany', values: {max: maxPlaceholders}}]
+  const lines = linesIn(text)
+  const isMisplaced = (name: string) =>
+    Array.isArray(facts.get(name)) && (!lines.includes(`{${name}}`) || used.indexOf(name) !== used.lastIndexOf(name))
+  const problem = (key: string, names: string[]): Message[] =>
+    names.length === 0 ? [] : [{key, values: {names: [...new Set(names)].map((name) => `{${name}}`).join(' ')}}]
+  const unknown = used.filter((name) => !facts.has(name))
+  const missing = Object.keys(wording.required).filter((name) => !used.includes(name))
+  return [
+    ...problem('wording.problem.unknown', unknown),
+    ...problem('wording.problem.missing', missing),
+    ...problem('wording.problem.ownLine', used.filter(isMisplaced)),
+    ...(/[{}]/.test(text.replace(placeholder, '')) ? [{key: 'wording.problem.bracket'}] : []),
+  ]
+}
+
+/** Fills in the phrases of one line. An empty phrase between two spaces leaves one space. */
+const fillLine = (line: string, facts: Map<string, Fact>): string =>
+  line
+    .replace(/ \{([^{}]*)\}(?= |$)/g, (whole, name: string) => (facts.get(name) === '' ? '' : whole))
+    .replace(placeholder, (_, name: string) => String(facts.get(name)))
+    .trim()
+
+/** Makes a document's body from a valid text. A line that has only empty facts is left out. */
+export function fillWording(text: string, wording: Wording): DocumentBody {
+  const facts = factsOf(wording)
+  const parts = linesIn(text).flatMap((line): (string | DocumentBlock)[] => {
+    const fact = facts.get(placeholdersIn(line)[0] ?? '')
+    if (typeof fact === 'object') return [...fact]
+    const filled = fillLine(line.replace(headingMark, ''), facts)
+    if (filled === '') return []
+    return [headingMark.test(line) ? {kind: 'heading', text: filled} : filled]
+  })
+  const opening = typeof parts[0] === 'string' ? String(parts.shift()) : ''
+  const closing = typeof parts.at(-1) === 'string' ? String(parts.pop()) : ''
+  const blocks = parts.map((part): DocumentBlock => (typeof part === 'string' ? {kind: 'text', text: part} : part))
+  return {opening, blocks, closing}
+}
+
+/**
+ * Returns a document's body in the shipped wording, together with what the office needs to reword it.
+ * @throws Error if the shipped text does not agree with its facts
+ */
+export function shippedBody(wording: Wording): {document: DocumentBody; wording: Wording} {
+  const [problem] = validateWording(wording.shipped, wording)
+  if (problem) throw new Error(`The shipped wording of ${wording.kind} is invalid: ${JSON.stringify(problem)}`)
+  return {document: fillWording(wording.shipped, wording), wording}
+}

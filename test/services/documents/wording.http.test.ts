@@ -1,0 +1,99 @@
+import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
+import {wipe} from '#services/disposal'
+import {duplicateNumberQuestions, originalPath, wordingPath} from '#services/documents'
+import {idIn, read, send} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
+import {onBoth} from '../../support/database.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
+import {printedText, reword, wordingAt} from '../../support/services/wording.ts'
+
+const added = 'ขอให้จัดห้องทำงาน <b>หนึ่งห้อง</b>'
+const addSentence = (text: string) => `${text}\n${added}`
+
+async function draftNotice(t: ExecutionContext) {
+  const office = await engagementOffice(t)
+  await planEngagement(t, office)
+  const {chief, engagement} = office
+  async function issue(signerChanges = '') {
+    const {action, form} = await read(chief, `${engagement}/notice`)
+    const fields = {onDay: today, letter: 'มห 0017.6/1', signerChanges, version: String(form.version)}
+    t.is((await chief.client.upload(action, fields, pdfNamed('signed.pdf', 'scan'))).status, 303)
+  }
+  const id = idIn(engagement)
+  const addresses = {editor: wordingPath('audit-notice', id), print: `${engagement}/notice/print`}
+  return {...office, ...addresses, id, issue, client: chief.client}
+}
+
+onBoth(test)('a draft is previewed, reworded and archived in that wording, and is then frozen', async (t) => {
+  const {client, people, editor, print, issue} = await draftNotice(t)
+  t.true((await client.get(print)).text.includes(editor))
+  t.is((await people.auditor.client.get(editor)).status, 403)
+
+  const preview = await reword(client, editor, addSentence, {preview: 'on'})
+  t.regex(preview.text, /id="preview".*ขอให้จัดห้องทำงาน &lt;b&gt;/s)
+  t.false((await printedText(client, print)).includes(added))
+
+  const refused = await reword(client, editor, (text) => text.replace('{คณะผู้ตรวจสอบ}', '{ทีม}'))
+  t.is(refused.status, 422)
+  t.regex(refused.text, /ไม่มีช่องข้อมูล \{ทีม\}.*ต้องมี \{คณะผู้ตรวจสอบ\}.*<textarea[^<]*\{ทีม\}/s)
+
+  t.is((await reword(client, editor, addSentence)).status, 303)
+  t.is((await reword(client, editor, addSentence, {version: '0'})).status, 409)
+  const wording = await wordingAt(client, editor)
+  await issue()
+  t.true((await printedText(client, print)).includes(added))
+  t.is((await client.post(editor, {wording, version: '1'})).status, 409)
+})
+
+test('our wording applies to other drafts, refuses facts of its case, and can be reset to the shipped wording', async (t) => {
+  const {client, chief, agency, editor, print} = await draftNotice(t)
+  const title = 'ตรวจสอบกรณีร้องเรียน'
+  const input = {title, agencyId: agency, kind: 'special', personDays: '10', specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'}
+  const other = wordingPath('audit-notice', idIn(await send(t, chief, '/audit/engagements', input)))
+  const asDefault = {asDefault: 'on'}
+  t.is((await reword(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
+  t.is((await reword(client, other, addSentence, asDefault)).status, 303)
+  const printed = await printedText(client, print)
+  t.true(printed.includes(added))
+  t.false(printed.includes(title))
+
+  t.is((await reword(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
+  t.false((await printedText(client, print)).includes(added))
+  const {versions} = await read(chief, editor)
+  t.is(versions.length, 2)
+  t.true((await wordingAt(client, versions[1].href)).includes(added))
+})
+
+onBoth(test)('the scan is shown as the original with the changes of its signer, and can be corrected', async (t) => {
+  const {deps, client, people, id, print, issue} = await draftNotice(t)
+  await issue('ตัดย่อหน้าสุดท้าย')
+  t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
+  t.regex((await people.auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
+  t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
+
+  const questions = async (letter: string, day: string) => (await duplicateNumberQuestions(deps.db, letter, day)).length
+  t.is(await questions('มห๐๐๑๗.๖/๑', '2027-02-01'), 1)
+  t.is(await questions('มห 0017.6/10', '2027-02-01'), 0)
+  t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
+
+  const form = originalPath('audit-notice', id, 1)
+  t.is((await client.get(form)).status, 200)
+  t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
+  t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
+  t.is((await client.get(`${print}?as=scan`)).status, 404)
+})
+
+test('destroying a record deletes its wording and its scan, and keeps our wording', async (t) => {
+  const {deps, client, chief, id, editor, issue} = await draftNotice(t)
+  await reword(client, editor, addSentence, {asDefault: 'on'})
+  await issue()
+  const stored = async () => [
+    (await deps.db.selectFrom('documentWording').select('id').execute()).length,
+    (await deps.db.selectFrom('signedOriginal').select('id').execute()).length,
+    (await deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()).length,
+  ]
+  t.deepEqual(await stored(), [2, 1, 1])
+  await transact(deps, chief.caller, (tx) => wipe(tx, {Engagement: [id]}))
+  t.deepEqual(await stored(), [1, 0, 0])
+})

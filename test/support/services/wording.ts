@@ -1,0 +1,19 @@
+import type {Client} from '../client.ts'
+import {meant} from '../html.ts'
+
+/** The text with which the wording editor opens. */
+export const wordingAt = async (client: Client, editor: string): Promise<string> =>
+  (await client.getJson(editor)).json().form.fields.wording.value
+
+/** Opens the wording editor, changes its text and sends the form. Saving answers 303. */
+export async function reword(client: Client, editor: string, change: (text: string) => string, more = {}) {
+  const {action, form} = (await client.getJson(editor)).json()
+  return client.post(action, {wording: change(form.fields.wording.value), version: String(form.version), ...more})
+}
+
+/** The text of the document on a print page, without the notes and buttons around it. */
+export async function printedText(client: Client, address: string): Promise<string> {
+  const {status, text} = await client.get(address)
+  if (status !== 200) throw new Error(`${address} answered ${status}`)
+  return meant((/<main.*<\/main>/s.exec(text)?.[0] ?? '').replace(/<\/(p|h\d|td|li)>/g, '\n').replace(/<[^>]*>/g, ''))
+}
