@@ -59,10 +59,10 @@ export function testOf(file: string) {
       kept.push(() => declare(name, within, ...given))
     }
   const one = test.serial as (title: string, exec: Exec, ...args: unknown[]) => void
+  const skip = (title: string) => isSelected(file) && kept.push(() => test.skip(`${file} › ${title}`, () => {}))
   return Object.assign(keeping(one), {
-    serial: Object.assign(keeping(one), {
-      skip: (title: string) => isSelected(file) && kept.push(() => test.skip(`${file} › ${title}`, () => {})),
-    }),
+    skip,
+    serial: Object.assign(keeping(one), {skip}),
     before: (hook: Exec) => before.push(hook),
     afterEach: {always: (hook: Exec) => afterEach.push(hook)},
     after: {always: (hook: Exec) => after.push(hook)},

@@ -17,7 +17,7 @@ export class NotEmpty extends Error {}
 type Content = {migrations: readonly string[]; pieces: AsyncIterable<{table: string; rows: Row[]}>}
 
 export type RebuildOptions = MigrationProgress & {
-  /** False leaves the tables as the content's version had them. */
+  /** If false, the migrations that are newer than the content are not run. */
   upgrades?: boolean
   /** Called for each migration that creates the content's tables. `onStep` is called for the later migrations. */
   onCreateStep?: MigrationProgress['onStep']
