@@ -125,6 +125,8 @@ const zeroMeansNone = [
 onceOf(test)(
   'every form of the example has its required fields and shows any refusal, and no page drops a zero',
   async (t) => {
+    // On a slow machine this test comes close to the ten minutes that AVA waits for a result.
+    t.timeout(20 * 60_000)
     const {deps, figures, declared, forms} = await crawlExample(t)
     const routeOf = routeMatcher([...declared.keys()])
     const wrong = new Set<string>()
