@@ -53,7 +53,22 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
  * Whether two requests differ at most in layout and in spaces before Thai words. Those carry no meaning, and versions of
  * the program set them differently: `นิติกร ชำนาญการ` became `นิติกรชำนาญการ`.
  */
-export const readsTheSame = (one: Frozen, other: Frozen): boolean => unspaced(one) === unspaced(other)
+export const readsTheSame = (one: Frozen, other: Frozen): boolean =>
+  unspaced(one) === unspaced(other) ||
+  // Earlier versions made other tables of text that was aligned with tabs.
+  (tableSizes(one) !== tableSizes(other) && unspaced(withoutTables(one)) === unspaced(withoutTables(other)))
+
+const tableSizes = ({document}: Frozen): string =>
+  document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows.map((row) => row.length) : [])).join()
+
+function withoutTables(request: Frozen): Frozen {
+  const blocks = request.document.blocks.map((block): DocumentBlock => {
+    if (block.kind !== 'table') return block
+    const cells = [block.head, ...block.rows].flat()
+    return {kind: 'text', text: cells.flatMap(({text}) => text || []).join(' ')}
+  })
+  return {...request, document: {...request.document, blocks}}
+}
 
 const unspaced = ({title, amount, document}: Frozen): string =>
   JSON.stringify([title, amount, {...document, blocks: document.blocks.map(wordsOf).join(' ')}]).replace(
