@@ -1,9 +1,11 @@
 // Brings typed and pasted text into one form, so that texts that look the same are the same.
+import {withoutPrivateUse} from './private-use.ts'
 
 /**
  * One line of text: composed to NFC (never NFKC, which breaks sara am), without invisible characters, with single
  * spaces for all white space, and trimmed. Thai is spelt in one way: sara ae and sara am as one character each, and the
- * marks of a letter once each, vowel before tone. Cleaning twice changes nothing more.
+ * marks of a letter once each, vowel before tone. Known private-use characters become standard ones.
+ * Cleaning twice changes nothing more.
  */
 export const cleanText = (text: string): string => (isClean(text) ? text : cleaned(text))
 
@@ -18,40 +20,8 @@ export function cleanProse(text: string): string {
   return lines.slice(lines.findIndex(hasWords), lines.findLastIndex(hasWords) + 1).join('\n')
 }
 
-/** Older Thai fonts have their raised and shifted marks as private characters, in this order from U+F700 on. */
-const shiftedMarks =
-  '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
-
-/** Word gives the signs of the fonts Wingdings and Symbol as private characters too. */
-const ticks: Record<string, string> = {
-  '\uf06f': '☐',
-  '\uf0a8': '☐',
-  '\uf0fb': '✗',
-  '\uf0fc': '✓',
-  '\uf0fd': '☒',
-  '\uf0fe': '☑',
-}
-const bullets: Record<string, string> = {
-  '\uf06c': '●',
-  '\uf06e': '■',
-  '\uf076': '❖',
-  '\uf0a7': '▪',
-  '\uf0b7': '•',
-  '\uf0d8': '➢',
-  '\uf0e0': '→',
-}
-
-/** Replaces the private characters whose meaning is known. */
-export const withoutPrivateUse = (text: string): string =>
-  text.replace(/\p{Co}/gu, (sign) => ticks[sign] ?? bullets[sign] ?? shiftedMarks[sign.charCodeAt(0) - 0xf700] ?? sign)
-
-/** Word's bullets are letters of symbol fonts, which other fonts show as boxes; that of its second level is an o. */
-const withPlainBullet = (line: string): string =>
-  line
-    // whether a box is ticked is part of what the text says
-    .replace(/\p{Co}/gu, (sign) => ticks[sign] ?? sign)
-    .replace(/^(\t*)[\uf000-\uf0ff](?=\s)/, '$1•')
-    .replace(/^(\t*)o(?=\t[^\t]+$)/, '$1-')
+/** Word's bullet of the second level is the letter o. */
+const withPlainBullet = (line: string): string => line.replace(/^(\t*)o(?=\t[^\t]+$)/, '$1-')
 
 /** Whether two values differ at most in what cleaning removes. Earlier versions cleaned less before they stored. */
 export const sameText = (a: unknown, b: unknown): boolean =>
@@ -65,7 +35,7 @@ const saraAa = '\u0e32'
 const saraAm = '\u0e33'
 
 function cleaned(text: string): string {
-  const next = text
+  const next = withoutPrivateUse(text)
     .replace(invisible, '')
     .replace(/[\s\u0085]+/g, ' ')
     .replaceAll('\u0e40\u0e40', '\u0e41')

@@ -2,7 +2,7 @@
 
 export {bahtText} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
-export {cleanLines, cleanProse, cleanText, isClean, sameText, withoutPrivateUse} from './clean-text.ts'
+export {cleanLines, cleanProse, cleanText, isClean, sameText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
   addDays,
@@ -48,6 +48,7 @@ export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readN
 export {fullName, readPersonName} from './person-name.ts'
 export {dialled, phonesIn, readPhone, samePhone} from './phone.ts'
 export {hiderOf, linesOf, longestPhrases, phraseProblems} from './phrases.ts'
+export {printableText, withoutPrivateUse} from './private-use.ts'
 export {type DateConvention, readThaiDate} from './read-thai-date.ts'
 export {bareName, isCalled, isSameName, mentionsName, nameLetters, nameMatcher, namesBorne} from './same-name.ts'
 export {searchText, writingsOf} from './search-key.ts'

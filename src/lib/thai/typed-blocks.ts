@@ -1,4 +1,5 @@
 // Finds the paragraphs, lists and tables in a text that was typed, or pasted from Word or Excel. It changes no word.
+import {pastedBullets} from './private-use.ts'
 
 /** `marker` is the bullet or number as it was typed, because other texts refer to items by it. */
 type Item = {marker: string; text: string; depth: number}
@@ -15,9 +16,11 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
   const blocks: TypedBlock[] = []
   for (let at = 0; at < lines.length; ) {
     const rows = rowsFrom(lines, at)
-    if (rows.filter((cells) => cells.some(Boolean)).length > 1) blocks.push(tableOf(rows))
-    else addLine(blocks, filled(lines[at] ?? []).join(' '))
-    at += Math.max(1, rows.length)
+    const aligned = alignedRows(rows)
+    const end = at + Math.max(1, rows.length)
+    if (aligned.length > 0) blocks.push(tableOf(aligned))
+    for (const cells of lines.slice(at + aligned.length, end)) addLine(blocks, filled(cells).join(' '))
+    at = end
   }
   return blocks
 }
@@ -46,13 +49,15 @@ const filled = (cells: readonly string[]): string[] => cells.filter(Boolean)
 
 const bullet = /^[•·●○◦▪■➢❖]/
 /** Typists often leave out the space after these: `1.ข้อความ`. */
-const closeMarker = /^(?:[-–*•·●○◦▪■➢❖✓✗☐☑☒]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
+const closeMarker = /^(?:[-*◦]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
+const symbolMarker = new RegExp(`^[${pastedBullets}\uf021-\uf0ff](?=[ ก-ฮเ-ไ])`)
 /** Without a space these begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
 const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2}){1,2}[.)]?)(?= )/
 /** `1.5 ล้านบาท` and `10.30 น.` begin no list. */
 const decimal = /\.(?![1๑]$)[\d๐-๙]+$/
 
-const markerOf = (line: string): string | undefined => (spacedMarker.exec(line) ?? closeMarker.exec(line))?.[0]
+const markerOf = (line: string): string | undefined =>
+  (spacedMarker.exec(line) ?? closeMarker.exec(line) ?? symbolMarker.exec(line))?.[0]
 
 function addLine(blocks: TypedBlock[], line: string): void {
   if (line === '') return
@@ -68,7 +73,12 @@ function addLine(blocks: TypedBlock[], line: string): void {
 }
 
 const deepest = 2
-const styleOf = (marker: string): string => marker.replace(/[\d๐-๙]+/g, '1').replace(/\p{L}/u, 'a')
+/** Ticked and empty boxes are items of one list. */
+const styleOf = (marker: string): string =>
+  marker
+    .replace(/[✓✗☑☒◻❑❒⌧]/, '☐')
+    .replace(/[\d๐-๙]+/g, '1')
+    .replace(/\p{L}/u, 'a')
 
 /** A new style of marker begins a list within the list. */
 function depthAfter(items: readonly Item[], marker: string): number {
@@ -99,11 +109,35 @@ function rowsFrom(lines: readonly string[][], start: number): string[][] {
 const figure = /^[-(฿]{0,2}[\d๐-๙][\d๐-๙,.]{0,20}[)%]?$/
 const year = /^(?:25|20|๒๕)[\d๐-๙]{2}$/
 
+/** Rows that were copied without their headings begin with a figure. */
+const isHead = (cells: readonly string[]): boolean => !cells.some((text) => figure.test(text) && !year.test(text))
+
+const usedColumns = (rows: readonly string[][]): number[] =>
+  [...Array(mostColumns).keys()].filter((at) => rows.some((cells) => cells[at]))
+
+/**
+ * Returns the leading rows whose columns are certain. A copied table has one tab between cells, but a typist presses
+ * the tab key until the text looks aligned, and then the number of tabs says nothing about the column.
+ */
+function alignedRows(rows: readonly string[][]): string[][] {
+  const [first = []] = rows
+  const uneven = rows.findIndex((cells) => cells.length !== first.length)
+  const even = rows.slice(0, uneven < 0 ? rows.length : uneven)
+  // The first column often has no heading.
+  const columns = usedColumns(even).slice(1)
+  const hasFullRow = even.some((cells) => columns.every((at) => cells[at]))
+  const isGrid = even.filter((cells) => cells.some(Boolean)).length > 1 && (hasFullRow || !isHead(first))
+  if (isGrid && uneven < 0) return even
+  const fillsEveryHeading = (cells: readonly string[]) =>
+    filled(cells).length === filled(first).length && Boolean(cells[0]) === Boolean(first[0])
+  if (rows.length > 1 && isHead(first) && rows.every(fillsEveryHeading)) return rows.map(filled)
+  return isGrid ? even : []
+}
+
 function tableOf(lines: readonly string[][]): TypedBlock {
-  const columns = [...Array(mostColumns).keys()].filter((at) => lines.some((cells) => cells[at]))
+  const columns = usedColumns(lines)
   const [first = []] = lines
-  // rows that were copied without their headings begin with a figure
-  const head = first.some((text) => figure.test(text) && !year.test(text)) ? null : first
+  const head = isHead(first) ? first : null
   const body = lines.slice(head ? 1 : 0).filter((cells) => cells.some(Boolean))
   const figures = columns.filter((at) => {
     const texts = filled(body.map((cells) => cells[at] ?? ''))

@@ -1,0 +1,79 @@
+// Text from Word and from old PDFs contains private-use characters, which only their original font can show.
+
+/** Older Thai fonts have their shifted marks and tailless letters in this order, from U+F700 to U+F71A. */
+const thaiGlyphs =
+  '\u0e10\u0e34\u0e35\u0e36\u0e37\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e0d\u0e31\u0e4d\u0e47\u0e48\u0e49\u0e4a\u0e4b\u0e4c\u0e38\u0e39\u0e3a'
+
+/** The first code of a run, and the characters that this code and the following codes stand for. */
+type Run = [first: number, characters: string]
+
+// All symbol fonts share U+F020 to U+F0FF, and pasted text does not name its font. Each code is therefore read in the
+// font in which an office most likely uses it. Two codes share a character only if both are the same tick, cross or box.
+const wingdings: Run[] = [
+  [0xf028, '☎✆'],
+  [0xf045, '☜☞'],
+  [0xf04a, '☺'],
+  [0xf04c, '☹'],
+  [0xf06c, '●❍■☐◻❑❒⬧⧫◆❖⬥⌧'],
+  [0xf07b, '❀✿'],
+  [0xf080, '⓪①②③④⑤⑥⑦⑧⑨⑩⓿❶❷❸❹❺❻❼❽❾❿'],
+  [0xf09e, '·∙'],
+  [0xf0a1, '○'],
+  [0xf0a4, '◉◎'],
+  [0xf0a7, '▪☐'],
+  [0xf0aa, '✦★'],
+  [0xf0b2, '⟡'],
+  [0xf0b5, '✪✰'],
+  [0xf0d8, '➢'],
+  [0xf0dc, '➲'],
+  [0xf0df, '←→↑↓'],
+  [0xf0e8, '➔'],
+  [0xf0ef, '⇦⇨⇧⇩'],
+  [0xf0fa, '▫✗✓☒☑'],
+]
+const wingdings2: Run[] = [
+  [0xf04f, '✗✓☒☑☒☒'],
+  [0xf097, '⦁⬤◯'],
+  [0xf0a2, '◼☐'],
+]
+const symbolBullets: Run[] = [
+  [0xf02d, '–'],
+  [0xf0b7, '•'],
+]
+const symbolOperators: Run[] = [
+  [0xf020, ' '],
+  [0xf0b0, '°±'],
+  [0xf0b3, '≥×'],
+  [0xf0b8, '÷≠'],
+  [0xf0d6, '√'],
+]
+
+const bullets = [...wingdings, ...wingdings2, ...symbolBullets]
+const runs: Run[] = [...bullets, ...symbolOperators, [0xf700, thaiGlyphs]]
+const replacements = new Map(
+  runs.flatMap(([first, characters]) => [...characters].map((character, at) => [first + at, character] as const)),
+)
+
+/** The symbols that can begin an item of a pasted list. */
+export const pastedBullets = bullets.map(([, characters]) => characters).join('')
+
+/** Replaces the private-use characters whose meaning is known, and leaves the others as they are. */
+export const withoutPrivateUse = (text: string): string =>
+  text.replace(/[\uf020-\uf71a]/g, (character) => replacements.get(character.charCodeAt(0)) ?? character)
+
+/** Prepares text for print. An unknown symbol is shown by its code, because all of them would print as one empty box. */
+export const printableText = (text: string): string =>
+  withoutPrivateUse(text).replace(
+    /[\uf021-\uf0ff]/g,
+    (symbol) => `[${symbol.charCodeAt(0).toString(16).toUpperCase()}]`,
+  )
+
+const glyphFrom = (first: number) => (mark: string) =>
+  String.fromCharCode(0xf700 + thaiGlyphs.indexOf(mark, first - 0xf700))
+
+/** Spells Thai as old PDFs usually do: marks move left of a tall letter, and tone marks drop where no vowel is above. */
+export const inOldThaiGlyphs = (text: string): string =>
+  text
+    .replace(/(?<=[ปฝฟ][\u0e31\u0e34-\u0e37])[\u0e48-\u0e4c]/g, glyphFrom(0xf713))
+    .replace(/(?<=[ปฝฟ][\u0e38\u0e39]?)[\u0e31\u0e34-\u0e37\u0e47-\u0e4c]/g, glyphFrom(0xf701))
+    .replace(/(?<=[ก-ฮ][\u0e38\u0e39]?)[\u0e48-\u0e4c](?!\u0e33)/g, glyphFrom(0xf70a))

@@ -1,0 +1,102 @@
+import test from 'ava'
+import fc from 'fast-check'
+import {readsTheSame} from '#services/approvals/decision.ts'
+import type {DocumentBlock} from '#services/documents'
+import {cleanLines, cleanProse, cleanText, printableText, searchText, typedBlocks, writingsOf} from '#thai'
+
+const seeded = {numRuns: 300, seed: 11}
+const range = (first: number, last: number) =>
+  Array.from({length: last - first + 1}, (_, at) => String.fromCharCode(first + at))
+const aligned = 'รายการ\t\t\tงบประมาณ\tเบิกจ่าย\nค่าวิทยากร\t80,000\t\t45,000'
+
+const rowsOf = (text: string) =>
+  typedBlocks(cleanProse(text)).flatMap((block) =>
+    block.kind === 'table' ? [block.head, ...block.rows].map((row) => row.map(({text}) => text)) : [],
+  )
+
+test('every kind of cleaning replaces the glyphs of old Thai fonts', (t) => {
+  for (const clean of [cleanText, cleanLines, cleanProse, searchText]) t.is(clean('ผู\uf70bว\uf70aา'), 'ผู้ว่า')
+  const glyphs = range(0xf700, 0xf71a)
+  const tones = range(0xe48, 0xe4c)
+  const standard = [
+    'ฐ',
+    range(0xe34, 0xe37),
+    tones,
+    tones,
+    [...'ญ\u0e31\u0e4d\u0e47'],
+    tones,
+    range(0xe38, 0xe3a),
+  ].flat()
+  t.deepEqual(glyphs.map(cleanText), standard)
+  const property = fc.property(fc.array(fc.constantFrom(...glyphs, ...'ปา \t\n')), (pasted) => {
+    const typed = pasted.map((each) => standard[glyphs.indexOf(each)] ?? each)
+    t.is(cleanProse(pasted.join('')), cleanProse(typed.join('')))
+  })
+  fc.assert(property, seeded)
+})
+
+test('a search also tries the spelling in which text from an old PDF was stored', (t) => {
+  for (const stored of ['ผู\uf70bว\uf70aา', 'เป\uf712นที่', 'ฝ\uf710\uf713งน้ำ', 'ฝ\uf705าย'])
+    t.true(writingsOf(cleanText(stored)).includes(stored), stored)
+})
+
+test('ticked and empty boxes stay different, as items of one list', (t) => {
+  const items = [
+    {marker: '☑', text: 'ครบ', depth: 0},
+    {marker: '☐', text: 'ไม่ครบ', depth: 0},
+  ]
+  t.deepEqual(typedBlocks(cleanProse('\uf052\tครบ\n\uf0a3\tไม่ครบ')), [{kind: 'list', items}])
+})
+
+test('two symbols print alike only if they are the same tick, cross or box', (t) => {
+  const byPrint = Map.groupBy(range(0xf021, 0xf0ff), (symbol) => printableText(cleanProse(`${symbol} ก`)).slice(0, -2))
+  const shared = [...byPrint].filter(([, symbols]) => symbols.length > 1)
+  t.deepEqual(Object.fromEntries(shared.map(([printed, symbols]) => [printed, symbols.join('')])), {
+    '✗': '\uf04f\uf0fb',
+    '✓': '\uf050\uf0fc',
+    '☒': '\uf051\uf053\uf054\uf0fd',
+    '☑': '\uf052\uf0fe',
+    '☐': '\uf06f\uf0a3\uf0a8',
+  })
+  t.notRegex([...byPrint.keys()].join(''), /\p{Co}/u)
+})
+
+test('values that were aligned with any number of tabs stand under their own headings', (t) => {
+  const rows = [
+    ['รายการ', 'งบประมาณ', 'เบิกจ่าย'],
+    ['ค่าวิทยากร', '80,000', '45,000'],
+    ['ค่าอาหาร', '900', '700'],
+  ]
+  t.deepEqual(rowsOf(aligned), rows.slice(0, 2))
+  const property = fc.property(fc.infiniteStream(fc.integer({min: 1, max: 3})), (counts) => {
+    const text = rows.map((row) => row.join('\t')).join('\n')
+    t.deepEqual(rowsOf(text.replace(/\t/g, () => '\t'.repeat(counts.next().value))), rows)
+  })
+  fc.assert(property, seeded)
+})
+
+test('the empty cells of a copied table keep their columns', (t) => {
+  const cell = fc.constantFrom('', '50', 'มี')
+  const property = fc.property(fc.array(fc.tuple(fc.constant('ก'), cell, cell), {minLength: 1}), (body) => {
+    const rows = [['รายการ', 'รับ', 'จ่าย'], ...body]
+    t.deepEqual(rowsOf(rows.map((row) => row.join('\t')).join('\n')), rows)
+  })
+  fc.assert(property, seeded)
+})
+
+test('a row whose columns are uncertain stays a line', (t) => {
+  t.deepEqual(rowsOf('รายการ\t\tรับ\tจ่าย\nค่าอาหาร\t\t700'), [])
+  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
+})
+
+test('a request that was frozen with misaligned columns differs only if its text has changed', (t) => {
+  const request = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
+  const cells = (row: string) => row.split('|').map((text) => ({text, number: false}))
+  const frozen = request([
+    {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
+  ])
+  const typed = (text: string) => request(typedBlocks(text))
+  t.true(readsTheSame(frozen, typed(aligned)))
+  t.false(readsTheSame(frozen, typed(aligned.replace('45', '46'))))
+  t.false(readsTheSame(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
+})
