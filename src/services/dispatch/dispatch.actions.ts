@@ -1,13 +1,24 @@
 // Sends a document by mail. A document marked secret is never sent, whatever its module offers.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
-import {addMs, conflict, idPattern, invalid, isMailAddress, notFound, type Problem, pastedAddresses} from '#lib'
+import {
+  addMs,
+  conflict,
+  idPattern,
+  invalid,
+  isMailAddress,
+  notFound,
+  type Problem,
+  pastedAddresses,
+  Refusal,
+} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
-import {type Enclosure, fileName, isSecret, wordFile, wordType, write} from '#services/documents'
+import {type Enclosure, isSecret} from '#services/documents'
 import {type FileTable, fileName as storedName, wholeFile} from '#services/files'
 import {planJob} from '#services/jobs'
 import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail, stopMail} from '#services/mail'
+import {type AttachmentCache, attachmentOf, convertEnclosures} from './attachments.ts'
 import {type Delivery, deliveriesOf, insertDispatch, settle} from './dispatch.store.ts'
 import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
 import {dispatchingOf, outgoingOf} from './outgoing.ts'
@@ -32,8 +43,35 @@ export const standOf = ({name, label, edition}: Outgoing, links: readonly Delive
 type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
 type Addressee = {name: string; address: string; accountId: string | null; content: Content}
 
+/** Makes the PDFs for `sendByMail` before its transaction begins. Refusals are left to that transaction. */
+export async function preparePdfs(
+  deps: Deps,
+  caller: Caller,
+  of: Of,
+  name: string,
+  input: DispatchInput,
+): Promise<AttachmentCache> {
+  const command = deps.config.libreOffice
+  if (!command) return new Map()
+  try {
+    const addressees = await addresseesOf(deps, await documentToSend(deps, caller, of, name), input)
+    const enclosures = addressees.flatMap(({content}) => content.enclosures)
+    return await convertEnclosures(deps, command, enclosures)
+  } catch (error) {
+    if (error instanceof Refusal) return new Map()
+    throw error
+  }
+}
+
 /** @throws Refusal as `documentToSend`; conflict: changed or sent meanwhile; invalid */
-export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input: DispatchInput): Promise<Outgoing> {
+export async function sendByMail(
+  tx: Tx,
+  all: Deps,
+  of: Of,
+  name: string,
+  input: DispatchInput,
+  cache: AttachmentCache,
+): Promise<Outgoing> {
   const deps = {...all, db: tx.db}
   await (await dispatchingOf(deps, of.subject))?.lock?.(tx, of.id)
   const paper = await documentToSend(deps, tx.caller, of, name)
@@ -41,13 +79,7 @@ export async function sendByMail(tx: Tx, all: Deps, of: Of, name: string, input:
   const addressees = await addresseesOf(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
-  const files = new Map<string, Promise<Buffer>>()
-  const fileOf = async ({title, main, imprint}: Enclosure) => {
-    const sheet = write(main)
-    const bytes = files.get(sheet) ?? wordFile(deps, main, title, imprint)
-    files.set(sheet, bytes)
-    return {name: fileName(title), type: wordType, bytes: await bytes}
-  }
+  const fileOf = (enclosure: Enclosure) => attachmentOf(deps, enclosure, cache)
   const storedFile = async (file: FileTable) => ({
     name: storedName(deps, file),
     type: file.mediaType,

@@ -1,11 +1,11 @@
 import type {Deps} from '#core'
-import {recordKinds} from '#core'
+import {recordKinds, transact} from '#core'
 import {once} from '#lib'
 import {addressesOf} from '#services/mail'
 import {sealTrail} from '#services/seals'
-import {type Ctx, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, callerOf, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
-import {documentToSend, ownDelivery, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
+import {documentToSend, ownDelivery, preparePdfs, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
 import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
 import {type Delivery, deliveriesOf, isUnderWay} from './dispatch.store.ts'
 import {dispatchPath, type Of, withdrawalPath} from './dispatch.ts'
@@ -64,8 +64,11 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       const earlier = (await read()).links.filter((link) => link.paper === name)
       return {...(await shown.page()), ways: earlier.map((link) => deliveryRow(link, translatorFor(ctx))).reverse()}
     },
-    run: (tx, {record, name}, input) => sendByMail(tx, deps, record, name, input),
-    redirect: ({back}) => back,
+    async handle({record, name}, input, {ctx}) {
+      const pdfs = await preparePdfs(deps, ctx.state.caller, record, name, input)
+      return transact(deps, callerOf(ctx), async (tx) => (await sendByMail(tx, deps, record, name, input, pdfs)).back)
+    },
+    redirect: (back) => back,
   })
   formGroup<Delivery>(router, deps, {
     messages: 'dispatch',

@@ -6,7 +6,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   h1: ['visually-hidden'],
   header: ['memo', 'letter', 'sheet-head'],
   article: ['paper'],
-  section: ['slip', 'slip-step'],
+  section: ['slip', 'slip-step', 'signer-notes'],
   div: [
     'paper-table',
     'sheet-wide',
@@ -32,6 +32,8 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
     'sign-sample',
     'sign-foot',
     'secrecy',
+    'urgency',
+    'draft-mark',
     'slip-choices',
     'slip-blank',
     'slip-how',
@@ -50,9 +52,9 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   th: ['number'],
   td: ['number'],
   strong: ['memo-label'],
-  span: ['memo-blank', 'slip-choice', 'under', 'nowrap', 'as-is'],
+  span: ['memo-blank', 'memo-phone', 'slip-choice', 'under', 'nowrap', 'as-is'],
   br: [],
-  img: ['qr'],
+  img: ['qr', 'emblem'],
 }
 
 /** Attributes without meaning on paper, and those of a picture. */
@@ -63,6 +65,7 @@ export const documentAttributes: ReadonlySet<string> = new Set([
   'tabindex',
   'scope',
   'data-label',
+  'data-file',
   'src',
   'alt',
 ])
@@ -89,6 +92,29 @@ export const elementsIn = ({children}: DocumentElement): DocumentElement[] =>
 export const textOf = (node: DocumentNode): string =>
   typeof node === 'string' ? node : node.children.map(textOf).join('')
 
+/** Whether a node, or any element within it, has this class. */
+export const holdsClass = (node: DocumentNode, name: string): boolean =>
+  typeof node !== 'string' && (hasClass(node, name) || node.children.some((child) => holdsClass(child, name)))
+
 /** Whether it holds a mark of secrecy. */
-export const isMarked = (node: DocumentNode): boolean =>
-  typeof node !== 'string' && (hasClass(node, 'secrecy') || node.children.some(isMarked))
+export const isMarked = (node: DocumentNode): boolean => holdsClass(node, 'secrecy')
+
+export const newElement = (tag: string, className: string, ...children: DocumentNode[]): DocumentElement => ({
+  tag,
+  classes: [className],
+  attributes: {},
+  children,
+})
+
+export const pageBreak = newElement('div', 'page-break')
+
+/** Returns a copy in which every element below the root is replaced, the innermost first. */
+export const replaceElements = (
+  root: DocumentElement,
+  replace: (element: DocumentElement) => DocumentElement[],
+): DocumentElement => ({
+  ...root,
+  children: root.children.flatMap((child): DocumentNode[] =>
+    typeof child === 'string' ? [child] : replace(replaceElements(child, replace)),
+  ),
+})

@@ -1,15 +1,17 @@
 // Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
+import {bangkokDay, type Day} from '#thai'
 import {type DocumentElement, isMarked} from './elements.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
+import {blankStationery, printableSheet, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {originalOf} from './original/original.store.ts'
 import {withRegistryNumber} from './original/original.ts'
 import {readSheet, written} from './sheet-html.ts'
-import {type DocumentPage, emptyLayout} from './show-document.ts'
+import {type DocumentPage, wordFile} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
-export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null}
+export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null; archivedOn?: Day}
 
 /** Whether it bears a mark of secrecy. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
@@ -38,11 +40,17 @@ export async function issuedEnclosure(
   const sheet = readSheet(readBy(filled(row.sheet, fill, written), may))
   const main = withRegistryNumber(sheet, await originalOf(deps.db, row.id))
   const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
-  return {title: readBy(filled(title, fill), may), main, imprint}
+  return {title: readBy(filled(title, fill), may), main, imprint, archivedOn: bangkokDay(row.recordedAt)}
 }
 
 /** For a document that its record stores itself, outside the archive. */
-export const drawnEnclosure = ({render}: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
+export const drawnEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
-  main: readSheet(render(view, {...model, ...emptyLayout}, 'th')),
+  main: renderSheet(deps, view, model, blankStationery),
 })
+
+/** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
+export async function enclosureInWord(deps: Deps, {title, main, imprint, archivedOn}: Enclosure): Promise<Buffer> {
+  const thaiDigits = await usesThaiDigits(deps.db, archivedOn ?? deps.clock.today())
+  return wordFile(deps, await printableSheet(deps, main, thaiDigits), title, imprint)
+}

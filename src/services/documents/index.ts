@@ -4,6 +4,8 @@ import {canSome, type Module} from '#core'
 import {archiveEarlier} from './archive-earlier.ts'
 import {showCheck} from './check.routes.ts'
 import {checkPath} from './check-code.ts'
+import {emblemRecordIds} from './emblem/emblem.store.ts'
+import {emblemPath} from './paths.ts'
 import {officeWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
@@ -17,17 +19,25 @@ export {
 } from './body.ts'
 export {textWidth} from './column-widths.ts'
 export {draftCallout} from './draft-callout.ts'
-export {drawnEnclosure, type Enclosure, isSecret, issuedEnclosure, lastEdition, lastModel} from './enclosure.ts'
+export {
+  drawnEnclosure,
+  type Enclosure,
+  enclosureInWord,
+  isSecret,
+  issuedEnclosure,
+  lastEdition,
+  lastModel,
+} from './enclosure.ts'
 export {sealImprint} from './imprint.ts'
 export {unarchivedIn} from './issued.store.ts'
 export {archiveIssued, showIssued} from './issued.ts'
+export {emptyLayout} from './layout/stationery.ts'
 export {attachOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
 export {duplicateNumberQuestions} from './original/original.ts'
 export {originalPath, wordingPath} from './paths.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {
-  emptyLayout,
   fileName,
   type Note,
   type Sheet,
@@ -53,6 +63,11 @@ export const documents: Module = {
   name: 'documents',
   pages: {under: ['documents'], read: async () => (await import('./routes.ts')).routes},
   records: {
+    Emblem: {
+      label: 'emblem.form.change.title',
+      readable: (db, ability) => (canSome(ability, 'read', 'Setting') ? emblemRecordIds(db) : null),
+      href: () => emblemPath,
+    },
     DocumentWording: {
       label: 'wording.version.office',
       readable: (db, ability) => (canSome(ability, 'read', 'Setting') ? officeWordingIds(db) : null),

@@ -4,25 +4,25 @@ import {hash} from 'node:crypto'
 import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
 import {idsOf, newId, notFound, orNotFound} from '#lib'
-import type {Day} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
+import {hasSameContent} from './layout/same-content.ts'
+import {withSignerNotes} from './layout/signer-notes.ts'
+import {blankStationery, readStationery, renderSheet} from './layout/stationery.ts'
 import {originalNotes, sendScan} from './original/original.page.ts'
 import {originalOf} from './original/original.store.ts'
 import {isRewordable, mayOpenScan, withRegistryNumber} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {bareLayout, type DocumentPage, emptyLayout, type Note, pathWith, sendDocument} from './show-document.ts'
+import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet} from './show-document.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
 /** `isAnew`: it is a further edition even if it reads like the last. */
 type Issued = {on: Day; reason?: string | null; afterwards?: boolean; isAnew?: boolean}
-
-/** Earlier versions wrote line ends between the elements of a sheet, which make no other edition of it. */
-const withoutLineEnds = (sheet: string) => sheet.replace(/(?<=>)\n+|\n+(?=<)/g, '')
 
 /**
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
@@ -31,11 +31,12 @@ const withoutLineEnds = (sheet: string) => sheet.replace(/(?<=>)\n+|\n+(?=<)/g, 
 export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, subjectId: string, issued: Issued) {
   const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
   const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
-  const layout = issued.afterwards ? emptyLayout : await bareLayout(tx.db, tx.today)
-  const sheet = write(readSheet(deps.render(form.view, {...drawn.model, ...layout}, 'th')))
+  const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
+  const main = renderSheet(deps, form.view, drawn.model, stationery)
+  const sheet = write(main)
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
   const before = last && !issued.isAnew && (await editionOf(tx.db, form.name, subjectId, last.edition))
-  if (before && withoutLineEnds(before.sheet) === withoutLineEnds(sheet)) return
+  if (before && hasSameContent(readSheet(before.sheet), main)) return
   await insertIssued(tx.db, {
     id: newId(),
     kind: form.name,
@@ -111,7 +112,11 @@ export async function showIssued(
     )
     if (isForProgram) return show(ctx, deps, form.view, shown(drawn.model))
     const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
-    return sendDocument(ctx, deps, form.view, shown(drawn.model), {notes: since, actions})
+    return sendDocument(ctx, deps, form.view, shown(drawn.model), {
+      notes: since,
+      actions,
+      isDraft: !form.isNeverArchived,
+    })
   }
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
@@ -132,7 +137,8 @@ export async function showIssued(
   const main = withRegistryNumber(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await imprintOf(deps, row, main, {site, withSeal})
-  await sendDocument(ctx, deps, 'issued', model, {notes, main, imprint, actions})
+  const archivedOn = bangkokDay(row.recordedAt)
+  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {notes, imprint, actions, archivedOn})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

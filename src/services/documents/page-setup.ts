@@ -23,14 +23,16 @@ export const lyingWidth = a4.height - lying.left - lying.right
 /** ย่อหน้า: where a paragraph of an official letter begins. */
 export const firstLine = cm(2.5)
 
-/** The garuda of a letter, an order or an announcement, which is on the office's own paper. */
+/** The height of the garuda on a letter, an order or an announcement, and on a memorandum. */
 export const garuda = cm(3)
+export const smallGaruda = cm(1.5)
 
 /** Half points. */
 export const size = {
   text: 32,
   label: 40,
   name: 58,
+  urgency: 64,
   title: 40,
   table: 28,
   dense: 22,

@@ -3,3 +3,5 @@ export const wordingPath = (name: string, subjectId: string): string => `/docume
 
 export const originalPath = (name: string, subjectId: string, edition: number | string): string =>
   `/documents/${name}/${subjectId}/originals/${edition}`
+
+export const emblemPath = '/documents/emblem'

@@ -1,12 +1,16 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
-import type {Deps, Reader} from '#core'
+import type {Deps} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJson} from '#web'
-import {withThaiDigits} from './digits.ts'
-import {type DocumentElement, type DocumentNode, elementsIn, isMarked} from './elements.ts'
+import {type DocumentElement, type DocumentNode, elementsIn, isMarked, pageBreak} from './elements.ts'
 import type {Imprint} from './imprint.ts'
-import {readSheet, withSheet, written} from './sheet-html.ts'
+import {hasSignature, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
+import {type Note, withSignerNotes} from './layout/signer-notes.ts'
+import {printableSheet, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {withSheet} from './sheet-html.ts'
+
+export type {Note}
 
 // On a phone a row of a table becomes a card, in which each cell has to name its column.
 
@@ -39,7 +43,7 @@ export type DocumentPage = Page & {
 }
 
 /**
- * Responds with the print page, with a Word file (`?as=word`), either of them in Thai digits (`?digits=thai`), or with
+ * Responds with the print page, with a Word file (`?as=word`), in either kind of digits (`?digits=`), or with
  * the model as JSON. They share one URL, so whoever may open the page may have the file.
  */
 export async function showDocument<Model extends DocumentPage>(
@@ -62,69 +66,77 @@ export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || (queryOf(ctx).as !== 'word' && wantsJson(ctx)))
     return showDocument(ctx, deps, view, model, notes)
-  const layout = await bareLayout(deps.db, deps.clock.today())
-  const read = (sheet: Sheet) => readSheet(deps.render(sheet.view, {...sheet.model, ...layout}, 'th'))
-  const main = read(sheets[0])
+  const stationery = await readStationery(deps.db, deps.clock.today())
+  const read = (sheet: Sheet) => renderSheet(deps, sheet.view, sheet.model, stationery)
+  const main = withSignerNotes(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
     // a landscape part ends its page by itself
     if (!elementsIn(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
     main.children.push(...elementsIn(read(other)).filter(({tag}) => tag !== 'h1'))
   }
-  await sendDocument(ctx, deps, 'issued', model, {main, notes})
+  await sendSheet(ctx, deps, main, model, {notes})
 }
-
-const pageBreak: DocumentElement = {tag: 'div', classes: ['page-break'], attributes: {}, children: []}
 
 const secretTitle = 'เอกสารลับ'
 
-/** A note shown beside a document, never within it. */
-export type Note = {text: string; href: string | null}
-
 type Extras = {
-  /** An archived sheet to show in place of the view's own. */
-  main?: DocumentElement
+  /** An archived document keeps the digits that were the default on this day. */
+  archivedOn?: Day
   notes: Note[]
   imprint?: Imprint | null
   /** Links to the forms that this reader may use on the document. */
   actions?: {label: string; href: string}[]
 }
 
+/** Renders a document and sends it. A draft with a signature is marked, unless its clean copy is asked for. */
 export async function sendDocument(
   ctx: Ctx,
   deps: Deps,
   view: string,
   model: DocumentPage,
-  archived: Extras = {notes: []},
+  {isDraft = false, ...extras}: Extras & {isDraft?: boolean},
+): Promise<void> {
+  const stationery = await readStationery(deps.db, deps.clock.today())
+  const main = withSignerNotes(renderSheet(deps, view, model, stationery), extras.notes)
+  if (!isDraft || !hasSignature(main)) return sendSheet(ctx, deps, main, model, extras)
+  const isClean = queryOf(ctx).copy === 'clean'
+  const otherCopy = {
+    label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
+    href: pathWith(ctx, {copy: isClean ? null : 'clean'}),
+  }
+  const actions = [otherCopy, ...(extras.actions ?? [])]
+  await sendSheet(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {...extras, actions})
+}
+
+/** Sends a rendered or archived document as a print page or a Word file. */
+export async function sendSheet(
+  ctx: Ctx,
+  deps: Deps,
+  main: DocumentElement,
+  model: DocumentPage,
+  {notes, imprint = null, actions = [], archivedOn}: Extras,
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
-  const thai = digits === 'thai'
-  const {notes, imprint = null, actions = []} = archived
-  const isLocal = deps.config.publicUrl === null
-  const sheet = {
-    ...toolsOf(ctx, thai),
-    notes,
-    actions,
-    imprint,
-    isLocal,
-    ...(await contactOn(deps.db, deps.clock.today())),
-  }
-  const filled = {...model, layout: layoutModel(ctx, deps), sheet}
-  const rendered = deps.render(view, filled, ctx.state.lang)
+  const thaiByDefault = await usesThaiDigits(deps.db, archivedOn ?? deps.clock.today())
+  const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
+  const printable = await printableSheet(deps, main, thai)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
-  const isSecret = archived.main ? isMarked(archived.main) : rendered.includes('class="secrecy"')
-  const title = isSecret ? (model.secretTitle ?? secretTitle) : model.title
-  const page = isSecret ? rendered.replace(/<title>[^<]* · /, () => `<title>${written(title)} · `) : rendered
-  // A document is always Thai, even when the page around it is not.
-  const isThai = ctx.state.lang === 'th'
-  const drawn = () => archived.main ?? readSheet(isThai ? page : deps.render(view, filled, 'th'))
+  const title = isMarked(main) ? (model.secretTitle ?? secretTitle) : model.title
   if (as !== 'word') {
+    const sheet = {
+      ...toolsOf(ctx, thai, thaiByDefault),
+      notes,
+      actions,
+      imprint,
+      isLocal: deps.config.publicUrl === null,
+    }
+    const page = deps.render('issued', {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
-    const isRedrawn = thai || archived.main || !isThai || page.includes('<thead>')
-    ctx.body = isRedrawn ? withSheet(page, withLabels(thai ? withThaiDigits(drawn()) : drawn())) : page
+    ctx.body = withSheet(page, withLabels(printable))
     return
   }
-  const file = await wordFile(deps, thai ? withThaiDigits(drawn()) : drawn(), title, imprint)
+  const file = await wordFile(deps, printable, title, imprint)
   ctx.attachment(fileName(title), {fallback: 'paper.docx'})
   ctx.type = wordType
   ctx.body = file
@@ -141,30 +153,12 @@ export async function wordFile(
   return word.wordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
 }
 
-/** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
-export const emptyLayout = {
-  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null},
-  sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
-}
-
-/** How the office is reached, for the head and foot of its letters. */
-const contactOn = async (db: Reader, day: Day) => ({
-  address: await readSetting(db, 'office.address', day),
-  phone: await readSetting(db, 'office.phone', day),
-})
-
-/** The empty layout with the office's address and telephone on a day. */
-export const bareLayout = async (db: Reader, day: Day) => ({
-  ...emptyLayout,
-  sheet: {...emptyLayout.sheet, ...(await contactOn(db, day))},
-})
-
 /** Links to the Word file and to the same document in the other digits. */
-function toolsOf(ctx: Ctx, thai: boolean) {
+function toolsOf(ctx: Ctx, thai: boolean, thaiByDefault: boolean) {
   const t = translatorFor(ctx)
   const other = thai ? 'arabic' : 'thai'
   return {
-    digits: {label: t(`print.digits.${other}`), href: pathWith(ctx, {digits: thai ? null : 'thai'})},
+    digits: {label: t(`print.digits.${other}`), href: pathWith(ctx, {digits: thai === thaiByDefault ? other : null})},
     word: pathWith(ctx, {as: 'word'}),
   }
 }
@@ -180,8 +174,8 @@ export function pathWith({path, querystring}: Ctx, changes: Record<string, strin
 const mostLetters = 100
 
 /** A file name without characters that file systems refuse. */
-export const fileName = (title: string): string =>
+export const fileName = (title: string, extension = 'docx'): string =>
   `${title
     .replace(/[\\/:*?"<>|\p{Cc}]+/gu, '-')
     .slice(0, mostLetters)
-    .trim()}.docx`
+    .trim()}.${extension}`

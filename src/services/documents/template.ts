@@ -52,6 +52,8 @@ export type DocumentTemplate = {
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
   /** Those that were issued but not archived, in order of id after `after`. */
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
+  /** The document is only ever shown from its record, so it is no draft and bears no draft mark. */
+  isNeverArchived?: boolean
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor
   /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */

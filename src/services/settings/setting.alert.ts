@@ -12,6 +12,7 @@ const harmless: readonly SettingKey[] = [
   'office.address',
   'office.phone',
   'office.typeface',
+  'office.thaiDigits',
   'centre.letterPrefix',
   'centre.places',
   'centre.services',

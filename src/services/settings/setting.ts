@@ -40,6 +40,7 @@ export const knownSettings = {
   'office.phone': {kind: 'text', default: '', max: 60},
   // Word takes no longer name of a font
   'office.typeface': {kind: 'text', default: 'TH SarabunPSK', max: 31},
+  'office.thaiDigits': {kind: 'switch', default: 'off'},
   'office.paperCode': {kind: 'switch', default: 'on'},
   'office.closesAt': {kind: 'time', default: '16:30'},
   'modules.off': {kind: 'modules', default: []},

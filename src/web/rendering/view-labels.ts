@@ -2,7 +2,16 @@
 // name is reported.
 import type {HelperOptions} from 'handlebars'
 import {termsInEnglish, translator} from '#core'
-import {formatBaht, formatDay, formatInstant, formatNumber, type Lang, pastedBlocks, typedBlocks} from '#thai'
+import {
+  formatBaht,
+  formatDay,
+  formatInstant,
+  formatNumber,
+  type Lang,
+  pastedBlocks,
+  typedBlocks,
+  withoutPrivateUse,
+} from '#thai'
 import {assetUrl} from './assets.ts'
 import {runtime} from './handlebars.ts'
 import {yearChoice} from './year-choice.ts'
@@ -53,6 +62,8 @@ export function viewLabels(lang: Lang) {
     known: (value: unknown) => present(value, 'known') !== null && value !== '',
     /** A value for a part, or null: `class=(onlyIf isNumber "number")`. */
     onlyIf: (condition: unknown, value: unknown) => (holds(condition, 'onlyIf') ? value : null),
+    /** For a shared partial, whose callers need not all have the field: `{{#if (orNull responsibleUnit)}}`. */
+    orNull: (value: unknown) => value ?? null,
     prefixed: (prefix: string, value: unknown) => `${prefix}${present(value, 'prefixed')}`,
     t(key: string | undefined, {hash}: HelperOptions): string {
       for (const name in hash) present(hash[name], `t "${key}" ${name}`)
@@ -63,7 +74,8 @@ export function viewLabels(lang: Lang) {
     instant: one<string>('instant', (iso) => formatInstant(iso, lang)),
     baht: one<number>('baht', (satang) => formatBaht(satang)),
     number: one<number>('number', formatNumber),
-    typedBlocks: (text: string | null | undefined) => typedBlocks(present(text, 'typedBlocks')),
+    typedBlocks: (text: string | null | undefined) =>
+      typedBlocks(withoutPrivateUse(present(text, 'typedBlocks') ?? '')),
     pastedBlocks: (text: string | null | undefined) => pastedBlocks(present(text, 'pastedBlocks') ?? ''),
     /** For places of a paper that would run the lines of a text together. */
     withBreaks: (text: string | null | undefined) =>

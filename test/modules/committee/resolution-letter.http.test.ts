@@ -49,7 +49,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   t.is((await secretary.post(page, {...input, version: '1'})).status, 409, 'changed meanwhile')
 
   const print = await secretary.get(`${page}/print`)
-  for (const text of ['ลับ', 'มห 0017.2/55', '15 มกราคม พ.ศ. 2570', 'หัวหน้าสำนักงานจังหวัด', 'เห็นชอบให้ย้าย'])
+  for (const text of ['ลับ', 'มห 0017.2/55', '15 มกราคม 2570', 'หัวหน้าสำนักงานจังหวัด', 'เห็นชอบให้ย้าย'])
     t.true(print.text.includes(text), text)
   t.is((await secretary.get(`${page}/print?as=word`)).status, 200)
   const sent = {...input, letter: 'มห 0017.2/55', sentOn: '15/1/2570', version: '2'}

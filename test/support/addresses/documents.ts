@@ -16,6 +16,8 @@ const writesDocuments: May = [
 ]
 
 export const documentAddresses: Record<string, May> = {
+  'GET /documents/emblem': ['admin'],
+  'POST /documents/emblem': ['admin'],
   'GET /documents/:kind/:id/wording': writesDocuments,
   'POST /documents/:kind/:id/wording': writesDocuments,
   'GET /documents/:kind/:id/originals/:edition': writesDocuments,

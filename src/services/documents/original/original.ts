@@ -4,6 +4,7 @@ import type {Message} from '#lib'
 import {arabicDigits, type Day, formatDay} from '#thai'
 import {type DocumentElement, type DocumentNode, elementsIn, hasClass, isMarked, textOf} from '../elements.ts'
 import {issuedById} from '../issued.store.ts'
+import {headDate} from '../layout/head.ts'
 import {readSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
@@ -28,7 +29,7 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
 export function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
   if (!letter || !signedOn) return main
-  const date = formatDay(signedOn, 'th', 'long').replace('พ.ศ. ', '')
+  const date = headDate(formatDay(signedOn, 'th', 'long'))
   const fill = (node: DocumentNode): DocumentNode => {
     if (typeof node === 'string') return node
     if (hasClass(node, 'memo-blank')) return letter

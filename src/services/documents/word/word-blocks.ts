@@ -1,10 +1,19 @@
 // Turns the elements of a document into Word's paragraphs and tables.
-import {AlignmentType, BorderStyle, HeadingLevel, type IParagraphOptions, LineRuleType, TabStopType} from 'docx'
+import {
+  AlignmentType,
+  BorderStyle,
+  HeadingLevel,
+  type IParagraphOptions,
+  LineRuleType,
+  Tab,
+  TabStopType,
+  TextRun,
+} from 'docx'
 import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
-import {cm, firstLine, garuda, size as sizes} from '../page-setup.ts'
+import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
 import {type Block, clinging, narrowGap} from './word-flow.ts'
-import {apart, linesOf, type Manner} from './word-runs.ts'
+import {apart, emblemOf, linesOf, type Manner} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
 /** The place of a block: its width, and how its text is set. */
@@ -61,12 +70,31 @@ function divisionOf(node: DocumentElement, place: Place): Block[] {
   const [name] = node.classes
   const inner = (more: Partial<Place> = {}) => blocksOf(elementsIn(node), {...place, ...more})
   if (name === 'page-break') return [rowOf({pageBreakBefore: true, spacing: {after: 0}})]
-  if (name === 'garuda-room') return [rowOf({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})]
+  if (name === 'garuda-room') return [garudaRoom(node)]
   if (name === 'sign-line') return signature(node, place)
   if (name === 'sign-lines') return besideEachOther(elementsIn(node), 2, place.width, signatureInCell)
   if (name === 'slip-reference')
     return [rowOf({...narrowGap, ...together}), ...besideEachOther(elementsIn(node), 2, place.width, inCell, [cm(3.4)])]
   return inner()
+}
+
+/** The emblem, or a gap of its height for printed stationery. */
+function garudaRoom(node: DocumentElement): Block {
+  const [emblem] = elementsIn(node)
+  if (!emblem) return rowOf({spacing: {line: garuda, lineRule: LineRuleType.EXACT}})
+  return rowOf({children: [emblemOf(emblem, garuda)], alignment: AlignmentType.CENTER})
+}
+
+/** The name of a memorandum in the middle of its line, with the emblem at the left margin. */
+function nameWithEmblem(name: string, emblem: DocumentElement, width: number): Block {
+  const runs = linesOf([name], {size: sizes.name, bold: true}).flat()
+  return rowOf({
+    children: [emblemOf(emblem, smallGaruda), new TextRun({children: [new Tab()]}), ...runs],
+    heading: HeadingLevel.TITLE,
+    alignment: AlignmentType.LEFT,
+    tabStops: [{type: TabStopType.CENTER, position: Math.round(width / 2)}],
+    spacing: {after: gap},
+  })
 }
 
 const inCell = (node: DocumentElement, width: number): Block[] =>
@@ -111,6 +139,8 @@ function headingOf(node: DocumentElement, isName: boolean): Block[] {
 
 function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place): Block[] {
   const [name] = node.classes
+  const emblem = elementsIn(node).find((child) => hasClass(child, 'emblem'))
+  if (emblem) return [nameWithEmblem(textOf(node), emblem, width)]
   switch (name) {
     case undefined:
     case 'quiet':
@@ -118,7 +148,12 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'slip-how':
       return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
     case 'sign-foot':
-      return paragraphs(node, {...manner, size: sizes.table}, {keepLines: true})
+      // The lines make one paragraph, so that a page break cannot part them.
+      return [rowOf({children: apart([node], {...manner, size: sizes.table}), keepLines: true})]
+    case 'urgency':
+      return paragraphs(node, {size: sizes.urgency, bold: true}, {style: 'Urgency', ...together})
+    case 'draft-mark':
+      return paragraphs(node, {size: sizes.title, bold: true}, {alignment: AlignmentType.CENTER, ...together})
     case 'slip-choices':
       return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
     case 'paper-text':

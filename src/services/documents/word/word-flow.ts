@@ -48,6 +48,12 @@ function withClingingRows(blocks: readonly Block[]): Block[] {
   return joined
 }
 
+/** How much of the text a block takes along to a signature. A line that was typed empty counts for nothing. */
+function linesIn(block: Block): number {
+  if ('grid' in block) return block.grid.rows.length
+  return block.paragraph.children?.length === 0 ? 0 : 1
+}
+
 /** `keepWithNext`: how many paragraphs or rows at the end stay with what follows them. */
 export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph | Table)[] {
   const made: (Paragraph | Table)[] = []
@@ -60,7 +66,7 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
       const rows = block.clings ? block.grid.rows.length : Math.max(1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }
-    left = block.clings ? takenAlong : left - ('grid' in block ? block.grid.rows.length : 1)
+    left = block.clings ? takenAlong : left - linesIn(block)
     // the line before a table says what stands in it
     if ('grid' in block && block.grid.lined) left = Math.max(1, left)
   }

@@ -1,6 +1,7 @@
 // Turns the text of a line into Word's runs.
 import {type IFloating, ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
 import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
+import {measurePicture} from '../emblem/picture.ts'
 import {size as sizes} from '../page-setup.ts'
 import {font} from './word-font.ts'
 
@@ -125,5 +126,21 @@ export function pictureOf(source: string, side = qrSide, floating?: IFloating): 
     transformation: {width: side, height: side},
     ...(floating && {floating}),
     altText: {name: 'QR', description: 'QR'},
+  })
+}
+
+/** A pixel at 96 dots an inch, in twentieths of a point. */
+const pixel = 15
+
+/** The office's emblem in its own proportions. `height` is in twentieths of a point. */
+export function emblemOf({attributes: {src = '', alt = ''}}: DocumentElement, height: number): ParagraphChild {
+  const data = Buffer.from(src.slice(src.indexOf(',') + 1), 'base64')
+  const picture = measurePicture(data)
+  if (!picture) throw new Error('An emblem must be a PNG or JPEG picture, given as data')
+  return new ImageRun({
+    type: picture.type,
+    data,
+    transformation: {width: (height / pixel) * (picture.width / picture.height), height: height / pixel},
+    altText: {name: alt, description: alt},
   })
 }

@@ -68,7 +68,7 @@ function documentOf(main: DocumentElement, title: string, imprint: Imprint | nul
     creator: 'Mukda',
     lastModifiedBy: 'Mukda',
     compatibility: {version: 15},
-    styles: {default: styles(), paragraphStyles: [stamp]},
+    styles: {default: styles(), paragraphStyles: [stamp, urgency]},
     numbering: {
       config: [
         {reference: 'ol', levels: [level(thai ? LevelFormat.THAI_NUMBERS : LevelFormat.DECIMAL, '%1.')]},
@@ -82,6 +82,8 @@ function documentOf(main: DocumentElement, title: string, imprint: Imprint | nul
 const run = () => ({font: font(), size: sizes.text, sizeComplexScript: sizes.text})
 
 const stamp = {id: 'Secrecy', name: 'Secrecy', run: {color: 'B1241C'}, paragraph: {alignment: AlignmentType.CENTER}}
+
+const urgency = {id: 'Urgency', name: 'Urgency', run: stamp.run}
 
 const stamped = (secrecy: string) =>
   linesOf([secrecy], {size: sizes.title, bold: true}).map((children) => new Paragraph({style: stamp.id, children}))

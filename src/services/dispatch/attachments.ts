@@ -1,0 +1,39 @@
+// Makes the files that are attached to a mail: PDFs where LibreOffice can make them, and otherwise Word files.
+import type {Deps} from '#core'
+import {type Enclosure, enclosureInWord, fileName, wordType, write} from '#services/documents'
+
+type Attachment = {name: string; type: string; bytes: Buffer}
+
+/** The files that were already made, by their content. Most recipients of a document get the same file. */
+export type AttachmentCache = Map<string, Attachment>
+
+const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, write(main), imprint])
+
+/** Converts enclosures to PDF. Each takes seconds, so this must not run in a transaction. */
+export async function convertEnclosures(
+  deps: Deps,
+  command: string,
+  enclosures: Enclosure[],
+): Promise<AttachmentCache> {
+  const {convertToPdf} = await import('#lib/pdf')
+  const cache: AttachmentCache = new Map()
+  for (const [key, enclosure] of new Map(enclosures.map((each) => [cacheKey(each), each]))) {
+    const pdf = await convertToPdf(command, await enclosureInWord(deps, enclosure), 'docx').catch(String)
+    if (typeof pdf === 'string') {
+      if (pdf !== 'missing') deps.log.warn({reason: pdf}, 'a document could not be converted and is mailed as Word')
+      // The sender is waiting, and the next conversion would probably fail too.
+      break
+    }
+    cache.set(key, {name: fileName(enclosure.title, 'pdf'), type: 'application/pdf', bytes: pdf})
+  }
+  return cache
+}
+
+/** Returns the PDF that was made of exactly this content, or else a Word file. */
+export async function attachmentOf(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
+  const key = cacheKey(enclosure)
+  const name = fileName(enclosure.title)
+  const attachment = cache.get(key) ?? {name, type: wordType, bytes: await enclosureInWord(deps, enclosure)}
+  cache.set(key, attachment)
+  return attachment
+}

@@ -1,0 +1,37 @@
+import type {Tx} from '#core'
+import {invalid, invalidField} from '#lib'
+import {cleanUploads, fileProblems, setCategory, storeFile} from '#services/files'
+import type {Upload} from '#web'
+import {emblemRecord, emblemsInUse, inUse} from './emblem.store.ts'
+import {measurePicture} from './picture.ts'
+
+export const emblemKinds = ['png', 'jpg'] as const
+
+/** Every print page and Word file contains the picture, so it must be small. */
+export const maxKilobytes = 300
+
+/** A wider picture would run into the name of a memorandum. */
+const maxAspectRatio = 2
+
+async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
+  const problems = await fileProblems([upload], Number.POSITIVE_INFINITY, emblemKinds)
+  if (problems.length > 0) throw invalid(problems)
+  const [cleaned] = await cleanUploads([upload])
+  const picture = cleaned?.isClean ? measurePicture(cleaned.bytes) : null
+  if (!cleaned || !picture?.width || !picture.height) throw invalidField('picture', 'emblem.problem.damaged')
+  const {bytes} = cleaned
+  if (bytes.length > maxKilobytes * 1024) throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes})
+  const {width, height} = picture
+  if (Math.max(width / height, height / width) > maxAspectRatio) throw invalidField('picture', 'emblem.problem.shape')
+  return storeFile(tx, {...emblemRecord, ...upload, bytes, category: inUse})
+}
+
+/** Sets the emblem of new documents. Null leaves the gap for printed stationery. @throws Refusal forbidden, invalid */
+export async function changeEmblem(tx: Tx, upload: Upload | null): Promise<void> {
+  tx.require('change', 'Setting', {})
+  const earlier = await emblemsInUse(tx.db)
+  const fileId = upload && (await storeEmblem(tx, upload))
+  for (const {id} of earlier) await setCategory(tx.db, id, null)
+  const before = {fileId: earlier.at(-1)?.id ?? null}
+  tx.record({type: 'documents.emblem.changed', ...emblemRecord, before, after: {fileId}})
+}

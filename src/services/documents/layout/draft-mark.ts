@@ -1,0 +1,35 @@
+// The mark that tells a draft from the copy that is signed.
+import {type DocumentElement, elementsIn, hasClass, holdsClass, newElement, textOf} from '../elements.ts'
+
+/** Some templates print a mark of their own in their head. */
+const isOwnMark = (node: DocumentElement): boolean =>
+  ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(textOf(node).trim())
+
+/** The body is not searched for marks, because people type it. */
+const mayHoldMark = (node: DocumentElement): boolean => node.tag === 'header' || hasClass(node, 'sheet-wide')
+
+const hasOwnMark = (node: DocumentElement): boolean =>
+  elementsIn(node).some((child) => isOwnMark(child) || (mayHoldMark(child) && hasOwnMark(child)))
+
+export const hasSignature = (main: DocumentElement): boolean => holdsClass(main, 'sign-line')
+
+/** Marks the first page, and every further letter of the same document. */
+export function withDraftMark(main: DocumentElement): DocumentElement {
+  if (hasOwnMark(main)) return main
+  const mark = newElement('p', 'draft-mark', '(ร่าง)')
+  const first = elementsIn(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
+  const children = elementsIn(main).flatMap((part) => {
+    if (part !== first && !hasClass(part, 'garuda-room')) return [part]
+    // Before a landscape part, the mark would get an upright page to itself.
+    return hasClass(part, 'sheet-wide') ? [{...part, children: [mark, ...part.children]}] : [mark, part]
+  })
+  return {...main, children}
+}
+
+/** Removes the mark that a template prints itself. */
+export const withoutDraftMark = (node: DocumentElement): DocumentElement => ({
+  ...node,
+  children: elementsIn(node)
+    .filter((child) => !isOwnMark(child))
+    .map((child) => (mayHoldMark(child) ? withoutDraftMark(child) : child)),
+})

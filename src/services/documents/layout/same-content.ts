@@ -1,0 +1,27 @@
+// Decides whether a document says the same as its archived copy, which an earlier release may have laid out differently.
+import {cleanText} from '#thai'
+import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
+import {headDate, isHeadDate} from './head.ts'
+
+/** The lines that say how the office is reached count as stationery. */
+const stationery = ['sign-foot', 'memo-phone']
+
+function contentOf(node: DocumentNode): string {
+  if (typeof node === 'string') return node
+  if (stationery.some((name) => hasClass(node, name))) return ''
+  if (node.tag === 'ol' || (node.tag === 'ul' && !hasClass(node, 'paper-list')))
+    return elementsIn(node)
+      .map((item, at) => `\n${node.tag === 'ol' ? `${at + 1}.` : '-'} ${contentOf(item).trim()}\n`)
+      .join('')
+  // Earlier releases wrote line ends around elements.
+  const parts = node.children.map((child) => (typeof child === 'string' ? child.replace(/^\n+|\n+$/g, '') : child))
+  const whole = parts.map(contentOf).join('')
+  const text = isHeadDate(node) ? headDate(whole) : whole
+  if (['span', 'strong'].includes(node.tag)) return ` ${text} `
+  // An empty cell counts, because it decides the column of the next cell.
+  return ['td', 'th'].includes(node.tag) ? `\n|\n${text}` : `\n${text}\n`
+}
+
+const linesOf = (main: DocumentElement): string => contentOf(main).split('\n').map(cleanText).filter(Boolean).join('\n')
+
+export const hasSameContent = (one: DocumentElement, other: DocumentElement): boolean => linesOf(one) === linesOf(other)

@@ -1,0 +1,52 @@
+// Applies the office's address, telephone, emblem and digits to its documents.
+import type {Deps, Reader} from '#core'
+import {readSetting} from '#services/settings'
+import {type Day, printableText} from '#thai'
+import type {DocumentBody} from '../body.ts'
+import {withThaiDigits} from '../digits.ts'
+import {type DocumentElement, elementsIn, hasClass, replaceElements} from '../elements.ts'
+import {currentEmblemId, emblemSource} from '../emblem/emblem.store.ts'
+import {readSheet} from '../sheet-html.ts'
+import {completeHead} from './head.ts'
+
+/** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
+export const emptyLayout = {
+  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null},
+  sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
+}
+
+type Stationery = {address: string; phone: string; emblemId: string | null}
+
+export const blankStationery: Stationery = {address: '', phone: '', emblemId: null}
+
+export const readStationery = async (db: Reader, today: Day): Promise<Stationery> => ({
+  address: await readSetting(db, 'office.address', today),
+  phone: await readSetting(db, 'office.phone', today),
+  emblemId: await currentEmblemId(db),
+})
+
+export const usesThaiDigits = async (db: Reader, day: Day): Promise<boolean> =>
+  (await readSetting(db, 'office.thaiDigits', day)) === 'on'
+
+/** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
+export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
+  const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
+  const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
+  return completeHead(readSheet(page), {...stationery, urgency})
+}
+
+const emblemIdIn = (node: DocumentElement): string | undefined =>
+  node.attributes['data-file'] ?? elementsIn(node).map(emblemIdIn).find(Boolean)
+
+/** Prepares a rendered or archived document for output: loads its emblem, repairs pasted glyphs and sets the digits. */
+export async function printableSheet(deps: Deps, main: DocumentElement, thaiDigits: boolean): Promise<DocumentElement> {
+  const emblemId = emblemIdIn(main)
+  const src = emblemId && (await emblemSource(deps, emblemId))
+  const printable = replaceElements(main, (node) => {
+    if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []
+    // An empty paragraph would stay with the signature in place of the last lines of text.
+    if (hasClass(node, 'paper-text') && node.children.length === 0) return []
+    return [{...node, children: node.children.map((each) => (typeof each === 'string' ? printableText(each) : each))}]
+  })
+  return thaiDigits ? withThaiDigits(printable) : printable
+}

@@ -1,0 +1,90 @@
+import {writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import test, {type ExecutionContext} from 'ava'
+import {dispatchPath} from '#services/dispatch'
+import {emblemPath} from '#services/documents/paths.ts'
+import {changeSettings} from '#services/settings'
+import {idIn, read} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
+import {past} from '../../support/audit/findings.ts'
+import {isWindows, tempFolder} from '../../support/folder.ts'
+import {bytesAt} from '../../support/formats/pdf.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {samples} from '../../support/services/files.ts'
+import {withMail} from '../../support/services/smtp.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+const withShell = isWindows ? test.skip : test
+const picture = (bytes: Buffer) => ({field: 'picture', name: 'ครุฑ.png', bytes})
+
+async function draftNotice(t: ExecutionContext) {
+  const office = await engagementOffice(t)
+  await planEngagement(t, office)
+  const {deps, chief, engagement, people} = office
+  const {client} = chief
+  async function issue() {
+    const {action, form} = await read(chief, `${engagement}/notice`)
+    t.is((await client.post(action, {onDay: today, letter: 'มห 0017.6/1', version: String(form.version)})).status, 303)
+  }
+  const mailForm = dispatchPath({subject: 'Engagement', id: idIn(engagement)}, 'notice')
+  return {deps, client, admin: people.administrator.client, issue, mailForm, print: `${engagement}/notice/print`}
+}
+
+test('a draft is marked in print and in Word, and its clean copy and its archived copy are not', async (t) => {
+  const {client, print, issue} = await draftNotice(t)
+  t.regex((await client.get(print)).text, /ฉบับสำหรับลงนาม.*\(ร่าง\)/s)
+  t.regex(await documentOf(await bytesAt(client, `${print}?as=word`)), /\(ร่าง\)/)
+  t.notRegex(await printedText(client, `${print}?copy=clean`), /\(ร่าง\)/)
+  await issue()
+  t.notRegex((await client.get(print)).text, /ฉบับสำหรับลงนาม|\(ร่าง\)/)
+})
+
+test('the administrator uploads an emblem, which an issued letter keeps when the office returns to the gap', async (t) => {
+  const {client, admin, print, issue} = await draftNotice(t)
+  const hasEmblem = async () => (await client.get(print)).text.includes('src="data:image/png')
+  t.is((await client.upload(emblemPath, {}, picture(samples.png))).status, 403)
+  t.is((await admin.post(emblemPath, {})).status, 422)
+  for (const bytes of [samples.pdf, samples.jpeg, samples.png.subarray(0, 50)])
+    t.is((await admin.upload(emblemPath, {}, picture(bytes))).status, 422)
+  t.is((await admin.upload(emblemPath, {}, picture(samples.png))).status, 303)
+  t.true(await hasEmblem())
+  t.regex((await admin.get(emblemPath)).text, /<img class="emblem"/)
+  t.is((await admin.post(emblemPath, {keepGap: 'on'})).status, 303)
+  t.false(await hasEmblem())
+
+  await admin.upload(emblemPath, {}, picture(samples.png))
+  await issue()
+  await admin.post(emblemPath, {keepGap: 'on'})
+  t.true(await hasEmblem())
+  t.regex(await documentOf(await bytesAt(client, `${print}?as=word`)), /ตราครุฑ/)
+  t.regex((await admin.get('/trail?subject=Emblem&id=office')).text, /เปลี่ยนตราครุฑบนเอกสาร/)
+})
+
+test('the setting for Thai digits applies to print and mail, and a reader can ask for Arabic digits', async (t) => {
+  const {deps, client, print, issue, mailForm} = await draftNotice(t)
+  await past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': 'on'}))
+  await issue()
+  t.regex((await client.get(print)).text, /digits(=|&#x3D;)arabic.*มห ๐๐๑๗.๖\/๑/s)
+  t.regex(await printedText(client, `${print}?digits=arabic`), /มห 0017.6\/1/)
+  const smtp = await withMail(t, deps)
+  t.is((await client.post(mailForm, {addresses: 'a@example.go.th'})).status, 303)
+  const [mail] = await smtp.deliver()
+  t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), /๐๐๑๗.๖\/๑/)
+})
+
+withShell('a letter is mailed as a PDF where it can be converted, and otherwise as a Word file', async (t) => {
+  const {deps, client, issue, mailForm} = await draftNotice(t)
+  await issue()
+  const smtp = await withMail(t, deps)
+  const converter = join(tempFolder(t), 'converter')
+  writeFileSync(`${converter}.pdf`, samples.pdf)
+  writeFileSync(converter, '#!/bin/sh\ncp "$0.pdf" Writer.pdf\n', {mode: 0o755})
+  async function mailedWith(command: string) {
+    deps.config.libreOffice = command
+    t.is((await client.post(mailForm, {addresses: 'a@example.go.th'})).status, 303)
+    return (await smtp.deliver()).at(-1)?.attachments[0]?.filename ?? ''
+  }
+  t.regex(await mailedWith(converter), /\.pdf$/)
+  t.is((await client.post(mailForm, {addresses: 'no address'})).status, 422)
+  t.regex(await mailedWith(`${converter}-missing`), /\.docx$/)
+})

@@ -1,0 +1,90 @@
+import test from 'ava'
+import {readSheet, write} from '#services/documents'
+import {measurePicture} from '#services/documents/emblem/picture.ts'
+import {withDraftMark, withoutDraftMark} from '#services/documents/layout/draft-mark.ts'
+import {hasSameContent} from '#services/documents/layout/same-content.ts'
+import {withSignerNotes} from '#services/documents/layout/signer-notes.ts'
+import {emptyLayout, renderSheet} from '#services/documents/layout/stationery.ts'
+import {wordFile} from '#services/documents/word/word.ts'
+import {createRenderer} from '../../../src/web/rendering/render.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {samples} from '../../support/services/files.ts'
+
+const render = createRenderer()
+const stationery = {address: '', phone: '0 4261 0000', emblemId: 'E'}
+const document = {opening: 'ตั้งแต่ 1 มกราคม พ.ศ. 2570', blocks: [], closing: ''}
+const head = {title: 'ขอเชิญ', from: 'กลุ่มงาน', to: 'ผู้ว่า', letter: null, date: '15 มกราคม พ.ศ. 2570'}
+const model = {...head, document, signer: 'หัวหน้า', signerName: 'สมชาย'}
+const sheet = (inside: string) => readSheet(`<main>${inside}</main>`)
+
+/** Renders a document from the shared partials that `view` lists. */
+function renderPartials(view: string, values: object): string {
+  const parts = view.split(' ').map((name) => {
+    const own = name === 'document' ? document : {...values, hall: false}
+    return render(`partials/paper/${name}`, own, 'th')
+  })
+  return `<main>${parts.join('')}</main>`
+}
+const memo = 'memo document'
+const letter = 'garuda letterhead document sign-off'
+const laidOut = (view: string, more = {}) =>
+  renderSheet({render: renderPartials}, view, {...model, ...more}, stationery)
+const urgent = {document: {...document, urgency: 'most-urgent'}}
+
+test('letters and memoranda get emblem, urgency, telephone and a head date without the era', async (t) => {
+  for (const [view, millimetres] of [
+    [letter, 30],
+    [memo, 15],
+  ] as const) {
+    const html = write(laidOut(view, urgent))
+    t.regex(html, /class="emblem".*ด่วนที่สุด.*15 มกราคม 2570.*1 มกราคม พ.ศ. 2570/s)
+    t.false(html.includes('<p class="paper-text"></p>'))
+    const source = `src="data:image/png;base64,${samples.png.toString('base64')}"`
+    const xml = await documentOf(await wordFile(readSheet(html.replace('data-file="E"', source)), 'หนังสือ'))
+    t.is(Math.round(Number(/<wp:extent[^>]* cy="(\d+)"/.exec(xml)?.[1]) / 36_000), millimetres)
+    t.regex(xml, /"Urgency".*<w:szCs w:val="64"\/>.*ด่วนที่สุด/s)
+  }
+  t.regex(write(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
+  t.regex(write(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})), /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/)
+  t.regex(write(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
+})
+
+test('a new layout is the same content, and another date, urgency or column is not', (t) => {
+  for (const view of [letter, memo]) {
+    const earlier = renderPartials(view, {...model, ...emptyLayout})
+    const archived = readSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
+    t.true(hasSameContent(archived, laidOut(view, {responsibleUnit: 'หน่วยตรวจสอบ'})))
+    t.false(hasSameContent(archived, laidOut(view, {date: '16 มกราคม พ.ศ. 2570'})))
+    t.false(hasSameContent(archived, laidOut(view, urgent)))
+  }
+  t.true(hasSameContent(sheet('<ol><li>ก</li></ol>'), sheet('<p>1. ก</p>')))
+  t.false(hasSameContent(sheet('<tr><td>5</td><td></td></tr>'), sheet('<tr><td></td><td>5</td></tr>')))
+})
+
+test('a template with a draft mark of its own gets no second mark, and its clean copy has none', (t) => {
+  for (const mark of ['(ร่าง)', '(ร่าง ยังไม่ได้ลงนาม)', 'ฉบับร่าง ยังไม่ได้ส่ง']) {
+    const marked = sheet(`<header><p>${mark}</p></header>`)
+    t.deepEqual(withDraftMark(marked), marked)
+    t.notRegex(write(withoutDraftMark(marked)), /ร่าง/)
+  }
+  t.regex(write(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))), /"sheet-wide"><p class="draft-mark"/)
+})
+
+test('notes for the signer are printed in Thai, and on their own page after a letter or an archived document', async (t) => {
+  const notes = [
+    {text: 'Unverified', thaiText: 'ยังไม่ได้ตรวจสอบ', href: null, forSigner: true},
+    {text: 'Screen only', href: null},
+  ]
+  const inMemo = write(withSignerNotes(laidOut(memo), notes))
+  t.regex(inMemo, /ยังไม่ได้ตรวจสอบ/)
+  t.notRegex(inMemo, /page-break|Unverified|Screen only/)
+  t.regex(write(withSignerNotes(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
+  const archived = withSignerNotes(sheet('<p>รายงาน</p>'), notes, true)
+  t.regex(await documentOf(await wordFile(archived, 'รายงาน')), /pageBreakBefore.*ยังไม่ได้ตรวจสอบ/s)
+})
+
+test('the size of a JPEG is read from its frame', (t) => {
+  const jpeg = Buffer.from('ffd8ffdb00040000ffc2000b080190016801011100', 'hex')
+  t.deepEqual(measurePicture(jpeg), {type: 'jpg', width: 360, height: 400})
+  t.is(measurePicture(jpeg.subarray(0, 12)), null)
+})
