@@ -35,7 +35,16 @@ export function changedLines(frozen: Paper, now: Paper): Message[] {
 export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
   const unspaced = (text: string) => text.replace(/\s/g, '')
   const whole = unspaced(frozen.blocks.flatMap(linesOfBlock).join(''))
-  const missing = parts.flatMap(linesOfBlock).filter((text) => !whole.includes(unspaced(text)))
+  const tables = frozen.blocks.filter((block) => block.kind === 'table')
+  const frozenRows = tables.flatMap(({head, rows}) => [head, ...rows])
+  // Earlier versions made other columns of text that was aligned with tabs.
+  const wasInOtherColumns = (cells: string[]) =>
+    frozenRows.some(
+      (row) => row.length !== cells.length && unspaced(row.map(({text}) => text).join('')) === unspaced(cells.join('')),
+    )
+  const missing = parts
+    .flatMap(linesOfBlock)
+    .filter((text) => !whole.includes(unspaced(text)) && !wasInOtherColumns(text.split(' · ')))
   return missing.map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
 }
 

@@ -1,6 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {readsTheSame} from '#services/approvals/decision.ts'
+import {missingLines} from '#services/approvals/differences.ts'
 import type {DocumentBlock} from '#services/documents'
 import {cleanLines, cleanProse, cleanText, printableText, searchText, typedBlocks, writingsOf} from '#thai'
 
@@ -96,6 +97,8 @@ test('a request that was frozen with misaligned columns differs only if its text
     {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
   ])
   const typed = (text: string) => request(typedBlocks(text))
+  t.deepEqual(missingLines(frozen.document, typedBlocks(aligned)), [])
+  t.is(missingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
   t.true(readsTheSame(frozen, typed(aligned)))
   t.false(readsTheSame(frozen, typed(aligned.replace('45', '46'))))
   t.false(readsTheSame(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
