@@ -1,6 +1,6 @@
 // Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
-import {bangkokDay, type Day} from '#thai'
+import type {Day} from '#thai'
 import {type DocumentElement, isMarked} from './elements.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
@@ -11,7 +11,7 @@ import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, wordFile} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
 
-export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null; archivedOn?: Day}
+export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null; issuedOn?: Day}
 
 /** Whether it bears a mark of secrecy. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
@@ -40,7 +40,7 @@ export async function issuedEnclosure(
   const sheet = readSheet(readBy(filled(row.sheet, fill, written), may))
   const main = withRegistryNumber(sheet, await originalOf(deps.db, row.id))
   const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
-  return {title: readBy(filled(title, fill), may), main, imprint, archivedOn: bangkokDay(row.recordedAt)}
+  return {title: readBy(filled(title, fill), may), main, imprint, issuedOn: row.issuedOn}
 }
 
 /** For a document that its record stores itself, outside the archive. */
@@ -50,7 +50,7 @@ export const drawnEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: 
 })
 
 /** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
-export async function enclosureInWord(deps: Deps, {title, main, imprint, archivedOn}: Enclosure): Promise<Buffer> {
-  const thaiDigits = await usesThaiDigits(deps.db, archivedOn ?? deps.clock.today())
+export async function enclosureInWord(deps: Deps, {title, main, imprint, issuedOn}: Enclosure): Promise<Buffer> {
+  const thaiDigits = await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today())
   return wordFile(deps, await printableSheet(deps, main, thaiDigits), title, imprint)
 }

@@ -4,7 +4,7 @@ import {hash} from 'node:crypto'
 import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
 import {idsOf, newId, notFound, orNotFound} from '#lib'
-import {bangkokDay, type Day} from '#thai'
+import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
 import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
@@ -137,8 +137,8 @@ export async function showIssued(
   const main = withRegistryNumber(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await imprintOf(deps, row, main, {site, withSeal})
-  const archivedOn = bangkokDay(row.recordedAt)
-  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {notes, imprint, actions, archivedOn})
+  const {issuedOn} = row
+  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {notes, imprint, actions, issuedOn})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

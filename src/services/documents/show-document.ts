@@ -7,7 +7,7 @@ import {type DocumentElement, type DocumentNode, elementsIn, isMarked, pageBreak
 import type {Imprint} from './imprint.ts'
 import {hasSignature, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
 import {type Note, withSignerNotes} from './layout/signer-notes.ts'
-import {printableSheet, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {blankStationery, printableSheet, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {withSheet} from './sheet-html.ts'
 
 export type {Note}
@@ -81,8 +81,10 @@ export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet
 const secretTitle = 'เอกสารลับ'
 
 type Extras = {
+  /** The template of the page around the sheet, which may have buttons of its own. */
+  view?: string
   /** An archived document keeps the digits that were the default on this day. */
-  archivedOn?: Day
+  issuedOn?: Day
   notes: Note[]
   imprint?: Imprint | null
   /** Links to the forms that this reader may use on the document. */
@@ -99,14 +101,14 @@ export async function sendDocument(
 ): Promise<void> {
   const stationery = await readStationery(deps.db, deps.clock.today())
   const main = withSignerNotes(renderSheet(deps, view, model, stationery), extras.notes)
-  if (!isDraft || !hasSignature(main)) return sendSheet(ctx, deps, main, model, extras)
+  if (!isDraft || !hasSignature(main)) return sendSheet(ctx, deps, main, model, {...extras, view})
   const isClean = queryOf(ctx).copy === 'clean'
   const otherCopy = {
     label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
     href: pathWith(ctx, {copy: isClean ? null : 'clean'}),
   }
   const actions = [otherCopy, ...(extras.actions ?? [])]
-  await sendSheet(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {...extras, actions})
+  await sendSheet(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {...extras, view, actions})
 }
 
 /** Sends a rendered or archived document as a print page or a Word file. */
@@ -115,23 +117,24 @@ export async function sendSheet(
   deps: Deps,
   main: DocumentElement,
   model: DocumentPage,
-  {notes, imprint = null, actions = [], archivedOn}: Extras,
+  {view = 'issued', notes, imprint = null, actions = [], issuedOn}: Extras,
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
-  const thaiByDefault = await usesThaiDigits(deps.db, archivedOn ?? deps.clock.today())
+  const thaiByDefault = await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today())
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.
   const title = isMarked(main) ? (model.secretTitle ?? secretTitle) : model.title
   if (as !== 'word') {
     const sheet = {
+      ...blankStationery,
       ...toolsOf(ctx, thai, thaiByDefault),
       notes,
       actions,
       imprint,
       isLocal: deps.config.publicUrl === null,
     }
-    const page = deps.render('issued', {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
+    const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
     ctx.body = withSheet(page, withLabels(printable))
     return

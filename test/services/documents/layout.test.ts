@@ -88,3 +88,9 @@ test('the size of a JPEG is read from its frame', (t) => {
   t.deepEqual(measurePicture(jpeg), {type: 'jpg', width: 360, height: 400})
   t.is(measurePicture(jpeg.subarray(0, 12)), null)
 })
+
+test('rows of signatures make one table in Word, so that the last row cannot begin a page alone', async (t) => {
+  const row = `<div class="sign-lines">${'<div class="sign-line"><p>พยาน</p></div>'.repeat(2)}</div>`
+  const xml = await documentOf(await wordFile(sheet(`<p>ข้อความ</p>${row}${row}`), 'บันทึก'))
+  t.deepEqual([xml.match(/<w:tbl>/g)?.length, xml.match(/พยาน/g)?.length], [1, 4])
+})

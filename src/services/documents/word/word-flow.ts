@@ -36,13 +36,21 @@ export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.
 /** The same where nothing follows it: one point, and hidden. */
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
-/** LibreOffice cannot keep a one-row table with the next paragraph, so a clinging paragraph becomes a row of it. */
+/** Returns a clinging block as further rows of a table without lines, or no rows if it does not fit that table. */
+function asFurtherRows(block: Block, {lined, widths}: Grid): Row[] {
+  if (!block.clings || lined) return []
+  if ('paragraph' in block) return [{cells: [[block]]}]
+  return block.grid.widths.length === 1 || block.grid.widths.join() === widths.join() ? block.grid.rows : []
+}
+
+/** LibreOffice cannot keep a one-row table with what follows, so a footer or further signatures become rows of it. */
 function withClingingRows(blocks: readonly Block[]): Block[] {
   const joined: Block[] = []
   for (const block of blocks) {
     const last = joined.at(-1)
-    if (block.clings && 'paragraph' in block && last && 'grid' in last && !last.grid.lined)
-      joined[joined.length - 1] = {...last, grid: {...last.grid, rows: [...last.grid.rows, {cells: [[block]]}]}}
+    const grid = last && 'grid' in last ? last.grid : null
+    const rows = grid ? asFurtherRows(block, grid) : []
+    if (grid && rows.length > 0) joined[joined.length - 1] = {...last, grid: {...grid, rows: [...grid.rows, ...rows]}}
     else joined.push(block)
   }
   return joined
