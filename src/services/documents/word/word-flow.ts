@@ -36,16 +36,30 @@ export const narrowGap = {spacing: {after: 0, line: 120, lineRule: LineRuleType.
 /** The same where nothing follows it: one point, and hidden. */
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
-/** LibreOffice cannot keep a one-row table with the next paragraph, so a clinging paragraph becomes a row of it. */
+/** Returns a clinging block as further rows of a table without lines, or no rows if it does not fit that table. */
+function asFurtherRows(block: Block, {lined, widths}: Grid): Row[] {
+  if (!block.clings || lined) return []
+  if ('paragraph' in block) return [{cells: [[block]]}]
+  return block.grid.widths.length === 1 || block.grid.widths.join() === widths.join() ? block.grid.rows : []
+}
+
+/** LibreOffice cannot keep a one-row table with what follows, so a footer or further signatures become rows of it. */
 function withClingingRows(blocks: readonly Block[]): Block[] {
   const joined: Block[] = []
   for (const block of blocks) {
     const last = joined.at(-1)
-    if (block.clings && 'paragraph' in block && last && 'grid' in last && !last.grid.lined)
-      joined[joined.length - 1] = {...last, grid: {...last.grid, rows: [...last.grid.rows, {cells: [[block]]}]}}
+    const grid = last && 'grid' in last ? last.grid : null
+    const rows = grid ? asFurtherRows(block, grid) : []
+    if (grid && rows.length > 0) joined[joined.length - 1] = {...last, grid: {...grid, rows: [...grid.rows, ...rows]}}
     else joined.push(block)
   }
   return joined
+}
+
+/** How much of the text a block takes along to a signature. A line that was typed empty counts for nothing. */
+function linesIn(block: Block): number {
+  if ('grid' in block) return block.grid.rows.length
+  return block.paragraph.children?.length === 0 ? 0 : 1
 }
 
 /** `keepWithNext`: how many paragraphs or rows at the end stay with what follows them. */
@@ -60,7 +74,7 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
       const rows = block.clings ? block.grid.rows.length : Math.max(1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }
-    left = block.clings ? takenAlong : left - ('grid' in block ? block.grid.rows.length : 1)
+    left = block.clings ? takenAlong : left - linesIn(block)
     // the line before a table says what stands in it
     if ('grid' in block && block.grid.lined) left = Math.max(1, left)
   }
