@@ -8,6 +8,8 @@ type MayRead = (passage: string) => boolean
 
 const comparable = (text: string): string => arabicDigits(text).replace(/[\s,]|พ\.ศ\./g, '')
 
+const fixedText = (wording: string): string => comparable(wording.replace(/\{[^{}]*\}/g, '|'))
+
 const textsOf = (wording: Wording): string[] =>
   [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
 
@@ -15,7 +17,8 @@ const textsOf = (wording: Wording): string[] =>
 const minLength = 4
 
 function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
-  const [typed = '', proposed = ''] = [text, shipped].map((each) => comparable(each.replace(/\{[^{}]*\}/g, '|')))
+  const typed = fixedText(text)
+  const proposed = fixedText(shipped)
   return [...new Set(values)].filter((value) => {
     const sought = comparable(value)
     return sought.length >= minLength && typed.includes(sought) && !proposed.includes(sought)
