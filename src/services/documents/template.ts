@@ -1,6 +1,6 @@
 // What a module declares of a kind of document, and how the document is drawn from that declaration.
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {Refusal} from '#lib'
+import {type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {shownDocument} from './body.ts'
 import {editionsOf, type Sent} from './issued.store.ts'
@@ -35,6 +35,10 @@ export type Authorship = {
   /** Whether the author may read a withheld passage. By default the author may read none. */
   may?: (passage: string) => boolean
   fill?: Fill
+  /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
+  checkText?: (text: string) => Message[]
+  /** The message key that explains why this author may record a scan but cannot open it now. */
+  scanRefusal?: string | null
 }
 
 /** @throws Refusal not-found or forbidden, unless the caller may write this document */

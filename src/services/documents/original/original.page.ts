@@ -16,7 +16,7 @@ type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; autho
 /** The caller has checked that the reader may open the edition. @throws Refusal not-found */
 export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
   const fileId = (await originalOf(deps.db, row.id))?.fileId
-  if (!fileId || !mayOpenScan(template, row, author)) throw notFound()
+  if (!fileId || author?.scanRefusal || !mayOpenScan(template, row, author)) throw notFound()
   const file = orNotFound(await fileById(deps.db, fileId))
   await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(fileName(deps, file))}`})
 }
@@ -29,8 +29,9 @@ export async function originalNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, e
     const {fileId, signerChanges} = (await originalOf(db, id)) ?? {}
     if (!fileId && !signerChanges) continue
     const mayOpen = mayOpenScan(template, await editionOf(db, row.kind, row.subjectId, edition), author)
-    const href = mayOpen ? pathWith(ctx, {edition: String(edition), as: 'scan'}) : null
-    const scan = {text: t(mayOpen ? 'original.note.scan' : 'original.note.scanWithheld'), href}
+    const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
+    const href = refusal ? null : pathWith(ctx, {edition: String(edition), as: 'scan'})
+    const scan = {text: t(refusal ?? 'original.note.scan'), href}
     const changes = mayOpen ? signerChanges : t('print.withheld')
     const notes = [
       ...(fileId ? [scan] : []),

@@ -32,7 +32,8 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     widgets: ({original}) => (original?.fileId ? {} : {removeScan: null}),
     values: ({original, row}) => ({...original, signedOn: original?.signedOn ?? row.issuedOn}),
     version: ({original}) => original?.version ?? 0,
-    check: ({letter, signedOn, scan, signerChanges}, {original}) => [
+    check: ({letter, signedOn, scan, signerChanges}, {original, checkText}) => [
+      ...(checkText?.(signerChanges ?? '') ?? []).map((message) => ({field: 'signerChanges', message})),
       ...problemIf(letter && signedOn === null, 'signedOn', 'form.required'),
       ...problemIf(signedOn && signedOn > deps.clock.today(), 'signedOn', 'original.problem.future'),
       ...problemIf(!original && letter === null && !scan && !signerChanges, 'scan', 'original.problem.empty'),

@@ -8,11 +8,13 @@ import {typedCaseValues, typedWithheldValues} from './typed-facts.ts'
 import {insertWording} from './wording.store.ts'
 import {normaliseWording, validateWording} from './wording.ts'
 
-export function wordingProblems({wording, names, may, fill}: EditedDocument, text: string, asDefault: boolean) {
+export function wordingProblems(document: EditedDocument, text: string, asDefault: boolean) {
+  const {wording, names, may, fill, checkText} = document
   const problem = (key: string, values: string[]): Message[] =>
     values.length === 0 ? [] : [{key, values: {values: values.slice(0, 5).join(', ')}}]
   return [
     ...validateWording(text, wording),
+    ...(checkText?.(text) ?? []),
     ...problem('wording.problem.withheld', typedWithheldValues(text, wording, may, fill)),
     ...problem('wording.problem.ofCase', asDefault ? typedCaseValues(text, wording, names, may) : []),
   ].map((message): Problem => ({field: 'wording', message}))
