@@ -47,7 +47,12 @@ export const privacy: Module = {
     'privacy-report': counting(privacyRecords, privacyReport),
   },
   async issuedDocuments() {
-    const {noticeTemplate: noticePaper, tellingTemplate: tellingPaper} = await import('./breach/breach.papers.ts')
-    return [(await import('./request/request.paper.ts')).answerTemplate, noticePaper, tellingPaper]
+    const {noticeTemplate, supplementDraft, tellingTemplate} = await import('./breach/breach.papers.ts')
+    return [
+      (await import('./request/request.paper.ts')).answerTemplate,
+      noticeTemplate,
+      supplementDraft,
+      tellingTemplate,
+    ]
   },
 }

@@ -1,17 +1,54 @@
 // The papers on personal data share one template. Official papers are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {holderName, officeNames} from '#services/approvals'
+import {letterSignature, officeNames} from '#services/approvals'
+import {
+  applyWording,
+  type DocumentBody,
+  linesOfBlock,
+  shippedBody,
+  shownDocument,
+  type Wording,
+} from '#services/documents'
 import {type Block, blocksModel} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
 export const documentView = 'privacy/paper'
 
-/** With `to` a letter, which the Chief of the Provincial Office signs. */
-type Sheet = {title: string; on: Day; back: string; blocks: Block[]; to?: string; letter?: string | null}
+type Sheet = {title: string; on: Day; back: string; blocks: Block[]}
 
-export async function documentOf(deps: Deps, db: Reader, unitId: string, {on, blocks, to, letter, ...sheet}: Sheet) {
+/** Draws a document that is not a letter, and that nobody signs. */
+export async function documentOf(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
   const {unit: province} = await officeNames(deps, db, unitId)
-  const head = {province, date: formatDay(on, 'th', 'long'), to: to ?? null, letter: letter ?? null}
-  const signerName = to ? await holderName(deps, db, 'head-of-office', unitId, on) : null
-  return {model: {...sheet, ...head, signerName, crumbs: [], blocks: blocksModel(blocks)}, named: []}
+  const head = {province, date: formatDay(on, 'th', 'long'), to: null, letter: null, signerName: null}
+  return {model: {...sheet, ...head, crumbs: [], blocks: blocksModel(blocks)}, named: []}
+}
+
+/** Converts a body to the blocks of this view, in which a heading shares a block with the paragraph below it. */
+function blocksOf({opening, blocks, closing}: DocumentBody): Block[] {
+  const converted: Block[] = opening ? [{text: opening}] : []
+  for (const block of blocks) {
+    const text = linesOfBlock(block).join('\n')
+    const last = converted.at(-1)
+    if (block.kind === 'heading') converted.push({heading: text})
+    else if (last && !last.text) last.text = text
+    else converted.push({text})
+  }
+  return closing ? [...converted, {text: closing}] : converted
+}
+
+/** `name` is that of the letter's template. */
+type Letter = Omit<Sheet, 'blocks'> & {name: string; subjectId: string; to: string; letter: string | null}
+
+/** Draws a letter of the province in the office's wording. */
+export async function drawLetter(
+  deps: Deps,
+  db: Reader,
+  {name, subjectId, to, letter, ...sheet}: Letter,
+  wording: Wording,
+) {
+  const {model: frame} = await documentOf(deps, db, wording.unitId, {...sheet, blocks: []})
+  const signed = await letterSignature(deps, db, {unitId: wording.unitId, day: sheet.on})
+  const shipped = {...frame, ...signed, to, letter, document: shownDocument(shippedBody(wording).document)}
+  const {model} = await applyWording(db, name, subjectId, {model: shipped, wording, named: []})
+  return {model: {...model, blocks: blocksModel(blocksOf(model.document))}, wording, named: []}
 }

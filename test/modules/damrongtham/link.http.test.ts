@@ -25,7 +25,7 @@ test('a matter goes to the district, and its answer is checked, sent back and ac
   await link.sign()
   t.deepEqual(await matter.stands(), ['sent', district])
   const {text} = await contact.get(`${link.address}/print`)
-  for (const message of ['มห 0017.1 (ศดธ.)/1', 'นายอำเภอดอนตาล', 'ภายใน 15 วัน', 'ปฏิบัติราชการแทน'])
+  for (const message of ['มห 0017.1 (ศดธ.)/1', 'นายอำเภอดอนตาล', 'ภายใน 15 วัน', 'หัวหน้าสำนักงานจังหวัด'])
     t.true(text.includes(message), message)
   t.regex((await contact.get('/')).text, /ลงรับเรื่องจากศูนย์ดำรงธรรม/)
   await link.act(contact, 'receipt')

@@ -65,7 +65,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
   await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570'})
   t.regex(
     sheetOf(await guardian.get(`${path}/papers/notice`)),
-    /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 ม\.ค\. 2570.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
+    /\(เพิ่มเติม\).*ตามที่จังหวัดได้แจ้ง.*7 มกราคม พ\.ศ\. 2570 เวลา 14\.30.*1\. .*18 คน.*2\. .*โทร 042.*3\. .*แอบอ้าง.*4\. .*เรียกคืนแล้ว/s,
   )
   t.is(sheetOf(await guardian.get(`${path}/papers/notice?edition=1`)), first)
   t.is(await outcome(), 'breached')

@@ -15,6 +15,7 @@ export const retentionAddresses: Record<string, May> = {
   [`GET ${at}/disposals/:id`]: knows,
   [`GET ${at}/disposals/:id/print`]: knows,
   ...form(`${at}/disposals/:id/destroy`, lists),
+  ...form(`${at}/disposals/:id/proposal`, lists),
   ...form(`${at}/disposals/:id/give-up`, lists),
   [`GET ${at}/holds`]: knows,
   ...form(`${at}/holds/new/record`, lists),

@@ -1,7 +1,7 @@
 // Keeps bars in force while matters are joined, parted and put before committees, and finds them for stored matters.
 import {type Recorded, type Tx, transact, yieldToEventLoop} from '#core'
 import {renewAbilities} from '#services/accounts'
-import {hashOf, withdrawRequest} from '#services/approvals'
+import {drawRequest, hashOf, namesOf, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
 import {closeAtCommittees} from '../field/taking-back.ts'
 import {proposedLetter} from '../link/letter.paper.ts'
@@ -42,7 +42,12 @@ async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
     const approvalRequest = link.state === 'proposed' && (await pendingApproval(tx.db, link.id))
     if (!approvalRequest) continue
     const {office, concernsHeadOf} = await signingOf(tx.db, matterId, tx.today)
-    const drawn = await proposedLetter.draw(tx.db, link.id)
+    const drawn =
+      approvalRequest &&
+      (await drawRequest(tx.db, proposedLetter, link.id, {
+        names: namesOf(approvalRequest) ?? {},
+        requestId: approvalRequest.id,
+      }))
     if (
       office === approvalRequest.office &&
       !concernsHeadOf(link.agencyId) &&

@@ -140,7 +140,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   if (!subjectId) throw notFound()
   const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
   const name = mayName ? identityOf(keys, await petitionerOf(db, id))?.name : null
-  const fill = {buyer: name ?? blank}
+  const fill = {buyer: name ?? blank, ...(name && {petitioner: name})}
   if (form) await showIssued(ctx, deps, form, subjectId, {fill})
   else await showDocument(ctx, deps, documentView, filledIn((await noticesDocument(deps, dispute)).model, fill))
   if (name) await recordSeen(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))

@@ -1,7 +1,9 @@
 // The letters and records of disputes and requests share one template. Official papers are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {type DocumentBlock, holderName, officeNames, text} from '#services/approvals'
+import {type DocumentBlock, heading, letterSignature, officeNames, text} from '#services/approvals'
+import {applyWording, shippedBody, shownDocument, type Wording} from '#services/documents'
 import {type Day, formatDay} from '#thai'
+import {signatureInMatter} from '../link/signer.ts'
 
 export const documentView = 'damrongtham/counter/paper'
 
@@ -19,7 +21,7 @@ export const facts = (rows: Record<string, string | null>): DocumentBlock => ({
 export const numbered = (lines: readonly string[]): DocumentBlock[] =>
   lines.map((line, at) => text(`${at + 1}. ${line}`))
 
-/** With `to` a letter, which the Chief of the Provincial Office signs; else a record, which its `signers` do. */
+/** A leaf with `to` is a letter of the province. Any other leaf is a record, which its `signers` sign. */
 export type Leaf = {
   title: string
   on: Day
@@ -30,14 +32,20 @@ export type Leaf = {
   signers?: [role: string, name?: string][]
 }
 
-type About = {unitId: string; reference: string; back: string; secret?: true}
+type About = {unitId: string; reference: string; back: string; matterId?: string; secret?: true}
+
+const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: About, day: Day) =>
+  matterId ? signatureInMatter(deps, db, matterId, {unitId, day}) : letterSignature(deps, db, {unitId, day})
 
 /** Each leaf begins a page. */
 export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [Leaf, ...Leaf[]]) {
   const {unit: province} = await officeNames(deps, db, about.unitId)
-  const signerName = await holderName(deps, db, 'head-of-office', about.unitId, leaves[0].on)
+  const [first] = leaves
+  const signed = first.to ? await signatureOf(deps, db, about, first.on) : {signerName: null, signature: []}
   const model = {
-    title: leaves[0].title,
+    title: first.title,
+    to: first.to ?? null,
+    document: null,
     crumbs: [],
     back: about.back,
     secrecy: about.secret ? 'ลับ' : null,
@@ -51,11 +59,38 @@ export async function documentOf(deps: Deps, db: Reader, about: About, leaves: [
       letter,
       enclosed,
       blocks,
-      signerName,
+      ...signed,
       signers: [signers.slice(0, 2), signers.slice(2)]
         .filter((row) => row.length > 0)
         .map((row) => row.map(([role, name = blank]) => ({role, name}))),
     })),
   }
   return {model, named: []}
+}
+
+const secondLetter = 'หนังสือฉบับที่สอง'
+
+type Head = Omit<Leaf, 'blocks' | 'signers'>
+
+/** One letter, or two that go out together. Two letters share a wording, divided by {ขึ้นหนังสือฉบับที่สอง}. */
+export type Letters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
+
+/** `name` and `subjectId` are those of the archive. `on` is set for an earlier letter, which had the shipped wording. */
+type Place = About & {name: string; subjectId: string; on: Day | undefined}
+
+/** Draws letters in the office's wording. */
+export async function drawLetters(deps: Deps, db: Reader, place: Place, {heads, ...letters}: Letters) {
+  const [first, second] = heads
+  const divider = heading(secondLetter)
+  const required = {...letters.required, ...(second && {ขึ้นหนังสือฉบับที่สอง: [divider]})}
+  const {document: body, wording} = shippedBody({...letters, required, unitId: place.unitId})
+  const page = {title: first.title, crumbs: [], back: place.back, document: shownDocument(body)}
+  const shipped = {model: page, wording, named: []}
+  const {document} = (place.on ? shipped : await applyWording(db, place.name, place.subjectId, shipped)).model
+  const paragraph = (line: string) => (line ? [text(line)] : [])
+  const blocks: DocumentBlock[] = [...paragraph(document.opening), ...document.blocks, ...paragraph(document.closing)]
+  const end = second ? blocks.indexOf(divider) : blocks.length
+  const further = second ? [{...second, blocks: blocks.slice(end + 1)}] : []
+  const {model} = await documentOf(deps, db, place, [{...first, blocks: blocks.slice(0, end)}, ...further])
+  return {model: {...model, document}, wording, named: []}
 }

@@ -2,6 +2,7 @@
 import {z} from 'zod'
 import type {Deps, Translate, Tx} from '#core'
 import {conflict, notFound, type Problem} from '#lib'
+import {duplicateNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
 import {
   type Consequence,
@@ -96,6 +97,11 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     },
     check: (input: Partial<Input<Fields>>, {step, it}: Loaded<Case>) =>
       (step.offered(it) && step.check?.(input, it, deps)) || [],
+    questions({step, it}: Loaded<Case>, {letter}: Input<Fields>) {
+      const isNew =
+        typeof letter === 'string' && step.offered(it) && letter !== Reflect.get(step.values?.(it) ?? {}, 'letter')
+      return isNew ? duplicateNumberQuestions(deps.db, letter, deps.clock.today()) : []
+    },
     run(tx: Tx, {id, name, step, it}: Loaded<Case>, _: unknown, {ctx}: Submission) {
       requireOffered(step, it)
       return take(tx, deps, id, name, ctx.state.body)

@@ -1,7 +1,8 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, idsOf} from '#lib'
 import {categories, type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
-import {filesOfRecord, removeFile, uploadsFrom} from '#services/files'
+import {wipe} from '#services/disposal'
+import {filesOfRecord, filesOfRecords, removeFile, uploadsFrom} from '#services/files'
 import {formatDay} from '#thai'
 import {field, type Versioned} from '#web'
 import {isSettled} from '../concern/concern.actions.ts'
@@ -10,6 +11,7 @@ import {disputeOf} from '../consumer/consumer.store.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
 import {filesIn} from '../hiding/hiding.actions.ts'
+import {emptyLetters, letterSubjectIds, originalsOf} from '../letters/letters.store.ts'
 import {entriesOf, linksOf} from '../link/link.store.ts'
 import {placeOf} from '../matter/matter.page.ts'
 import {matters, notes, notesOf, petitionerOf, petitioners} from '../matter/matter.store.ts'
@@ -73,7 +75,10 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
     matters: all.map(({handed}) => handed) as [Handed],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
+    await emptyLetters(tx.db, await letterSubjectIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
+    // The notifications are deleted, so no later destruction would find their letters.
+    await wipe(tx, {Telling: idsOf(await tellingsOf(tx.db, [row.id]))})
     for (const telling of await tellingsOf(tx.db, [row.id])) await tellings.remove(tx, telling, 'emptied')
     for (const note of written) await notes.remove(tx, note, 'emptied')
     for (const visit of await visitsOf(tx.db, row.id)) await visits.remove(tx, visit, 'emptied')
@@ -91,7 +96,9 @@ async function contentOf({db}: Tx, {keys}: Deps, row: MatterTable) {
   const petitioner = await petitionerOf(db, row.id)
   const written = (await notesOf(db, row.id)).reverse()
   const files = await filesIn(db, row.id)
-  const sealed = await filesOfRecord(db, petitionerSubject, row.id)
+  const originalIds = idsOf(await originalsOf(db, await letterSubjectIds(db, row.id)))
+  const scans = await filesOfRecords(db, 'IssuedPaper', originalIds)
+  const sealed = [...(await filesOfRecord(db, petitionerSubject, row.id)), ...scans]
   const identity = identityOf(keys, petitioner)
   const handed: Handed = {
     title: row.title,

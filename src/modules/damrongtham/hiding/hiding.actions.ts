@@ -5,6 +5,7 @@ import {hiderOf, linesOf, phraseProblems} from '#thai'
 import {problemAt} from '#web/fields'
 import {raiseAlert} from '../concern/concern.actions.ts'
 import {joinedTo} from '../joining/joining.store.ts'
+import {hideInLetters, letterSubjectIds} from '../letters/letters.store.ts'
 import {dropEnclosures, hideInLinks} from '../link/hidden.ts'
 import {searchTextOf} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -83,7 +84,9 @@ async function hideIn(tx: Tx, matter: MatterTable, own: Written[], hide: (text: 
   const {title, what, spot} = matter
   const changes = {title: hidden('title', title), what: hide(what), spot: spot && hidden('spot', spot)}
   const touched = own.filter(({texts}) => texts.some(([, text]) => hide(text) !== text))
-  for (const row of touched.filter(({table}) => table !== 'link' && table !== 'linkEntry'))
+  await hideInLetters(tx.db, await letterSubjectIds(tx.db, matter.id), hide)
+  const rewrittenAlready = ['link', 'linkEntry', 'documentWording', 'signedOriginal']
+  for (const row of touched.filter(({table}) => !rewrittenAlready.includes(table)))
     await rewrite(
       tx.db,
       row,

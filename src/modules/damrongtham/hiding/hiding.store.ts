@@ -1,6 +1,7 @@
 // The texts that other nouns keep about a matter.
 import {anyTable, type Reader, type Table, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
+import {letterSubjectIds, originalsOf, wordingsOf} from '../letters/letters.store.ts'
 import {enclosureSubject, entrySubject} from '../link/link.ts'
 import {noteSubject} from '../matter/matter.ts'
 
@@ -43,6 +44,11 @@ export async function writtenAbout(db: Reader, matterId: string): Promise<Writte
       found.push({table, id: String(row.id), texts, files})
     }
   }
+  const subjectIds = await letterSubjectIds(db, matterId)
+  for (const {id, wording} of await wordingsOf(db, subjectIds))
+    found.push({table: 'documentWording', id, texts: [['wording', wording ?? '']], files: undefined})
+  for (const {id, signerChanges} of await originalsOf(db, subjectIds))
+    found.push({table: 'signedOriginal', id, texts: [['signerChanges', signerChanges ?? '']], files: undefined})
   return found
 }
 

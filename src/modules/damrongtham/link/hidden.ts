@@ -1,8 +1,10 @@
 // A third person's data is hidden in the letters of a matter and in their answers too.
 
-import {differs, type Tx} from '#core'
+import {differs, type Reader, type Tx} from '#core'
 import {stopDispatches} from '#services/dispatch'
 import {fileById, removeFile} from '#services/files'
+import {hiddenMark} from '#thai'
+import {hideInLetters, wordingsOf} from '../letters/letters.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {entries, entriesOf, links, linksOf} from './link.store.ts'
 import {enclosedIn} from './link.ts'
@@ -19,11 +21,16 @@ export async function hideInLinks(tx: Tx, matterId: string, hide: (text: string)
     }
     const touched = (await entriesOf(tx.db, [link.id])).filter(({words: text}) => text !== null && hide(text) !== text)
     for (const entry of touched) await entries.update(tx, entry, {words: hide(entry.words ?? '')})
-    if (touched.length === 0 && !differs(link, text)) continue
-    if (differs(link, text)) await stopDispatches(tx.db, link.id)
-    await links.change(tx, link, {...text, ...(differs(link, text) && (await recalled(tx, link)))}, 'hidden')
+    const isChanged = (await hideInLetters(tx.db, [link.id], hide)) || differs(link, text)
+    if (touched.length === 0 && !isChanged) continue
+    if (isChanged) await stopDispatches(tx.db, link.id)
+    await links.change(tx, link, {...text, ...(isChanged && (await recalled(tx, link)))}, 'hidden')
   }
 }
+
+/** Whether text was hidden in the wording of a link's letters. Their archived copies still have that text. */
+export const hasHiddenWording = async (db: Reader, linkId: string): Promise<boolean> =>
+  (await wordingsOf(db, [linkId])).some(({wording}) => wording?.includes(hiddenMark))
 
 /** Takes files out of the letters of a locked matter: these copies and the copies of these originals, or all. */
 export async function dropEnclosures(

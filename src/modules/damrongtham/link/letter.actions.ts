@@ -93,7 +93,7 @@ async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: Li
     enclosures,
     copies,
     informant,
-    state: 'proposed',
+    state: input.asDraft ? 'returned' : 'proposed',
   } as const
 }
 
@@ -101,8 +101,14 @@ async function submit(tx: Tx, deps: Deps, id: string, needed: string | null, cop
   await enclose(tx, deps, await links.locked(tx, id, null), copies)
   const link = await links.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed') await enter(tx, link, {kind: 'disclosed', words: needed})
-  await sendUp(tx, deps, link)
+  if (link.state === 'proposed') await sendUp(tx, deps, link)
+  else await keepDraft(tx, link)
   return id
+}
+
+async function keepDraft(tx: Tx, {matterId}: LinkTable): Promise<void> {
+  if ((await signingOf(tx.db, matterId, tx.today)).isSecret) await renewAbilities(tx)
+  await restand(tx, matterId)
 }
 
 /** A letter that came back goes up again in the same words. @returns the request's id */
@@ -141,7 +147,7 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
   return submit(
     tx,
     deps,
-    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'),
+    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, input.asDraft ? 'added' : 'proposed'),
     input.needed,
     copies,
   )
@@ -175,7 +181,7 @@ export async function passOn(tx: Tx, deps: Deps, id: string, version: number, in
   return submit(
     tx,
     deps,
-    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, 'proposed'),
+    await links.add(tx, 'edit', {...letter, ...place, ...fresh}, input.asDraft ? 'added' : 'proposed'),
     input.needed,
     copies,
   )

@@ -7,6 +7,7 @@ import {filesOfRecord} from '#services/files'
 import {barsOf} from '../concern/concern.store.ts'
 import {mentionsIn} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {hasHiddenWording} from './hidden.ts'
 import {links, originOf} from './link.store.ts'
 import {enclosureSubject, isWithAgency, linkMatter, linkPath, linkSubject} from './link.ts'
 
@@ -25,7 +26,7 @@ export const linkMail: Dispatching = {
       unitId: link.unitId,
       back: linkPath(id),
       secret: (await barsOf(db, link.matterId)).length > 0,
-      over: !isWithAgency(link),
+      over: !isWithAgency(link) || (await hasHiddenWording(db, id)),
       help: 'dispatch.help.link',
       recipients: async () =>
         link.agencyId === null

@@ -1,26 +1,41 @@
 // The Service Link letter, the memorandum under which it goes up for signature, and the letter of a reminder.
 
 import {hash} from 'node:crypto'
-import {type Deps, type Office, type Reader, translator} from '#core'
+import {type Caller, type Deps, type Office, type Reader, translator} from '#core'
+import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
   decisionsOf,
+  delegatedSignature,
   holderName,
   nameLine,
+  namesOf,
   officeNames,
   postOf,
   type RouteTemplate,
 } from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn, withheld} from '#services/documents'
+import {
+  type Authorship,
+  applyWording,
+  type DocumentTemplate,
+  filledIn,
+  modelReadBy,
+  shownDocument,
+  unarchivedIn,
+  withheld,
+} from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf, concernedBy} from '../concern/concern.store.ts'
+import {requireMatterAuthor} from '../letters/authorship.ts'
+import {lastWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
 import {letterEnded, resubmitLetter} from './letter.actions.ts'
 import {headOf} from './letter.ts'
-import {entriesOf, entryById, linkById, originOf} from './link.store.ts'
-import {enclosedIn, linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
-import {signingOf} from './signer.ts'
+import {letterBody, letterKinds, reminderBody, requestBody} from './letter.wording.ts'
+import {entriesOf, entryById, linkById, links, originOf} from './link.store.ts'
+import {enclosedIn, isEarlierLetter, letterFill, linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
+import {signatureInMatter, signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
 const thai = translator('th')
@@ -28,15 +43,40 @@ const longDay = (day: Day) => formatDay(day, 'th', 'long')
 
 export const informantParts = ['name', 'address', 'phone', 'email'] as const
 
-async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string | null) {
+/** The signer signs for the governor only under a recorded delegation, and otherwise in the signer's own post. */
+export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
+  const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: linkMatter}
+  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, letter.day)
+  async function ownLines(): Promise<string[]> {
+    if (link.signature) return JSON.parse(link.signature)
+    if (isSecret || !office) return (await signatureInMatter(deps, db, link.matterId, letter)).signature
+    const name = await holderName(deps, db, office, link.unitId)
+    return [nameLine(name), postOf(office, await officeNames(deps, db, link.unitId))]
+  }
+  const lines = await ownLines()
+  if (!office || office === 'governor' || concernsGovernor) return {lines, lacksDelegation: false}
+  const delegated = await delegatedSignature(deps, db, office, letter)
+  const isDelegate = delegated !== null && delegated.signature[0] === lines[0]
+  return {lines: isDelegate ? delegated.signature : lines, lacksDelegation: delegated === null}
+}
+
+/** @throws Refusal not-found, forbidden */
+async function requireLinkAuthor(deps: Deps, db: Reader, caller: Caller, id: string): Promise<Authorship> {
+  const link = await links.require(db, caller.ability, id, 'edit')
+  return {
+    ...(await requireMatterAuthor(deps, db, caller, link.originId)),
+    record: {subject: linkSubject, subjectId: id, unitId: link.unitId},
+    href: linkPath(id),
+    stage: link.state === 'returned' ? 'draft' : 'frozen',
+    fill: letterFill(link),
+  }
+}
+
+const letterWordingId = (db: Reader, link: LinkTable) => lastWordingId(db, Object.values(letterKinds), link)
+
+async function frameOf(deps: Deps, db: Reader, link: LinkTable, signature: string[]) {
   const names = await officeNames(deps, db, link.unitId)
-  const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, deps.clock.today())
-  // the one known holder of an office may be whom a secret matter concerns
-  const name = office && !signed && !isSecret ? await holderName(deps, db, office, link.unitId) : null
-  const lines: string[] = signed
-    ? JSON.parse(signed)
-    : [nameLine(name), office ? postOf(office, names) : `ตำแหน่ง ${'.'.repeat(40)}`]
-  const governor = postOf('governor', names)
+  const {isSecret, concernsGovernor} = await signingOf(db, link.matterId, deps.clock.today())
   return {
     crumbs: [],
     back: linkPath(link.id),
@@ -46,7 +86,7 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signed: string |
     secrecy: isSecret ? 'ลับ' : null,
     asked: link.asked === 1 || concernsGovernor,
     answerTo: isSecret ? 'ศูนย์ดำรงธรรมจังหวัด' : 'จังหวัด',
-    signature: concernsGovernor || lines.at(-1) === governor ? lines : [...lines, 'ปฏิบัติราชการแทน', governor],
+    signature,
   }
 }
 
@@ -61,11 +101,12 @@ export const letterForm: DocumentTemplate = {
     const link = await linkById(db, id)
     if (!link) return null
     const origin = await originOf(db, link)
-    const [request] = await decisionsOf(db, linkSubject, id)
+    const [request] = link.state === 'returned' ? [] : await decisionsOf(db, linkSubject, id)
+    const wordingId = request ? namesOf(request)?.letterWording : await letterWordingId(db, link)
     const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
     const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
     const model = {
-      ...(await frameOf(deps, db, link, link.signature)),
+      ...(await frameOf(deps, db, link, (await linkSignature(deps, db, link)).lines)),
       title: withheld('title', ''),
       letter: link.letter,
       date: link.sentOn && longDay(link.sentOn),
@@ -79,36 +120,68 @@ export const letterForm: DocumentTemplate = {
         ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
         : null,
       days: (await linkClock(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
-      draft: link.sentOn === null ? markOf(link) : null,
+      draft: link.sentOn === null ? markOf(link, wordingId) : null,
     }
-    return {model, named: []}
+    const {document, wording} = letterBody(link.unitId, model)
+    return {model: {...model, document: shownDocument(document)}, wording, requestId: request?.id, named: []}
   },
+  requireAuthor: requireLinkAuthor,
+  hasPrivateScan: true,
   unkept: async () => [],
 }
 
-/** Kept under the id of its entry. As in the first letter, the link's title is filled in when it is shown. */
+/**
+ * A reminder is archived under the id of its entry. It is issued at night, so its wording is edited beforehand: the id of
+ * the link stands for the next reminder. As in the first letter, the link's title is filled in when it is shown.
+ */
 export const reminderForm: DocumentTemplate = {
   name: 'link-reminder',
   view: 'damrongtham/link/reminder',
   async draw(deps, db, id) {
     const entry = await entryById(db, id)
-    const link = entry && (await linkById(db, entry.linkId))
-    if (!link) return null
-    const {nth, onDay, dueOn, letter} = entry
-    const moved = (await entriesOf(db, [link.id])).find((each) => each.kind === 'moved' && each.id < id)
+    const link = await linkById(db, entry?.linkId ?? id)
+    if (!link?.sentOn) return null
+    const earlier = (await entriesOf(db, [link.id])).filter((each) => !entry || each.id < id)
+    const nextNumber = earlier.filter(({kind}) => kind === 'reminder').length + 1
+    const {nth, onDay, dueOn, letter} = entry ?? {...link, nth: nextNumber, onDay: deps.clock.today(), letter: null}
+    const moved = earlier.find(({kind}) => kind === 'moved')
+    const signed = {unitId: link.unitId, day: onDay, matter: linkMatter}
+    const {signature} = await signatureInMatter(deps, db, link.matterId, signed)
     const addressee = moved?.agencyId ? await headOf(deps, db, moved.agencyId) : link.addressee
     const model = {
-      ...(await frameOf(deps, db, {...link, addressee}, null)),
+      ...(await frameOf(deps, db, {...link, addressee}, signature)),
       title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
       letter,
-      date: longDay(onDay),
+      date: entry ? longDay(onDay) : null,
       about: withheld('title', ''),
-      refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn ?? onDay)}`,
+      refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn)}`,
       due: longDay(dueOn ?? onDay),
     }
-    return {model, named: []}
+    const {document, wording} = reminderBody(link.unitId, model)
+    const drawn = {model: {...model, document: shownDocument(document)}, wording, named: []}
+    if (!entry) return drawn
+    return {...(await applyWording(db, 'link-reminder', link.id, {...drawn, requestId: id})), wording: undefined}
   },
+  async requireAuthor(deps, db, caller, id) {
+    const entry = await entryById(db, id)
+    const author = await requireLinkAuthor(deps, db, caller, entry?.linkId ?? id)
+    const isNext = (await linkById(db, id))?.state === 'sent'
+    return {...author, href: `${author.href}/reminders/${entry?.nth ?? 'next'}`, stage: isNext ? 'draft' : 'frozen'}
+  },
+  hasPrivateScan: true,
   unkept: unarchivedIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
+}
+
+/** Draws the letter or a reminder from its record, in the office's wording. */
+export async function drawReworded(deps: Deps, template: DocumentTemplate, id: string) {
+  return (await applyWording(deps.db, template.name, id, orNotFound(await template.draw(deps, deps.db, id)))).model
+}
+
+/** Returns the body without the informant if the office has a wording of its own, so that the signer reads it on screen. */
+export async function rewordedLetter(deps: Deps, link: LinkTable) {
+  if (isEarlierLetter(link) || !(await letterWordingId(deps.db, link))) return null
+  const model = modelReadBy(filledIn(await drawReworded(deps, letterForm, link.id), letterFill(link)), () => false)
+  return 'document' in model ? model.document : null
 }
 
 function enclosedLine(link: LinkTable): string | null {
@@ -121,22 +194,16 @@ function enclosedLine(link: LinkTable): string | null {
 }
 
 /** Tells one wording of a letter from another. One without enclosures keeps the mark under which it was submitted. */
-const markOf = ({
-  addressee,
-  asked,
-  title,
-  what,
-  spot,
-  soFar,
-  informant,
-  enclosures,
-  enclosedFiles,
-}: LinkTable): string =>
+const markOf = (
+  {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: LinkTable,
+  wordingId = '',
+): string =>
   hash(
     'sha256',
     JSON.stringify([addressee, asked, title, what, spot, soFar, informant]) +
       (enclosures ?? '') +
-      (enclosedFiles ?? ''),
+      (enclosedFiles ?? '') +
+      wordingId,
   )
     .slice(0, 12)
     .toUpperCase()
@@ -156,18 +223,24 @@ export const proposedLetter: ApprovalKind = {
   subject: linkSubject,
   routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
   href: linkPath,
-  async draw(db, id) {
+  async draw(db, id, frozen) {
     const link = await linkById(db, id)
     if (!link) return null
-    const title = `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${matterNumber(await originOf(db, link))}`
+    const reference = matterNumber(await originOf(db, link))
     const isSecret = (await barsOf(db, link.matterId)).length > 0
-    const document = {
-      opening: `ศูนย์ดำรงธรรมจังหวัดได้จัดทำ${title} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง ${markOf(link)})`,
-      blocks: [],
-      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในหนังสือ${isSecret ? '' : 'แทนผู้ว่าราชการจังหวัด'}`,
+    const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
+    // A request from before letters could be reworded keeps its last sentence.
+    const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
+    return {
+      ...requestBody(link.unitId, {reference, mark: markOf(link, letterWording), toSign: isSecret ? secret : ordinary}),
+      unitId: link.unitId,
+      unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
+      title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,
+      amount: null,
+      names: letterWording === undefined ? {} : {letterWording},
     }
-    return {unitId: link.unitId, unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด', title, amount: null, document}
   },
+  requireAuthor: requireLinkAuthor,
   async drifted(deps, db, {proposedOn}, on) {
     const {days} = await linkClock(deps, db)
     const values = {was: days(proposedOn), now: days(on)}

@@ -34,7 +34,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   const back = ({origin, link}: Occasion) => (link ? linkPath(link.id) : matterPath(origin.id))
   const form = formGroup<Occasion>(router, deps, {
     messages: 'link',
-    flashOf: () => 'link.said.proposed',
+    flashOf: () => 'link.said.saved',
     above: ({origin, link}, t) => (link ? linkCrumbs(link, t) : matterCrumbs(origin, t)),
     back,
   })

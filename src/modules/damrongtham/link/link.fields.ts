@@ -24,10 +24,11 @@ export const letterFields = {
   namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
   soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
   needed: field.textarea(2000, {help: 'link.form.neededHelp', rows: 2, optional: true}),
+  asDraft: field.checkbox({label: 'link.form.asDraft', help: 'link.form.asDraftHelp', optional: true}),
 }
 /** `namesake`: a part of a petitioner's name in the text means somebody else, or is an everyday word. */
 export type Letter = Omit<Input<typeof letterFields>, Seldom> & Partial<Pick<Input<typeof letterFields>, Seldom>>
-type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked'
+type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'asDraft'
 
 /** Each kind of entry shows some of them. */
 export const entryFields = {

@@ -6,6 +6,7 @@ import {callout, optionalFact, type PanelsFor} from '#web'
 import type {ActionLink, Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, allowedCorrections, isOnPaper, mayEnter} from './entry.ts'
+import {rewordedLetter} from './letter.paper.ts'
 import {entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {
   enclosureSubject,
@@ -97,6 +98,7 @@ const letterFacts = (link: LinkTable, origin: MatterTable, t: Translate) => [
 export const letterModel = async (deps: Deps, link: LinkTable, origin: MatterTable, t: Translate) => ({
   facts: letterFacts(link, origin, t),
   what: link.what,
+  reworded: await rewordedLetter(deps, link),
   files: await enclosedFiles(deps, link, t),
   print: isEarlierLetter(link) ? null : `${linkPath(link.id)}/print`,
 })

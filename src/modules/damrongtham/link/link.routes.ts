@@ -1,7 +1,7 @@
-import {can, type Deps, type Reader, recordSeen, type Translate} from '#core'
-import {forbidden, idsOf, notFound, orNotFound} from '#lib'
-import {decisionPath, decisionsOf, lastRemarks, penApproval} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {can, type Deps, type Reader, type Translate} from '#core'
+import {forbidden, idsOf, orNotFound} from '#lib'
+import {decisionPath, decisionsOf, lastRemarks, penApproval, requestDocumentName} from '#services/approvals'
+import {wordingPath} from '#services/documents'
 import {filesFor, filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -26,41 +26,22 @@ import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {identityOf, isUnknown} from '../matter/petitioner.ts'
-import type {MatterTable} from '../matter/tables.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {linkClock} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
 import {enterAct, entryCorrection, entryWithdrawal, signedDayCorrection} from './entry.actions.ts'
 import {actNames, acts, allowedCorrections, isAct, isOnPaper, mayEnter} from './entry.ts'
-import {informantParts, letterForm, reminderForm} from './letter.paper.ts'
+import {informantParts, reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {agenciesOf} from './letter.ts'
 import {agencyOptions, entryCorrectionFields, entryFields} from './link.fields.ts'
-import {
-  actionsOf,
-  correctionLinks,
-  dayFacts,
-  enclosedFiles,
-  entryItem,
-  isInner,
-  letterModel,
-  noticeOf,
-} from './link.page.ts'
+import {actionsOf, correctionLinks, dayFacts, entryItem, isInner, letterModel, noticeOf} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
-import {
-  entrySubject,
-  isEarlierLetter,
-  isWithAgency,
-  linkBadge,
-  linkEntryPath,
-  linkPath,
-  linkSubject,
-  linksPath,
-  namesInformant,
-} from './link.ts'
+import {entrySubject, linkBadge, linkEntryPath, linkMatter, linkPath, linkSubject, linksPath} from './link.ts'
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
+import {showLetter, showReminder, tellsAgency} from './print.routes.ts'
 import {pendingApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -190,15 +171,6 @@ export function linkRoutes(router: Routes, deps: Deps): void {
   correctionRoutes(router, deps)
 }
 
-/** The agency learns who the informant is for as long as it has the matter, and each look is recorded. */
-async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin: MatterTable): Promise<boolean> {
-  const {caller} = ctx.state
-  if (caller.actor.token) return false
-  const tells = can(caller.ability, 'answer', linkSubject, link) && isWithAgency(link) && namesInformant(link, origin)
-  if (tells) await recordSeen(deps, caller, async (tx) => links.tell(tx, link, 'viewed'))
-  return tells
-}
-
 async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await openLink(ctx, deps)
   const {caller, lang} = ctx.state
@@ -221,6 +193,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const isTold = await tellsAgency(ctx, deps, link, origin)
   const identity = isTold ? identityOf(deps.keys, await petitionerOf(db, origin.id)) : null
   const links = actionsOf(link, origin, paper?.state === 'open' ? await pendingApproval(db, id) : undefined, reader)
+  if (can(caller.ability, 'edit', linkSubject, link)) links.push(...wordingLinks(link, t))
   if (can(caller.ability, 'edit', linkSubject, link) && (await penApproval(db, caller.ability, paper)))
     links.push({
       name: 'signed-day',
@@ -264,40 +237,10 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await openLink(ctx, deps)
-  if (isEarlierLetter(link)) throw notFound()
-  const {ability, actor} = ctx.state.caller
-  const [origin, entries] = await Promise.all([originOf(deps.db, link), entriesOf(deps.db, [link.id])])
-  const isRevealed =
-    !actor.token &&
-    can(ability, 'edit', linkSubject, link) &&
-    namesInformant(link, origin) &&
-    entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
-  const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))
-  const t = translatorFor(ctx)
-  const toPrint = (await enclosedFiles(deps, link, t)).map(({name, href}) => ({
-    text: t('link.printFile', {name}),
-    href,
-  }))
-  const since = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
-  const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
-  const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
-  const fill = {
-    ...informant,
-    title: link.title,
-    what: link.what,
-    spot: link.spot ?? '',
-    enclosures: link.enclosures ?? '',
-  }
-  await showIssued(ctx, deps, letterForm, link.id, {may: () => false, fill, since})
-}
-
-async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await openLink(ctx, deps)
-  const entries = await entriesOf(deps.db, [link.id])
-  const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
-  if (!reminder) throw notFound()
-  const since = reminder.letter === null ? [{text: translatorFor(ctx)('link.unnumbered'), href: null}] : []
-  await showIssued(ctx, deps, reminderForm, reminder.id, {fill: {title: link.title}, since})
+/** Links to the wording editor: for a draft's letter and memorandum, or for the next reminder. */
+function wordingLinks({id, state}: LinkTable, t: Translate) {
+  const link = (name: string, label: string) => ({name, label, href: wordingPath(name, id), next: false})
+  if (state === 'sent') return [link(reminderForm.name, t('link.way.reminder-wording'))]
+  if (state !== 'returned') return []
+  return [link(linkMatter, t('link.way.wording')), link(requestDocumentName(linkMatter), t('link.way.memo-wording'))]
 }

@@ -72,3 +72,11 @@ export function linkBadge(link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'
 
 /** The ids of each enclosed file's original and of its copy. */
 export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(JSON.parse(enclosedFiles ?? '{}'))
+
+/** The officer's text, which the archived letter lacks, by the names of its passages. */
+export const letterFill = ({title, what, spot, enclosures}: LinkTable) => ({
+  title,
+  what,
+  spot: spot ?? '',
+  enclosures: enclosures ?? '',
+})

@@ -1,6 +1,6 @@
 // Who signs a letter: the first of the Chief, a deputy and the governor whom its matter does not concern.
-import type {Reader} from '#core'
-import {openDecision, stepsOf} from '#services/approvals'
+import type {Deps, Reader} from '#core'
+import {letterSignature, nameLine, officeNames, openDecision, postOf, stepsOf} from '#services/approvals'
 import type {Day} from '#thai'
 import {barsOf, holdersOn} from '../concern/concern.store.ts'
 import {stops, unbarred} from '../concern/concern.ts'
@@ -30,6 +30,19 @@ export async function signingOf(db: Reader, matterId: string, day: Day) {
         (bar) => bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && stops(bar, head)),
       ),
   }
+}
+
+type Letter = {unitId: string; day: Day; matter?: string}
+
+/**
+ * Returns the signature of a letter that passes through no approval request. Where the matter concerns somebody, only
+ * the post is printed, because the one known holder of an office may be that person.
+ */
+export async function signatureInMatter(deps: Deps, db: Reader, matterId: string, letter: Letter) {
+  const {office, isSecret} = await signingOf(db, matterId, letter.day)
+  if (!isSecret) return letterSignature(deps, db, letter)
+  const post = office ? postOf(office, await officeNames(deps, db, letter.unitId)) : `ตำแหน่ง ${'.'.repeat(40)}`
+  return {signerName: null, signature: [nameLine(), post]}
 }
 
 /** The decision that waits for a signature, with the office at which it waits. */

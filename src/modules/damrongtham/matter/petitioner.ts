@@ -51,3 +51,8 @@ export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTab
     return null
   }
 }
+
+/** After a reveal the copy of a letter can be printed, and sealed files and scans fetched, for so long. */
+export const revealMinutes = 15
+
+export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()

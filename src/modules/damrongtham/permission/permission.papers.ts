@@ -1,29 +1,29 @@
 // The note of the counter, the reasons for a delay, and the result.
-import type {Deps, Reader} from '#core'
+import type {Caller, Reader} from '#core'
+import {notFound, orNotFound} from '#lib'
 import {heading, text} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
 import {formatBaht} from '#thai'
-import {documentOf, documentView, facts, type Leaf, longDay, numbered} from '../counter/paper.ts'
+import {documentOf, documentView, drawLetters, facts, type Leaf, longDay, numbered} from '../counter/paper.ts'
+import {assertSignedBetween, numberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {delayOf, manualOf, requestOf} from './permission.store.ts'
-import {listIn, requestPath} from './permission.ts'
+import {delayOf, delays, delaysOf, manualOf, requestOf, requests} from './permission.store.ts'
+import {hasResultLetter, listIn, requestPath, requestSubject} from './permission.ts'
+import {delayLetters, resultLetter} from './permission.wording.ts'
 import type {ManualTable, RequestTable} from './tables.ts'
 
-async function draw(
-  deps: Deps,
-  db: Reader,
-  id: string,
-  leavesOf: (request: RequestTable, manual: ManualTable) => [Leaf, ...Leaf[]] | null,
-) {
-  const request = await requestOf(db, id)
-  const leaves = request && leavesOf(request, await manualOf(db, request.manualId))
-  if (!request || !leaves) return null
-  const about = {unitId: request.unitId, reference: `คำขอที่ ${matterNumber(request)}`, back: requestPath(id)}
-  return documentOf(deps, db, about, leaves)
-}
+const about = (request: RequestTable) => ({
+  unitId: request.unitId,
+  reference: `คำขอที่ ${matterNumber(request)}`,
+  back: requestPath(request.id),
+})
 
-const requestPhrase = (request: RequestTable, {title, agency}: ManualTable) =>
-  `คำขอที่ ${matterNumber(request)} เรื่อง ${title} ซึ่ง${agency}เป็นผู้พิจารณา เมื่อวันที่ ${longDay(request.receivedOn)}`
+/** A scan may show the applicant's sealed address, which programs never get. @throws Refusal not-found, forbidden */
+async function requireEditable(db: Reader, {ability, actor}: Caller, id: string) {
+  const request = await requests.require(db, ability, id, 'edit')
+  if (request.destroyedOn || actor.token) throw notFound()
+  return {request, record: {subject: requestSubject, subjectId: id, unitId: request.unitId}}
+}
 
 const nothingElse = 'เจ้าหน้าที่จะไม่เรียกเอกสารหรือหลักฐานอื่นเพิ่มเติมอีก'
 
@@ -61,82 +61,82 @@ function note(request: RequestTable, manual: ManualTable): [Leaf] {
   ]
 }
 
-function result(request: RequestTable, manual: ManualTable): [Leaf] | null {
-  const {decision, decidedOn, toldOn, grounds, supplyBy} = request
-  if (!toldOn || !decidedOn || decision === 'withdrawn' || decision === 'mistaken') return null
-  const opening = `ตามที่ท่านได้ยื่น${requestPhrase(request, manual)} นั้น`
-  const body =
-    decision === 'returned'
-      ? [
-          text(`${opening} จังหวัดขอคืนคำขอ เนื่องจากไม่ได้รับเอกสารต่อไปนี้ภายในวันที่ ${longDay(supplyBy ?? decidedOn)}`),
-          ...numbered(listIn(request.lacking)),
-        ]
-      : [
-          text(
-            `${opening} ได้พิจารณาแล้วเสร็จเมื่อวันที่ ${longDay(decidedOn)} ผลการพิจารณาคือ ${decision === 'granted' ? 'อนุญาต' : 'ไม่อนุญาต'}`,
-          ),
-          ...(grounds ? [text(grounds)] : []),
-        ]
-  const rights =
-    decision === 'granted' ? '' : ' หากไม่เห็นด้วย ท่านอาจอุทธรณ์ตามกฎหมายว่าด้วยวิธีปฏิบัติราชการทางปกครอง หรือยื่นคำขอใหม่ได้'
-  const title = decision === 'returned' ? 'คืนคำขอ' : 'แจ้งผลการพิจารณาคำขอ'
-  return [
-    {
-      title,
-      on: toldOn,
-      to: request.applicant,
-      letter: request.letter,
-      blocks: [...body, text(`จึงเรียนมาเพื่อทราบ${rights}`)],
-    },
-  ]
+const noteTemplate: DocumentTemplate = {
+  name: 'permission-note',
+  view: documentView,
+  async draw(deps, db, id) {
+    const request = await requestOf(db, id)
+    return request ? documentOf(deps, db, about(request), note(request, await manualOf(db, request.manualId))) : null
+  },
+  async requireAuthor(_, db, caller, id) {
+    const {record} = await requireEditable(db, caller, id)
+    return {record, href: `${requestPath(id)}/papers/note`, stage: 'frozen'}
+  },
+  hasPrivateScan: true,
+  unkept: unarchivedIn('permission-note', 'permissionRequest', 'receivedOn'),
 }
 
-export const requestTemplates = {
-  note: {
-    name: 'permission-note',
-    view: documentView,
-    draw: (deps, db, id) => draw(deps, db, id, note),
-    unkept: unarchivedIn('permission-note', 'permissionRequest', 'receivedOn'),
+const reason = numberingReason
+
+const resultTemplate: DocumentTemplate = {
+  name: 'permission-result',
+  view: documentView,
+  async draw(deps, db, id, on) {
+    const request = await requestOf(db, id)
+    const letter = request && resultLetter(request, await manualOf(db, request.manualId))
+    if (!request || !letter) return null
+    return drawLetters(deps, db, {...about(request), name: resultTemplate.name, subjectId: id, on}, letter)
   },
-  result: {
-    name: 'permission-result',
-    view: documentView,
-    draw: (deps, db, id) => draw(deps, db, id, result),
-    unkept: unarchivedIn('permission-result', 'permissionRequest', 'toldOn', {
-      decision: ['granted', 'refused', 'returned'],
-    }),
+  async requireAuthor(_, db, caller, id) {
+    const {request, record} = await requireEditable(db, caller, id)
+    if (!hasResultLetter(request)) throw notFound()
+    return {record, href: `${requestPath(id)}/papers/result`, stage: 'unsigned'}
   },
-  delay: {
-    name: 'permission-delay',
-    view: documentView,
-    async draw(deps, db, id) {
-      const delay = await delayOf(db, id)
-      if (!delay) return null
-      const {explainedOn: on, letter, why, expectedOn} = delay
-      return draw(deps, db, delay.requestId, (request, manual) => {
-        const late = text(
-          `คำขอดังกล่าวครบกำหนดตามคู่มือสำหรับประชาชนเมื่อวันที่ ${longDay(request.dueOn ?? on)} แต่ยังพิจารณาไม่แล้วเสร็จ เนื่องจาก ${why}${expectedOn ? ` คาดว่าจะแล้วเสร็จภายในวันที่ ${longDay(expectedOn)}` : ''}`,
-        )
-        return [
-          {
-            ...{title: 'แจ้งเหตุแห่งความล่าช้าในการพิจารณาคำขอ', on, letter, to: request.applicant},
-            blocks: [
-              text(`ตามที่ท่านได้ยื่น${requestPhrase(request, manual)} นั้น`),
-              late,
-              text('จึงเรียนมาเพื่อทราบ และขออภัยในความล่าช้า ทั้งนี้ ได้ส่งสำเนาหนังสือนี้ให้ ก.พ.ร. ทราบด้วยแล้ว'),
-            ],
-          },
-          {
-            ...{title: 'ส่งสำเนาหนังสือแจ้งเหตุแห่งความล่าช้า', on, letter, to: 'เลขาธิการ ก.พ.ร.'},
-            enclosed: 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ 1 ฉบับ',
-            blocks: [
-              text(`ด้วยจังหวัดได้รับ${requestPhrase(request, manual)} และยังพิจารณาไม่แล้วเสร็จตามกำหนด`),
-              text('จังหวัดได้แจ้งผู้ยื่นคำขอแล้วตามสิ่งที่ส่งมาด้วย จึงเรียนมาเพื่อโปรดทราบ'),
-            ],
-          },
-        ]
-      })
-    },
-    unkept: unarchivedIn('permission-delay', 'permissionDelay', 'explainedOn'),
+  async recordNumber(tx, deps, id, {letter, signedOn}) {
+    const request = await requests.lockForUpdate(tx, id, 'edit', null)
+    assertSignedBetween(request.decidedOn, signedOn)
+    await requests.change(tx, request, {letter, toldOn: signedOn}, 'corrected', {reason})
+    await archiveIssued(tx, deps, resultTemplate, id, {on: signedOn, reason})
   },
-} satisfies Record<string, DocumentTemplate>
+  hasPrivateScan: true,
+  unkept: unarchivedIn('permission-result', 'permissionRequest', 'toldOn', {
+    decision: ['granted', 'refused', 'returned'],
+  }),
+}
+
+const delayTemplate: DocumentTemplate = {
+  name: 'permission-delay',
+  view: documentView,
+  async draw(deps, db, id, on) {
+    const delay = await delayOf(db, id)
+    const request = delay && (await requestOf(db, delay.requestId))
+    if (!delay || !request) return null
+    const letters = delayLetters(request, await manualOf(db, request.manualId), delay)
+    return drawLetters(deps, db, {...about(request), name: delayTemplate.name, subjectId: id, on}, letters)
+  },
+  async requireAuthor(_, db, caller, id) {
+    const {requestId} = orNotFound(await delayOf(db, id))
+    const {record} = await requireEditable(db, caller, requestId)
+    const round = (await delaysOf(db, [requestId])).findIndex((each) => each.id === id) + 1
+    if (round === 0) throw notFound()
+    return {record, href: `${requestPath(requestId)}/papers/delay?round=${round}`, stage: 'unsigned'}
+  },
+  async recordNumber(tx, deps, id, {letter, signedOn}) {
+    const request = await requests.lockForUpdate(tx, orNotFound(await delayOf(tx.db, id)).requestId, 'edit', null)
+    const all = await delaysOf(tx.db, [request.id])
+    const at = all.findIndex((each) => each.id === id)
+    assertSignedBetween(
+      all[at - 1]?.explainedOn ?? request.dueOn,
+      signedOn,
+      all[at + 1]?.explainedOn ?? request.decidedOn,
+    )
+    const changes = {letter, explainedOn: signedOn}
+    await delays.change(tx, orNotFound(all[at]), changes, 'corrected', {unitId: request.unitId, reason})
+    await requests.update(tx, request, {})
+    await archiveIssued(tx, deps, delayTemplate, id, {on: signedOn, reason})
+  },
+  hasPrivateScan: true,
+  unkept: unarchivedIn('permission-delay', 'permissionDelay', 'explainedOn'),
+}
+
+export const requestTemplates = {note: noteTemplate, result: resultTemplate, delay: delayTemplate}

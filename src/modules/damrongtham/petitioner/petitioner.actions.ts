@@ -32,11 +32,6 @@ import {notesOfKind} from '../telling/telling.store.ts'
 import {withoutUnknown} from './naming.ts'
 import {moveToSealedSide, petitionersWith} from './petitioner.store.ts'
 
-/** After a reveal the copy of a letter can be printed, and sealed files fetched, for so long. */
-export const revealMinutes = 15
-
-export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()
-
 /** The head also gets the sealed files. @throws Refusal forbidden; invalid; conflict: nothing is known of him */
 export async function revealPetitioner(tx: Tx, keys: Keys, id: string, {reason}: {reason: string}) {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)

@@ -9,17 +9,10 @@ import {showReceipt} from '../entry/receipt.page.ts'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
-import {identityOf, petitionerSubject} from '../matter/petitioner.ts'
+import {identityOf, petitionerSubject, revealedSince, revealMinutes} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealed} from '../telling/telling.store.ts'
-import {
-  contactProblems,
-  correctPetitioner,
-  replaceCode,
-  revealedSince,
-  revealMinutes,
-  revealPetitioner,
-} from './petitioner.actions.ts'
+import {contactProblems, correctPetitioner, replaceCode, revealPetitioner} from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'matter')

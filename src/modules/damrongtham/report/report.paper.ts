@@ -1,16 +1,18 @@
 // The table on paper: alone, under the memo to the governor, or under the letter to the ministry.
 
-import {type Deps, type Reader, translator} from '#core'
+import {can, type Deps, type Reader, translator} from '#core'
+import {notFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {holderName, memo, postOf, text} from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {applyWording, type DocumentTemplate, shippedBody} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
+import {listsOn} from '../lists.ts'
 import {notesOf, periodName, type ReportPageData, tablesOf, titleOf} from './report.page.ts'
-import {unrecordedIn} from './report.store.ts'
-import {reportPath} from './report.ts'
-import {sentReportById} from './reporting.store.ts'
-import {countsSent, periodSent, type SentReport} from './sent-report.ts'
+import {countMatters, unrecordedIn} from './report.store.ts'
+import {type Period, periodOf, reportPath, tableOf} from './report.ts'
+import {reportingSubject, sentReportById} from './reporting.store.ts'
+import {countsSent, periodKey, periodSent, type SentReport, sentReportSubject} from './sent-report.ts'
 
 export const reportDocumentKinds = ['print', 'memo', 'letter'] as const
 
@@ -34,59 +36,93 @@ function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Repo
   ]
 }
 
+const summaryText = `ประจำ{รอบรายงาน} {เหตุที่ส่งแทนฉบับก่อน} รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้
+  {สรุปจำนวนเรื่อง}
+  จึงเรียนมาเพื่อโปรดทราบ`
+const memoText = `ศูนย์ดำรงธรรม{จังหวัด}ขอรายงานผลการดำเนินงาน${summaryText}`
+const letterText = `{จังหวัด}ขอรายงานผลการดำเนินงานของศูนย์ดำรงธรรม{จังหวัด} ${summaryText}`
+
+/** A report has no record until it is sent, so its wording is stored under an id that is made of its period. */
+export const draftIdOf = (period: Period): string => periodKey(period).replace('-', '').padStart(26, '0')
+
+function periodOfDraft(id: string, today: Day): Period | null {
+  const [, year = '', month] = /^0+([1-9]\d{3})(\d\d)?$/.exec(id) ?? []
+  const period = periodOf(month ? {month: `${year}-${month}`} : {year}, today)
+  return draftIdOf(period) === id ? period : null
+}
+
 /** Without `sent` it is a draft, whose number is blank. */
-export function reportDocument(
+export async function drawReport(
+  deps: Deps,
+  db: Reader,
   kind: ReportDocumentKind,
   read: ReportPageData,
-  office: string,
-  day: Day,
   sent?: SentReport,
 ) {
+  const day = sent?.sentOn ?? deps.clock.today()
+  const office = await readSetting(db, 'office.name', day)
+  const unitId = (await provinceUnit(db)) ?? ''
   const t = translator('th')
   const names = {office, unit: office}
   const province = office.replace(/^สำนักงาน/, '')
   const title = titleOf(read.period, 'th', t)
   const isMemo = kind === 'memo'
-  const centre = `ศูนย์ดำรงธรรม${province}`
-  const document = {
-    opening:
-      `${isMemo ? centre : province}ขอรายงานผลการดำเนินงาน${isMemo ? '' : `ของ${centre} `}` +
-      `ประจำ${periodName(read.period, 'th', t)} ${sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason} ` : ''}รายละเอียดตามตารางที่แนบ สรุปได้ดังนี้`,
-    blocks: summaryOf(read).map((wording) => text(wording)),
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
+  const {document, wording} = shippedBody({
+    kind: `centre-report-${kind}`,
+    unitId,
+    shipped: isMemo ? memoText : letterText,
+    required: {
+      รอบรายงาน: periodName(read.period, 'th', t),
+      เหตุที่ส่งแทนฉบับก่อน: sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason}` : '',
+      สรุปจำนวนเรื่อง: summaryOf(read).map(text),
+    },
+    optional: {จังหวัด: province},
+  })
+  const responsibleUnit = `${office} กลุ่มงานศูนย์ดำรงธรรมจังหวัด`
   const head = isMemo
-    ? {from: `${office} กลุ่มงานศูนย์ดำรงธรรมจังหวัด`, to: postOf('governor', names)}
+    ? {from: responsibleUnit, to: postOf('governor', names)}
     : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
-  return {
+  const model = {
     ...memo({title, day, document, ...head, letter: (isMemo ? sent?.memoNumber : sent?.letterNumber) ?? null}),
     isMemo,
     isLetter: kind === 'letter',
     signer: postOf(isMemo ? 'head-of-office' : 'governor', names),
+    signerName: await holderName(deps, db, isMemo ? 'head-of-office' : 'governor', unitId, day),
+    responsibleUnit,
     back: reportPath(read.period),
     office,
     tables: tablesOf(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
     notes: notesOf(read, t),
   }
+  return {model, wording: kind === 'print' ? undefined : wording, named: []}
 }
 
-export const reportSigner = async (deps: Deps, db: Reader, kind: ReportDocumentKind, day: Day) =>
-  holderName(deps, db, kind === 'memo' ? 'head-of-office' : 'governor', (await provinceUnit(db)) ?? '', day)
+/** What would be sent today: all matters of the province, whoever asks. */
+export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
+  tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
 
 const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
   async draw(deps, db, id) {
     const sent = await sentReportById(db, id)
-    if (!sent) return null
-    const office = await readSetting(db, 'office.name', sent.sentOn)
-    const read = {
-      period: periodSent(sent),
-      counts: countsSent(sent),
-      unrecorded: await unrecordedIn(db, periodSent(sent), sent.sentOn),
-    }
-    const signerName = await reportSigner(deps, db, kind, sent.sentOn)
-    return {model: {...reportDocument(kind, read, office, sent.sentOn, sent), signerName}, named: []}
+    const day = sent?.sentOn ?? deps.clock.today()
+    const period = sent ? periodSent(sent) : periodOfDraft(id, day)
+    if (!period) return null
+    const counts = sent ? countsSent(sent) : await countProvince(db, (await provinceUnit(db)) ?? '', period, day)
+    const read = {period, counts, unrecorded: await unrecordedIn(db, period, day)}
+    if (!sent) return drawReport(deps, db, kind, read)
+    const drawn = await drawReport(deps, db, kind, read, sent)
+    return {...(await applyWording(db, `centre-report-${kind}`, draftIdOf(period), drawn)), wording: undefined}
+  },
+  async requireAuthor({clock}, db, {ability}, id) {
+    const unitId = (await provinceUnit(db)) ?? ''
+    const sent = await sentReportById(db, id)
+    const period = sent ? periodSent(sent) : periodOfDraft(id, clock.today())
+    if (!period || kind === 'print' || !can(ability, 'edit', sentReportSubject, {unitId})) throw notFound()
+    const href = reportPath(period, `/${kind}`)
+    if (sent) return {record: {subject: sentReportSubject, subjectId: id, unitId}, href, stage: 'frozen'}
+    return {record: {subject: reportingSubject, subjectId: unitId, unitId}, href: `${href}&view=today`, stage: 'draft'}
   },
   unkept: async () => [],
 })

@@ -1,7 +1,7 @@
 import {type Ability, branches, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {showDocument, showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addMonths} from '#thai'
@@ -14,11 +14,12 @@ import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
 import {periodName, reportPage, sheetOf, titleOf} from './report.page.ts'
 import {
+  countProvince,
+  draftIdOf,
+  drawReport,
   type ReportDocumentKind,
-  reportDocument,
   reportDocumentKinds,
   reportForms,
-  reportSigner,
 } from './report.paper.ts'
 import {countMatters, countPlaces, unrecordedIn} from './report.store.ts'
 import {
@@ -33,7 +34,7 @@ import {
   yearPeriod,
 } from './report.ts'
 import {owedMonth, paperReportOf, sentReportOf} from './reporting.store.ts'
-import {countProvince, recordPaperReport, sendReport} from './sent-report.actions.ts'
+import {recordPaperReport, sendReport} from './sent-report.actions.ts'
 import {
   countsSent,
   differencesOf,
@@ -57,6 +58,17 @@ async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<Period> 
   return periodOf({month: day.slice(0, 7)}, today)
 }
 
+/** Links to the wording and the printed draft of both the memorandum and the letter. */
+function draftsCallout(period: Period, t: Translate) {
+  function calloutOf(kind: ReportDocumentKind, label: string) {
+    const print = `${reportPath(period, `/${kind}`)}&view=today`
+    const links = draftCallout(t, reportForms[kind].name, draftIdOf(period), print)
+    return {...links, items: links.items.map(({text, href}) => ({text: `${text} · ${label}`, href}))}
+  }
+  const memo = calloutOf('memo', t('centreReport.sending.memo'))
+  return {...memo, items: [...memo.items, ...calloutOf('letter', t('centreReport.sending.letter')).items]}
+}
+
 function sendingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{period: Period}>(router, deps, {
     messages: 'centreReport',
@@ -73,7 +85,15 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     fields: {
       seen: field.hidden(optionalText(64)),
       reason: field.text(500, {help: 'centreReport.sending.reasonHelp', optional: true}),
+      memoNumber: field.text(100, {optional: true}),
+      letterNumber: field.text(100, {optional: true}),
+      sentOn: field.actDay({optional: true}),
+      ...originalFields,
     },
+    questions: async (_, {memoNumber, letterNumber, sentOn}) => [
+      ...(await duplicateNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
+      ...(await duplicateNumberQuestions(deps.db, letterNumber, sentOn ?? deps.clock.today())),
+    ],
     widgets: ({earlier}) => ({reason: earlier ? {optional: false} : null}),
     version: ({earlier}) => earlier?.version ?? 0,
     async page({unitId, period, earlier}, t, ctx) {
@@ -83,6 +103,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
         ...titled(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
         lead: `${numbers} · ${t('centreReport.sending.lead')}`,
         action: reportPath(period, '/sending'),
+        callout: draftsCallout(period, t),
         hidden: [{name: 'seen', value: fingerprint(counts)}],
       }
     },
@@ -226,11 +247,12 @@ async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promis
   const read = await readReport(ctx, deps, translator('th'))
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
   // the lines are about the latest edition
-  if (read.report) return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
-  const office = await readSetting(deps.db, 'office.name', read.today)
-  const signerName = await reportSigner(deps, deps.db, kind, read.today)
-  const model = {...reportDocument(kind, read, office, read.today), signerName}
-  await showDocument(ctx, deps, 'damrongtham/report/print', model, since)
+  if (read.report && !read.isToday)
+    return showIssued(ctx, deps, reportForms[kind], read.report.id, queryOf(ctx).edition ? {} : {since})
+  const drawn = await drawReport(deps, deps.db, kind, read)
+  if (kind === 'print') return showDocument(ctx, deps, reportForms.print.view, drawn.model, since)
+  // A draft has the counts that this reader sees on the page.
+  await showIssued(ctx, deps, {...reportForms[kind], draw: async () => drawn}, draftIdOf(read.period), {since})
 }
 
 async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {

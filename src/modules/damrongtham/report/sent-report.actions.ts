@@ -1,20 +1,15 @@
-import {type Deps, type Reader, type Tx, translator} from '#core'
+import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {archiveIssued} from '#services/documents'
-import type {Day} from '#thai'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
-import {listsOn} from '../lists.ts'
 import {titleOf} from './report.page.ts'
-import {reportForms} from './report.paper.ts'
-import {countMatters, unrecordedIn} from './report.store.ts'
-import {type Period, tableOf} from './report.ts'
+import {countProvince, reportForms} from './report.paper.ts'
+import {unrecordedIn} from './report.store.ts'
+import type {Period} from './report.ts'
 import {paperReportOf, paperReports, sentReportOf, sentReports} from './reporting.store.ts'
 import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from './sent-report.ts'
-
-/** What would be sent today: all matters of the province, whoever asks. */
-export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
-  tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
 
 async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void> {
   tx.require('edit', sentReportSubject, {unitId})
@@ -24,7 +19,10 @@ async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void>
 }
 
 /** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
-type Sending = {seen: string | null; version: number; reason: string | null}
+type Sending = {seen: string | null; version: number; reason: string | null} & Signed
+
+/** Of a report that was signed before it is recorded. Empty numbers are taken from the register. */
+type Signed = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
 export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
@@ -36,22 +34,29 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   if (earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)) throw conflict('centreReport.problem.same')
   if (earlier && !input.reason) throw invalidField('reason', 'form.required')
 
+  const sentOn = input.sentOn ?? tx.today
+  const earliest = earlier?.sentOn ?? addDays(period.until, 1)
+  if (input.sentOn && sentOn < earliest) throw invalidField('sentOn', 'counter.notBefore', {day: earliest})
+  if (sentOn > tx.today) throw invalidField('sentOn', 'counter.notAfter', {day: tx.today})
+
   const id = earlier?.id ?? newId()
   const holder = {subject: sentReportSubject, subjectId: id, label: titleOf(period, 'th', translator('th'))}
   const row = {
     unitId,
     period: periodKey(period),
     counts: JSON.stringify(counts),
-    sentOn: tx.today,
-    firstSentOn: earlier ? earlier.firstSentOn : tx.today,
-    memoNumber: await takeLetterNumber(tx, deps, unitId, holder),
-    letterNumber: await takeLetterNumber(tx, deps, unitId, holder),
+    sentOn,
+    firstSentOn: earlier ? earlier.firstSentOn : sentOn,
+    memoNumber: input.memoNumber ?? (await takeLetterNumber(tx, deps, unitId, holder)),
+    letterNumber: input.letterNumber ?? (await takeLetterNumber(tx, deps, unitId, holder)),
     reason: earlier ? input.reason : null,
   }
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
   for (const form of Object.values(reportForms))
-    await archiveIssued(tx, deps, form, id, {on: tx.today, reason: row.reason})
+    await archiveIssued(tx, deps, form, id, {on: sentOn, reason: row.reason})
+  const record = {subject: sentReportSubject, subjectId: id, unitId}
+  await attachOriginal(tx, deps, {kind: reportForms.letter.name, subjectId: id, record}, input)
 }
 
 type OnPaper = {sentOn: Day; letterNumber: string; remove: boolean | null; version: number}

@@ -1,47 +1,67 @@
 // The letter to a petitioner. It is kept without his name and address.
 
 import type {Deps, Reader} from '#core'
-import {holderName, lines, officeNames, shownDocument} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {orNotFound} from '#lib'
+import {lines, officeNames, shownDocument} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
+import {requireMatterAuthor} from '../letters/authorship.ts'
+import {signatureInMatter} from '../link/signer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {tellingForLetter} from './telling.store.ts'
+import {letterPath} from './telling.ts'
 
 const name = 'petitioner-letter'
 
 const payload = {progress: 'ความคืบหน้า', result: 'ผลการดำเนินการ'}
 
-export async function letterModel(deps: Deps, db: Reader, id: string) {
+const shipped = `
+  ตามที่ท่านได้ยื่นเรื่องต่อศูนย์ดำรงธรรม{จังหวัด} ซึ่งรับไว้เป็นเรื่องที่ {เลขที่เรื่อง} เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัดขอแจ้ง{ความคืบหน้าหรือผล} ดังนี้
+  {ข้อความที่แจ้ง}
+  จึงเรียนมาเพื่อทราบ`
+
+export async function drawLetter(deps: Deps, db: Reader, id: string) {
   const telling = await tellingForLetter(db, id)
   if (!telling) return null
   const {unit} = await officeNames(deps, db, telling.unitId)
   const number = matterNumber(telling)
   const about = payload[telling.what]
   const received = formatDay(telling.receivedOn, 'th', 'long')
-  return {
+  const {unitId, matterId, onDay: day} = telling
+  const {document, wording} = shippedBody({
+    kind: name,
+    unitId,
+    shipped,
+    required: {ความคืบหน้าหรือผล: about, ข้อความที่แจ้ง: lines(telling.words)},
+    optional: {จังหวัด: unit, เลขที่เรื่อง: number, วันที่รับเรื่อง: received},
+  })
+  const model = {
     title: `แจ้ง${about}เรื่องร้องทุกข์`,
     crumbs: [],
     back: matterPath(telling.matterId),
     letter: telling.letter,
     province: unit,
-    signerName: await holderName(deps, db, 'head-of-office', telling.unitId, telling.onDay),
+    ...(await signatureInMatter(deps, db, matterId, {unitId, day})),
     date: formatDay(telling.onDay, 'th', 'long'),
     to: `ผู้ร้อง เรื่องที่ ${number}`,
     address: null,
-    document: shownDocument({
-      opening: `ตามที่ท่านได้ยื่นเรื่องต่อศูนย์ดำรงธรรม${unit} ซึ่งรับไว้เป็นเรื่องที่ ${number} เมื่อวันที่ ${received} นั้น จังหวัดขอแจ้ง${about} ดังนี้`,
-      blocks: lines(telling.words),
-      closing: 'จึงเรียนมาเพื่อทราบ',
-    }),
+    document: shownDocument(document),
   }
+  return {model, wording, named: []}
 }
 
 export const tellingLetter: DocumentTemplate = {
   name,
   view: 'damrongtham/telling/letter',
-  async draw(deps, db, id) {
-    const model = await letterModel(deps, db, id)
-    return model && {model, named: []}
+  draw: drawLetter,
+  async requireAuthor(deps, db, caller, id) {
+    const {matterId, withdrawnOn} = orNotFound(await tellingForLetter(db, id))
+    const author = await requireMatterAuthor(deps, db, caller, matterId)
+    return {...author, href: letterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
+  // The actions archive this template, so they cannot be imported at the top.
+  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
+    (await import('./telling.actions.ts')).numberTelling(tx, deps, id, numbered),
+  hasPrivateScan: true,
   unkept: unarchivedIn(name, 'telling', 'onDay', {way: 'letter'}),
 }

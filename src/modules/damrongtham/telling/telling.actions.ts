@@ -1,8 +1,9 @@
 import type {Deps, Reader, Reasoned, Tx} from '#core'
-import {conflict, invalid, type Problem} from '#lib'
+import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {searchText} from '#thai'
 import type {Upload} from '#web'
+import {assertSignedBetween, type Numbered, numberingReason} from '../letters/numbering.ts'
 import {addNote, editableMatter} from '../matter/matter.actions.ts'
 import {matters, notes, petitionerOf} from '../matter/matter.store.ts'
 import {isWithdrawableNote} from '../matter/matter.ts'
@@ -19,6 +20,7 @@ import {
   overtakenResults,
   resultOf,
   resultsWith,
+  tellingForLetter,
   tellings,
   tellingsOf,
   withCopies,
@@ -174,15 +176,26 @@ export const noteWithdrawal = notes.withdrawal({
 export const tellingCorrection = tellings.correction({
   parent: editableMatter,
   version: 'parent',
-  async apply(tx, own, input: TellingCorrection, {deps}) {
-    if (own.withdrawnOn) throw conflict('centreCorrection.problem.withdrawn')
-    const {letter, helped, reason} = input
-    const onDay = input.onDay ?? own.onDay
-    for (const each of await withCopies(tx.db, own.id)) {
-      const telling = each.id === own.id ? {onDay, letter, helped} : {onDay}
-      await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
-    }
-    if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
-      await archiveIssued(tx, deps, tellingLetter, own.id, {on: onDay, reason})
-  },
+  apply: (tx, own, input: TellingCorrection, {deps}) => correctTelling(tx, deps, own, input),
 })
+
+async function correctTelling(tx: Tx, deps: Deps, own: TellingTable, input: TellingCorrection): Promise<void> {
+  if (own.withdrawnOn) throw conflict('centreCorrection.problem.withdrawn')
+  const {letter, helped, reason} = input
+  const onDay = input.onDay ?? own.onDay
+  for (const each of await withCopies(tx.db, own.id)) {
+    const telling = each.id === own.id ? {onDay, letter, helped} : {onDay}
+    await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
+  }
+  if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
+    await archiveIssued(tx, deps, tellingLetter, own.id, {on: onDay, reason})
+}
+
+/** Records the number and date that a letter got after it was signed. @throws Refusal forbidden; conflict; invalid */
+export async function numberTelling(tx: Tx, deps: Deps, id: string, {letter, signedOn}: Numbered): Promise<void> {
+  const {matterId} = orNotFound(await tellingForLetter(tx.db, id))
+  const {receivedOn} = await editableMatter(tx, matterId, null)
+  assertSignedBetween(receivedOn, signedOn)
+  const own = await tellings.locked(tx, id, null)
+  await correctTelling(tx, deps, own, {onDay: signedOn, letter, helped: own.helped, reason: numberingReason})
+}

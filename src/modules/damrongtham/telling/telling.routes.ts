@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {showDocument, showIssued} from '#services/documents'
+import {applyWording, duplicateNumberQuestions, showDocument, showIssued} from '#services/documents'
 import {type Ctx, correctionForm, field, loadEntry, optionsOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {dayWithin} from '../counter/step.ts'
 import {below, correctionPage, leadAbout, matterForms, reasonField} from '../desk/matter-form.ts'
@@ -11,11 +11,11 @@ import {matterConsequences} from '../matter/consequences.ts'
 import {notesOf, petitionerOf} from '../matter/matter.store.ts'
 import {isWithdrawableNote, matterPath, matterSubject, noteWithdrawalPath} from '../matter/matter.ts'
 import {openMatter} from '../matter/opened.ts'
-import {identityOf} from '../matter/petitioner.ts'
+import {identityOf, revealedSince} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {revealedSince, revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
 import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
-import {letterModel, tellingLetter} from './letter.ts'
+import {drawLetter, tellingLetter} from './letter.ts'
 import {note, noteHelped, noteWithdrawal, replyChannelsOf, tell, tellingCorrection} from './telling.actions.ts'
 import {
   askingFields,
@@ -65,8 +65,9 @@ async function showCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
   const {id, tellingId} = await letterAt(ctx, deps, 'edit')
   const isRevealed = await hasRevealed(db, id, ctx.state.caller.actor.accountId, revealedSince(clock.now()))
   const identity = isRevealed ? identityOf(keys, await petitionerOf(db, id)) : null
-  const model = identity && (await letterModel(deps, db, tellingId))
-  if (!model) return false
+  const drawn = identity && (await drawLetter(deps, db, tellingId))
+  if (!drawn) return false
+  const {model} = await applyWording(db, tellingLetter.name, tellingId, drawn)
   await showDocument(ctx, deps, tellingLetter.view, {
     ...model,
     to: identity.name ?? model.to,
@@ -114,6 +115,7 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
       const what = (await tellableNow(matter)).at(matter.state === 'ours' ? 0 : -1)
       return what && {what, words: await usualText(deps, matter), way: matter.replyWay, onDay: deps.clock.today()}
     },
+    questions: (_, {letter, onDay}) => duplicateNumberQuestions(deps.db, letter, onDay),
     run: (tx, {id}, input, {version}) => tell(tx, deps, id, {...input, version}),
   })
   form('asking', {...at('asking'), fields: askingFields, run: (tx, {id}, input) => noteHelped(tx, deps, id, input)})

@@ -1,7 +1,7 @@
 import {actorText, assertUnchanged, type Caller, type Deps, hasRole, recordKinds, type Tx, translator} from '#core'
 import {conflict, invalidField} from '#lib'
 import {mediaTypes, writeWorkbook} from '#lib/sheets'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {attachAll, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {eventFilter, eventsReached, eventText, reachOf} from '#services/history'
@@ -9,7 +9,7 @@ import {bangkokDay, bangkokInstant, bangkokMinute, type Day, formatDay} from '#t
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
-import {noticeAfter, tellingTemplate} from './breach.papers.ts'
+import {noticeTemplate, sentSupplement, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, hoursLater, partsUnwritten, type StepName, steps} from './breach.ts'
 
@@ -83,10 +83,14 @@ export async function changeFacts(
 }
 
 /** A notice in time matters more than a whole one: what it lacks is sent after it. */
-async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, changes: Partial<BreachTable>) {
+async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partial<BreachTable> & OriginalInput) {
+  const {scan, signerChanges, ...changes} = input
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
-  await archiveIssued(tx, deps, noticeAfter(row.notifiedAt), row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  const template = row.notifiedAt ? sentSupplement : noticeTemplate
+  await archiveIssued(tx, deps, template, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  const record = {subject: breachSubject, subjectId: row.id, unitId: row.unitId}
+  await attachOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
 }
 
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {

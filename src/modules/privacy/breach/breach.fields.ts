@@ -1,5 +1,6 @@
 // The fields of a breach's forms, and the rules between them.
 import type {Tx} from '#core'
+import type {OriginalInput} from '#services/documents'
 import {bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
@@ -49,8 +50,8 @@ export const tellingFields = {
 }
 
 export type Facts = Input<typeof factFields>
-export type Notice = Input<typeof noticeFields>
-export type Supplement = Input<typeof supplementFields>
+export type Notice = Input<typeof noticeFields> & OriginalInput
+export type Supplement = Input<typeof supplementFields> & OriginalInput
 export type Telling = Input<typeof tellingFields>
 
 type Moment = Pick<Tx, 'now' | 'today'>

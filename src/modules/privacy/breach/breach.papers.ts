@@ -1,26 +1,27 @@
-import {translator} from '#core'
-import type {DocumentTemplate} from '#services/documents'
-import type {Block} from '#services/live-pages'
-import {formatInstant} from '#thai'
-import {documentOf, documentView} from '../paper.ts'
-import {breachById} from './breach.store.ts'
-import {type BreachTable, breachPath} from './breach.ts'
+import {type Deps, type Reader, translator} from '#core'
+import {notFound} from '#lib'
+import {heading, text} from '#services/approvals'
+import type {Authorship, DocumentTemplate, RequireAuthor} from '#services/documents'
+import {bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {documentView, drawLetter} from '../paper.ts'
+import {breachById, breaches} from './breach.store.ts'
+import {type BreachTable, breachPath, breachSubject} from './breach.ts'
 
 const follows = 'อยู่ระหว่างตรวจสอบ และจะแจ้งเพิ่มเติมโดยเร็ว'
 
-const opening = ({title, knownAt}: BreachTable): Block => ({
-  text: `ด้วยจังหวัดได้ทราบเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง ${title} เมื่อวันที่ ${formatInstant(knownAt, 'th')} จึงขอแจ้งรายละเอียด ดังนี้`,
-})
+const opening = 'ด้วยจังหวัดได้ทราบเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง {เรื่อง} เมื่อวันที่ {วันเวลาที่ทราบเหตุ} จึงขอแจ้งรายละเอียด ดังนี้'
 
-const supplementing = ({title}: BreachTable, notifiedAt: string): Block => ({
-  text: `ตามที่จังหวัดได้แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง ${title} เมื่อวันที่ ${formatInstant(notifiedAt, 'th')} นั้น บัดนี้ขอแจ้งข้อมูลเพิ่มเติม โดยมีรายละเอียดทั้งหมดดังนี้`,
-})
+const supplementOpening =
+  'ตามที่จังหวัดได้แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล เรื่อง {เรื่อง} เมื่อวันที่ {วันเวลาที่แจ้งครั้งแรก} นั้น บัดนี้ขอแจ้งข้อมูลเพิ่มเติม โดยมีรายละเอียดทั้งหมดดังนี้'
 
-const numbered = (parts: Record<string, string | null>): Block[] =>
-  Object.entries(parts).map(([name, text], at) => ({
-    heading: `${at + 1}. ${translator('th')(`dataBreach.field.${name}`)}`,
-    text: text ?? follows,
-  }))
+const dayAndTime = (instant: string) =>
+  `${formatDay(bangkokDay(instant), 'th', 'long')} เวลา ${bangkokMinute(instant).slice(11).replace(':', '.')} น.`
+
+const numbered = (parts: Record<string, string | null>) =>
+  Object.entries(parts).flatMap(([name, typed], at) => [
+    heading(`${at + 1}. ${translator('th')(`dataBreach.field.${name}`)}`),
+    text(typed ?? follows),
+  ])
 
 function natureOf({kinds, nature, persons}: BreachTable): string {
   const named = (JSON.parse(kinds) as string[]).map((kind) => translator('th')(`dataBreach.kinds.${kind}`))
@@ -28,31 +29,74 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
   return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
 
-/** @param sentBefore when the first notice went, if this one supplements it */
-export const noticeAfter = (sentBefore: string | null): DocumentTemplate => ({
+/** The print pages below a breach's `/papers`. */
+export const printPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
+
+const authorOf =
+  (page: string, stageOf: (row: BreachTable) => Authorship['stage']): RequireAuthor =>
+  async (_, db, {ability}, id) => {
+    const row = await breaches.require(db, ability, id, 'edit')
+    if (row.destroyedOn) throw notFound()
+    const record = {subject: breachSubject, subjectId: id, unitId: row.unitId}
+    return {record, href: `${breachPath(id)}/papers/${page}`, stage: stageOf(row)}
+  }
+
+/** With `supplements`, the letter refers to the first notice, which was sent at that instant. */
+function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements: string | null) {
+  const {id, unitId, contact, effects, measures, lateReason} = row
+  const name = supplements ? 'breach-supplement' : 'breach-notice'
+  const letter = {
+    name,
+    subjectId: id,
+    title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${supplements ? ' (เพิ่มเติม)' : ''}`,
+    on: row.lastSentOn ?? deps.clock.today(),
+    to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
+    letter: row.letter,
+    back: breachPath(id),
+  }
+  return drawLetter(deps, db, letter, {
+    kind: name,
+    unitId,
+    shipped: `${supplements ? supplementOpening : opening}\n{รายละเอียด}\nจึงเรียนมาเพื่อโปรดทราบ`,
+    required: {
+      [supplements ? 'วันเวลาที่แจ้งครั้งแรก' : 'วันเวลาที่ทราบเหตุ']: dayAndTime(supplements ?? row.knownAt),
+      รายละเอียด: numbered({nature: natureOf(row), contact, effects, measures, ...(lateReason && {lateReason})}),
+    },
+    optional: {เรื่อง: row.title},
+  })
+}
+
+export const noticeTemplate: DocumentTemplate = {
   name: 'breach-notice',
   view: documentView,
   async draw(deps, db, id) {
     const row = await breachById(db, id)
-    if (!row) return null
-    const {contact, effects, measures, lateReason} = row
-    return documentOf(deps, db, row.unitId, {
-      title: `แจ้งเหตุการละเมิดข้อมูลส่วนบุคคล${sentBefore ? ' (เพิ่มเติม)' : ''}`,
-      on: row.lastSentOn ?? deps.clock.today(),
-      to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
-      letter: row.letter,
-      back: breachPath(id),
-      blocks: [
-        sentBefore ? supplementing(row, sentBefore) : opening(row),
-        ...numbered({nature: natureOf(row), contact, effects, measures, ...(lateReason && {lateReason})}),
-        {text: 'จึงเรียนมาเพื่อโปรดทราบ'},
-      ],
-    })
+    return row ? drawNotice(deps, db, row, null) : null
   },
+  requireAuthor: authorOf(printPages.notice, ({notifiedAt}) => (notifiedAt ? 'frozen' : 'draft')),
   unkept: async () => [],
-})
+}
 
-export const noticeTemplate = noticeAfter(null)
+/** The draft of the next supplement. Nothing is archived under its name. */
+export const supplementDraft: DocumentTemplate = {
+  name: 'breach-supplement',
+  view: documentView,
+  async draw(deps, db, id) {
+    const row = await breachById(db, id)
+    return row?.notifiedAt ? drawNotice(deps, db, {...row, letter: null, lastSentOn: null}, row.notifiedAt) : null
+  },
+  requireAuthor: authorOf(printPages.supplement, () => 'draft'),
+  unkept: async () => [],
+}
+
+/** A supplement is archived as a further edition of the notice, in the wording of its draft. */
+export const sentSupplement: DocumentTemplate = {
+  ...noticeTemplate,
+  async draw(deps, db, id) {
+    const row = await breachById(db, id)
+    return row ? {...(await drawNotice(deps, db, row, row.notifiedAt)), wording: undefined} : null
+  },
+}
 
 export const tellingTemplate: DocumentTemplate = {
   name: 'breach-telling',
@@ -61,13 +105,23 @@ export const tellingTemplate: DocumentTemplate = {
     const row = await breachById(db, id)
     if (!row?.toldOn) return null
     const {nature, effects, measures, remedy, contact} = row
-    return documentOf(deps, db, row.unitId, {
+    const letter = {
+      name: 'breach-telling',
+      subjectId: id,
       title: 'แจ้งเหตุการละเมิดข้อมูลส่วนบุคคลและแนวทางการเยียวยา',
       on: row.toldOn,
       to: 'เจ้าของข้อมูลส่วนบุคคล',
+      letter: null,
       back: breachPath(id),
-      blocks: [opening(row), ...numbered({nature, effects, measures, remedy, contact}), {text: 'จึงเรียนมาเพื่อทราบ'}],
+    }
+    return drawLetter(deps, db, letter, {
+      kind: letter.name,
+      unitId: row.unitId,
+      shipped: `${opening}\n{รายละเอียด}\nจึงเรียนมาเพื่อทราบ`,
+      required: {รายละเอียด: numbered({nature, effects, measures, remedy, contact})},
+      optional: {เรื่อง: row.title, วันเวลาที่ทราบเหตุ: dayAndTime(row.knownAt)},
     })
   },
+  requireAuthor: authorOf(printPages.telling, ({toldOn}) => (toldOn ? 'unsigned' : 'frozen')),
   unkept: async () => [],
 }

@@ -2,7 +2,7 @@ import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {scanChoice, wrongScans} from '#services/from-paper'
 import {timelineFor} from '#services/history'
@@ -15,6 +15,7 @@ import {
   formGroup,
   loadById,
   panelsOf,
+  queryOf,
   type Routes,
   type Submission,
   show,
@@ -33,12 +34,20 @@ import {
   tellingFields,
 } from './breach.fields.ts'
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
-import {noticeTemplate, tellingTemplate} from './breach.papers.ts'
+import {noticeTemplate, printPages, supplementDraft, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachesPath, breachPath, breachSubject, type StepName, steps} from './breach.ts'
 
 const one = breachPath(':id')
 const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
+
+/** The page of a form that records a signed letter. It links to the letter's wording and draft. */
+const pageWithDraft =
+  (name: string, printPage: string) =>
+  ({id}: BreachTable, t: Translate) => ({
+    verb: t('privacy.save'),
+    callout: draftCallout(t, name, id, `${breachPath(id)}/papers/${printPage}`),
+  })
 
 function breachFormRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
@@ -108,7 +117,10 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   })
   form('notice', {
     ...step('notice'),
-    fields: noticeFields,
+    fields: {...noticeFields, ...originalFields},
+    page: pageWithDraft(noticeTemplate.name, printPages.notice),
+    questions: ({id}, {letter, notifiedOn}) =>
+      duplicateNumberQuestions(deps.db, letter, notifiedOn, {kind: noticeTemplate.name, subjectId: id}),
     adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
     values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
     check: (input, row) => checkNotice(input, row, moment()),
@@ -116,7 +128,9 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   })
   form('supplement', {
     ...step('supplement'),
-    fields: supplementFields,
+    fields: {...supplementFields, ...originalFields},
+    page: pageWithDraft(supplementDraft.name, printPages.supplement),
+    questions: (_, {letter, lastSentOn}) => duplicateNumberQuestions(deps.db, letter, lastSentOn),
     adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
     values: () => ({lastSentOn: today()}),
     ...versioned(act.sendSupplement),
@@ -163,6 +177,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
     router.get(`${one}/papers/${name}`, async (ctx) => {
       const {id, destroyedOn, notifiedAt, toldOn} = await loadById(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
+      if (queryOf(ctx).draft === 'supplement') return showIssued(ctx, deps, supplementDraft, id)
       await showIssued(ctx, deps, paper, id, {drafting: !(name === 'notice' ? notifiedAt : toldOn)})
     })
 }

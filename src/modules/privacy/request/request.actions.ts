@@ -35,7 +35,7 @@ export const answerFields = {
   state: field.radios(['granted', 'refused'], 'dataRequest.state'),
   answer: field.textarea(8000, {optional: true, help: true}),
   answeredOn: field.actDay(),
-  letter: field.text(120, {optional: true}),
+  letter: field.text(120, {optional: true, help: true}),
   files: field.files({accept: acceptedFiles()}),
 }
 type Answer = Input<typeof answerFields>

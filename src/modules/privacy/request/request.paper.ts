@@ -1,36 +1,69 @@
-import {translator} from '#core'
-import type {DocumentTemplate} from '#services/documents'
-import {formatDay} from '#thai'
-import {documentOf, documentView} from '../paper.ts'
-import {requestById} from './request.store.ts'
-import {copyUntil, requestPath} from './request.ts'
+// The letter that answers a request about personal data.
+import {type Deps, type Reader, translator} from '#core'
+import {invalidField, notFound} from '#lib'
+import {text} from '#services/approvals'
+import {archiveIssued, type DocumentTemplate} from '#services/documents'
+import {type Day, formatDay} from '#thai'
+import {documentView, drawLetter} from '../paper.ts'
+import {requestById, requests} from './request.store.ts'
+import {copyUntil, requestPath, requestSubject} from './request.ts'
 
-/** The letter with the answer. */
+const name = 'data-request-answer'
+
+const answerText = (outcome: string) => `
+  ตามที่ท่านได้{คำขอ} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ {วันที่รับคำขอ} นั้น
+  จังหวัดพิจารณาแล้ว ${outcome}
+  {คำตอบ}
+  {การรับสำเนา}
+  จึงเรียนมาเพื่อทราบ`
+
+async function drawAnswer(deps: Deps, db: Reader, id: string, signedOn?: Day) {
+  const row = await requestById(db, id)
+  if (!row?.answeredOn || row.destroyedOn) return null
+  const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
+  const until = copyUntil(row)
+  const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
+  const letter = {
+    name,
+    subjectId: id,
+    title: `แจ้งผลการพิจารณาคำ${kindName}`,
+    on: signedOn ?? row.answeredOn,
+    to: row.applicant,
+    letter: row.letter,
+    back: requestPath(id),
+  }
+  return drawLetter(deps, db, letter, {
+    kind: `data-request-${row.state}`,
+    unitId: row.unitId,
+    shipped: answerText(row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'),
+    required: {
+      คำตอบ: row.answer ? [text(row.answer)] : [],
+      การรับสำเนา: until ? `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}` : '',
+    },
+    optional: {คำขอ: kindName, วันที่รับคำขอ: formatDay(row.receivedOn, 'th', 'long'), ผู้ขอ: row.applicant},
+  })
+}
+
 export const answerTemplate: DocumentTemplate = {
-  name: 'data-request-answer',
+  name,
   view: documentView,
-  async draw(deps, db, id) {
-    const row = await requestById(db, id)
-    if (!row?.answeredOn || row.destroyedOn) return null
-    const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
-    const until = copyUntil(row)
-    const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
-    const outcome = row.state === 'granted' ? 'ได้ดำเนินการตามคำขอของท่าน' : 'ไม่อาจดำเนินการตามคำขอได้ ด้วยเหตุผลดังนี้'
-    const texts = [
-      `ตามที่ท่านได้${kindName} ซึ่งจังหวัดได้รับคำขอเมื่อวันที่ ${formatDay(row.receivedOn, 'th', 'long')} นั้น`,
-      `จังหวัดพิจารณาแล้ว ${outcome}`,
-      row.answer,
-      until && `ท่านรับสำเนาข้อมูลได้${where} ภายในวันที่ ${formatDay(until, 'th', 'long')}`,
-      'จึงเรียนมาเพื่อทราบ',
-    ]
-    return documentOf(deps, db, row.unitId, {
-      title: `แจ้งผลการพิจารณาคำ${kindName}`,
-      on: row.answeredOn,
-      to: row.applicant,
-      letter: row.letter,
-      back: requestPath(id),
-      blocks: texts.flatMap((text) => (text ? {text} : [])),
-    })
+  draw: drawAnswer,
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, answeredOn, destroyedOn} = await requests.require(db, ability, id, 'answer')
+    if (!answeredOn || destroyedOn) throw notFound()
+    return {
+      record: {subject: requestSubject, subjectId: id, unitId},
+      href: `${requestPath(id)}/letter`,
+      stage: 'unsigned',
+    }
+  },
+  // The day of the answer stays, because the signed letter names a deadline that counts from that day.
+  async recordNumber(tx, deps, id, {letter, signedOn}) {
+    const row = await requests.lockForUpdate(tx, id, 'answer', null)
+    if (signedOn < row.receivedOn) throw invalidField('signedOn', 'privacy.notBefore', {day: row.receivedOn})
+    await requests.change(tx, row, {letter})
+    const dated = {...answerTemplate, draw: () => drawAnswer(deps, tx.db, id, signedOn)}
+    await archiveIssued(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม'})
   },
   unkept: async () => [],
 }

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate, transact} from '#core'
 import {codeOf, conflict, forbidden, notFound} from '#lib'
 import {showDestroyed} from '#services/disposal'
-import {showDocument, showIssued} from '#services/documents'
+import {duplicateNumberQuestions, showDocument, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {scanChoice, wrongScans} from '#services/from-paper'
 import {readBefore, timelineFor} from '#services/history'
@@ -124,6 +124,8 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       back: requestPath(row.id),
     }),
     check: (input, row) => checkAnswer(input, row, deps.clock.today()),
+    questions: ({id}, {letter, answeredOn}) =>
+      duplicateNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
     run: (tx, {id}, input) => answerRequest(tx, deps, id, input),
     redirect: (_, {id}) => requestPath(id),
   })

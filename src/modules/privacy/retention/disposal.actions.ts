@@ -18,6 +18,7 @@ import {
   disposalSubject,
   isHeld,
   isLive,
+  isProposable,
   type LineTable,
   mostLines,
   runOutBy,
@@ -76,12 +77,12 @@ export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<str
   return unitId
 }
 
-/** Makes a list and sends it up. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
+/** Makes a list and proposes it, unless it is a draft. @throws Refusal forbidden; invalid when one of the records cannot be listed now */
 export async function listForDisposal(
   tx: Tx,
   deps: Deps,
   kind: string,
-  input: {records: string[]; note: string | null},
+  input: {records: string[]; note: string | null; asDraft?: boolean},
 ) {
   const unitId = await lockRetention(tx, deps)
   tx.require('edit', disposalSubject, {unitId, kind})
@@ -90,12 +91,24 @@ export async function listForDisposal(
   if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
   const year = yearOf(tx.today) + buddhistOffset
   const number = await nextNumber(tx.db, year)
-  const disposalId = await disposals.add(tx, null, {unitId, kind, year, number, years, state: 'proposed'}, 'proposed')
+  const list = {unitId, kind, year, number, years, state: input.asDraft ? 'draft' : 'proposed'} as const
+  const disposalId = await disposals.add(tx, null, list, input.asDraft ? 'added' : 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(tx, listed, 'listed', {unitId})
-  const route = directKinds.includes(kind) ? 'direct' : null
-  await propose(tx, deps, {matter: disposalMatter, subjectId: disposalId, route, note: input.note})
+  if (!input.asDraft) await requestApproval(tx, deps, {id: disposalId, kind}, input.note)
   return disposalId
+}
+
+const requestApproval = (tx: Tx, deps: Deps, {id, kind}: Pick<DisposalTable, 'id' | 'kind'>, note: string | null) =>
+  propose(tx, deps, {matter: disposalMatter, subjectId: id, route: directKinds.includes(kind) ? 'direct' : null, note})
+
+/** Proposes a draft or a returned list. @throws Refusal not-found, forbidden, conflict */
+export async function proposeList(tx: Tx, deps: Deps, id: string, input: {note: string | null; version: number}) {
+  await lockRetention(tx, deps)
+  const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
+  if (!isProposable(list)) throw conflict('disposal.problem.proposed')
+  await disposals.change(tx, list, {state: 'proposed'}, 'proposed')
+  await requestApproval(tx, deps, list, input.note)
 }
 
 /** What was not destroyed yet stays, and can be listed again. */

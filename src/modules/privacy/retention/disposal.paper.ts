@@ -3,12 +3,14 @@
 import {translator} from '#core'
 import {conflict} from '#lib'
 import {type ApprovalKind, cell, type DocumentBlock, figure, heading, ownDuty} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, linesOf} from './retention.store.ts'
 import {
   type DisposalTable,
   disposalPath,
   disposalSubject,
+  isProposable,
   type LineTable,
   listNumber,
   minimumPeriodText,
@@ -35,6 +37,11 @@ export const listTable = (
   ]),
 })
 
+const shipped = `
+  ได้สำรวจ{ประเภทข้อมูล}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ {อายุการเก็บ} ปี จำนวน {จำนวนรายการ} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย
+  {บัญชีหนังสือขอทำลาย}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ทำลาย`
+
 const states = {approved: 'approved', returned: 'returned', rejected: 'rejected'} as const
 
 export const proposedList: ApprovalKind = {
@@ -58,18 +65,29 @@ export const proposedList: ApprovalKind = {
     const list = await disposalById(db, id)
     if (!list) return null
     const rows = await linesOf(db, id)
-    const document = {
-      opening: `ได้สำรวจ${thai(`retention.kind.${list.kind}`)}ที่เก็บไว้ในระบบแล้ว พบว่าครบอายุการเก็บ ${list.years} ปี จำนวน ${rows.length} รายการ ตามบัญชีนี้ เมื่อทำลายแล้วจะเรียกคืนไม่ได้ รายการที่ถูกระงับการทำลายในภายหลังจะไม่ถูกทำลาย`,
-      blocks: [heading(listTitle(list)), listTable(list, rows)],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ทำลาย',
-    }
+    const body = shippedBody({
+      kind: 'disposal-list-request',
+      unitId: list.unitId,
+      shipped,
+      required: {
+        ประเภทข้อมูล: thai(`retention.kind.${list.kind}`),
+        อายุการเก็บ: String(list.years),
+        จำนวนรายการ: String(rows.length),
+        บัญชีหนังสือขอทำลาย: [heading(listTitle(list)), listTable(list, rows)],
+      },
+    })
     return {
       unitId: list.unitId,
       unitName: 'สำนักงานจังหวัด',
       title: `ขออนุมัติทำลายตาม${listTitle(list)}`,
       amount: null,
-      document,
+      ...body,
     }
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const list = await disposals.require(db, ability, id, 'edit')
+    const record = {subject: disposalSubject, subjectId: id, unitId: list.unitId}
+    return {record, href: disposalPath(id), stage: isProposable(list) ? 'draft' : 'frozen'}
   },
   async reopen(tx, id) {
     const list = await disposals.locked(tx, id, null)

@@ -1,8 +1,15 @@
 import {can, canSome, type Deps, recordKinds, type Translate, translator} from '#core'
 import {conflict, notFound, once} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {decisionPath, decisionsOf, knownDecision, officeNames, shownBlocks} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {
+  decisionPath,
+  decisionsOf,
+  knownDecision,
+  officeNames,
+  requestDocumentName,
+  shownBlocks,
+} from '#services/approvals'
+import {draftCallout, showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
@@ -15,10 +22,12 @@ import {
   crumbsTo,
   type DisposalTable,
   disposableOf,
+  disposalMatter,
   disposalPath,
   disposalSubject,
   disposalsPath,
   isLive,
+  isProposable,
   type LineTable,
   listBadge,
   listNumber,
@@ -35,6 +44,8 @@ import {
 
 const listingTitle = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
 
+const note = field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3})
+
 function listingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'disposal',
@@ -46,7 +57,8 @@ function listingRoutes(router: Routes, deps: Deps): void {
     path: newDisposalPath(':kind'),
     fields: {
       records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, ticked()),
-      note: field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3}),
+      note,
+      asDraft: field.checkbox({label: 'disposal.new.asDraft', help: 'disposal.new.asDraftHelp', optional: true}),
     },
     async widgets({expired}, t, {state}) {
       const options = (await expired()).records.map(({id, reference, endedOn}) => ({
@@ -106,6 +118,16 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     },
     page: () => ({grave: true as const}),
   }
+  form('proposal', {
+    path: `${one}/proposal`,
+    requireOpen(list) {
+      if (!isProposable(list)) throw conflict('disposal.problem.proposed')
+    },
+    fields: {note},
+    version: step.version,
+    page: ({id}, t) => ({callout: draftCallout(t, requestDocumentName(disposalMatter), id)}),
+    run: (tx, {id}, input, {version}) => act.proposeList(tx, deps, id, {...input, version}),
+  })
   form('destroy', {
     path: `${one}/destroy`,
     ...step,
@@ -201,6 +223,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...crumbsTo('disposal', t), {label: listNumber(list), href: null}],
     badge: listBadge(list, t),
     lead: t(`disposal.next.${list.state}`),
+    propose: canEdit && isProposable(list) ? `${path}/proposal` : null,
     destroy: canEdit && list.state === 'approved' ? `${path}/destroy` : null,
     menu: [
       {label: t('disposal.print'), href: `${path}/print`, icon: 'printer'},

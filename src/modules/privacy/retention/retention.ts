@@ -24,7 +24,7 @@ export type DisposalTable = Recorded & {
   number: number
   /** The period when the list was made. */
   years: number
-  state: 'proposed' | 'returned' | 'approved' | 'destroyed' | 'rejected' | 'given-up'
+  state: 'draft' | 'proposed' | 'returned' | 'approved' | 'destroyed' | 'rejected' | 'given-up'
   approvedOn: Day | null
   /** What the national archives said. */
   archives: string | null
@@ -42,7 +42,8 @@ export type LineTable = {
   settledOn: Day | null
 }
 
-export const liveStates = ['proposed', 'returned', 'approved'] as const
+export const liveStates = ['draft', 'proposed', 'returned', 'approved'] as const
+export const isProposable = ({state}: DisposalTable): boolean => state === 'draft' || state === 'returned'
 export const isLive = ({state}: DisposalTable): boolean => liveStates.some((live) => live === state)
 
 export const disposalSubject = 'Disposal'

@@ -1,0 +1,107 @@
+// The shipped wording of a dispute's letters, and the facts that all its documents share.
+import {translator} from '#core'
+import {lines} from '#services/approvals'
+import {withheld} from '#services/documents'
+import {type Day, formatBaht} from '#thai'
+import {blank, facts, type Letters, longDay} from '../counter/paper.ts'
+import {matterNumber} from '../matter/matter.ts'
+import type {NumberedDispute} from './consumer.store.ts'
+import type {MediationTable} from './tables.ts'
+
+const thai = translator('th')
+const subCommittee = 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัด'
+
+/** In a record that the buyer signs, a name that may not be printed is left for the pen. */
+export const buyer = withheld('buyer', blank)
+
+/** In a letter, the matter's number stands for a name that may not be printed. */
+const petitioner = (row: NumberedDispute) => withheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
+
+export const sides = (row: NumberedDispute) => ({
+  ผู้บริโภค: buyer,
+  ผู้ประกอบธุรกิจ: row.firmName,
+  เลขประจำตัวผู้เสียภาษี: row.firmTaxNumber,
+  ที่อยู่ผู้ประกอบธุรกิจ: row.firmAddress,
+  สินค้าหรือบริการ: row.goods,
+})
+
+export const sheet = (row: NumberedDispute, name = buyer) =>
+  facts({
+    ...sides(row),
+    ผู้บริโภค: name,
+    วันที่ซื้อหรือทำสัญญา: row.boughtOn && longDay(row.boughtOn),
+    ราคา: row.price === null ? null : `${formatBaht(row.price)} บาท`,
+    วิธีชำระเงิน: row.paidBy,
+    ความเสียหาย: row.damage,
+    ความประสงค์: row.wish,
+    พยานหลักฐาน: row.evidence,
+  })
+
+const received = (from: string) => `ศูนย์ดำรงธรรมจังหวัดได้รับเรื่องร้องทุกข์${from} เมื่อวันที่ {วันที่รับเรื่อง} กรณี {สินค้าหรือบริการ}`
+
+const commonFacts = (row: NumberedDispute) => ({
+  วันที่รับเรื่อง: longDay(row.receivedOn),
+  สินค้าหรือบริการ: row.goods,
+  ผู้ประกอบธุรกิจ: row.firmName,
+  ความประสงค์ของผู้บริโภค: row.wish,
+})
+
+export const evidenceLetter = (row: NumberedDispute, on: Day): Letters => ({
+  kind: 'consumer-evidence',
+  heads: [{title: 'ขอให้ส่งพยานหลักฐานเพิ่มเติม', on, to: petitioner(row), letter: row.evidenceLetter}],
+  shipped: `
+    ตามที่${received('ของท่าน')} นั้น จังหวัดขอให้ท่านชี้แจงข้อเท็จจริงหรือส่งพยานหลักฐานเพิ่มเติม ดังนี้
+    {พยานหลักฐานที่ขอ}
+    จึงเรียนมาเพื่อโปรดส่งให้ศูนย์ดำรงธรรมจังหวัดโดยเร็ว`,
+  required: {พยานหลักฐานที่ขอ: lines(row.evidenceWanted)},
+  optional: commonFacts(row),
+})
+
+const invitation = (from: string, bring: string) => `
+  ด้วย${received(from)} โดยผู้บริโภคมีความประสงค์ ดังนี้ {ความประสงค์ของผู้บริโภค}
+  จังหวัดขอเชิญท่านร่วมการไกล่เกลี่ย ในวันที่ {วันนัด} เวลา {เวลานัด} น. ณ {สถานที่} โดยโปรดนำ${bring}มาด้วย ทั้งนี้ การไกล่เกลี่ยเป็นไปโดยสมัครใจและเป็นการลับ
+  จึงเรียนมาเพื่อโปรดเข้าร่วมตามวัน เวลา และสถานที่ดังกล่าว`
+
+export function invitationLetters(row: NumberedDispute, on: Day, meeting: MediationTable): Letters {
+  const {round, plannedOn, beginsAt, venue, letter} = meeting
+  const head = (to: string) => ({title: `ขอเชิญร่วมการไกล่เกลี่ยข้อพิพาท ครั้งที่ ${round}`, on, to, letter})
+  return {
+    kind: 'mediation-invitation',
+    heads: [head(row.firmName), head(petitioner(row))],
+    shipped: `
+      ${invitation('จากผู้บริโภค', 'เอกสารที่เกี่ยวข้องและหนังสือมอบอำนาจ (ถ้ามี) ')}
+      {ขึ้นหนังสือฉบับที่สอง}
+      ${invitation('ของท่านเกี่ยวกับ {ผู้ประกอบธุรกิจ}', 'บัตรประจำตัวประชาชนและพยานหลักฐาน')}`,
+    required: {วันนัด: longDay(plannedOn), เวลานัด: beginsAt.replace(':', '.'), สถานที่: venue},
+    optional: commonFacts(row),
+  }
+}
+
+const unsettled = '{การไกล่เกลี่ยที่ผ่านมา} เรื่องไม่เป็นที่ยุติ เนื่องจาก{เหตุที่ไม่ยุติ}'
+
+export function referralLetters(row: NumberedDispute, on: Day, meetings: MediationTable[]): Letters {
+  const {letter} = row
+  const days = meetings.flatMap(({heldOn}) => (heldOn ? `วันที่ ${longDay(heldOn)}` : []))
+  const tried = days.length > 0 ? `ศูนย์ได้ไกล่เกลี่ยแล้ว ${days.length} ครั้ง เมื่อ${days.join(' และ')}` : ''
+  return {
+    kind: 'consumer-referral',
+    heads: [
+      {title: 'ส่งเรื่องร้องทุกข์ของผู้บริโภค', on, to: `ประธาน${subCommittee}`, letter, enclosed: 'สำเนาคำร้องทุกข์และพยานหลักฐาน'},
+      {title: 'แจ้งการส่งเรื่องร้องทุกข์ให้คณะอนุกรรมการ', on, to: petitioner(row), letter},
+    ],
+    shipped: `
+      ด้วย${received('จากผู้บริโภค')} มีรายละเอียด ดังนี้
+      {รายละเอียดเรื่องร้องทุกข์}
+      ${unsettled} และศูนย์มีความเห็น ดังนี้ {ความเห็นของศูนย์}
+      จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการ และแจ้งผลให้ศูนย์ดำรงธรรมจังหวัดทราบด้วย
+      {ขึ้นหนังสือฉบับที่สอง}
+      ตามที่${received('ของท่าน')} นั้น ${unsettled} จังหวัดจึงได้ส่งเรื่องให้${subCommittee}พิจารณาดำเนินการแล้ว
+      จึงเรียนมาเพื่อทราบ ทั้งนี้ ${thai('consumer.notice.limitation')}`,
+    required: {รายละเอียดเรื่องร้องทุกข์: [sheet(row, petitioner(row))], ความเห็นของศูนย์: row.opinion ?? ''},
+    optional: {
+      ...commonFacts(row),
+      การไกล่เกลี่ยที่ผ่านมา: tried,
+      เหตุที่ไม่ยุติ: thai(`consumer.unsettledWhy.${row.unsettledWhy}`),
+    },
+  }
+}

@@ -1,0 +1,42 @@
+// Who may reword the letters of a matter and open their scans.
+import {type Caller, can, type Deps, type Reader} from '#core'
+import {forbidden} from '#lib'
+import type {Authorship} from '#services/documents'
+import {matters} from '../matter/matter.store.ts'
+import {matterSubject} from '../matter/matter.ts'
+import {revealedSince} from '../matter/petitioner.ts'
+import {namingProblems} from '../petitioner/naming.ts'
+import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {hasRevealed} from '../telling/telling.store.ts'
+import {hasHiddenText} from './letters.store.ts'
+
+/**
+ * Returns what all letters of a matter have in common. A wording is stored unencrypted, so it may name no petitioner.
+ * A scan may show the petitioner, so it opens only after a recorded reveal; once text was hidden, only for the head.
+ * @throws Refusal not-found, forbidden
+ */
+export async function requireMatterAuthor(
+  {keys, clock}: Deps,
+  db: Reader,
+  {ability, actor}: Caller,
+  matterId: string,
+): Promise<Omit<Authorship, 'href' | 'stage'>> {
+  const matter = await matters.require(db, ability, matterId, 'edit')
+  if (actor.token) throw forbidden()
+  const petitioners = await petitionersWith(db, keys, matter)
+  const people = petitioners.filter(({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency')
+  async function scanRefusal() {
+    const isHead = can(ability, 'settle', matterSubject, matter)
+    if (!isHead && (await hasHiddenText(db, matter.joinedToId ?? matterId))) return 'counter.scanForHead'
+    if (!petitioners.find((each) => each.matterId === matterId)?.identity) return null
+    const isRevealed = await hasRevealed(db, matterId, actor.accountId, revealedSince(clock.now()))
+    return isRevealed ? null : 'counter.scanAfterReveal'
+  }
+  return {
+    record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
+    // The passages of these letters are only places for sealed values.
+    may: () => true,
+    checkText: (text) => namingProblems({text}, people).map(({message}) => message),
+    scanRefusal: await scanRefusal(),
+  }
+}

@@ -1,0 +1,71 @@
+// The wordings and signed originals that belong to a matter's letters. A letter is stored under the id of its record.
+import type {Reader, Writer} from '#core'
+import {idsOf} from '#lib'
+import {matterSubject} from '../matter/matter.ts'
+
+/** Returns the ids of a matter and of all its records that can have a letter. */
+export async function letterSubjectIds(db: Reader, matterId: string): Promise<string[]> {
+  const links = db.selectFrom('link').select('id').where('matterId', '=', matterId)
+  const rows = await links
+    .unionAll(db.selectFrom('linkEntry').select('id').where('linkId', 'in', links))
+    .unionAll(db.selectFrom('telling').select('id').where('matterId', '=', matterId))
+    .unionAll(db.selectFrom('mediation').select('id').where('disputeId', '=', matterId))
+    .execute()
+  return [matterId, ...idsOf(rows)]
+}
+
+export const wordingsOf = (db: Reader, subjectIds: string[]) =>
+  db.selectFrom('documentWording').selectAll().where('subjectId', 'in', subjectIds).orderBy('id', 'desc').execute()
+
+/** Returns the id of the newest wording of a kind, a letter's own or its unit's, or '' if there is none. */
+export async function lastWordingId(db: Reader, kinds: string[], {id, unitId}: {id: string; unitId: string}) {
+  const row = await db
+    .selectFrom('documentWording')
+    .select('id')
+    .where('kind', 'in', kinds)
+    .where((eb) => eb('subjectId', '=', id).or(eb('subjectId', 'is', null).and('unitId', '=', unitId)))
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  return row?.id ?? ''
+}
+
+const editionIds = (db: Reader, subjectIds: string[]) =>
+  db.selectFrom('issuedPaper').select('id').where('subjectId', 'in', subjectIds)
+
+export const originalsOf = (db: Reader, subjectIds: string[]) =>
+  db.selectFrom('signedOriginal').selectAll().where('id', 'in', editionIds(db, subjectIds)).execute()
+
+/** Hides phrases in wordings and in signers' changes, but not in placeholders. Returns whether a wording changed. */
+export async function hideInLetters(db: Writer, subjectIds: string[], hide: (text: string) => string) {
+  let hasChanged = false
+  for (const {id, wording: before} of await wordingsOf(db, subjectIds)) {
+    const wording = before?.replace(/\{[^{}]*\}|[^{}]+/g, (part) => (part.startsWith('{') ? part : hide(part))) ?? null
+    if (wording === before) continue
+    await db.updateTable('documentWording').set({wording}).where('id', '=', id).execute()
+    hasChanged = true
+  }
+  for (const {id, signerChanges} of await originalsOf(db, subjectIds))
+    if (signerChanges && hide(signerChanges) !== signerChanges)
+      await db
+        .updateTable('signedOriginal')
+        .set({signerChanges: hide(signerChanges)})
+        .where('id', '=', id)
+        .execute()
+  return hasChanged
+}
+
+/** Deletes the wordings and the signers' changes, and detaches the scans. The caller removes the files. */
+export async function emptyLetters(db: Writer, subjectIds: string[]): Promise<void> {
+  await db.deleteFrom('documentWording').where('subjectId', 'in', subjectIds).execute()
+  for (const {id} of await originalsOf(db, subjectIds))
+    await db.updateTable('signedOriginal').set({fileId: null, signerChanges: null}).where('id', '=', id).execute()
+}
+
+export const hasHiddenText = async (db: Reader, matterId: string): Promise<boolean> =>
+  (await db
+    .selectFrom('event')
+    .select('id')
+    .where('subject', '=', matterSubject)
+    .where('subjectId', '=', matterId)
+    .where('type', '=', 'damrongtham.matter.hidden')
+    .executeTakeFirst()) !== undefined

@@ -1,0 +1,13 @@
+// A letter that was archived without a number gets its number and date after it is signed.
+import {invalidField} from '#lib'
+import type {Day} from '#thai'
+
+export type Numbered = {letter: string; signedOn: Day}
+
+export const numberingReason = 'ลงเลขที่และวันที่หลังลงนาม'
+
+/** The letter's date must keep its place among the dates of its record. @throws Refusal invalid at `signedOn` */
+export function assertSignedBetween(earliest: Day | null, signedOn: Day, latest: Day | null = null): void {
+  if (earliest && signedOn < earliest) throw invalidField('signedOn', 'counter.notBefore', {day: earliest})
+  if (latest && signedOn > latest) throw invalidField('signedOn', 'counter.notAfter', {day: latest})
+}

@@ -1,0 +1,84 @@
+// The shipped wording of the Service Link letter, its reminder and its memorandum.
+import {shippedBody} from '#services/documents'
+
+/** A letter that orders and a letter that asks have separate wordings. */
+export const letterKinds = {ordered: 'service-link', asked: 'service-link-asked'}
+
+type Frame = {province: string; asked: boolean; answerTo: string}
+
+const letterText = `
+  ด้วยศูนย์ดำรงธรรม{จังหวัด}ได้รับเรื่องที่ {เลขที่เรื่อง} ตามแบบรายงานรับ–ส่งต่อ (Service Link) ดังนี้
+  {รายการรับและส่งต่อ}`
+
+const orderingLetter = `${letterText}
+  จึงเรียนมาเพื่อตรวจสอบข้อเท็จจริงและดำเนินการตามอำนาจหน้าที่ แล้วรายงานผลให้{ผู้รับรายงานผล}ทราบภายใน {จำนวนวัน} วัน นับแต่วันที่ได้รับหนังสือนี้`
+
+const askingLetter = `${letterText}
+  จึงเรียนมาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลให้{ผู้รับรายงานผล}ทราบภายใน {จำนวนวัน} วัน นับแต่วันที่ได้รับหนังสือนี้ จะขอบคุณยิ่ง`
+
+const answerRecipient = ({asked, answerTo}: Frame) => (asked ? answerTo : 'ผู้ว่าราชการจังหวัด')
+
+type LetterFacts = Record<'reference' | 'received' | 'what' | 'soFar', string> & {
+  spot: string | null
+  informant: {label: string; value: string}[] | null
+  days: number
+}
+
+export function letterBody(unitId: string, letter: Frame & LetterFacts) {
+  const {province, asked, spot, informant} = letter
+  const parts = {
+    '1. วันเวลาที่รับเรื่อง': letter.received,
+    '2. สถานที่': spot ? `${spot} ${province}` : 'ไม่ระบุ',
+    '3. รายละเอียด': letter.what,
+    '4. การดำเนินการเบื้องต้น': letter.soFar,
+    '5. ผู้แจ้ง': informant?.map(({label, value}) => `${label} ${value}`).join(' ') ?? '-',
+  }
+  return shippedBody({
+    kind: asked ? letterKinds.asked : letterKinds.ordered,
+    unitId,
+    shipped: asked ? askingLetter : orderingLetter,
+    required: {
+      เลขที่เรื่อง: letter.reference,
+      รายการรับและส่งต่อ: Object.entries(parts).map(([label, text]) => ({kind: 'labelled' as const, label, text})),
+      ผู้รับรายงานผล: answerRecipient(letter),
+      จำนวนวัน: String(letter.days),
+    },
+    optional: {จังหวัด: province},
+  })
+}
+
+const noAnswerYet = 'บัดนี้ ศูนย์ดำรงธรรม{จังหวัด}ยังไม่ได้รับผลการดำเนินการ จึงยังแจ้งผลให้ผู้ร้องทราบไม่ได้'
+
+const orderingReminder = `
+  ตามหนังสือที่อ้างถึง จังหวัดได้ส่งเรื่อง “{เรื่อง}” มาเพื่อดำเนินการ และให้รายงานผลภายในวันที่ {วันครบกำหนด} นั้น
+  ${noAnswerYet}
+  จึงเรียนมาเพื่อเร่งรัดดำเนินการ แล้วรายงานผลให้{ผู้รับรายงานผล}ทราบโดยด่วน หากยังไม่แล้วเสร็จ ให้รายงานความคืบหน้าพร้อมเหตุผล`
+
+const askingReminder = `
+  ตามหนังสือที่อ้างถึง จังหวัดได้ส่งเรื่อง “{เรื่อง}” มาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลภายในวันที่ {วันครบกำหนด} นั้น
+  ${noAnswerYet}
+  จึงเรียนมาเพื่อโปรดพิจารณา และขอความอนุเคราะห์แจ้งผลหรือความคืบหน้าให้{ผู้รับรายงานผล}ทราบ จะขอบคุณยิ่ง`
+
+export const reminderBody = (unitId: string, reminder: Frame & {about: string; due: string}) =>
+  shippedBody({
+    kind: reminder.asked ? 'link-reminder-asked' : 'link-reminder',
+    unitId,
+    shipped: reminder.asked ? askingReminder : orderingReminder,
+    required: {วันครบกำหนด: reminder.due, ผู้รับรายงานผล: answerRecipient(reminder)},
+    optional: {เรื่อง: reminder.about, จังหวัด: reminder.province},
+  })
+
+const requestText = `
+  ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
+  จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
+
+export const requestBody = (
+  unitId: string,
+  {reference, mark, toSign}: Record<'reference' | 'mark' | 'toSign', string>,
+) =>
+  shippedBody({
+    kind: 'service-link-request',
+    unitId,
+    shipped: requestText,
+    required: {เลขที่เรื่อง: reference, รหัสร่าง: mark, หนังสือที่ขอให้ลงนาม: toSign},
+  })

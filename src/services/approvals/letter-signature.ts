@@ -1,0 +1,40 @@
+// Who signs a letter of the province: the Chief of the Provincial Office under a recorded delegation, or else the governor.
+import type {Deps, Office, Reader} from '#core'
+import {actorAsOf} from '#services/accounts'
+import type {Day} from '#thai'
+import {penHolders} from './holders.ts'
+import {asNamedOn, officeNames} from './office-names.ts'
+import {postOf, signatureLines, withoutName} from './signature.ts'
+import {likelySigner} from './signers.ts'
+
+/** `unitId` is the province. A letter without a `matter` is covered only by a delegation of all matters. */
+type Letter = {unitId: string; day: Day; matter?: string}
+
+const holdersOf = (deps: Deps, db: Reader, office: Office, {unitId, day}: Letter) =>
+  penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
+
+/** Returns the name and signature of an office's holder to whom the governor has delegated the letter, or null. */
+export async function delegatedSignature(deps: Deps, db: Reader, office: Office, letter: Letter) {
+  const {unitId, day, matter = ''} = letter
+  for (const holder of await holdersOf(deps, db, office, letter)) {
+    const actor = holder.accountId ? await actorAsOf(db, holder.accountId, day) : null
+    const mandate = actor?.mandates
+      .filter((each) => each.kind === 'delegated' && each.office === 'governor')
+      .find(({agencyIds, matters}) => agencyIds.includes(unitId) && (matters?.includes(matter) ?? true))
+    if (!mandate) continue
+    const {name} = await asNamedOn(deps, db, holder, day)
+    return {signerName: name, signature: signatureLines(name, 'governor', mandate, await officeNames(deps, db, unitId))}
+  }
+  return null
+}
+
+/** Returns the signer's name, if it is known, and the lines under the signature. */
+export async function letterSignature(deps: Deps, db: Reader, letter: Letter) {
+  const delegated = await delegatedSignature(deps, db, 'head-of-office', letter)
+  if (delegated) return delegated
+  const names = await officeNames(deps, db, letter.unitId)
+  const signer = likelySigner(await holdersOf(deps, db, 'governor', letter))
+  if (!signer) return {signerName: null, signature: [withoutName, postOf('governor', names)]}
+  const {name} = await asNamedOn(deps, db, signer, letter.day)
+  return {signerName: name, signature: signatureLines(name, 'governor', signer.mandate, names)}
+}

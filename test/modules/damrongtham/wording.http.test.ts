@@ -1,0 +1,151 @@
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {proposedLetter} from '#modules/damrongtham/link/letter.paper.ts'
+import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
+import {categories} from '#modules/integrity'
+import {verifyTrail} from '#services/seals'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {petitionsIn} from '../../support/damrongtham/petitions.ts'
+import {added, rewording} from '../../support/damrongtham/rewording.ts'
+import {tablesWith} from '../../support/privacy/remains.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
+import {printedText, reword} from '../../support/services/wording.ts'
+
+async function centre(t: ExecutionContext) {
+  const office = await linkOffice(t)
+  const {officer, governor} = office
+  const {take} = await petitionsIn(t, office)
+  async function notify(matter: {id: string; address: string}): Promise<string> {
+    await take(matter, 'telling', {what: 'progress', way: 'letter', words: 'ส่งช่างไปแล้ว'})
+    return /\/damrongtham\/matters\/\w+\/telling\/\w+\/print/.exec((await officer.get(matter.address)).text)?.[0] ?? ''
+  }
+  async function send(path: string, fields: object): Promise<string> {
+    const answer = await officer.postJson(path, fields)
+    t.true(answer.status < 300, answer.text)
+    return answer.headers.get('location') ?? ''
+  }
+  return {...office, ...rewording(t, officer, governor), take, notify, send}
+}
+
+test('a referral, its memorandum and its reminder are reworded, and text that is hidden later leaves them', async (t) => {
+  const {sorted, addSentence, officer, head, chief, contact, district, night} = await centre(t)
+  const matter = await sorted()
+  const link = await matter.proposed({asDraft: 'on'})
+  const editor = await addSentence(link.address, 'service-link/')
+  t.is((await reword(officer, editor, (text) => `${text} นางบัวลา ผาสุข`)).status, 422)
+  await addSentence(link.address, 'service-link-request/')
+  await link.act(officer, 'correct', {...letter, agencyId: district})
+  t.is((await officer.get(editor)).status, 409)
+  t.true((await link.paper()).content.includes(added))
+  t.is((await link.page(chief)).text.reworded.closing, added)
+  await link.sign()
+  await addSentence(link.address, 'link-reminder/')
+  t.true((await printedText(officer, `${link.address}/reminders/next`)).includes(added))
+  await night('2027-02-26')
+  const pages = ['', '/print', '/print?edition=1', '/reminders/1'].map((page) => link.address + page)
+  for (const page of pages) t.true((await printedText(contact, page)).includes(added), page)
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: added, reason: 'เจ้าตัวขอ'})).status, 303)
+  for (const page of pages) t.false((await printedText(contact, page)).includes(added), page)
+})
+
+test('a request from before letters could be reworded keeps its last sentence', async (t) => {
+  const {deps, sorted} = await linkOffice(t)
+  const {id} = await (await sorted()).proposed()
+  t.regex((await proposedLetter.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
+  t.regex((await proposedLetter.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
+})
+
+test('the Chief signs for the governor only the letters that a recorded delegation covers', async (t) => {
+  const {deps, sorted, notify, officer, province} = await centre(t)
+  const {db} = deps
+  async function signedForGovernor() {
+    const matter = await sorted()
+    const pages = [`${(await matter.sent()).address}/print`, await notify(matter)]
+    return Promise.all(pages.map(async (page) => (await printedText(officer, page)).includes('ปฏิบัติราชการแทน')))
+  }
+  t.deepEqual(await signedForGovernor(), [false, false])
+  const chief = await db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where('role', '=', 'head-of-office')
+    .executeTakeFirstOrThrow()
+  const order = {orderNumber: '1/2569', orderedOn: '2026-01-01', fromDay: '2026-01-01', position: 'หัวหน้าสำนักงานจังหวัด'}
+  const recorded = {recordedByName: 'ทดสอบ', recordedAt: deps.clock.now(), awaitsSecond: 0, version: 1}
+  const scope = {unitId: province, agencies: JSON.stringify([province]), matters: '["service-link"]'}
+  await db
+    .insertInto('mandate')
+    .values({id: newId(), kind: 'delegated', office: 'governor', ...chief, ...order, ...recorded, ...scope})
+    .execute()
+  t.deepEqual(await signedForGovernor(), [true, false])
+  await db.updateTable('mandate').set({matters: null}).execute()
+  t.deepEqual(await signedForGovernor(), [true, true])
+})
+
+test('the scan of a letter to a petitioner opens only after a reveal, and leaves with a handover', async (t) => {
+  const {deps, sorted, notify, rewordAndNumber, take, as, officer, head, governor} = await centre(t)
+  const matter = await sorted()
+  const print = await notify(matter)
+  await rewordAndNumber(print)
+  const opens = () =>
+    Promise.all([officer, head, governor].map(async (who) => (await who.get(`${print}?as=scan`)).status))
+  t.deepEqual(await opens(), [404, 404, 404])
+  const copy = print.replace('/print', '/copy')
+  for (const who of [officer, head]) await who.post(copy, {reason: 'จ่าหน้าซอง'})
+  t.true((await printedText(officer, copy)).includes(added))
+  t.deepEqual(await opens(), [200, 200, 404])
+  await head.post(`${matter.address}/hiding`, {phrases: 'ส่งช่าง', reason: 'เจ้าตัวขอ'})
+  t.deepEqual(await opens(), [404, 200, 404])
+
+  await as('hr-head')
+  await take(matter, 'handover', {against: 'เจ้าหน้าที่', category: categories[0]})
+  t.deepEqual(await tablesWith(deps, added), [])
+  const files = await deps.db.selectFrom('file').select('subject').execute()
+  t.deepEqual(
+    files.map(({subject}) => subject === 'IssuedPaper'),
+    [false],
+  )
+  t.deepEqual((await verifyTrail(deps)).problems, [])
+})
+
+test('each letter of a dispute and of a request for a permission is reworded and then numbered', async (t) => {
+  const {sorted, send, rewordAndNumber} = await centre(t)
+  const day = '15/1/2570'
+  const dispute = `${(await sorted({nature: 'consumer'})).address}/consumer`
+  await send(`${dispute}/sheet`, {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'})
+  await send(`${dispute}/evidence`, {evidenceWanted: 'ใบรับประกัน', evidenceAskedOn: day})
+  await rewordAndNumber(`${dispute}/papers/evidence`)
+  await send(`${dispute}/invitation`, {plannedOn: day, beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
+  await rewordAndNumber(`${dispute}/papers/invitation?round=1`)
+  await send(`${dispute}/record`, {heldOn: day, result: 'failed', present: 'สองฝ่าย'})
+  await send(`${dispute}/referral`, {opinion: 'ควรคืนเงิน', referredOn: day})
+  await rewordAndNumber(`${dispute}/papers/referral`)
+
+  const manual = {title: 'ค้าของเก่า', agency: 'ปกครองจังหวัด', steps: 'ยื่น', papers: 'คำขอ', days: '5', fee: '0'}
+  const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ'], receivedOn: '4/1/2570'}
+  const request = await send(`${await send(`${manualsPath}/new`, manual)}/request`, applicant)
+  await send(`${request}/delay`, {why: 'รอตรวจสถานที่', explainedOn: day})
+  await rewordAndNumber(`${request}/papers/delay?round=1`)
+  await send(`${request}/decision`, {decision: 'granted', decidedOn: day})
+  await send(`${request}/telling`, {toldOn: day})
+  await rewordAndNumber(`${request}/papers/result`)
+})
+
+test('the monthly report is reworded as a draft, and takes the number, date and scan of the signed letter', async (t) => {
+  const {matter, addSentence, officer, governor} = await centre(t)
+  await matter({receivedOn: '2026-12-01'})
+  const december = (page: string) => `/damrongtham/reports/${page}?month=2026-12`
+  for (const kind of ['memo', 'letter']) {
+    await addSentence(december('sending'), `centre-report-${kind}/`)
+    t.true((await printedText(officer, december(kind))).includes(added))
+  }
+  const send = (sentOn: string) =>
+    officer.upload(
+      december('sending'),
+      {letterNumber: 'มห 0017.1/1450', sentOn, version: '0'},
+      pdfNamed('a.pdf', 'scan'),
+    )
+  t.deepEqual([(await send('30/12/2569')).status, (await send('14/1/2570')).status], [422, 303])
+  t.true((await printedText(governor, december('memo'))).includes(added))
+  t.regex(await printedText(governor, december('letter')), new RegExp(`/1450.*14 มกราคม.*${added}`, 's'))
+  t.regex((await governor.get(`${december('letter')}&as=scan`)).text, /^%PDF/)
+})

@@ -1,0 +1,39 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../client.ts'
+import {pdfNamed} from '../services/stored-files.ts'
+import {printedText, reword} from '../services/wording.ts'
+
+export const added = 'ติดต่อสอบถามได้ในเวลาราชการ'
+
+/** The steps by which an author rewords and numbers letters. `reader` may read the letters but not write them. */
+export function rewording(t: ExecutionContext, author: Client, reader: Client) {
+  let count = 900
+
+  async function linkOn(page: string, part: string): Promise<string> {
+    const href = new RegExp(`href="(/documents/[^"]*${part}[^"]*)"`).exec((await author.get(page)).text)?.[1]
+    t.truthy(href, `${page} links to ${part}`)
+    return href ?? ''
+  }
+
+  /** Follows a page's link to the wording editor, adds a sentence, and returns the editor's address. */
+  async function addSentence(page: string, part = '/wording'): Promise<string> {
+    const editor = await linkOn(page, part)
+    t.true([403, 404].includes((await reader.get(editor)).status), editor)
+    t.is((await reword(author, editor, (text) => `${text}\n${added}`)).status, 303, editor)
+    return editor
+  }
+
+  /** Rewords an archived letter that has no number, and then records number, date and scan. */
+  async function rewordAndNumber(print: string): Promise<void> {
+    const editor = await addSentence(print)
+    const form = await linkOn(print, '/originals/')
+    const letter = `มห 0017.1/${++count}`
+    const fields = {letter, signedOn: '15/1/2570', version: '0'}
+    t.is((await author.upload(form, fields, pdfNamed('signed.pdf', 'scan'))).status, 303, form)
+    const printed = await printedText(author, print)
+    t.regex(printed, new RegExp(`${letter}.*${added}.*ผู้ว่าราชการจังหวัด`, 's'))
+    t.notRegex(printed, /ปฏิบัติราชการแทน|หนังสือฉบับที่สอง|\.{5}/)
+    t.is((await author.get(editor)).status, 409)
+  }
+  return {linkOn, addSentence, rewordAndNumber}
+}
