@@ -42,12 +42,8 @@ async function returnOutdated(tx: Tx, matterId: string): Promise<void> {
     const approvalRequest = link.state === 'proposed' && (await pendingApproval(tx.db, link.id))
     if (!approvalRequest) continue
     const {office, concernsHeadOf} = await signingOf(tx.db, matterId, tx.today)
-    const drawn =
-      approvalRequest &&
-      (await drawRequest(tx.db, proposedLetter, link.id, {
-        names: namesOf(approvalRequest) ?? {},
-        requestId: approvalRequest.id,
-      }))
+    const asProposed = {names: namesOf(approvalRequest) ?? {}, requestId: approvalRequest.id}
+    const drawn = await drawRequest(tx.db, proposedLetter, link.id, asProposed)
     if (
       office === approvalRequest.office &&
       !concernsHeadOf(link.agencyId) &&
