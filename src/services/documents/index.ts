@@ -24,6 +24,7 @@ export {archiveIssued, showIssued} from './issued.ts'
 export {attachOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
 export {duplicateNumberQuestions} from './original/original.ts'
+export {type Registration, registerOriginal, registryNumberOf, takesRegistryNumber} from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {

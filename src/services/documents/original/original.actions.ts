@@ -13,7 +13,7 @@ type Numbered = {letter: string | null; signedOn: Day | null}
 type Changes = OriginalInput & {numbered?: Numbered; removeScan?: boolean; reason?: string | null}
 
 /** A replaced or removed scan is no longer shown, but stays stored until its record is destroyed. */
-async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
+export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
   const {scan, signerChanges = null, numbered, removeScan, reason} = changes
   const before = await originalOf(tx.db, id)
   const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}

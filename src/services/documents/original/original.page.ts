@@ -1,6 +1,6 @@
 // What a print page says about signed originals, and the download of their scans.
 import {extname} from 'node:path'
-import type {Deps} from '#core'
+import type {Ability, Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {fileById, fileName, sendFile} from '#services/files'
 import {type Ctx, translatorFor} from '#web'
@@ -10,6 +10,13 @@ import type {IssuedDocumentTable} from '../tables.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
 import {originalOf} from './original.store.ts'
 import {mayOpenScan} from './original.ts'
+
+declare module '#core' {
+  interface Module {
+    /** The addresses of the scans that the module stores of an archived edition, as far as this reader may open them. */
+    signedScans?(deps: Deps, ability: Ability, edition: IssuedDocumentTable): Promise<string[]>
+  }
+}
 
 type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; author: Authorship | null}
 
@@ -21,8 +28,23 @@ export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: Sh
   await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(fileName(deps, file))}`})
 }
 
-/** Describes the original of the shown edition. A corrected edition without one refers to the last edition that has one. */
-export async function originalNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
+/** Describes the original of the shown edition. A scan in the archive takes the place of scans that are stored elsewhere. */
+export async function originalNotes(ctx: Ctx, deps: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
+  const notes = await archivedNotes(ctx, deps, shown, editions)
+  if ((await originalOf(deps.db, shown.row.id))?.fileId) return notes
+  const {ability} = ctx.state.caller
+  const scans = (
+    await Promise.all(deps.modules.map((each) => each.signedScans?.(deps, ability, shown.row) ?? []))
+  ).flat()
+  const text = translatorFor(ctx)('original.note.scan')
+  return [
+    ...scans.map((href, at) => ({text: scans.length > 1 ? `${text} ${at + 1}/${scans.length}` : text, href})),
+    ...notes,
+  ]
+}
+
+/** A corrected edition without an original in the archive refers to the last edition that has one. */
+async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions: Edition[]): Promise<Note[]> {
   const t = translatorFor(ctx)
   const {template, row, author} = shown
   for (const {id, edition} of editions.filter((each) => each.edition <= row.edition).reverse()) {

@@ -23,18 +23,18 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
 
 /**
  * Writes the registry's number and date into the first head that was archived with a blank. The archived sheet itself
- * stays as it is, so the QR code on the signed paper remains valid.
+ * stays as it is, so the QR code on the signed paper remains valid. Without a date, the archived date is shown.
  */
 export function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
-  if (!letter || !signedOn) return main
-  const date = formatDay(signedOn, 'th', 'long').replace('พ.ศ. ', '')
+  if (!letter) return main
+  const date = signedOn && formatDay(signedOn, 'th', 'long').replace('พ.ศ. ', '')
   const fill = (node: DocumentNode): DocumentNode => {
     if (typeof node === 'string') return node
     if (hasClass(node, 'memo-blank')) return letter
-    if (hasClass(node, 'letter-date')) return {...node, children: [date]}
+    if (date && hasClass(node, 'letter-date')) return {...node, children: [date]}
     const [label] = elementsIn(node)
-    if (label && hasClass(label, 'memo-label') && textOf(label) === 'วันที่')
+    if (date && label && hasClass(label, 'memo-label') && textOf(label) === 'วันที่')
       return {...node, children: [label, ` ${date}`]}
     return {...node, children: node.children.map(fill)}
   }

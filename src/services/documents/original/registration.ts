@@ -1,0 +1,54 @@
+// The number and the signer's changes of a document whose scan is stored elsewhere, such as with its approval request.
+import type {Deps, Reader, Tx} from '#core'
+import {elementsIn, hasClass} from '../elements.ts'
+import {editionOf, editionsOf} from '../issued.store.ts'
+import {readSheet} from '../sheet-html.ts'
+import {emptyLayout} from '../show-document.ts'
+import type {Authorship, DocumentTemplate} from '../template.ts'
+import {saveOriginal} from './original.actions.ts'
+import {originalOf} from './original.store.ts'
+import {hasBlankNumber} from './original.ts'
+
+/** Whether a document that is not archived yet has a blank for a number which the archive will store. */
+export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
+  const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
+  return drawn !== null && hasBlankNumber(readSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
+}
+
+/** Null removes a stored value. If `signerChanges` is left out, the stored changes stay. */
+export type Registration = {letter: string | null; signerChanges?: string | null}
+
+/**
+ * Stores a number and the signer's changes with the last edition of a document. The number is ignored unless the
+ * edition has a blank for it. The caller has checked the permission.
+ */
+export async function registerOriginal(
+  tx: Tx,
+  deps: Deps,
+  {template, subjectId, record}: {template: DocumentTemplate; subjectId: string; record: Authorship['record']},
+  registration: Registration,
+): Promise<void> {
+  const last = (await editionsOf(tx.db, template.name, subjectId)).at(-1)
+  if (!last) return
+  const {sheet} = await editionOf(tx.db, template.name, subjectId, last.edition)
+  const before = (await originalOf(tx.db, last.id)) ?? {letter: null, signedOn: null, signerChanges: null}
+  const letter = !template.recordNumber && hasBlankNumber(readSheet(sheet)) ? registration.letter : null
+  const {signerChanges = before.signerChanges} = registration
+  if (letter === before.letter && signerChanges === before.signerChanges) return
+  await saveOriginal(tx, deps, last.id, record, {
+    signerChanges,
+    numbered: {letter, signedOn: letter && before.signedOn},
+  })
+}
+
+/**
+ * Returns the number that the archive stores for a document's last edition, or null if there is none.
+ * @param beforeId counts only the editions that were archived before the record with this id was made
+ */
+export async function registryNumberOf(db: Reader, kind: string, subjectId: string, beforeId?: string) {
+  const last = (await editionsOf(db, kind, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
+  const original = last && (await originalOf(db, last.id))
+  if (!last || !original?.letter) return null
+  const {sheet} = await editionOf(db, kind, subjectId, last.edition)
+  return {letter: original.letter, isMemorandum: elementsIn(readSheet(sheet)).some((node) => hasClass(node, 'memo'))}
+}
