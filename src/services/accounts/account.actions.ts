@@ -18,8 +18,12 @@ type Made = {accountName: string; name: string; officialId: string | null; lang:
 export async function makeAccount(tx: Tx, made: Made, id: string = newId()): Promise<string> {
   tx.require('create', 'Account', {id, ...made})
   await refusePerson(tx, made.officialId)
-  return writeAccount(tx, made, id, {alerts: made.officialId !== null})
+  const name = (await nameInFile(tx.db, made.officialId)) ?? made.name
+  return writeAccount(tx, {...made, name}, id, {alerts: made.officialId !== null})
 }
+
+const nameInFile = async (db: Reader, officialId: string | null) =>
+  officialId === null ? undefined : (await personById(db, officialId))?.name
 
 /** Writes an account with its event. Permission must have been checked before. */
 export async function writeAccount(tx: Tx, made: Made, id: string = newId(), {alerts = false} = {}): Promise<string> {
@@ -73,10 +77,12 @@ const load = async (tx: Tx, id: string) => {
   return orNotFound(await visibleAccount(tx.db, tx.ability, id))
 }
 
-/** Changes the displayed name of an account. `version` is the one the person saw. */
+/** Changes the displayed name of an account. `version` is the one the person saw. @throws Refusal invalid */
 export async function renameAccount(tx: Tx, id: string, {name, version}: {name: string; version: number}) {
   const account = await load(tx, id)
   tx.require('change', 'Account', account)
+  if (account.officialId !== null && name !== (await nameInFile(tx.db, account.officialId)))
+    throw invalidField('name', 'identity.account.nameFromFile')
   if (!(await changeAccount(tx.db, {id, version}, {name})))
     throw conflict('refusal.changed', {theirs: {name: account.name, version: account.version}})
   const was = {before: {name: account.name}, after: {name}}
@@ -84,15 +90,21 @@ export async function renameAccount(tx: Tx, id: string, {name, version}: {name: 
   tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was, alert})
 }
 
-/** Ties the account to an official, or to nobody. */
+/** Ties the account to an official, whose name it takes, or to nobody. */
 export async function tieAccount(tx: Tx, id: string, {officialId}: {officialId: string | null}): Promise<void> {
   const account = await load(tx, id)
   tx.require('tie', 'Account', account)
   if (account.officialId === officialId) return
   await refusePerson(tx, officialId)
-  if (!(await changeAccount(tx.db, account, {officialId}))) throw conflict('refusal.changed')
-  const was = {before: {officialId: account.officialId}, after: {officialId}}
+  // The alert is made first, so that it names the account as the overseers have known it.
   const alert = await tieAlert(tx, id, officialId)
+  const name = (await nameInFile(tx.db, officialId)) ?? account.name
+  if (!(await changeAccount(tx.db, account, {officialId, name}))) throw conflict('refusal.changed')
+  const isRenamed = name !== account.name
+  const was = {
+    before: {officialId: account.officialId, ...(isRenamed && {name: account.name})},
+    after: {officialId, ...(isRenamed && {name})},
+  }
   tx.record({type: 'identity.account.tied', subject: 'Account', subjectId: id, ...was, alert})
 }
 

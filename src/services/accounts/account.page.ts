@@ -69,7 +69,7 @@ function permissions(ctx: Ctx, account: Account) {
   const may = (action: Action<'Account'>) => can(ability, action, 'Account', account)
   const open = account.closedAt === null
   return {
-    change: may('change'),
+    change: account.officialId === null && may('change'),
     tie: may('tie'),
     link: open && may('link'),
     close: open && may('close'),

@@ -9,6 +9,7 @@ import {demoRoutes} from './demo.routes.ts'
 import {forgetOld} from './forget.ts'
 import {invitationsPath} from './invitation/invitation.ts'
 import {resetsToConfirm} from './mfa/reset.store.ts'
+import {renameOutdatedAccounts, renameWithOfficials} from './name-from-file.ts'
 import {records} from './records.ts'
 import {grantsToConfirm} from './role-grant.store.ts'
 import {confirmingRoles} from './role-grant.ts'
@@ -148,6 +149,8 @@ export const accounts: Module = {
   ],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   panels: undonePanels,
+  listeners: [{hears: ['Official'], listen: renameWithOfficials}],
+  start: renameOutdatedAccounts,
   jobs: {'identity.forget': (deps) => forgetOld(deps)},
   records,
 }

@@ -2,9 +2,9 @@
 // else is read of them.
 
 import {sql} from 'kysely'
-import {cachedQuery, matches, type Reader} from '#core'
+import {cachedQuery, matches, type Reader, readInBatches} from '#core'
 import {idsOf} from '#lib'
-import {inThaiOrder} from '#thai'
+import {fullName, inThaiOrder} from '#thai'
 
 export type Person = {
   id: string
@@ -63,6 +63,26 @@ const peopleById = cachedQuery((db: Reader, {id}: {id: string}) => people(db).wh
 export async function personById(db: Reader, id: string): Promise<Person | null> {
   const [row] = await peopleById(db, {id})
   return row ? toPerson(row) : null
+}
+
+/** The accounts whose name differs from that in their personnel file, among those of these officials or of all. */
+export async function accountsNamedOtherwise(db: Reader, officialIds?: string[]) {
+  const tied = db
+    .selectFrom('account')
+    .innerJoin('official', 'official.id', 'account.officialId')
+    .select([
+      'account.id',
+      'account.name',
+      'account.version',
+      'official.id as officialId',
+      'title',
+      'firstName',
+      'surname',
+    ])
+  const rows = officialIds
+    ? await readInBatches(officialIds, (ids) => tied.where('account.officialId', 'in', ids))
+    : await tied.execute()
+  return rows.map((row) => ({...row, nameInFile: fullName(row)})).filter(({name, nameInFile}) => name !== nameInFile)
 }
 
 /** Units that are open on a day, in Thai order. */

@@ -123,8 +123,8 @@ test('an accused keeper gains nothing by having his account untied and renamed',
   const {docket, head, admin, colleague} = await changing(t)
   await colleague('รอง ดูแลคน', ['hr-head'])
   const {address} = await docket({}, [head])
-  t.is((await admin.post(`/accounts/${head.accountId}`, {name: 'คนอื่น ไกลเรื่อง', version: '1'})).status, 303)
   t.is((await admin.post(`/accounts/${head.accountId}/person`, {officialId: ''})).status, 303)
+  t.is((await admin.post(`/accounts/${head.accountId}`, {name: 'คนอื่น ไกลเรื่อง', version: '2'})).status, 303)
   t.is(await statusOf(head, address), 404)
 })
 

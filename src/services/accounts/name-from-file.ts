@@ -1,0 +1,50 @@
+// An account that is tied to a personnel file bears the name in that file. A signature stores the name of its own day.
+import {type Deps, historyOf, type Recorded, system, type Tx, transact} from '#core'
+import {conflict} from '#lib'
+import {changeAccount} from './account.store.ts'
+import {accountsNamedOtherwise} from './person.store.ts'
+
+type OutdatedAccount = Awaited<ReturnType<typeof accountsNamedOtherwise>>[number]
+
+async function renameAsInFile(tx: Tx, account: OutdatedAccount): Promise<void> {
+  const after = {name: account.nameInFile}
+  if (!(await changeAccount(tx.db, account, after))) throw conflict('refusal.changed')
+  tx.record({
+    type: 'identity.account.renamed',
+    subject: 'Account',
+    subjectId: account.id,
+    before: {name: account.name},
+    after,
+  })
+}
+
+const renamingEvents = /^personnel\.official\.(corrected|import|merged)/
+
+/** Whether an event may have changed the name. The trail must not ascribe a new name to a correction of other fields. */
+async function mayHaveRenamed({db}: Tx, {type, subjectId}: Recorded): Promise<boolean> {
+  if (type !== 'personnel.official.corrected') return true
+  const fields = (await historyOf(db, 'Official', subjectId, 10)).flatMap(({payload}) =>
+    Object.keys(payload?.before ?? {}),
+  )
+  return ['title', 'firstName', 'surname'].some((field) => fields.includes(field))
+}
+
+/** Renames accounts in the transaction that renames their owners in the register. */
+export async function renameWithOfficials(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const changes = new Map(events.filter(({type}) => renamingEvents.test(type)).map((event) => [event.subjectId, event]))
+  if (changes.size === 0) return
+  for (const account of await accountsNamedOtherwise(tx.db, [...changes.keys()])) {
+    const event = changes.get(account.officialId)
+    if (event && (await mayHaveRenamed(tx, event))) await renameAsInFile(tx, account)
+  }
+  await tx.flush()
+}
+
+/** Corrects the names that differed from the register under an earlier release. After a failure, the next start retries. */
+export async function renameOutdatedAccounts(deps: Deps): Promise<void> {
+  if ((await accountsNamedOtherwise(deps.db)).length === 0) return
+  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
+  await transact(deps, caller, async (tx) => {
+    for (const account of await accountsNamedOtherwise(tx.db)) await renameAsInFile(tx, account)
+  }).catch((err) => deps.log.warn({err}, 'the names of accounts were not updated'))
+}
