@@ -27,7 +27,7 @@ import {exportIntake} from './liaison/comparison.actions.ts'
 import {comparisons, letters, liaisonAbilities} from './liaison/liaison.ts'
 import {hrPlan, hrReport, structure} from './live/live.ts'
 import {nav} from './nav.ts'
-import {officeHolders} from './office-holders.store.ts'
+import {departedOfficials, officeHolders} from './office-holders.store.ts'
 import {endDutiesOfChanged, restoreRoles, takeEffectNightly} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
 import {alertOverseerChanges} from './official/overseer.actions.ts'
@@ -211,6 +211,7 @@ export const personnel: Module = {
     'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
   },
   officeHolders,
+  departedOfficials,
   livePages: {
     structure,
     'hr-plan': hrPlan,

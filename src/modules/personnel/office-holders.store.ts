@@ -3,6 +3,8 @@ import {sql} from 'kysely'
 import type {Office, Reader} from '#core'
 import type {HoldersSought, OfficeHolder} from '#services/approvals'
 import {type Day, fullName} from '#thai'
+import {timelines} from './departure/departure.store.ts'
+import {departuresOf} from './departure/departure.ts'
 import {standingOn} from './official/moment/moment.store.ts'
 import {leftService, suspended} from './official/official-status.ts'
 import {actsAs, powerOf} from './order/acting/acting.ts'
@@ -76,10 +78,21 @@ async function byPost(db: Reader, office: Office, unit: DirectoryUnit, day: Day)
   return holding.filter((row) => !isSucceeded(row)).map((row) => ({officialId: row.id, name: fullName(row)}))
 }
 
+/** Returns the officials who have retired or left for good by a day, even if their status has not been changed yet. */
+export async function departedOfficials(db: Reader, ids: string[], on: Day): Promise<string[]> {
+  const timelineOf = await timelines(db, ids, 'expected')
+  return ids.filter((id) =>
+    departuresOf(timelineOf(id)).some(({day, isFinal, until}) => isFinal && !until && day <= on),
+  )
+}
+
 async function servingOn(db: Reader, ids: string[], day: Day) {
   if (ids.length === 0) return []
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).orderBy('sortKey').execute()
-  return (await standingOn(db, rows, day)).filter(({status}) => status !== leftService && status !== suspended)
+  const departed = await departedOfficials(db, ids, day)
+  return (await standingOn(db, rows, day)).filter(
+    ({id, status}) => status !== leftService && status !== suspended && !departed.includes(id),
+  )
 }
 
 /** An acting order gives a mandate only to an account, so for everybody else the order itself is read. */

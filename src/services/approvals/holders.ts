@@ -15,6 +15,8 @@ declare module '#core' {
   interface Module {
     /** The people in an office by its own records, with or without an account. */
     officeHolders?(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]>
+    /** Those of these officials who have retired or left by a day. */
+    departedOfficials?(db: Reader, officialIds: string[], day: Day): Promise<string[]>
   }
 }
 
@@ -35,6 +37,19 @@ export const penHolders = async (deps: HoldersDeps, db: Reader, step: Signed, da
 export const penHoldersSince = async (deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) =>
   withRegister(deps, db, step, {from: step.sinceOn ?? today, to: today}, await entitledSince(deps, db, step, today))
 
+/** A role is ended only after its holder has gone, so the role alone does not tell who still serves on a day. */
+async function withoutDeparted(
+  {modules}: HoldersDeps,
+  db: Reader,
+  accounts: Entitled[],
+  day: Day,
+): Promise<Entitled[]> {
+  const ids = accounts.flatMap(({officialId}) => officialId ?? [])
+  const departed: string[] = []
+  for (const module of modules) departed.push(...((await module.departedOfficials?.(db, ids, day)) ?? []))
+  return accounts.filter(({officialId}) => officialId === null || !departed.includes(officialId))
+}
+
 async function withRegister(
   deps: HoldersDeps,
   db: Reader,
@@ -43,7 +58,8 @@ async function withRegister(
   accounts: Entitled[],
 ): Promise<PenHolder[]> {
   const {office, unitId} = step
-  const found: PenHolder[] = accounts.map((each) => ({...each, id: each.accountId, onScreen: true}))
+  const serving = await withoutDeparted(deps, db, accounts, days.from)
+  const found: PenHolder[] = serving.map((each) => ({...each, id: each.accountId, onScreen: true}))
   for (const module of deps.modules)
     for (const holder of (await module.officeHolders?.(db, {office, unitId, ...days})) ?? []) {
       const accountId = await accountOfOfficial(db, holder.officialId)

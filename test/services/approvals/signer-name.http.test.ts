@@ -1,0 +1,54 @@
+import test from 'ava'
+import {accountById, accounts} from '#services/accounts'
+import {holderName} from '#services/approvals'
+import {lastLines, sign} from '../../support/services/paper-office.ts'
+import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+for (const foundBy of ['post', 'role'])
+  test(`a governor who is found by ${foundBy} is named until the day before retirement`, async (t) => {
+    const {deps, home, clerk, staff, governorId, waiting, record} = await penOffice(t)
+    const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
+    await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
+    t.is(await holderName(deps, deps.db, 'governor', home, '2027-01-11'), 'นายวิชัย ใจดี')
+    t.is(await holderName(deps, deps.db, 'governor', home, '2027-01-12'), null)
+    const request = await waiting()
+    t.notRegex(await printedText(clerk.client, `${request}/print`), /วิชัย/)
+    const approved = {signer: account?.accountId ?? governorId, outcome: 'approve'}
+    t.deepEqual(wrongIn(await record(request, {...approved, signedOn: '12/1/2570'})), ['signer'])
+    t.is((await record(request, {...approved, signedOn: '11/1/2570'})).status, 303)
+  })
+
+test('a renamed official signs with the new name, and earlier signatures keep the old name', async (t) => {
+  const office = await penOffice(t)
+  const {staff, governorId, waiting, record} = office
+  const governor = await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId})
+  const hr = await staff('hr-head', 'ฝ่ายบุคคล')
+  const before = await waiting()
+  await sign(office, governor, before, {outcome: 'approve'})
+  const renamed = await hr.client.post(`/personnel/officials/${governorId}/entries/name`, {
+    ...{formerTitle: 'นาย', formerFirstName: 'วิชัย', formerSurname: 'ใจดี', nameCause: 'choice'},
+    ...{newTitle: 'นาย', newFirstName: 'วิชัย', newSurname: 'รักไทย', validFrom: '15/1/2570'},
+  })
+  t.is(renamed.status, 303)
+  const recordedLate = await waiting()
+  await record(recordedLate, {signer: governor.accountId, outcome: 'approve', signedOn: '14/1/2570'})
+  const after = await waiting()
+  await sign(office, governor, after, {outcome: 'approve'})
+  const names = await Array.fromAsync([before, recordedLate, after], async (each) => (await lastLines(office, each))[0])
+  t.deepEqual(names, ['(นายวิชัย ใจดี)', '(นายวิชัย ใจดี)', '(นายวิชัย รักไทย)'])
+})
+
+test('an account takes the name of its file at a start and when it is tied, and cannot be given another', async (t) => {
+  const {deps, staff, clerk, governorId, chiefId} = await penOffice(t)
+  const {client: admin} = await staff('administrator', 'ผู้ดูแล', {unitId: null})
+  const outdated = await staff(null, 'ชื่อเดิม', {officialId: governorId})
+  const nameOf = async ({accountId}: typeof clerk) => (await accountById(deps.db, accountId))?.name
+  await accounts.start?.(deps)
+  t.deepEqual([await nameOf(outdated), await nameOf(clerk)], ['นายวิชัย ใจดี', 'เสมียนตรา'])
+  const account = `/accounts/${clerk.accountId}`
+  t.is((await admin.post(account, {name: 'ชื่ออื่น', version: '1'})).status, 303)
+  await admin.post(`${account}/person`, {officialId: chiefId})
+  t.deepEqual(wrongIn(await admin.post(account, {name: 'ชื่ออื่น', version: '3'})), ['name'])
+  t.is(await nameOf(clerk), 'นายสมศรี ใจดี')
+})
