@@ -4,18 +4,19 @@ import {
   type ApprovalKind,
   cell,
   type DocumentBlock,
-  heading,
   labelled,
   nameFreezer,
   ownDuty,
+  requestDocumentName,
   text,
 } from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {formatDay, formatNumber} from '#thai'
 import {paths} from '../addresses.ts'
 import {keyText} from '../follow-up/follow-up.ts'
 import {changeEnded, proposeChange, reopenChange} from './change.actions.ts'
-import {changeById} from './change.store.ts'
-import {type Removed, removedBy, summaryOf} from './change.ts'
+import {changeById, ruleChanges} from './change.store.ts'
+import {changeMatter, type Removed, removedBy, summaryOf} from './change.ts'
 import {impactNow} from './impact.actions.ts'
 
 function removedBlocks(removed: Removed[], keeper: string): DocumentBlock[] {
@@ -33,6 +34,15 @@ function removedBlocks(removed: Removed[], keeper: string): DocumentBlock[] {
   ]
 }
 
+const shipped = `
+  ขอเสนอ{ประเภทการเปลี่ยนแปลง}ที่ใช้ตรวจการปฏิบัติงานของจังหวัด เรื่อง {ชื่อเกณฑ์} ดังนี้
+  {รายละเอียดการเปลี่ยนแปลง}
+  {เหตุผล}
+  # ผลกระทบ
+  เมื่อทดลองตรวจ ณ วันที่ {วันที่ทดลองตรวจ} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป {จำนวนรายการที่เปลี่ยน} รายการ เฉพาะที่ผู้เสนอมีสิทธิทราบ โดยไม่นับสำนวนร้องเรียนและวินัย ของขวัญ และผลประโยชน์ทับซ้อน
+  {รายการที่พ้นจากการนับ}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
+
 export const changeApproval: ApprovalKind = {
   label: 'ruleChange.one',
   subject: 'RuleChange',
@@ -42,6 +52,11 @@ export const changeApproval: ApprovalKind = {
   ],
   href: paths.change,
   stake: ownDuty,
+  async requireAuthor(_deps, db, {ability}, id) {
+    const {unitId, state} = await ruleChanges.require(db, ability, id, 'edit')
+    const record = {subject: 'RuleChange', subjectId: id, unitId}
+    return {record, href: paths.change(id), stage: state === 'draft' ? 'draft' : 'frozen'}
+  },
   async draw(db, id, frozen) {
     const change = await changeById(db, id)
     if (!change?.impactOn) return null
@@ -49,26 +64,29 @@ export const changeApproval: ApprovalKind = {
     const {title, lines} = summaryOf(change, 'th')
     const kind = translator('th')(`ruleChange.kind.${change.kind}`)
     const names = nameFreezer(frozen)
-    const document = {
-      opening: `ขอเสนอ${kind}ที่ใช้ตรวจการปฏิบัติงานของจังหวัด เรื่อง ${title} ดังนี้`,
-      blocks: [
-        ...lines.map(text),
-        ...labelled('เหตุผล', change.reason),
-        heading('ผลกระทบ'),
-        text(
-          `เมื่อทดลองตรวจ ณ วันที่ ${formatDay(impactOn, 'th', 'long')} มีรายการที่ผลหรือวันครบกำหนดเปลี่ยนไป ${formatNumber(impactCount ?? 0)} รายการ เฉพาะที่ผู้เสนอมีสิทธิทราบ โดยไม่นับสำนวนร้องเรียนและวินัย ของขวัญ และผลประโยชน์ทับซ้อน`,
-        ),
-        ...removedBlocks(removedBy(change), change.keeper),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
-    }
+    // Proposing works the impact out again, so a draft has no figures yet.
+    const isDraft = change.state === 'draft'
+    const body = shippedBody({
+      kind: requestDocumentName(changeMatter),
+      unitId,
+      shipped,
+      required: {
+        ประเภทการเปลี่ยนแปลง: kind,
+        ชื่อเกณฑ์: title,
+        รายละเอียดการเปลี่ยนแปลง: lines.map(text),
+        เหตุผล: labelled('เหตุผล', change.reason),
+        วันที่ทดลองตรวจ: formatDay(impactOn, 'th', 'long'),
+        จำนวนรายการที่เปลี่ยน: isDraft ? '(คำนวณเมื่อเสนอ)' : formatNumber(impactCount ?? 0),
+        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(removedBy(change), change.keeper),
+      },
+    })
     const unitName = names.say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
     return {
       unitId,
       unitName,
       title: `ขออนุมัติ${kind} ${title}`.slice(0, 250),
       amount: null,
-      document,
+      ...body,
       names: names.usedNames,
     }
   },

@@ -1,6 +1,7 @@
 import {type Ability, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {proposalFor} from '#services/approvals'
+import {proposalFor, requestDocumentName} from '#services/approvals'
+import {draftCallout} from '#services/documents'
 import {listRoutes, plainList} from '#services/lists'
 import {formGroup, loadById, type Routes} from '#web'
 import {crumbsTo, paths} from '../addresses.ts'
@@ -11,7 +12,7 @@ import {reason} from './change.fields.ts'
 import {changeBadge, changePage, changesCrumbs} from './change.page.ts'
 import {changeApproval} from './change.paper.ts'
 import {changesOfRule, ruleChanges} from './change.store.ts'
-import {summaryOf, unrevoked} from './change.ts'
+import {changeMatter, summaryOf, unrevoked} from './change.ts'
 import {editRoutes} from './edit.routes.ts'
 import {typedIn} from './keeping.ts'
 import {toReadList} from './review.ts'
@@ -77,6 +78,9 @@ export function changeRoutes(router: Routes, deps: Deps): void {
   form('propose', {
     path: `${one}/proposal`,
     ...proposalFor(changeApproval.routes, 'ruleChange.field'),
+    page: ({id, state, impactOn}, t) => ({
+      callout: state === 'draft' && impactOn ? draftCallout(t, requestDocumentName(changeMatter), id) : null,
+    }),
     run: (tx, {id}, input) => proposeChange(tx, deps, id, input),
   })
   form('withdraw', {path: `${one}/withdrawal`, run: (tx, {id}) => withdrawChange(tx, id)})
