@@ -24,6 +24,7 @@ import {records} from './records.ts'
 import {assignedTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {dutiesOf, mayKnowResults} from './rule-subject.ts'
+import {recordWarnings} from './warnings.ts'
 import {worksHere} from './works-here.ts'
 
 export {
@@ -103,6 +104,7 @@ export const compliance: Module = {
   search: {sources: async () => (await import('./search.ts')).sources},
   lawNumbers,
   panels: resultsPanel,
+  recordWarnings,
   async start(deps) {
     // a new release may contain changed rules
     await planJob(deps.db, {kind: checkJob, slot: checkJob})

@@ -1,18 +1,12 @@
-import type {Ability} from '#core'
-import {cacheFor} from '#lib'
 import type {PanelsFor} from '#web'
-import {periodsOfPage} from './calendar-duty/periods.ts'
-import {catalogueOf} from './catalogue.ts'
 import {awaitsCheck} from './check.store.ts'
 import {marksOf} from './follow-up/follow-up.store.ts'
+import {recordsOnPage} from './page-records.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
 import {citationOf, mendOf} from './result.page.ts'
 import {pressing} from './result.ts'
-import {type Knowable, mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {mostOfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
-import {visibleResults} from './visible-results.store.ts'
-
-const knowable = cacheFor<Ability, Knowable>(50)
 
 /** For up to this many other records, results that are in order are shown singly; for more, only their number. */
 const fewOthers = 6
@@ -24,21 +18,7 @@ const fewOthers = 6
 export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const {db, modules} = deps
   const ruleSubjects = ruleSubjectsOf(modules)
-  const own = ruleSubjects.filter(({record}) => record === of.subject).map(({subject}) => subject.name)
-  const known = (subjects: readonly string[]) =>
-    knowable(ability, `${subjects} ${catalogueOf(deps).stamp}`, () => ({
-      subjects,
-      visible: visibleResults(db, deps, ability, subjects),
-    }))
-  // subjects of the same kind of record find their records in the same way
-  const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
-    const ids = alike[0]?.within?.(db, of)
-    return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
-  })
-  const queries: OfRecords[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
-  for (const {subject, record, duty} of ruleSubjects)
-    for (const ids of duty && record === of.subject ? await periodsOfPage(deps, duty, of.id) : [])
-      queries.push({known: known([subject.name]), ids})
+  const {own, queries} = await recordsOnPage(deps, ability, of)
   if (queries.length === 0) return []
   const rows = await resultsOfRecords(db, queries)
   const awaited = (rows.length > 0 || own.length === 0) && (await awaitsCheck(db, queries))
@@ -75,7 +55,7 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
  * Results that need action show their source and where to correct the record; what is in order is summed up in one
  * sentence.
  */
-function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
+export function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
   const item = resultItem(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)
   const open = rule !== undefined && pressing.includes(row.outcome)

@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, registryNumberOf} from '#services/documents'
 import {assertPast, type PaperFacts, paperFields, requiredScans} from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
@@ -11,10 +11,11 @@ import {supersedeEarlier} from './amendment.actions.ts'
 import {decisionsOf, stepsOf, updateDecision, updateStep} from './decision.store.ts'
 import {approvalKind, isIssuedState} from './decision.ts'
 import {penHolders} from './holders.ts'
-import {officeNames} from './office-names.ts'
+import {asNamedOn, officeNames} from './office-names.ts'
 import type {RouteTemplate} from './paper.ts'
 import {close} from './settle.ts'
 import {signatureLines} from './signature.ts'
+import {registerApproved} from './signed-original.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -31,7 +32,7 @@ export const approvalFields = {
 type Pen = {doneOn: Day; signer: string; signerPost?: string | null}
 
 /** `firstSide`: who signed first, where two sides sign. */
-export type EarlierApproval = Pen & {firstSide?: Pen}
+export type EarlierApproval = Pen & {firstSide?: Pen; paperNumber?: string | null}
 
 const outcomes = {
   signature: 'sign',
@@ -44,10 +45,12 @@ const endings = {sign: 'approved', note: 'noted', order: 'ordered', approve: 'ap
 
 type Step = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount'>
 
-const holderNamed = async (tx: Tx, deps: Deps, {office, unitId, matter, amount}: Step, {doneOn, signer}: Pen) =>
-  (await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)).find(({name}) =>
-    mentionsName(signer, name),
-  )
+/** Finds the signer among the holders of the office, by the present name or by the name on the day of the signature. */
+async function holderNamed(tx: Tx, deps: Deps, {office, unitId, matter, amount}: Step, {doneOn, signer}: Pen) {
+  const holders = await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)
+  const asThen = await Array.fromAsync(holders, (each) => asNamedOn(deps, tx.db, each, doneOn))
+  return [...holders, ...asThen].find(({name}) => mentionsName(signer, name))
+}
 
 /** The first of the routes that ends with this signer. */
 export async function routeTo(tx: Tx, deps: Deps, routes: RouteTemplate[], paper: Omit<Step, 'office'>, pen: Pen) {
@@ -98,6 +101,7 @@ export async function approveEarlier(
     await supersedeEarlier(tx, decision)
     await kind.ended(tx, decision.subjectId, ended, deps)
     if (kind.printed) await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on})
+    await registerApproved(tx, deps, decision, {letter: approval.paperNumber ?? null})
     await close(tx, decision, state, on)
   }
 }
@@ -117,14 +121,14 @@ export async function lastApproval(tx: Tx, {subject, subjectId, decisionId}: App
 }
 
 /**
- * Corrects the day and the signer of a record's approval from paper. Write the day into the record first: its archived
+ * Corrects day, number and signer of a record's approval from paper. Write the day into the record first: its archived
  * paper gets a new edition. @throws Refusal conflict
  */
 export async function correctEarlierApproval(
   tx: Tx,
   deps: Deps,
-  record: Approved,
-  facts: Pick<PaperFacts, 'doneOn' | 'signer'>,
+  record: Approved & {paperNumber?: string | null},
+  facts: Pick<PaperFacts, 'doneOn' | 'signer'> & {paperNumber?: string | null},
 ): Promise<void> {
   const {decision, step} = await lastApproval(tx, record)
   const {doneOn: on} = facts
@@ -141,9 +145,11 @@ export async function correctEarlierApproval(
     after: {signedBy: signer, signedOn: on},
   })
   await archiveCorrected(tx, deps, decision, {on})
+  if (facts.paperNumber !== undefined && facts.paperNumber !== record.paperNumber)
+    await registerApproved(tx, deps, decision, {letter: facts.paperNumber})
 }
 
-/** Gives the printed paper of a corrected approval a new edition. */
+/** Gives the printed paper of a corrected approval a new edition, which keeps the number. */
 export async function archiveCorrected(
   tx: Tx,
   deps: Deps,
@@ -154,7 +160,9 @@ export async function archiveCorrected(
   if (!printed) return
   // with its day a template draws what was issued, and not the record as it is by now
   const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, issued.on)}
+  const number = await registryNumberOf(tx.db, printed.name, decision.subjectId)
   await archiveIssued(tx, deps, asIssued, decision.subjectId, issued)
+  if (number) await registerApproved(tx, deps, decision, {letter: number.letter})
 }
 
 /** Withdraws an approval that was recorded from paper by mistake. The module resets its record. @throws Refusal conflict */

@@ -21,7 +21,7 @@ import {
   stopsOf,
   usualSigner,
 } from './paper-form.ts'
-import {outdatedNotes, sheetsOf} from './print.routes.ts'
+import {sheetsOf} from './print.routes.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {postOf} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
@@ -170,7 +170,7 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
   const sheets = await Promise.all(readable.map((each) => sheetsOf(ctx, deps, each)))
   const all = [{view: 'approvals/paper/cover', model: cover}, ...sheets.flatMap((each) => each.sheets)] as const
   await showTogether(ctx, deps, all, [
-    ...(await outdatedNotes(ctx, deps, readable)),
+    ...sheets.flatMap((each) => each.outdated),
     ...(asked > readable.length ? [left] : []),
   ])
 }

@@ -9,6 +9,7 @@ import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.stor
 import {records} from './records.ts'
 import {editableRequests} from './request-wording.ts'
 import {isSecretRequest} from './secret-paper.ts'
+import {signedScans} from './signed-original.ts'
 
 export {proposerActions} from './abilities.ts'
 export {acceptAsSigned} from './amendment.actions.ts'
@@ -96,6 +97,7 @@ export const approvals: Module = {
   abilities,
   records,
   editableDocuments: editableRequests,
+  signedScans,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   paperActs: {'request-signed': async () => (await import('./pen-signature.ts')).requestSigned},
   tasks: [

@@ -1,7 +1,8 @@
 // Records what was signed with a pen. The day of the signature counts, not the day on which it is typed.
 
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
-import {forbidden, invalid, notFound, type Problem} from '#lib'
+import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
+import type {Registration} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
   barOf,
@@ -19,12 +20,13 @@ import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
-import {currentRound, currentStep} from './decision.ts'
+import {currentRound, currentStep, isIssuedState} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {type Signing, settle} from './settle.ts'
+import {registerApproved} from './signed-original.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** The value of `signer` for somebody whose name is typed. */
@@ -44,6 +46,7 @@ type Trip = {
   version: number
   pens: ReadonlyMap<number, Pen>
   scan: Upload | null
+  registration?: Registration
   inFolder?: true
   fieldOf(part: string, step: DecisionStepTable): string
 }
@@ -77,7 +80,17 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
     await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true})
   }
   if (trip.scan) await storeScan(tx, deps, decision, trip.scan)
+  if (trip.registration) await registerSigned(tx, deps, id, trip.registration)
   return decision
+}
+
+/** @throws Refusal invalid if there is something to store, but the signatures did not issue the document */
+async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Registration): Promise<void> {
+  if (!registration.letter && !registration.signerChanges) return
+  const decision = await lockedDecision(tx.db, id)
+  if (!decision || !isIssuedState(decision.state))
+    throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
+  await registerApproved(tx, deps, decision, registration)
 }
 
 /** The same for the current step alone, without a scan. */

@@ -1,13 +1,14 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
+import {duplicateNumberQuestions, takesRegistryNumber} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {scanChoice, wrongScans} from '#services/from-paper'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
-import {approvalKinds, decisionPath} from './decision.ts'
+import {approvalKinds, currentRound, decisionPath} from './decision.ts'
 import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
 import {
   fieldsNamed,
@@ -20,7 +21,8 @@ import {
   stopsOf,
   usualSigner,
 } from './paper-form.ts'
-import {type RequestForms, requestDifferences, requestOf, requestView, whileAllowed} from './request-forms.ts'
+import {type RequestForms, requestOf, requestView, whileAllowed} from './request-forms.ts'
+import {requestDifferences} from './request-warnings.ts'
 import {takeBack, withdrawableSignatures} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -43,10 +45,17 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       const {decision, steps, ability} = await load(ctx)
       const stops = await stopsOf(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
-      return {decision, steps, stops, needsScan, allowed: stops.length > 0}
+      const reachesLastStep = stops.at(-1)?.step.id === currentRound(steps).at(-1)?.id
+      const printed = reachesLastStep ? (await approvalKinds(deps.modules)).get(decision.matter)?.printed : undefined
+      const takesNumber = printed && (await takesRegistryNumber(deps, deps.db, printed, decision.subjectId))
+      return {decision, steps, stops, needsScan, printed, takesNumber, allowed: stops.length > 0}
     },
     fields: paperFields,
-    adapt: ({stops}) => ({later: laterOffices(stops.slice(1).map(({step}) => step.place))}),
+    adapt: ({stops, printed, takesNumber}) => ({
+      later: laterOffices(stops.slice(1).map(({step}) => step.place)),
+      ...(!takesNumber && {letter: null}),
+      ...(!printed && {signerChanges: null}),
+    }),
     async widgets({steps, stops, needsScan}, t, ctx) {
       const offices = stops.map(async (stop) => {
         const named = namedAt(stops, stop.step)
@@ -75,20 +84,34 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       )
       const page = await guarded.model(record, shown, ctx)
       if (!record.allowed) return page
-      const notice = await requestDifferences(ctx, deps, record.decision)
+      const notice = await requestDifferences(deps, ctx.state.caller.ability, record.decision, t)
       // whoever is here holds a signed paper, which could not be recorded after the button
       const differences = notice && {...notice, update: null}
-      return {...page, differences, first: null, sections, last: fieldsNamed(shown.form, 'scan')}
+      return {
+        ...page,
+        differences,
+        first: null,
+        sections,
+        last: fieldsNamed(shown.form, 'letter', 'scan', 'signerChanges'),
+      }
     },
     check: ({later = []}) =>
       later.flatMap(({key, signedOn, outcome}) =>
         signedOn && !outcome ? [problemAt(rowField('outcome', key), 'form.choiceRequired')] : [],
       ),
-    async run(tx, {decision, stops}, {later, scan, ...first}, {version}) {
+    questions: ({decision: {subjectId}, printed}, {letter, signedOn}) =>
+      duplicateNumberQuestions(deps.db, letter, signedOn, printed && {kind: printed.name, subjectId}),
+    async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
       const pens = new Map<number, Pen>(stops[0] && [[stops[0].step.place, first]])
       for (const {key, signedOn, outcome, ...rest} of later)
         if (signedOn && outcome) pens.set(Number(key), {...rest, ...usualAnswer, signedOn, outcome})
-      await recordTrip(tx, deps, decision.id, {version, pens, scan, fieldOf: (part, at) => namedAt(stops, at)(part)})
+      await recordTrip(tx, deps, decision.id, {
+        version,
+        pens,
+        scan,
+        registration: {letter, signerChanges},
+        fieldOf: (part, at) => namedAt(stops, at)(part),
+      })
     },
     flash: 'decision.said.recorded',
   })

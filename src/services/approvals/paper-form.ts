@@ -2,6 +2,7 @@
 
 import {type Ability, type Deps, mandateKinds} from '#core'
 import {acceptedFiles} from '#lib/file-kinds'
+import {originalFields} from '#services/documents'
 import {scanKinds} from '#services/from-paper'
 import {isSameName} from '#thai'
 import {type Ctx, type FormModel, field, translatorFor} from '#web'
@@ -62,7 +63,9 @@ export const paperFields = {
   ...signatureFields,
   words,
   later: laterOffices([]),
+  letter: field.text(120, {label: 'original.field.letter', help: 'original.help.letter', optional: true}),
   scan: field.file({...scanField, optional: true}),
+  signerChanges: originalFields.signerChanges,
 }
 
 /** A step that can be recorded now, with everybody who could sign it since the request set out for it. */
@@ -110,4 +113,6 @@ export function sectionOf({list}: FormModel, title: string, named: (part: string
   return {title, who: of(['signer']), typed: of(typedParts), what: of(['signedOn', 'outcome', 'returnTo', 'words'])}
 }
 
-export const fieldsNamed = ({list}: FormModel, wanted: string) => ({list: list.filter(({name}) => name === wanted)})
+export const fieldsNamed = ({list}: FormModel, ...wanted: string[]) => ({
+  list: list.filter(({name}) => wanted.includes(name)),
+})

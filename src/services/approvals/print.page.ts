@@ -36,9 +36,11 @@ type PrintPageData = {
   names: Names
   from: string
   origin: string
+  letter: string | null
+  warnings: string[]
 }
 
-export function printPage({decision, steps, signers, names, from, origin}: PrintPageData) {
+export function printPage({decision, steps, signers, names, from, origin, letter, warnings}: PrintPageData) {
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
   return {
@@ -47,11 +49,13 @@ export function printPage({decision, steps, signers, names, from, origin}: Print
       day: decision.proposedOn,
       to: last ? postOf(last.office, names) : '',
       from,
+      letter,
       document: withNote(contentOf(decision), decision.note),
     }),
     attached: shownBlocks(contentOf(decision).attached ?? []),
     back: decisionPath(decision.id),
     signer: decision.proposedByName,
+    warnings,
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
       hash: decision.contentHash.slice(0, 16),

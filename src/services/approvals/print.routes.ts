@@ -3,40 +3,41 @@
 import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {type Note, type Sheet, showTogether} from '#services/documents'
-import {type Ctx, queryOf, translatorFor} from '#web'
+import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import type {Known} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
 import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
-import {differencesOf} from './differences.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
 import {requestOf, sinceDecided} from './request-forms.ts'
+import {printedWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
+import {memorandumNumber} from './signed-original.ts'
 import {likelySigner} from './signers.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await requestOf(ctx, deps)
   if (!decision.readable) throw notFound()
-  const {sheets, others} = await sheetsOf(ctx, deps, decision)
-  const notes = [...(await outdatedNotes(ctx, deps, [decision])), ...(await sinceDecided(ctx, deps, decision))]
+  const {sheets, outdated, others} = await sheetsOf(ctx, deps, decision)
+  const notes = [...outdated, ...(await sinceDecided(ctx, deps, decision))]
+  const [, toSign, ...rest] = sheets
+  // Programs get only the memorandum's model, because that of another sheet may hold more than the sheet shows.
+  if (toSign && queryOf(ctx).part === 'document' && !wantsJson(ctx))
+    return showTogether(
+      ctx,
+      deps,
+      [{...toSign, model: {...toSign.model, back: decisionPath(decision.id)}}, ...rest],
+      notes,
+    )
   await showTogether(ctx, deps, sheets, [...notes, ...others])
 }
 
-/** Warns before a paper is printed for a signer who will see no screen. */
-export async function outdatedNotes(ctx: Ctx, deps: Deps, decisions: readonly Known[]): Promise<Note[]> {
-  const notes: Note[] = []
-  for (const each of decisions)
-    if (each.state === 'open' && (await differencesOf(deps, deps.db, each)).length > 0)
-      notes.push({
-        text: translatorFor(ctx)('decision.difference.print', {title: each.title}),
-        href: decisionPath(each.id),
-      })
-  return notes
-}
-
-/** `others`: links to the same paper made out for another signer (`?signer=`). */
+/**
+ * Returns the sheets of a request. `outdated` warns the person who prints that the records have changed. `others` are
+ * links to the same paper made out for another signer (`?signer=`).
+ */
 export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
   const frozen = namesOf(decision)
@@ -48,7 +49,13 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
     const able = step.state === 'done' ? [] : await penHolders(deps, deps.db, step, deps.clock.today())
     signers.set(step.id, able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able))
   }
+  const {warnings, isOutdated} = await printedWarnings(deps, ctx.state.caller, decision)
+  const outdated: Note[] = isOutdated
+    ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
+    : []
   const model = printPage({
+    warnings,
+    letter: await memorandumNumber(deps.db, kind, decision),
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
     signers,
@@ -59,19 +66,19 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const memo = {view: 'approvals/paper/print', model: {...model, secrecy: kind?.secrecy ?? null}}
   const sheets: [Sheet, ...Sheet[]] = [memo]
   const last = currentRound(steps).at(-1)
-  if (state !== 'open' || !last || !kind?.toSign) return {sheets, others: []}
+  if (state !== 'open' || !last || !kind?.toSign) return {sheets, outdated, others: []}
   const able = await penHolders(deps, deps.db, last, deps.clock.today())
   const signer = signers.get(last.id)
   const signature = signer
     ? signatureLines(signer.name, last.office, signer.mandate, now)
     : [withoutName, postOf(last.office, now)]
   const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller)
-  if (!clean) return {sheets, others: []}
+  if (!clean) return {sheets, outdated, others: []}
   memo.model.attached = []
   sheets.push(...[clean].flat())
   const linkFor = ({id: signerId, name}: PenHolder): Note => ({
     text: translatorFor(ctx)('decision.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,
   })
-  return {sheets, others: able.filter((each) => each.id !== signer?.id).map(linkFor)}
+  return {sheets, outdated, others: able.filter((each) => each.id !== signer?.id).map(linkFor)}
 }

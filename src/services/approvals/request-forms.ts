@@ -22,12 +22,12 @@ import {noteReading} from './decision.actions.ts'
 import {decisionPage, type Known} from './decision.page.ts'
 import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
 import {approvalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
-import {differencesNotice, differencesOf, seesDifferences} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {waiting} from './inbox.store.ts'
 import {mayAddScan, mayRecord} from './on-paper.actions.ts'
 import type {ApprovalKind} from './paper.ts'
+import {requestWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
 
@@ -66,15 +66,20 @@ export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
   return orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-async function panelsBeside(ctx: Ctx, deps: Deps, kind: ApprovalKind, decision: Known): Promise<Panel[]> {
+async function panelsBeside(
+  ctx: Ctx,
+  deps: Deps,
+  kind: ApprovalKind,
+  decision: Known,
+  doubt?: string,
+): Promise<Panel[]> {
   const {caller, lang} = ctx.state
   const id = decision.subjectId
-  const text = await kind.doubt?.(deps.db, id, translatorFor(ctx))
   const panels = [
     ...(await comparisonPanels(deps, caller, {subject: 'Decision', id: decision.id}, lang)),
     ...(await panelsOf(deps, caller, {subject: kind.subject, id}, lang)),
   ]
-  return text ? [{view: 'partials/callout', model: callout('info', null, text)}, ...panels] : panels
+  return doubt ? [{view: 'partials/callout', model: callout('info', null, doubt)}, ...panels] : panels
 }
 
 export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formState: FormState) {
@@ -87,6 +92,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
   const kind = (await approvalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
+  const {results, doubt, differences} = await requestWarnings(deps, caller, decision, lang)
   const page = decisionPage(
     {
       decision: await requestSeenBy(deps, caller.ability, decision),
@@ -111,7 +117,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
       files: decision.readable
         ? await filesSeenBy(deps, caller.ability, {subject: 'Decision', id: decision.id}, t)
         : [],
-      panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision) : [],
+      panels: kind && decision.state === 'open' ? await panelsBeside(ctx, deps, kind, decision, doubt) : [],
       since: await sinceDecided(ctx, deps, decision),
       history: await timelineFor(deps, caller, 'Decision', decision.id, lang),
       formState,
@@ -122,17 +128,11 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   if (mine && !(await hasRead(deps.db, mine.accountId, [decision.id])).has(decision.id))
     await recordSeen(deps, caller, (tx) => noteReading(tx, decision))
   const amend = decision.isOwn && decision.toAmendSince ? `${decisionPath(decision.id)}/amendment` : null
-  return {...page, amend, differences: await requestDifferences(ctx, deps, decision)}
-}
-
-export async function requestDifferences(ctx: Ctx, deps: Deps, decision: Known) {
-  const {id, state, version, toAmendSince, differences} = decision
-  const signed = toAmendSince && differences ? JSON.parse(differences) : []
-  const found = state === 'open' ? await differencesOf(deps, deps.db, decision) : signed
-  const showsItems = found.length > 0 && (await seesDifferences(deps, ctx.state.caller.ability, decision))
-  const action = mayRecall(decision) ? `${decisionPath(id)}/update` : null
-  const notice = {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version} as const
-  return differencesNotice(found, notice, translatorFor(ctx))
+  const items = results.map(({text}) => ({text, href: null}))
+  const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null
+  const signer = mine ? `&signer=${mine.accountId}` : ''
+  const toSign = step && kind?.toSign && page.print ? `${page.print}?part=document${signer}` : null
+  return {...page, amend, differences, warnings, toSign}
 }
 
 export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {

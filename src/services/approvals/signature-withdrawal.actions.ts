@@ -14,6 +14,7 @@ import {
 import {approvalKind, isIssuedState} from './decision.ts'
 import {textDifferences} from './differences.ts'
 import {mayRecord} from './on-paper.actions.ts'
+import {registerApproved} from './signed-original.ts'
 import {eventOf, unsigned} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -67,7 +68,7 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
-  if (isIssuedState(decision.state)) return
+  if (isIssuedState(decision.state)) return registerApproved(tx, deps, decision, {letter: null, signerChanges: null})
   // the record may have been edited while it was back with its office, and a signature on paper would then put that in force
   if ((await textDifferences(deps, tx.db, decision))?.length !== 0) throw conflict('decision.problem.editedSince')
 }

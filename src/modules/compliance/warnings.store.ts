@@ -1,0 +1,29 @@
+import {type Kysely, sql} from 'kysely'
+import {type Database, type Reader, rawQuery, type SqlCondition} from '#core'
+import {idsOf} from '#lib'
+import type {Found} from './result.ts'
+import type {OfRecords} from './result-list.store.ts'
+
+export async function recordIds(db: Reader, {ids}: OfRecords): Promise<string[]> {
+  if (typeof ids === 'string') return [ids]
+  const query = sql<{id: string}>`select part.id from ${ids} as part order by part.id`
+  return idsOf((await query.execute(db as Kysely<Database>)).rows)
+}
+
+/** A database limits the number of terms in a union. */
+const maxTerms = 200
+
+/** Filters results that are not stored by the condition that decides which stored results a reader may know of. */
+export async function visibleAmong(db: Reader, visible: SqlCondition, results: Found[]): Promise<Found[]> {
+  const places = new Set<number>()
+  for (let from = 0; from < results.length; from += maxTerms) {
+    const batch = results.slice(from, from + maxTerms)
+    // The empty first term gives the columns the types and collations of the table.
+    const query = `select place from (select 0 as place, subject, subject_id, rule_id from rule_result where 1 = 0
+      ${batch.map((_, at) => `union all select ${from + at}, ?, ?, ?`).join(' ')}) as rule_result where ${visible.text}`
+    const keys = batch.flatMap(({subject, subjectId, ruleId}) => [subject, subjectId, ruleId])
+    for (const {place} of await rawQuery<{place: number}>(db, query, [...keys, ...visible.values]))
+      places.add(Number(place))
+  }
+  return results.filter((_, at) => places.has(at))
+}

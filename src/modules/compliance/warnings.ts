@@ -1,0 +1,72 @@
+// The breached and undecided results of a record and its parts, as sentences for whoever is asked to sign the record.
+import type {Module} from '#core'
+import {formatDay} from '#thai'
+import {awaitsCheck} from './check.store.ts'
+import {readCheck} from './check.ts'
+import {type Check, factsFor, requestedRules} from './check-steps.ts'
+import {marksOf} from './follow-up/follow-up.store.ts'
+import {judge} from './judging.ts'
+import {recordsOnPage} from './page-records.ts'
+import {panelItem} from './panel.ts'
+import {readingOf} from './reading.ts'
+import type {Found} from './result.ts'
+import {mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {recordIds, visibleAmong} from './warnings.store.ts'
+
+const isWarning = ({outcome}: Found): boolean => outcome === 'breached' || outcome === 'undecided'
+
+export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, caller, record, lang) => {
+  const {own, queries} = await recordsOnPage(deps, caller.ability, record)
+  if (queries.length === 0) return []
+  const check = await readCheck(deps, caller)
+  const rows = (await currentResults(check, queries)).filter(isWarning)
+  const reading = readingOf(deps, caller.ability, lang)
+  const {t} = reading
+  const marks = await marksOf(
+    deps.db,
+    rows.filter(({outcome}) => outcome === 'breached'),
+    check.asOf,
+  )
+  const warnings = rows.map((row) => {
+    const {outcomeName, of, rule, sentence, citation, doubt} = panelItem(reading, row, own)
+    const {exceptedUntil} = marks(row)
+    const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
+    const details = [of, rule.title, sentence, citation, doubt, exception].filter(Boolean).join(' · ')
+    return {
+      text: `${t(`outcome.${outcomeName}`)}: ${details}`,
+      isSecret: reading.judged.get(row.subject)?.secret === true,
+    }
+  })
+  return rows.length < mostOfRecords ? warnings : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
+}
+
+/** A printout cannot wait for the background check, so the records are judged here if the stored results may be outdated. */
+async function currentResults(check: Check, queries: OfRecords[]): Promise<ResultRow[]> {
+  const {deps, asOf, before, law} = check
+  const isSameLaw = Object.entries(law).every(([ruleId, fingerprint]) => before.law[ruleId] === fingerprint)
+  if (before.asOf === asOf && isSameLaw && !(await awaitsCheck(deps.db, queries)))
+    return resultsOfRecords(deps.db, queries)
+  const found = (await Array.fromAsync(queries, (query) => findWarnings(check, query))).flat()
+  return found
+    .sort((a, b) => a.urgency - b.urgency || a.subjectId.localeCompare(b.subjectId) || a.ruleId.localeCompare(b.ruleId))
+    .slice(0, mostOfRecords)
+    .map((each) => ({...each, id: '', since: asOf, asOf, judgedAt: deps.clock.now(), unitName: null}))
+}
+
+const batchSize = 200
+
+/** Judges records without storing anything, and returns the warnings that the reader may know of. */
+async function findWarnings(check: Check, query: OfRecords): Promise<Found[]> {
+  const {deps} = check
+  const ids = await recordIds(deps.db, query)
+  const found: Found[] = []
+  for (const ruleSubject of check.subjects.filter(({subject}) => query.known.subjects.includes(subject.name))) {
+    const rules = requestedRules(check, ruleSubject)
+    if (rules.length === 0) continue
+    for (let from = 0; from < ids.length; from += batchSize) {
+      const records = await factsFor(check, deps, ruleSubject, {ids: ids.slice(from, from + batchSize)})
+      found.push(...(await judge(check, ruleSubject, rules, records)).filter(isWarning))
+    }
+  }
+  return visibleAmong(deps.db, query.known.visible, found)
+}

@@ -1,0 +1,56 @@
+// Connects an approval request to the signed original of the document that was archived when it was approved.
+import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
+import {type Registration, registerOriginal, registryNumberOf} from '#services/documents'
+import {filesSeenBy} from '#services/files'
+import {paperEntriesOf, scansOf} from '#services/from-paper'
+import {readableRecords} from '#services/history'
+import {decisionsOf, knownDecision, stepsOf} from './decision.store.ts'
+import {approvalKind, approvalKinds, isIssuedState} from './decision.ts'
+import type {ApprovalKind} from './paper.ts'
+import type {DecisionTable} from './tables.ts'
+
+/** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
+export async function registerApproved(tx: Tx, deps: Deps, decision: DecisionTable, registration: Registration) {
+  const {id, matter, subjectId, unitId} = decision
+  const {printed: template} = await approvalKind(deps.modules, matter)
+  const record = {subject: 'Decision', subjectId: id, unitId}
+  if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
+}
+
+/** Returns the number of a request's memorandum. A memorandum that only covers a letter does not share its number. */
+export async function memorandumNumber(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
+  const {id, matter, subject, subjectId, state} = decision
+  if (!kind?.printed || !isIssuedState(state)) return null
+  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const number = await registryNumberOf(db, kind.printed.name, subjectId, next?.id)
+  return number?.isMemorandum ? number.letter : null
+}
+
+/** An edition belongs to the last request before it. An edition that was drawn afterwards belongs to the last approved one. */
+export const signedScans: NonNullable<Module['signedScans']> = async (deps, ability, edition) => {
+  const [matter, kind] =
+    [...(await approvalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
+  if (!kind) return []
+  const decision = (await decisionsOf(deps.db, kind.subject, edition.subjectId)).find(
+    (each) => each.matter === matter && each.id < edition.id && (!edition.afterwards || isIssuedState(each.state)),
+  )
+  if (!decision || !isIssuedState(decision.state)) return []
+  const last = (await stepsOf(deps.db, decision.id)).findLast(({state}) => state === 'done')
+  const mayRead = (await knownDecision(deps.db, ability, decision.id))?.readable
+  const own = mayRead ? await filesSeenBy(deps, ability, {subject: 'Decision', id: decision.id}, translator('th')) : []
+  const scans = [
+    // A scan from an earlier trip lacks the last signature.
+    ...own.filter(({at}) => at >= (last?.recordedAt ?? '')),
+    ...(last?.onPaper ? await scansOnRecord(deps, ability, decision, last.signedByName) : []),
+  ]
+  return scans.flatMap(({href}) => href || [])
+}
+
+/** An approval that was given before the document was typed has its scans with the record, and not with the request. */
+async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTable, signer: string | null) {
+  const record = {subject: decision.subject, id: decision.subjectId}
+  const entries = await paperEntriesOf(deps.db, record)
+  const entry = entries.findLast((each) => each.doneOn === decision.closedOn && each.signer === signer)
+  if (!entry || (await readableRecords(deps, ability, [entry])).size === 0) return []
+  return (await filesSeenBy(deps, ability, record, translator('th'))).filter(({id}) => scansOf(entry).includes(id))
+}

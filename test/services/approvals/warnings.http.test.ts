@@ -1,0 +1,85 @@
+import test, {type ExecutionContext} from 'ava'
+import {modules} from '#app/modules.ts'
+import {checkAll} from '#modules/compliance'
+import {approvalKinds} from '#services/approvals'
+import {readSheet} from '#services/documents'
+import {wordFile} from '#services/documents/word/word.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
+import {idOf} from '../../support/services/pen-office.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+/** A promotion that cites no delegation, which breaches section 57. No check has run. */
+async function proposedPromotion(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {hr, official} = desk
+  const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครอง'})
+  const head = {kind: 'promote', subject: 'เลื่อนข้าราชการ', effectiveOn: '1/2/2570', cites: 'มาตรา 63'}
+  const order = (await hr.post('/personnel/orders', head)).location?.split('?')[0]
+  const line = {officialId: official.id, toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}
+  t.is((await hr.post(`${order}/lines`, line)).status, 303)
+  const {status, location} = await hr.post(`${order}/proposal`, {route: 'governor', note: ''})
+  t.is(status, 303)
+  return {...desk, governor, request: location?.split('?')[0] ?? ''}
+}
+
+const breach = /ใบสั่งการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*สมชาย[^\n]*ไม่ได้อ้างการมอบอำนาจ[^\n]*มาตรา 57/s
+
+test('a breach is on the routing slip in Thai, in print, Word and a folder, before and after the check', async (t) => {
+  const {deps, hr, request} = await proposedPromotion(t)
+  const unchecked = await printedText(hr, `${request}/print`)
+  t.regex(unchecked, breach)
+  t.regex(await printedText(hr, `/decisions/folder/print?papers=${idOf(request)}`), breach)
+  const word = await documentOf(await wordFile(readSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  t.regex(word.replace(/\u200b|<[^>]*>/g, ''), /ไม่ได้อ้างการมอบอำนาจ/)
+  await checkAll(deps)
+  await deps.db.updateTable('account').set({lang: 'en'}).execute()
+  t.is(await printedText(hr, `${request}/print`), unchecked)
+})
+
+test('the page warns the signer of a breach, but not the front office, which may not read the order', async (t) => {
+  const {deps, as, governor, request} = await proposedPromotion(t)
+  const front = await as({roles: ['front-office']})
+  for (const isChecked of [false, true]) {
+    if (isChecked) await checkAll(deps)
+    t.regex(JSON.stringify((await governor.getJson(request)).json().warnings), /มาตรา 57/)
+    t.like((await front.getJson(request)).json(), {warnings: null, toSign: null})
+  }
+})
+
+test('the request’s page leads the signer to the order itself, made out in the signer’s name', async (t) => {
+  const {governor, request} = await proposedPromotion(t)
+  t.deepEqual(await htmlProblems((await governor.get(request)).text), [])
+  const order = await printedText(governor, (await governor.getJson(request)).json().toSign)
+  t.regex(order, /สั่ง ณ วันที่.*\(นายวิชัย ปกครอง\)/s)
+  t.notRegex(order, /บันทึกข้อความ/)
+})
+
+test('the slip of every kind of request has the results, the doubt and the differences that its page shows', async (t) => {
+  const office = await paperOffice(t)
+  const {deps, bought, governor} = office
+  const request = await office.proposed()
+  t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
+  const {subjectId} = await deps.db.selectFrom('decision').select('subjectId').executeTakeFirstOrThrow()
+  bought.change(subjectId, {title: 'เรื่องใหม่'})
+  bought.slice.recordWarnings = async (_deps, _caller, {subject}) => [
+    {text: `ผลการตรวจของ ${subject}`, isSecret: false},
+    {text: 'ผลการตรวจเรื่องลับ', isSecret: true},
+  ]
+  // The purchase takes on the subject and the secrecy of each kind, which decide what is looked up and printed.
+  const purchase = (await approvalKinds(deps.modules)).get('purchase') ?? {}
+  for (const [matter, {subject, secrecy}] of await approvalKinds(modules)) {
+    Object.assign(purchase, {secrecy, doubt: async () => 'ยังไม่ได้ตรวจกับต้นฉบับ'})
+    await deps.db.updateTable('decision').set({subject}).execute()
+    const page = JSON.stringify(await read(governor, request))
+    const slip = (await printedText(governor.client, `${request}/print`)).split('ใบสั่งการ')[1] ?? ''
+    for (const warning of [`ผลการตรวจของ ${subject}`, 'ยังไม่ได้ตรวจกับต้นฉบับ', 'ข้อมูลปัจจุบัน: เรื่องใหม่'])
+      t.true(page.includes(warning) && slip.includes(warning), `${matter}: ${warning}`)
+    t.is(slip.includes('ผลการตรวจเรื่องลับ'), secrecy !== undefined, matter)
+  }
+  await deps.db.updateTable('decision').set({subject: 'Purchase'}).execute()
+  t.is((await sign(office, governor, request, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
+  t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
+})
