@@ -29,9 +29,10 @@ test('one form takes number, date, scan and the signer’s changes, and the arch
   t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)
   t.is((await chief.client.get((await scanFor(chief)) ?? '/files/none')).status, 200)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
-  const deputy = await staff('deputy-governor', 'รองผู้ว่า')
-  t.true((await printedText(deputy.client, print)).includes(letter))
-  t.is(await scanFor(deputy), undefined, 'the request did not pass through the deputy')
+  await deps.db.updateTable('auditCharter').set({publishedOn: '2027-01-15'}).execute()
+  const head = await staff('unit-head', 'หัวหน้าส่วนราชการ')
+  t.true((await printedText(head.client, print)).includes(letter))
+  t.is(await scanFor(head), undefined, 'an agency reads the published charter, but not its request')
 })
 
 test('the number and the signer’s changes are withdrawn with a signature that was recorded wrongly', async (t) => {

@@ -16,7 +16,13 @@ async function proposedPromotion(t: ExecutionContext) {
   const desk = await hrDesk(t)
   const {hr, official} = desk
   const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครอง'})
-  const head = {kind: 'promote', subject: 'เลื่อนข้าราชการ', effectiveOn: '1/2/2570', cites: 'มาตรา 63'}
+  const head = {
+    kind: 'promote',
+    subject: 'เลื่อนข้าราชการ',
+    effectiveOn: '1/2/2570',
+    cites: 'มาตรา 63',
+    delegationCited: 'no',
+  }
   const order = (await hr.post('/personnel/orders', head)).location?.split('?')[0]
   const line = {officialId: official.id, toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'}
   t.is((await hr.post(`${order}/lines`, line)).status, 303)
