@@ -21,6 +21,7 @@ export {refusedCallout} from './setting.page.ts'
 export {
   firstDaysIn,
   isSettingStored,
+  isSourceConfirmed,
   letterPrefix,
   readSetting,
   readSettings,

@@ -73,6 +73,7 @@ const groupOfArea: Record<Area<SettingKey>, Group> = {
   development: 'people',
   audit: 'audit',
   quality: 'audit',
+  control: 'audit',
   report: 'complaints',
   integrity: 'complaints',
   ethics: 'complaints',

@@ -29,6 +29,10 @@ export async function readSetting<K extends SettingKey>(db: Reader, key: K, day:
   return settingFrom(key, (await stored(db, {key, day}))[0]?.value)
 }
 
+/** Whether the office has confirmed a source. A confirmation does not depend on the day, so the last value without an end counts. */
+export const isSourceConfirmed = async (db: Reader, key: Extract<SettingKey, `${string}Checked`>): Promise<boolean> =>
+  (await readSetting(db, key, '9999-12-31')) === 'on'
+
 /** The beginning of a letter's number. @throws Refusal conflict while there is none, because a number is for good */
 export async function letterPrefix(db: Reader, day: Day): Promise<string> {
   const prefix = await readSetting(db, 'centre.letterPrefix', day)

@@ -70,6 +70,9 @@ export const knownSettings = {
   'probation.firstMonths': {kind: 'number', default: 3, min: 1, max: 12},
   // no text on them was read; empty: those of the appraisal round
   'appraisal.employeeBands': {kind: 'bands', default: ''},
+  // whether the office has compared Mukda's text with its source; until then the signer is warned
+  'appraisal.sourceChecked': {kind: 'switch', default: 'off'},
+  'control.formsChecked': {kind: 'switch', default: 'off'},
   'exports.keptDays': {kind: 'number', default: 7, min: 1, max: 30},
   // no fewer than the law asks (LG-01)
   'traffic.keptDays': {kind: 'number', default: 90, min: 90, max: 730},
