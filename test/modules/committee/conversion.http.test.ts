@@ -101,7 +101,7 @@ inLibreOffice(test)('upload and invitation name what cannot be shown, and lead t
     place: 'ก',
   })
   const item = await send(t, secretary, `${meeting}/items`, matter({title: 'งบประมาณ'}))
-  t.falsy((await model(secretary, `${meeting}/notice`)).callout)
+  t.is((await model(secretary, `${meeting}/notice`)).callout.tone, 'info', 'no enclosure is warned of')
   const sent = await secretary.upload(`${item}/papers`, {}, {...table, name: 'ร่าง.docx', bytes: await trackedWord()})
   const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(item)
   t.regex(page.text, /“ร่าง\.docx” แสดงให้ตรงกับต้นฉบับไม่ได้/)

@@ -20,6 +20,9 @@ export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
  */
 export const afterWord = (name: string): string => (/^[ก-ฮ]\./.test(name) ? ` ${name}` : name)
 
+/** The responsible unit at the foot of a committee's letters. */
+export const secretariatOf = (committeeName: string): string => `ฝ่ายเลขานุการ${afterWord(committeeName)}`
+
 /** `closedOn` is the first day on which the committee no longer exists. */
 export const standsOn = ({closedOn}: Pick<CommitteeTable, 'closedOn'>, day: Day): boolean =>
   closedOn === null || closedOn > day

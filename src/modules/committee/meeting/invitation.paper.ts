@@ -1,15 +1,25 @@
 // หนังสือเชิญประชุม: the letter that calls the members to a meeting, or tells them that it is postponed.
 
+import type {Deps, Tx} from '#core'
+import {invalidField, orNotFound} from '#lib'
 import {officeNames} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
-import {formatDay} from '#thai'
+import {
+  archiveIssued,
+  type DocumentBody,
+  type DocumentTemplate,
+  shippedBody,
+  shownDocument,
+  unarchivedIn,
+} from '#services/documents'
+import {type Day, formatDay} from '#thai'
 import {allItems} from '../agenda/agenda-item.store.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
-import {afterWord} from '../committee/committee.ts'
+import {afterWord, secretariatOf} from '../committee/committee.ts'
+import {kindOn} from '../committee/committee-kind.ts'
 import {recalledOf} from '../room/sitting.ts'
 import {committeeOf, documentHead, secrecyMark} from './agenda.paper.ts'
-import {type MeetingRow, meetingById} from './meeting.store.ts'
-import {meetingPath} from './meeting.ts'
+import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
+import {awaitsLetterNumber, invitationPath, lastNoticeDay, meetingPath, meetingRecord} from './meeting.ts'
 
 export const invitation: DocumentTemplate = {
   name: 'invitation',
@@ -19,14 +29,69 @@ export const invitation: DocumentTemplate = {
     if (!row) return null
     const {office} = await officeNames(deps, db, row.unitId)
     const signerName = await seatedName(db, row.committeeId, secretaries, row.noticeSentOn ?? deps.clock.today())
-    const sheet = invitationSheet(row, office, secrecyMark(await allItems(db, id)))
-    return {model: {...sheet, signerName}, named: [committeeOf(row)]}
+    const {document, wording} = invitationBody(row)
+    const sheet = invitationSheet(row, office, secrecyMark(await allItems(db, id)), document)
+    return {model: {...sheet, signerName}, wording, named: [committeeOf(row)]}
   },
+  async requireAuthor(_, db, {ability}, id) {
+    const row = await meetings.require(db, ability, id, 'edit')
+    const stage = row.state === 'draft' ? 'draft' : awaitsLetterNumber(row) ? 'unsigned' : 'frozen'
+    return {record: meetingRecord(row), href: invitationPath(id), stage}
+  },
+  recordNumber: numberPostponement,
   unkept: unarchivedIn('invitation', 'meeting', 'noticeSentOn'),
 }
 
-function invitationSheet(row: MeetingRow, office: string, secrecy: string | null) {
+/** Stores the number and date of a signed postponement. @throws Refusal invalid: the letter is dated too late */
+async function numberPostponement(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {letter, signedOn}: {letter: string; signedOn: Day},
+): Promise<void> {
+  const row = await meetings.lockForUpdate(tx, id, 'edit', null)
+  const law = kindOn(orNotFound(await meetingById(tx.db, id)).committeeKind, row.heldOn)
+  const last = lastNoticeDay(row.heldOn, law)
+  if (signedOn > row.heldOn) throw invalidField('signedOn', 'meeting.problem.sentAfter')
+  // Once the meeting has begun, no reason of urgency can be added, so the rules report a late letter instead.
+  if (row.state === 'called' && signedOn > last && row.urgentReason === null)
+    throw invalidField('signedOn', 'meeting.problem.signedLate', {last})
+  await meetings.change(tx, row, {noticeLetter: letter, noticeSentOn: signedOn})
+  await archiveIssued(tx, deps, invitation, id, {on: signedOn})
+}
+
+const ending = `
+  {องค์ประชุมเมื่อเรียกประชุมใหม่}
+  จึงเรียนมาเพื่อโปรดเข้าร่วมประชุมตามวันและเวลาดังกล่าว หากไม่สามารถเข้าร่วมประชุมได้ โปรดแจ้งเหตุผลให้เลขานุการทราบก่อนวันประชุม`
+const shippedInvitation = `ด้วยจะมีการประชุม{คณะกรรมการ} {ครั้งที่ประชุม} ใน{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${ending}`
+const shippedPostponement = `ตามที่ได้เชิญประชุม{คณะกรรมการ} ในวันที่ {วันประชุมเดิม} นั้น เนื่องจาก{เหตุที่เลื่อน} จึงขอเลื่อนการประชุมเป็น{วันและเวลาประชุม} {สถานที่ประชุม} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้${ending}`
+
+function invitationBody(row: MeetingRow) {
+  const {unitId, postponedFrom, postponeReason} = row
   const {nth, when, where} = documentHead(row)
+  const required = {
+    คณะกรรมการ: afterWord(row.committeeName),
+    วันและเวลาประชุม: when,
+    สถานที่ประชุม: where,
+    องค์ประชุมเมื่อเรียกประชุมใหม่: isRecalled(row) ? smallerQuorum : '',
+  }
+  const optional = {ครั้งที่ประชุม: nth}
+  if (postponedFrom === null)
+    return shippedBody({kind: 'meeting-invitation', unitId, shipped: shippedInvitation, required, optional})
+  return shippedBody({
+    kind: 'meeting-postponement',
+    unitId,
+    shipped: shippedPostponement,
+    required: {...required, วันประชุมเดิม: formatDay(postponedFrom, 'th', 'long')},
+    optional: {...optional, เหตุที่เลื่อน: withoutBecause(postponeReason ?? '')},
+  })
+}
+
+/** The letter's sentence has its own 'because' before the typed reason. */
+const withoutBecause = (reason: string): string => reason.replace(/^(เนื่องจาก|เนื่องด้วย|เพราะว่า|เพราะ)\s*/, '')
+
+function invitationSheet(row: MeetingRow, office: string, secrecy: string | null, document: DocumentBody) {
+  const {nth} = documentHead(row)
   const committee = afterWord(row.committeeName)
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
@@ -39,14 +104,11 @@ function invitationSheet(row: MeetingRow, office: string, secrecy: string | null
     date: row.noticeSentOn === null ? null : formatDay(row.noticeSentOn, 'th', 'long'),
     to: 'กรรมการทุกท่าน',
     enclosure: 'ระเบียบวาระการประชุมและเอกสารประกอบ จำนวน 1 ชุด',
-    opening:
-      row.postponedFrom === null
-        ? `ด้วยจะมีการประชุม${committee} ${nth} ใน${when} ${where} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้`
-        : `ตามที่ได้เชิญประชุม${committee} ในวันที่ ${formatDay(row.postponedFrom, 'th', 'long')} นั้น เนื่องจาก${row.postponeReason ?? ''} จึงขอเลื่อนการประชุมเป็น${when} ${where} ตามระเบียบวาระการประชุมที่ส่งมาพร้อมนี้`,
+    document: shownDocument(document),
+    opening: document.opening,
     resolved: isRecalled(row) ? [smallerQuorum] : [],
-    asked: [
-      'จึงเรียนมาเพื่อโปรดเข้าร่วมประชุมตามวันและเวลาดังกล่าว หากไม่สามารถเข้าร่วมประชุมได้ โปรดแจ้งเหตุผลให้เลขานุการทราบก่อนวันประชุม',
-    ],
+    asked: [document.closing],
+    responsibleUnit: secretariatOf(row.committeeName),
     signer: `เลขานุการ${committee}`,
   }
 }

@@ -42,7 +42,11 @@ export const postponementFields = {
   heldOn: field.plannedDay({label: 'meeting.field.postponedTo'}),
   ...hourAndPlace,
   reason: field.textarea(2000, {label: 'meeting.field.postponeReason'}),
-  letter: field.text(120, {label: 'meeting.field.postponeLetter'}),
+  letter: field.text(120, {
+    label: 'meeting.field.postponeLetter',
+    help: 'meeting.field.postponeLetterHelp',
+    optional: true,
+  }),
   sentOn: field.actDay({label: 'meeting.field.postponeSentOn'}),
   urgentReason,
 }

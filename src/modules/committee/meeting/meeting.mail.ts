@@ -15,7 +15,7 @@ import {restrictedItems} from '../ties.store.ts'
 import {agendaReading, documentHead, secrecyMark} from './agenda.paper.ts'
 import {mailedEntry, releaseOf} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
-import {isInquiry, meetingPath, meetingSubject} from './meeting.ts'
+import {awaitsLetterNumber, isInquiry, meetingPath, meetingSubject} from './meeting.ts'
 import {meetingName} from './meeting-reading.ts'
 import {seatsOn} from './seat.store.ts'
 
@@ -69,7 +69,8 @@ async function invitationOf(deps: Deps, row: MeetingRow, sender: Ability): Promi
     }
   }
   const help = `dispatch.help.${isBare ? 'entry' : isMarked ? 'marked' : 'invitation'}`
-  return {name: 'invitation', label, edition, over: state !== 'called' && state !== 'cancelled', help, contentFor}
+  const over = (state !== 'called' && state !== 'cancelled') || awaitsLetterNumber(row)
+  return {name: 'invitation', label, edition, over, help, contentFor}
 }
 
 /** They go out twice: for the members' remarks, and as they were confirmed. */

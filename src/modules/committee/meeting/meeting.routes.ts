@@ -1,7 +1,7 @@
 // The pages of meetings, the forms that plan, call, postpone and cancel one, and a member's reply.
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {showDocument, showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
@@ -36,7 +36,16 @@ import {
   visibleMeeting,
   visibleMeetings,
 } from './meeting.store.ts'
-import {answers, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
+import {
+  answers,
+  invitationPath,
+  isOver,
+  lastNoticeDay,
+  lastRecallDay,
+  meetingPath,
+  meetingSubject,
+  meetingsPath,
+} from './meeting.ts'
 import {readMeeting, readSitting} from './meeting-file.ts'
 import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
@@ -105,12 +114,18 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${one}/notice`,
     requireOpen: requireDraft,
-    fields: noticeFields,
+    fields: {...noticeFields, ...originalFields},
+    questions: ({id}, {letter, sentOn}) =>
+      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitation.name, subjectId: id}),
     widgets: (row) => (row.recallOf === null || lawOf(row).decidesDisputes ? {recallStated: null} : {}),
     values: () => ({sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: lawOf(row).noticeDays, last: lastNoticeDay(row.heldOn, lawOf(row))}),
-    page: async ({id}, t, {state}) => ({callout: await enclosuresNotice(deps, state.caller.ability, id, t)}),
+    async page({id}, t, {state}) {
+      const draft = draftCallout(t, invitation.name, id, invitationPath(id))
+      const enclosures = await enclosuresNotice(deps, state.caller.ability, id, t)
+      return {callout: enclosures ? {...enclosures, items: [...enclosures.items, ...draft.items]} : draft}
+    },
     run: (tx, {id}, input, {version}) => sendNotice(tx, deps, id, {...input, version}),
     flash: 'meeting.said.called',
   })
@@ -139,11 +154,17 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'called') throw conflict(state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
     },
-    fields: postponementFields,
+    fields: {...postponementFields, ...originalFields},
+    questions: ({id}, {letter, sentOn}) =>
+      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitation.name, subjectId: id}),
     values: ({startsAt, place}) => ({startsAt, place, sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: lawOf(row).noticeDays}),
-    run: (tx, {id}, input, {version}) => postponeMeeting(tx, deps, id, {...input, version}),
+    async run(tx, {id}, input, {version}) {
+      await postponeMeeting(tx, deps, id, {...input, version})
+      return input.letter === null ? invitationPath(id) : meetingPath(id)
+    },
+    redirect: (path) => path,
     flash: 'meeting.said.postponed',
   })
   form('correction', {

@@ -7,9 +7,21 @@ import type {MeetingState, MeetingTable} from '../tables.ts'
 export const meetingsPath = '/meetings'
 export const meetingPath = (id: string): string => `${meetingsPath}/${id}`
 export const pastMeetingPath = `${meetingsPath}/from-paper`
+export const invitationPath = (id: string): string => `${meetingPath(id)}/invitation`
 export const roomPath = (id: string): string => `${meetingPath(id)}/room`
 
 export const meetingSubject = 'Meeting'
+
+/** The record whose history shows changes to a meeting's letters. */
+export const meetingRecord = ({id, unitId}: Pick<MeetingTable, 'id' | 'unitId'>) => ({
+  subject: meetingSubject,
+  subjectId: id,
+  unitId,
+})
+
+/** Whether the meeting was postponed by a letter that still has to be signed and numbered. */
+export const awaitsLetterNumber = (row: Pick<MeetingTable, 'state' | 'noticeLetter' | 'postponedFrom'>): boolean =>
+  row.state === 'called' && row.postponedFrom !== null && row.noticeLetter === null
 
 export const meetingTones = {
   draft: 'neutral',

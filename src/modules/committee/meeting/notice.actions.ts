@@ -2,7 +2,7 @@
 
 import {can, type Deps, differs, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {kindOn} from '../committee/committee-kind.ts'
@@ -13,14 +13,14 @@ import {invitation} from './invitation.paper.ts'
 import {placeProblems} from './meeting.actions.ts'
 import type {NoticeCorrection, NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
 import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
-import {isOver, lastNoticeDay, meetingSubject, meetingYearOf} from './meeting.ts'
+import {isOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
 import {seatsOn} from './seat.store.ts'
 
 /**
  * Records that the written notice went to every member, which also shows them the agenda.
  * @throws Refusal invalid: dated in the future, or later than the law allows without a reason why it is urgent
  */
-export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput): Promise<void> {
+export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeInput & OriginalInput): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await noticeProblems(tx, row, input)
@@ -38,6 +38,7 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
   await markItemsAnnounced(tx.db, id, tx.today)
   await archiveIssued(tx, deps, invitation, id, {on: input.sentOn})
   await archiveIssued(tx, deps, agenda, id, {on: input.sentOn})
+  await attachOriginal(tx, deps, {kind: invitation.name, subjectId: id, record: meetingRecord(row)}, input)
 }
 
 type Notice = Pick<NoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -69,7 +70,12 @@ async function noticeProblems(
  * @throws Refusal conflict: not called yet, under way or over; invalid: the notice comes later than the law allows
  *   without a reason why it is urgent
  */
-export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: PostponementInput): Promise<void> {
+export async function postponeMeeting(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: PostponementInput & OriginalInput,
+): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
@@ -92,6 +98,7 @@ export async function postponeMeeting(tx: Tx, deps: Deps, id: string, input: Pos
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
   await meetings.change(tx, row, moved, 'postponed', {reason})
   await callAgain(tx, deps, {...row, heldOn}, {on: sentOn, reason})
+  await attachOriginal(tx, deps, {kind: invitation.name, subjectId: id, record: meetingRecord(row)}, input)
 }
 
 /** Drops the members' answers, and issues the invitation and the agenda anew. */

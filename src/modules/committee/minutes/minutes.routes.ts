@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, idsOf, notFound, once, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, correctionReason, formGroup, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {itemPlaces, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {secretTitleOf} from '../agenda/download-name.ts'
@@ -12,6 +12,7 @@ import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
+import {certificationOf} from './extract-certification.ts'
 import {
   answerFields,
   answerRemark,
@@ -208,7 +209,14 @@ async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
   if (!page) throw notFound()
   const number = itemNumbers(await itemPlaces(deps.db, meeting.id)).get(item.id) ?? ''
   const secretTitle = secretTitleOf(`${number} รายงานเฉพาะเรื่อง`, page.secrecy, meeting)
-  await showDocument(ctx, deps, 'committee/minutes/extract', {...page, secretTitle})
+  const extract = {
+    item,
+    committeeName: meeting.committeeName,
+    resolution: page.item.resolution,
+    partyId: queryOf(ctx).party,
+  }
+  const {notes, ...certification} = await certificationOf(deps.db, extract, readerOf(ctx, deps))
+  await showDocument(ctx, deps, 'committee/minutes/extract', {...page, ...certification, secretTitle}, notes)
 }
 
 async function remarkOf(ctx: Ctx, deps: Deps) {

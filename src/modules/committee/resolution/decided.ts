@@ -25,9 +25,17 @@ export const minorityOf = ({carried, votesFor, votesAgainst}: Counted) =>
 const refusal =
   /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
-/** @throws Refusal invalid: the decision stands in place of its lost motion, and would print as its opposite */
+/**
+ * Whether a text still has a blank of a model resolution. The word before the dots tells such a blank from the dots in
+ * the title of a draft regulation, as in 'พ.ศ. …'.
+ */
+export const hasBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
+
+/** @throws Refusal invalid: a blank is left, or the decision stands in place of its lost motion and would print as its opposite */
 export function checkedWording(wording: Wording, item: AgendaItemTable, penalty: PenaltyChoice | null = null): Wording {
   const {text, carried, instead} = wording
+  if (hasBlank(text)) throw invalidField('text', 'resolution.problem.blank')
+  if (hasBlank(instead ?? '')) throw invalidField('instead', 'resolution.problem.blank')
   if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
   const isDecision = instead === null ? refusal.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')

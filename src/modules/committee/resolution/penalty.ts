@@ -48,6 +48,8 @@ export function penaltyProblems(text: string, chosen: PenaltyChoice | null): Pro
   return fits ? [] : [{field: 'penalty', message: {key, values: {named: named.join(', ')}}}]
 }
 
-/** Adds the chosen penalty as a last line, unless the words are clear without it. */
-export const withPenalty = (text: string, chosen: PenaltyChoice | null): string =>
-  chosen === null || penaltiesIn(text).join() === chosen ? text : `${text}\n${label} ${chosen}`
+/** Writes a dismissal into the blank of the model resolution. Where the text is still unclear, the penalty becomes its last line. */
+export function withPenalty(typed: string, chosen: PenaltyChoice | null): string {
+  const text = chosen === 'ปลดออก' || chosen === 'ไล่ออก' ? typed.replace('ลงโทษ … ออก', `ลงโทษ${chosen}`) : typed
+  return chosen === null || penaltiesIn(text).join() === chosen ? text : `${text}\n${label} ${chosen}`
+}

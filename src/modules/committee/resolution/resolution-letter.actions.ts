@@ -2,7 +2,7 @@
 import {assertUnchanged, type Deps, type Reasoned, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {deliveriesOf} from '#services/dispatch'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, originalFields} from '#services/documents'
 import {type Day, sameText} from '#thai'
 import {field, type Input} from '#web'
 import {optionalText, problemAt} from '#web/fields'
@@ -21,13 +21,20 @@ export const letterFields = {
   signer: field.text(240),
   letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
   sentOn: field.actDay({optional: true}),
+  ...originalFields,
   reason: field.textarea(2000, {help: 'resolutionLetter.field.reasonHelp', optional: true, rows: 2}),
 }
 type LetterInput = Input<typeof letterFields>
 
 /** Number and date are entered together, when the letter is sent. */
-export const checkLetter = ({letter, sentOn}: Partial<LetterInput>, resolvedOn: Day, today: Day) => [
-  ...(letter === null && sentOn ? [problemAt('letter', 'resolutionLetter.problem.noNumber')] : []),
+export const checkLetter = (
+  {letter, sentOn, scan, signerChanges}: Partial<LetterInput>,
+  resolvedOn: Day,
+  today: Day,
+) => [
+  ...(letter === null && (sentOn || scan || signerChanges)
+    ? [problemAt('letter', 'resolutionLetter.problem.noNumber')]
+    : []),
   ...(letter && sentOn === null ? [problemAt('sentOn', 'resolutionLetter.problem.noDay')] : []),
   ...(sentOn && sentOn > today ? [problemAt('sentOn', 'resolutionLetter.problem.notYet')] : []),
   ...(sentOn && sentOn < resolvedOn
@@ -48,11 +55,11 @@ export async function writeLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, ...input}: LetterInput,
+  {reason: _, scan, signerChanges, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await editableResolution(tx, resolutionId)
   const id = await letters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
-  await archiveIfSent(tx, deps, id, input)
+  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, scan, signerChanges})
 }
 
 /**
@@ -64,14 +71,14 @@ export async function changeLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, ...input}: LetterInput & {version: number},
+  {version, reason, scan, signerChanges, ...input}: LetterInput & {version: number},
 ): Promise<void> {
   const {unitId} = await editableResolution(tx, resolutionId)
   const row = (await lettersOf(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertUnchanged(row, version)
   await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
-  await archiveIfSent(tx, deps, id, {...input, reason})
+  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges})
 }
 
 /** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
@@ -103,9 +110,13 @@ export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTabl
   }
 }
 
-type Sent = Pick<LetterInput, 'sentOn'> & {reason?: string | null}
+type Sent = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null}
+type LetterIds = {id: string; resolutionId: string; unitId: string}
 
 /** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
-async function archiveIfSent(tx: Tx, deps: Deps, id: string, {sentOn, reason}: Sent): Promise<void> {
-  if (sentOn !== null) await archiveIssued(tx, deps, resolutionLetter, id, {on: sentOn, reason})
+async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: Sent): Promise<void> {
+  if (sent.sentOn === null) return
+  await archiveIssued(tx, deps, resolutionLetter, id, {on: sent.sentOn, reason: sent.reason ?? null})
+  const record = {subject: resolutionSubject, subjectId: resolutionId, unitId}
+  await attachOriginal(tx, deps, {kind: resolutionLetter.name, subjectId: id, record}, sent)
 }

@@ -1,18 +1,28 @@
 // The draft of a letter, and the letter itself.
 
 import {type Reader, translator} from '#core'
-import {holderName, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, lastModel, unarchivedIn} from '#services/documents'
+import {orNotFound} from '#lib'
+import {holderName, lines, officeNames, postOf} from '#services/approvals'
+import {
+  type DocumentBody,
+  type DocumentTemplate,
+  lastModel,
+  shippedBody,
+  shownDocument,
+  unarchivedIn,
+} from '#services/documents'
 import {formatDay} from '#thai'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {groupedTasks} from '../assignment/assignment.ts'
 import {groupHeads} from '../assignment/owner.ts'
 import {seatedName, secretaries} from '../committee/chair.ts'
-import {afterWord} from '../committee/committee.ts'
+import {afterWord, secretariatOf} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedLines, hasCount} from './decided.ts'
-import {tasksOf} from './resolution.store.ts'
+import {resolutions, tasksOf} from './resolution.store.ts'
+import {resolutionSubject} from './resolution.ts'
 import {letterWithResolution, type ToldResolution, wasTaskCorrectedSince} from './resolution-letter.store.ts'
+import {letterPath} from './resolution-letter.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
@@ -65,7 +75,17 @@ export const resolutionLetter: DocumentTemplate = {
       letter.signer === postOf('governor', names)
         ? await holderName(deps, db, 'governor', resolution.unitId, day)
         : await seatedName(db, committeeId, capacitiesIn(letter.signer, committeeName), day)
-    return {model: {...letterSheet(resolution, letter, names.office), signerName}, named}
+    const {document, wording} = letterBody(resolution, letter)
+    return {model: {...letterSheet(resolution, letter, names.office, document), signerName}, wording, named}
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {letter} = orNotFound(await letterWithResolution(db, id))
+    const {unitId} = await resolutions.require(db, ability, letter.resolutionId, 'edit')
+    return {
+      record: {subject: resolutionSubject, subjectId: letter.resolutionId, unitId},
+      href: `${letterPath(letter)}/print`,
+      stage: letter.sentOn === null ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedIn('resolution-letter', 'resolutionLetter', 'sentOn'),
 }
@@ -90,9 +110,11 @@ export async function isOutdated(db: Reader, letterId: string) {
   if ((await wasTaskCorrectedSince(db, letter)) && misstatesTasks(letter, await tasksOf(db, resolution.id))) return true
   const issued = await lastModel<ReturnType<typeof letterSheet>>(db, resolutionLetter.name, letterId)
   if (!issued) return false
-  const {opening, resolved} = issued
-  const isSameMeeting = opening.includes(`ในการประชุมครั้งที่ ${resolution.number}/${resolution.year}`)
-  return !isSameMeeting || resolved.join() !== letterSheet(resolution, letter, '').resolved.join()
+  const {meetingNumber, opening, resolved} = issued
+  const number = meetingNumberOf(resolution)
+  // Letters from before wording could be edited have the number only in their first sentence.
+  const isSameMeeting = meetingNumber ? meetingNumber === number : opening.includes(`ในการประชุมครั้งที่ ${number}`)
+  return !isSameMeeting || resolved.join() !== resolvedLines(resolution).join()
 }
 
 /** The signer's post is typed, and may be anybody's. */
@@ -104,9 +126,34 @@ function capacitiesIn(post: string, committeeName: string): string[] {
   return title === 'เลขานุการ' ? secretaries : []
 }
 
-function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string) {
-  const {committeeName, number, year, heldOn, title, secrecy} = resolution
-  const vote = hasCount(resolution) ? [countIn(resolution, thai)] : []
+const meetingNumberOf = ({number, year}: ToldResolution): string => `${number}/${year}`
+const paragraphsOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '')
+
+const resolvedLines = (resolution: ToldResolution): string[] =>
+  decidedLines(resolution, hasCount(resolution) ? [countIn(resolution, thai)] : [], thai).flatMap(paragraphsOf)
+
+const shipped = `
+  ด้วย{คณะกรรมการ} ในการประชุมครั้งที่ {ครั้งที่ประชุม} เมื่อวันที่ {วันประชุม} ได้พิจารณาเรื่อง {ชื่อเรื่อง} แล้วมีมติ ดังนี้
+  {มติ}
+  {ข้อความต่อจากมติ}`
+
+const letterBody = (resolution: ToldResolution, letter: ResolutionLetterTable) =>
+  shippedBody({
+    kind: 'resolution-letter',
+    unitId: resolution.unitId,
+    shipped,
+    required: {
+      คณะกรรมการ: afterWord(resolution.committeeName),
+      ครั้งที่ประชุม: meetingNumberOf(resolution),
+      วันประชุม: formatDay(resolution.heldOn, 'th', 'long'),
+      มติ: resolvedLines(resolution).flatMap(lines),
+      ข้อความต่อจากมติ: paragraphsOf(letter.text).flatMap(lines),
+    },
+    optional: {ชื่อเรื่อง: resolution.title.replace(/^เรื่อง\s+/, '')},
+  })
+
+function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, office: string, document: DocumentBody) {
+  const {committeeName, secrecy} = resolution
   return {
     title: `แจ้งมติ${afterWord(committeeName)}`,
     crumbs: [],
@@ -117,11 +164,12 @@ function letterSheet(resolution: ToldResolution, row: ResolutionLetterTable, off
     date: row.sentOn === null ? null : formatDay(row.sentOn, 'th', 'long'),
     to: row.addressee,
     enclosure: row.enclosure,
-    opening: `ด้วย${afterWord(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(heldOn, 'th', 'long')} ได้พิจารณาเรื่อง ${title} แล้วมีมติ ดังนี้`,
-    resolved: decidedLines(resolution, vote, thai)
-      .flatMap((text) => text.split('\n'))
-      .filter((line) => line.trim() !== ''),
-    asked: row.text.split('\n').filter((line) => line.trim() !== ''),
+    meetingNumber: meetingNumberOf(resolution),
+    document: shownDocument(document),
+    opening: document.opening,
+    resolved: resolvedLines(resolution),
+    asked: paragraphsOf(row.text),
+    responsibleUnit: secretariatOf(committeeName),
     signer: row.signer,
   }
 }

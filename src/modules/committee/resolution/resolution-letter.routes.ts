@@ -2,16 +2,17 @@ import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, showIssued} from '#services/documents'
 import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {secretTitleOf} from '../agenda/download-name.ts'
 import {groupHeads} from '../assignment/owner.ts'
+import {hasBlank} from './decided.ts'
 import {tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {changeLetter, checkLetter, letterFields, letterWithdrawal, writeLetter} from './resolution-letter.actions.ts'
 import {draftLetter, isOutdated, itemOf, resolutionLetter} from './resolution-letter.page.ts'
 import {lettersOf, resolutionToTell} from './resolution-letter.store.ts'
-import {lettersPath} from './resolution-letter.ts'
+import {letterPath, lettersPath} from './resolution-letter.ts'
 
 const base = lettersPath(':id')
 const one = `${base}/:letter`
@@ -34,7 +35,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
       postTo,
       load: async (ctx: Ctx) => (name === 'new' ? {...(await load(ctx)), entry: null} : await loadLetter(ctx)),
       fields: letterFields,
-      widgets: ({entry: letter}) => (letter?.sentOn ? {} : {reason: null}),
+      widgets: ({entry: letter}) => (letter?.sentOn ? {scan: null, signerChanges: null} : {reason: null}),
       async values({entry: letter, ...resolution}, ctx) {
         if (letter) return letter
         const concerned = concernedIn(ctx, null)
@@ -42,10 +43,21 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         return {...draft, addressee: groupHeads.get(concerned) ?? (await headOf(deps, concerned)) ?? concerned}
       },
       version: ({entry: letter}) => letter?.version,
-      page: ({entry: letter, ...resolution}, _, ctx) => ({
+      page: ({entry: letter, ...resolution}, t, ctx) => ({
+        callout:
+          letter && !letter.sentOn
+            ? draftCallout(t, resolutionLetter.name, letter.id, `${letterPath(letter)}/print`)
+            : null,
         lead: resolution.title,
         hidden: [{name: 'concerned', value: concernedIn(ctx, letter)}],
       }),
+      questions: async ({entry}, {letter, sentOn}) =>
+        letter === entry?.letter
+          ? []
+          : duplicateNumberQuestions(deps.db, letter, sentOn, {
+              kind: resolutionLetter.name,
+              subjectId: entry?.id ?? '',
+            }),
       check: (input, resolution) => checkLetter(input, resolution.resolvedOn, deps.clock.today()),
       run: (tx, {id, entry: letter}, input, {version}) =>
         letter ? changeLetter(tx, deps, id, letter.id, {...input, version}) : writeLetter(tx, deps, id, input),
@@ -60,11 +72,20 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${one}/print`, async (ctx) => {
     const {entry: letter, ...resolution} = await loadLetter(ctx)
-    const note = {text: translatorFor(ctx)('resolutionLetter.outdated'), href: itemOf(resolution)}
-    const since = (await isOutdated(deps.db, letter.id)) ? [note] : []
+    const t = translatorFor(ctx)
+    const drafting = letter.sentOn === null
+    const warnings = [
+      ...((await isOutdated(deps.db, letter.id)) ? [t('resolutionLetter.outdated')] : []),
+      ...(hasBlank(resolution.text) ? [t('resolution.hasBlank')] : []),
+    ]
+    const since = warnings.map((text) => ({
+      text,
+      href: itemOf(resolution),
+      ...(drafting && {forSigner: true as const}),
+    }))
     const mark = resolution.secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${resolution.secrecy}`)
     const secretTitle = secretTitleOf(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
-    await showIssued(ctx, deps, resolutionLetter, letter.id, {since, secretTitle})
+    await showIssued(ctx, deps, resolutionLetter, letter.id, {drafting, since, secretTitle})
   })
 }
 

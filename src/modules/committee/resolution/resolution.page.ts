@@ -10,7 +10,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import {sharedCorrectionPath, taskPath} from '../register/register.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
-import {countIn, decidedIn, decidedLines, minorityOf} from './decided.ts'
+import {countIn, decidedIn, decidedLines, hasBlank, minorityOf} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import type {BallotTable} from './tables.ts'
@@ -24,7 +24,7 @@ export function draftOf({proposal, kind, sourceSubject, sourceId, title}: Agenda
   return sourceSubject === meetingSubject ? title : ''
 }
 
-/** Shows a lost motion as it will print, and asks about blanks left in a model resolution. */
+/** Shows a lost motion as it will print, and asks about dots that saving neither fills in nor refuses. */
 export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly Seat[]) {
   const ids = voters.map(({id}) => id)
   const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
@@ -34,7 +34,7 @@ export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly
   const carried = tally.carried ? 1 : 0
   const count = carried ? [] : [countIn({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
   const text = decidedLines({text: vote.text ?? '', instead: vote.instead, carried}, count, thai).join('\n')
-  return carried === 0 || text.includes('…') ? [{key: 'resolution.willPrint', values: {text}}] : []
+  return carried === 0 || (text.includes('…') && !hasBlank(text)) ? [{key: 'resolution.willPrint', values: {text}}] : []
 }
 
 type Voting = {

@@ -1,0 +1,44 @@
+// An extract of the minutes can be certified only if it names its case and its resolution has no blank.
+import {can, type Reader} from '#core'
+import type {Note} from '#services/documents'
+import {isSameName} from '#thai'
+import {type PageReader, withQuery} from '#web'
+import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {itemPath, itemSubject} from '../agenda/agenda-item.ts'
+import {seatedName, secretaries} from '../committee/chair.ts'
+import {afterWord} from '../committee/committee.ts'
+import {hasBlank} from '../resolution/decided.ts'
+import {decidesPenalty} from '../resolution/penalty.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {extractPath} from './minutes.paper.ts'
+
+/** `partyId` is the party whom the reader has chosen as the accused. */
+type Extract = {item: AgendaItemTable; committeeName: string; resolution: string[]; partyId: string | undefined}
+
+/** Returns the case that an extract names, who certifies it, and notes on what prevents its certification. */
+export async function certificationOf(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
+  const {item, committeeName, resolution, partyId} = extract
+  const parties = await partiesOf(db, [item.id])
+  // A docket's item has a title that tells nothing. Its parties also include other accused and barred members.
+  const candidates = decidesPenalty(item) && can(ability, 'edit', itemSubject, item) ? parties : []
+  const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
+  const obstacles = [
+    ...(resolution.some(hasBlank) ? [t('resolution.hasBlank')] : []),
+    ...(decidesPenalty(item) && !accused ? [t('minutes.caseUnnamed')] : []),
+  ]
+  const notes: Note[] = [
+    ...obstacles.map((text) => ({text, href: itemPath(item), forSigner: true as const})),
+    ...candidates
+      .filter((party) => party !== accused)
+      .map(({id, name}) => ({text: t('minutes.extractFor', {name}), href: withQuery(extractPath(item), {party: id})})),
+  ]
+  const secretary = await seatedName(db, item.committeeId, secretaries, today)
+  const isConcerned = secretary !== null && parties.some(({name}) => isSameName(name, secretary))
+  return {
+    notes,
+    caseName: accused ? `ราย ${accused.name}` : null,
+    isCertifiable: obstacles.length === 0,
+    signerName: isConcerned ? null : secretary,
+    signer: isConcerned ? null : `เลขานุการ${afterWord(committeeName)}`,
+  }
+}

@@ -1,0 +1,84 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {heldMeeting, send} from '../../support/committee/meetings.ts'
+import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {samples} from '../../support/services/files.ts'
+import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+const scan = {field: 'scan', name: 'signed.pdf', bytes: samples.pdf}
+const extractOf = (item: string) => `${item.replace('/items', '/minutes/items')}/extract`
+
+test('an invitation and a postponement are reworded and printed before they get their number and scan', async (t) => {
+  const {secretary, members, committeeId} = await heldMeeting(t, {there: 0, items: []})
+  const member = members[0]!.client
+  const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
+  const meeting = await send(t, secretary, '/meetings', {committeeId, ...when})
+  const letter = `${meeting}/invitation`
+  const editor = await rewordFrom(t, `${meeting}/notice`, secretary, member)
+  t.regex(await printedText(secretary, letter), addedSentence)
+  await secretary.upload(`${meeting}/notice`, {letter: 'มห 77', sentOn: '14/1/2570', version: '1'}, scan)
+  t.regex(await printedText(secretary, letter), addedSentence)
+  t.is((await secretary.get(`${letter}?as=scan`)).status, 200)
+  t.is((await secretary.get(editor)).status, 409)
+
+  const moved = {...when, heldOn: '17/1/2570', reason: 'เนื่องจากประธานติดราชการ', sentOn: '14/1/2570', version: '2'}
+  await send(t, secretary, `${meeting}/postponement`, moved)
+  t.regex(await printedText(secretary, letter), /นั้น เนื่องจากประธาน/)
+  t.notRegex(await printedText(secretary, letter), addedSentence)
+  await rewordFrom(t, letter, secretary, member)
+  const number = (signedOn: string) =>
+    secretary.post(editor.replace('wording', 'originals/3'), {letter: 'มห 78', signedOn, version: '0'})
+  t.is((await number('15/1/2570')).status, 422, 'a late letter needs a reason')
+  t.is((await number('14/1/2570')).status, 303)
+  for (const expected of [/มห 78/, addedSentence]) t.regex(await printedText(secretary, letter), expected)
+  t.is((await secretary.get(editor)).status, 409)
+})
+
+test('a reworded letter about a resolution is archived, and a blank in the resolution prevents certification', async (t) => {
+  const {deps, secretary, members, meeting, items} = await heldMeeting(t)
+  const [item = ''] = items
+  await send(t, secretary, `${meeting}/opening`)
+  await send(t, secretary, `${item}/opening`)
+  const unfilled = 'มีมติให้ … ออกจากราชการ'
+  t.is((await secretary.post(`${item}/resolution`, {way: 'assent', text: unfilled})).status, 422)
+  await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
+  const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const input = {addressee: 'คลังจังหวัด', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
+  await send(t, secretary, `/resolutions/${resolution.id}/letters`, input)
+  const {id} = await deps.db.selectFrom('resolutionLetter').select('id').executeTakeFirstOrThrow()
+  const letter = `/resolutions/${resolution.id}/letters/${id}`
+  await rewordFrom(t, letter, secretary, members[0]!.client)
+  await secretary.upload(letter, {...input, letter: 'มห 79', sentOn: '15/1/2570', version: '1'}, scan)
+  t.regex(await printedText(secretary, `${letter}/print`), addedSentence)
+  t.is((await secretary.get(`${letter}/print?as=scan`)).status, 200)
+
+  await send(t, secretary, `${meeting}/ending`)
+  await send(t, secretary, `${meeting}/minutes`)
+  t.regex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
+  await deps.db.updateTable('resolution').set({text: unfilled}).execute()
+  t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
+})
+
+test('the extract of a disciplinary item names the accused and has the chosen penalty in place of the dots', async (t) => {
+  const office = await subcommitteeOffice(t)
+  const {secretary, deps} = office
+  await (await office.reported()).take('sent-to-committee', {to: 'province', words: 'เห็นด้วยกับคณะกรรมการ'})
+  const meeting = await office.meeting()
+  const item = await meeting.place()
+  await meeting.invite()
+  await meeting.open()
+  await meeting.resolve(item, {text: 'มีมติให้ลงโทษ … ออกจากราชการ', penalty: 'ไล่ออก'})
+  await meeting.end()
+  await send(t, secretary, `${meeting.address}/minutes`)
+  const party = await deps.db.selectFrom('itemParty').selectAll().executeTakeFirstOrThrow()
+  const certified = new RegExp(`ราย ${party.name}.*ให้ลงโทษไล่ออกจากราชการ.*สำเนาถูกต้อง`, 's')
+  t.regex(await printedText(secretary, extractOf(item)), certified)
+
+  await deps.db
+    .insertInto('itemParty')
+    .values({...party, id: newId(), officialId: null, name: 'นายร่วม ถูกกล่าวหา'})
+    .execute()
+  t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง|นายร่วม/)
+  t.regex(await printedText(secretary, `${extractOf(item)}?party=${party.id}`), certified)
+})
