@@ -9,6 +9,7 @@ import {
   figure,
   nameFreezer,
 } from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -20,6 +21,7 @@ import {agreementById, type NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementSubject, agreementTitle, partyText} from './agreement.ts'
 import {openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf, targetsText} from './change.ts'
+import {agreementBody, requireAgreementAuthor} from './clauses.ts'
 import {signingRoutes} from './parties.ts'
 import {agreementStake} from './signer.actions.ts'
 import {agreementEnded, proposeAgreement, reopenAgreement} from './signing.actions.ts'
@@ -32,6 +34,11 @@ export const agreementApproval: ApprovalKind = {
   routes: signingRoutes,
   href: agreementPath,
   draw: drawAgreement,
+  async requireAuthor(deps, db, caller, id) {
+    const {record, stage} = await requireAgreementAuthor(deps, db, caller, id)
+    const isChanging = (await openChange(db, id))?.state === 'draft'
+    return {record, href: `${agreementPath(id)}/proposal`, stage: isChanging ? 'draft' : stage}
+  },
   stake: agreementStake,
   // an official's signature under the earlier text does not count for this one
   propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
@@ -52,25 +59,38 @@ async function drawAgreement(
   const before = editionOf(row, await indicatorsOf(db, id))
   const after = change ? editionAfter(change) : before
   const title = agreementTitle(row)
+  const blocks: DocumentBlock[] = [
+    factsOf({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
+    ...(change ? changesShown(before, after) : []),
+    {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
+    indicatorTable(after.indicators),
+  ]
+  const firstBody = say('agreementText', frozen ? 'summary' : 'clauses') === 'clauses' ? agreementBody : summaryBody
   return {
     unitId: row.unitId,
     unitName: row.unitName,
     title: change ? `ขอเปลี่ยนแปลง${title} ครั้งที่ ${change.edition - 1}` : title,
     amount: null,
-    document: {
-      opening: change
-        ? `ทั้งสองฝ่ายตกลงเปลี่ยนแปลงตัวชี้วัด เนื่องจาก${change.reason}`
-        : `ข้าพเจ้า ${partyText(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partyText(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`,
-      blocks: [
-        factsOf({...row, scale: after.scale, makerSignedOn: (change ?? row).makerSignedOn}),
-        ...(change ? changesShown(before, after) : []),
-        {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
-        indicatorTable(after.indicators),
-      ],
-      closing: 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน',
-    },
+    ...(change ? changeBody(row, change.reason, blocks) : firstBody(row, blocks)),
     names: usedNames,
   }
+}
+
+const closing = 'ทั้งสองฝ่ายเข้าใจคำรับรองนี้ตรงกัน จึงลงนามไว้เป็นหลักฐาน'
+
+const changeBody = ({unitId}: NamedAgreement, reason: string, blocks: DocumentBlock[]) =>
+  shippedBody({
+    kind: 'agreement-change',
+    unitId,
+    shipped: `ทั้งสองฝ่ายตกลงเปลี่ยนแปลงตัวชี้วัด เนื่องจาก{เหตุที่เปลี่ยนแปลง}\n{ตัวชี้วัด}\n${closing}`,
+    required: {ตัวชี้วัด: blocks},
+    optional: {เหตุที่เปลี่ยนแปลง: reason},
+  })
+
+/** The text of a request that was proposed before requests held the clauses. It must keep reading as it was frozen. */
+function summaryBody(row: NamedAgreement, blocks: DocumentBlock[]) {
+  const opening = `ข้าพเจ้า ${partyText(row.makerName, row.makerPost)} ขอให้คำรับรองแก่ ${partyText(row.receiverName, row.receiverPost)} ว่าจะปฏิบัติราชการให้เกิดผลตามตัวชี้วัดและเป้าหมายต่อไปนี้`
+  return {document: {opening, blocks, closing}}
 }
 
 function factsOf(row: NamedAgreement): DocumentBlock {

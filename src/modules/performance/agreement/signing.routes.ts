@@ -1,9 +1,10 @@
 // The pages on which an agreement gets its parties, is signed, changed or cancelled.
 
-import type {Deps, Tx} from '#core'
+import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {approvalFields, decisionPath, withCorrection} from '#services/approvals'
+import {approvalFields, decisionPath, requestDocumentName, withCorrection} from '#services/approvals'
+import {draftCallout} from '#services/documents'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
 import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
@@ -14,11 +15,12 @@ import {paperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {termsFields} from './agreement.fields.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementPath, agreementSubject, periodsOf} from './agreement.ts'
+import {agreementMatter, agreementPath, agreementSubject, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, settleTerms, withdrawChange} from './change.actions.ts'
-import {changesOf} from './change.store.ts'
+import {changesOf, openChange} from './change.store.ts'
+import {mayRewordAgreement} from './clauses.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
 import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signer.actions.ts'
 import {proposeAgreement, recordReceiver} from './signing.actions.ts'
@@ -69,8 +71,10 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     adapt: (row, ctx) => (isAnothers(row, ctx) ? {} : {signedOn: null, scan: null}),
     version: (row) => row.version,
-    page: (row, t, ctx) =>
-      row.officialId === null ? {} : textsOf(isAnothers(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t),
+    page: async (row, t, ctx) => ({
+      ...(row.officialId !== null && textsOf(isAnothers(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
+      callout: mayRewordAgreement(ctx.state.caller.ability, row) ? await wordingCallout(deps, row, t) : null,
+    }),
     async run(tx, row, {signedOn, note}, {version, ctx}) {
       await storeScans(tx, row, ctx)
       return proposeAgreement(tx, deps, row.id, {signedOn, note, version})
@@ -157,6 +161,13 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {version}) => withdrawChange(tx, id, {version}),
     flash: 'agreement.said.withdrawn',
   })
+}
+
+/** Links to the wording of a draft agreement or a draft change. */
+async function wordingCallout({db}: Deps, {id, state}: NamedAgreement, t: Translate) {
+  const name = requestDocumentName(agreementMatter)
+  if (state === 'draft') return draftCallout(t, name, id, `${agreementPath(id)}/print`)
+  return (await openChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
 }
 
 /** Whether somebody else sends an official's agreement, who must then have signed it on paper. */

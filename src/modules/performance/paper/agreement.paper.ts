@@ -3,13 +3,20 @@
 
 import {type Reader, translator} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {signedSides} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
-import {type Day, fiscalYearEnd, fiscalYearStart, formatDay, isSameName} from '#thai'
-import {agreementPath, signersIn} from '../agreement/agreement.ts'
+import {openDecision, signedSides} from '#services/approvals'
+import {
+  type DocumentBody,
+  type DocumentTemplate,
+  linesOfBlock,
+  rewordedBody,
+  shownDocument,
+  unarchivedIn,
+} from '#services/documents'
+import {type Day, formatDay, isSameName} from '#thai'
+import {agreementPath, agreementSubject, signersIn} from '../agreement/agreement.ts'
 import {changesOf} from '../agreement/change.store.ts'
+import {agreementBody, requireAgreementAuthor} from '../agreement/clauses.ts'
 import {formatValue, formatWeight, onePoint} from '../decimal.ts'
-import {frameworkName} from '../framework/framework.ts'
 import {measurementLines} from '../indicator/measurement.ts'
 import {levelPoints} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
@@ -49,6 +56,12 @@ async function asSigned(db: Reader, agreement: AgreementTable): Promise<Agreemen
   return signed
 }
 
+/** Returns the request that froze the clauses. A later change of the indicators leaves the clauses as they were signed. */
+async function freezingRequestId(db: Reader, {id, state, decisionId}: AgreementTable) {
+  if (state === 'draft') return null
+  return state === 'proposed' ? (await openDecision(db, agreementSubject, id))?.id : decisionId
+}
+
 export const agreementSheet: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
@@ -57,20 +70,28 @@ export const agreementSheet: DocumentTemplate = {
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement
     const name = (await directoryOn(db, on)).get(unitId)?.label ?? makerName
-    const model = agreementDocument(
-      await asSigned(db, found.agreement),
-      found.indicators,
-      officialId === null ? name : makerName,
-    )
-    return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name}] : []}
+    const signed = await asSigned(db, found.agreement)
+    const {document, wording} = agreementBody(signed, [])
+    const requestId = await freezingRequestId(db, signed)
+    const body = (await rewordedBody(db, wording, id, {requestId})) ?? document
+    return {
+      model: agreementDocument(signed, found.indicators, officialId === null ? name : makerName, body),
+      wording: signed.state === 'draft' ? wording : undefined,
+      named: officialId === null ? [{kind: 'Unit', id: unitId, name}] : [],
+    }
   },
+  requireAuthor: requireAgreementAuthor,
   unkept: unarchivedIn('performance-agreement', 'agreement', 'signedOn'),
 }
 
-function agreementDocument(agreement: AgreementTable, indicators: readonly IndicatorTable[], unit: string) {
+function agreementDocument(
+  agreement: AgreementTable,
+  indicators: readonly IndicatorTable[],
+  unit: string,
+  body: DocumentBody,
+) {
   const {fiscalYear, makerName, makerPost, receiverName, receiverPost, scale, edition} = agreement
-  const maker = makerName === makerPost ? makerPost : `${makerName} ${makerPost}`
-  const receiver = receiverName === receiverPost ? receiverPost : `${receiverName} ${receiverPost}`
+  const paragraphs = [body.opening, ...body.blocks.flatMap(linesOfBlock), body.closing].filter(Boolean)
   return {
     title: `คำรับรองการปฏิบัติราชการ ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
@@ -78,14 +99,8 @@ function agreementDocument(agreement: AgreementTable, indicators: readonly Indic
     unit,
     year: fiscalYear,
     edition: edition > 1 ? `ฉบับแก้ไขครั้งที่ ${edition - 1}` : null,
-    clauses: [
-      `คำรับรองระหว่าง ${receiver} ผู้รับคำรับรอง และ ${maker} ผู้ทำคำรับรอง`,
-      `คำรับรองนี้ใช้สำหรับระยะเวลาตั้งแต่วันที่ ${long(fiscalYearStart(fiscalYear))} ถึงวันที่ ${long(fiscalYearEnd(fiscalYear))}`,
-      `รายละเอียดของคำรับรอง ได้แก่ ตัวชี้วัด น้ำหนัก เป้าหมายและเกณฑ์การให้คะแนน ตาม${frameworkName(agreement.framework, 'th')} ที่กำหนดไว้ในเอกสารแนบท้ายคำรับรองนี้`,
-      `ข้าพเจ้า ${receiver} ได้พิจารณาและเห็นชอบกับรายละเอียดของคำรับรองแล้ว และยินดีให้การสนับสนุนเพื่อให้การปฏิบัติราชการเป็นไปตามคำรับรอง`,
-      `ข้าพเจ้า ${maker} ได้ทำความเข้าใจรายละเอียดของคำรับรองแล้ว ขอให้คำรับรองว่าจะมุ่งมั่นปฏิบัติราชการให้เกิดผลตามเป้าหมายของตัวชี้วัดแต่ละตัวในระดับสูงสุด`,
-      'ผู้รับคำรับรองและผู้ทำคำรับรองเข้าใจคำรับรองและเห็นพ้องกันแล้ว จึงได้ลงลายมือชื่อไว้เป็นสำคัญ',
-    ],
+    document: shownDocument(body),
+    clauses: paragraphs.map((paragraph) => paragraph.replace(/^\d+\. /, '')),
     sides: [
       side(receiverName, receiverPost, 'ผู้รับคำรับรอง', agreement.receiverSignedOn),
       side(makerName, makerPost, 'ผู้ทำคำรับรอง', agreement.makerSignedOn),

@@ -1,4 +1,6 @@
 // The announcement of a round as a sheet of paper. It is kept when it is published.
+
+import {notFound} from '#lib'
 import {
   approvalKinds,
   contentOf,
@@ -10,9 +12,19 @@ import {
   shownDocument,
   stepsOf,
 } from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
-import {roundById} from './round.store.ts'
-import {roundMatter, roundPath, roundSubject} from './round.ts'
+import {type DocumentTemplate, type RequireAuthor, unarchivedIn} from '#services/documents'
+import {roundById, rounds} from './round.store.ts'
+import {roundMatter, roundPath, roundRecord, roundSubject} from './round.ts'
+
+export const requireRoundAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+  const round = await rounds.require(db, ability, id, 'edit')
+  if (round.destroyedOn) throw notFound()
+  return {
+    record: roundRecord(round),
+    href: `${roundPath(id)}/print`,
+    stage: round.state === 'draft' ? 'draft' : 'frozen',
+  }
+}
 
 export const announcement: DocumentTemplate = {
   name: 'appraisal-announcement',
@@ -21,20 +33,23 @@ export const announcement: DocumentTemplate = {
     const round = await roundById(db, id)
     const [latest] = await decisionsOf(db, roundSubject, id)
     const drawn =
-      latest?.state === 'approved'
-        ? {...latest, document: contentOf(latest)}
+      latest?.state === 'approved' || latest?.state === 'open'
+        ? {...latest, document: contentOf(latest), wording: undefined}
         : await (await approvalKinds(deps.modules)).get(roundMatter)?.draw(db, id)
     if (!round || !drawn) return null
     const names = await officeNames(deps, db, round.unitId)
     const [head = '', subject = ''] = drawn.title.split(' เรื่อง ')
-    const office = round.unitKind === 'province' ? 'governor' : 'unit-head'
-    const approval = latest?.state === 'approved' ? (await stepsOf(db, latest.id)).at(-1) : undefined
+    const lastStep = latest && round.state !== 'draft' ? (await stepsOf(db, latest.id)).at(-1) : undefined
+    const approval = latest?.state === 'approved' ? lastStep : undefined
+    // The governor may also sign the announcement of an agency's own round.
+    const office = round.unitKind === 'province' || lastStep?.office === 'governor' ? 'governor' : 'unit-head'
     const holder = await holderOn(deps, db, office, round.unitId, round.announcedOn ?? deps.clock.today())
     const model = {
       title: drawn.title,
       crumbs: [],
       head,
       subject,
+      numberLine: null,
       document: shownDocument(drawn.document),
       announcedOn: round.announcedOn,
       signer: postOf(office, names),
@@ -44,8 +59,9 @@ export const announcement: DocumentTemplate = {
       back: roundPath(id),
     }
     const name = await letterheadOf(deps, db, round.unitId)
-    return {model, named: [{kind: 'Unit', id: round.unitId, name}]}
+    return {model, wording: drawn.wording, named: [{kind: 'Unit', id: round.unitId, name}]}
   },
+  requireAuthor: requireRoundAuthor,
   unkept: unarchivedIn('appraisal-announcement', 'appraisalRound', 'announcedOn', {
     state: ['announced', 'open', 'told'],
   }),

@@ -1,7 +1,7 @@
 import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {correctEarlierApproval, type Ended, officePower, propose, withdrawEarlierApproval} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {type ActedOn, markFromPaper, type Paper, type PaperAct, type Typing} from '#services/from-paper'
 import {announcementRegister, typedNumberProblem} from '#services/registers'
 import {readSetting} from '#services/settings'
@@ -12,7 +12,7 @@ import {announcement} from './announcement.paper.ts'
 import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
 import type {Announcement, Publication} from './round.fields.ts'
 import {roundById, rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
-import {bandsOf, roundMatter, roundSubject} from './round.ts'
+import {bandsOf, roundMatter, roundRecord, roundSubject} from './round.ts'
 import {periodsOf, schemeOn, staffKinds} from './scheme.ts'
 
 /** The bands that the office has set, as JSON by kind of staff. Those of an announced round count before them. */
@@ -157,9 +157,9 @@ export async function reopenRound(tx: Tx, id: string): Promise<void> {
  * Records the number and day of the announcement.
  * @throws Refusal invalid: the day lies before the approval, or in the future
  */
-export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publication): Promise<void> {
+export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publication & OriginalInput): Promise<void> {
   const round = await editableRound(tx, id, 'approved')
-  const {version, ...published} = input
+  const {version, scan, signerChanges, ...published} = input
   assertUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
@@ -170,6 +170,12 @@ export async function announceRound(tx: Tx, deps: Deps, id: string, input: Publi
   })
   await rounds.change(tx, round, {...published, state: 'announced'}, 'announced')
   await archiveIssued(tx, deps, announcement, id, {on: published.announcedOn})
+  await attachOriginal(
+    tx,
+    deps,
+    {kind: announcement.name, subjectId: id, record: roundRecord(round)},
+    {scan, signerChanges},
+  )
 }
 
 /** Only a round of the province itself has a register of announcements. @throws Refusal invalid at `field` */

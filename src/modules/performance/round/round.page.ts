@@ -60,6 +60,7 @@ type RoundRead = {
   papers: {href: string | null; title: string; state: {tone: string; label: string}}[]
   panels: Panel[]
   history: History | null
+  isSourceChecked: boolean
 }
 
 /** `/appraisal/rounds/:id` */
@@ -107,7 +108,7 @@ export function roundPage(read: RoundRead, reader: PageReader) {
       {type: t('appraisalRound.everybody'), names: forAll},
       ...Object.entries(byType).map(([type, names]) => ({type, names})),
     ].filter(({names}) => names.length > 0),
-    citation: citationOf(round, reader),
+    citation: citationOf(read, reader),
     tiles: forms
       ? [...forms.counts].map(([of, count]) => ({
           label: t(`appraisal.state.${of}`),
@@ -196,10 +197,10 @@ function tellButton(
   )
 }
 
-function citationOf(round: RoundRow, {t}: PageReader) {
+function citationOf({round, isSourceChecked}: RoundRead, {t}: PageReader) {
   const {instrument, certainty} = schemeOf(round).citation
   if (instrument === null) return {text: t('appraisalRound.office'), certainty: null}
-  return {text: instrument, certainty: t(`rules.certainty.${certainty}`)}
+  return {text: instrument, certainty: t(`rules.certainty.${isSourceChecked ? 'confirmed-office' : certainty}`)}
 }
 
 function factsOf(round: RoundRow, {t}: PageReader, long: (day: string) => string) {

@@ -1,6 +1,7 @@
 // The announcement of a round as the paper that is sent up for decision.
 
 import type {Reader} from '#core'
+import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
@@ -9,12 +10,15 @@ import {
   figure,
   nameFreezer,
 } from '#services/approvals'
+import {type Fact, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
+import {requireRoundAuthor} from './announcement.paper.ts'
+import {sourceDoubt} from './announcement-source.ts'
 import {proposeRound, reopenRound, roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
-import {bandsOf, competenciesIn, roundPath, roundSubject, schemeOf} from './round.ts'
+import {bandsOf, competenciesIn, roundMatter, roundPath, roundSubject, schemeOf} from './round.ts'
 
 export const roundApproval: ApprovalKind = {
   label: 'appraisalRound.announcement',
@@ -33,6 +37,8 @@ export const roundApproval: ApprovalKind = {
   ],
   href: roundPath,
   draw: drawRound,
+  requireAuthor: requireRoundAuthor,
+  doubt: async (db, id, t) => sourceDoubt(db, orNotFound(await roundById(db, id)), t),
   propose: proposeRound,
   ended: roundEnded,
   reopen: reopenRound,
@@ -46,30 +52,52 @@ export function periodName(round: Pick<AppraisalRoundTable, 'staffKind' | 'start
   return `${number}ประจำปีงบประมาณ พ.ศ. ${round.fiscalYear}`
 }
 
+const shipped = `
+  เพื่อให้{ชื่อการประเมิน}ของ{ผู้รับการประเมิน}เป็นไปอย่างโปร่งใสและเป็นธรรม {หลักเกณฑ์ที่อ้างถึง} {หน่วยงาน}จึงประกาศหลักเกณฑ์และวิธีการสำหรับรอบการประเมินตั้งแต่วันที่ {วันเริ่มรอบ} ถึงวันที่ {วันสิ้นรอบ} ดังนี้
+  # วิธีการประเมิน
+  {วิธีการประเมิน}
+  # องค์ประกอบและสัดส่วนคะแนน
+  {สัดส่วนคะแนน}
+  # ระดับผลการประเมิน
+  {ระดับผลการประเมิน}
+  # สมรรถนะที่ใช้ประเมินพฤติกรรม
+  {สมรรถนะ}
+  # กำหนดเวลา
+  {กำหนดเวลา}
+  จึงประกาศมาให้ทราบโดยทั่วกัน`
+
+const shippedWithCitationAtEnd = shipped
+  .replace(' {หลักเกณฑ์ที่อ้างถึง}', '')
+  .replace('{กำหนดเวลา}', '{กำหนดเวลา}\n{หลักเกณฑ์ที่อ้างถึง}')
+
 async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const round = await roundById(db, id)
   if (!round) return null
   const {say, usedNames} = nameFreezer(frozen)
   const unitName = say(round.unitId, round.unitName)
-  const {about, people} = schemeOf(round)
+  const {about, people, citation} = schemeOf(round)
+  // A request that was proposed with the citation at its end must keep reading as it was frozen.
+  const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
+  const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''
   return {
     unitId: round.unitId,
     unitName,
     title: `ประกาศ${unitName} เรื่อง หลักเกณฑ์และวิธี${about.th}ของ${people.th} ${periodName(round)}`,
     amount: null,
-    document: {
-      opening: `เพื่อให้${about.th}ของ${people.th}เป็นไปอย่างโปร่งใสและเป็นธรรม ${unitName}จึงประกาศหลักเกณฑ์และวิธีการสำหรับรอบการประเมินตั้งแต่วันที่ ${long(round.startsOn)} ถึงวันที่ ${long(round.endsOn)} ดังนี้`,
-      blocks: blocksOf(round),
-      closing: 'จึงประกาศมาให้ทราบโดยทั่วกัน',
-    },
+    ...shippedBody({
+      kind: roundMatter,
+      unitId: round.unitId,
+      shipped: citesAtEnd ? shippedWithCitationAtEnd : shipped,
+      required: {ผู้รับการประเมิน: people.th, ...roundFacts(round)},
+      optional: {ชื่อการประเมิน: about.th, หน่วยงาน: unitName, หลักเกณฑ์ที่อ้างถึง: source},
+    }),
     names: usedNames,
   }
 }
 
-function blocksOf(round: RoundRow): DocumentBlock[] {
+function roundFacts(round: RoundRow): Record<string, Fact> {
   const bands = bandsOf(round)
   const {forAll, byType} = competenciesIn(round)
-  const {citation} = schemeOf(round)
   const days = [
     {label: 'ตกลงตัวชี้วัดภายในวันที่', value: long(round.agreedBy)},
     {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: long(round.scoredBy)},
@@ -77,36 +105,38 @@ function blocksOf(round: RoundRow): DocumentBlock[] {
     {label: 'ผู้รับการประเมินรับทราบผลภายในวันที่', value: long(round.acknowledgedBy)},
   ]
   const types = Object.entries(byType).filter(([, names]) => names.length > 0)
-  return [
-    {kind: 'heading', text: 'วิธีการประเมิน'},
-    {kind: 'text', text: round.method},
-    {kind: 'heading', text: 'องค์ประกอบและสัดส่วนคะแนน'},
-    {
-      kind: 'facts',
-      rows: [
-        {label: 'ผลสัมฤทธิ์ของงาน', value: `ร้อยละ ${formatWeight(round.resultsWeight)}`},
-        {label: 'พฤติกรรมการปฏิบัติราชการ', value: `ร้อยละ ${formatWeight(round.behaviourWeight)}`},
-        ...probationRows(round),
-        ...(round.lateLimit === null ? [] : [{label: 'มาทำงานสายได้ไม่เกิน', value: `${round.lateLimit} ครั้ง`}]),
-      ],
-    },
-    {kind: 'heading', text: 'ระดับผลการประเมิน'},
-    {
-      kind: 'table',
-      head: [cell('ระดับ'), figure('คะแนนตั้งแต่'), figure('ไม่ถึง')],
-      rows: bands.map(({grade, from}, at) => [
-        cell(grade),
-        figure(formatWeight(from)),
-        figure(at === 0 ? '-' : formatWeight(bands[at - 1]?.from ?? 0)),
-      ]),
-    },
-    {kind: 'heading', text: 'สมรรถนะที่ใช้ประเมินพฤติกรรม'},
-    {kind: 'text', text: `ทุกตำแหน่ง: ${forAll.join(', ')}`},
-    ...types.map(([type, names]): DocumentBlock => ({kind: 'text', text: `ประเภท${type}: ${names.join(', ')}`})),
-    {kind: 'heading', text: 'กำหนดเวลา'},
-    {kind: 'facts', rows: days},
-    ...(citation.instrument ? [{kind: 'text', text: `ที่มา: ${citation.instrument}`} as const] : []),
-  ]
+  return {
+    วันเริ่มรอบ: long(round.startsOn),
+    วันสิ้นรอบ: long(round.endsOn),
+    วิธีการประเมิน: [{kind: 'text', text: round.method}],
+    สัดส่วนคะแนน: [
+      {
+        kind: 'facts',
+        rows: [
+          {label: 'ผลสัมฤทธิ์ของงาน', value: `ร้อยละ ${formatWeight(round.resultsWeight)}`},
+          {label: 'พฤติกรรมการปฏิบัติราชการ', value: `ร้อยละ ${formatWeight(round.behaviourWeight)}`},
+          ...probationRows(round),
+          ...(round.lateLimit === null ? [] : [{label: 'มาทำงานสายได้ไม่เกิน', value: `${round.lateLimit} ครั้ง`}]),
+        ],
+      },
+    ],
+    ระดับผลการประเมิน: [
+      {
+        kind: 'table',
+        head: [cell('ระดับ'), figure('คะแนนตั้งแต่'), figure('ไม่ถึง')],
+        rows: bands.map(({grade, from}, at) => [
+          cell(grade),
+          figure(formatWeight(from)),
+          figure(at === 0 ? '-' : formatWeight(bands[at - 1]?.from ?? 0)),
+        ]),
+      },
+    ],
+    สมรรถนะ: [
+      {kind: 'text', text: `ทุกตำแหน่ง: ${forAll.join(', ')}`},
+      ...types.map(([type, names]): DocumentBlock => ({kind: 'text', text: `ประเภท${type}: ${names.join(', ')}`})),
+    ],
+    กำหนดเวลา: [{kind: 'facts', rows: days}],
+  }
 }
 
 /** Added only if other weights apply to officials on probation. */

@@ -2,10 +2,11 @@ import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {approvalFields, decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
-import {showIssued} from '#services/documents'
+import {draftCallout, originalFields, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {isSourceConfirmed} from '#services/settings'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
@@ -18,6 +19,7 @@ import {
   type Routes,
   readerOf,
   show,
+  translatorFor,
   withdrawalButton,
 } from '#web'
 import {tellResults} from '../appraisal/appraisal.actions.ts'
@@ -28,6 +30,7 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
+import {sourceDoubt} from './announcement-source.ts'
 import {
   announceRound,
   makeRounds,
@@ -115,13 +118,14 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     requireOpen: requireState('draft'),
     ...proposalFor(roundApproval.routes, 'appraisalRound.field'),
+    page: ({id}, t) => ({callout: draftCallout(t, announcement.name, id, `${roundPath(id)}/print`)}),
     run: (tx, {id}, input) => proposeRound(tx, deps, id, input),
     flash: 'appraisalRound.said.proposed',
   })
   form('publish', {
     path: `${one}/announcement`,
     requireOpen: requireState('approved'),
-    fields: publicationFields,
+    fields: {...publicationFields, ...originalFields},
     values: () => ({announcedOn: deps.clock.today()}),
     version: (round) => round.version,
     run: (tx, {id}, input, {version}) => announceRound(tx, deps, id, {...input, version}),
@@ -193,6 +197,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   const approvalRequests = canEdit ? await approvalRequestsOf(deps.db, reader.ability, roundSubject, round.id) : []
   const data = {
     round,
+    isSourceChecked: await isSourceConfirmed(deps.db, 'appraisal.sourceChecked'),
     forms: canEdit
       ? {
           counts: await formCounts(deps.db, reader.ability, round.id),
@@ -212,6 +217,9 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, announcedOn} = await roundOf(ctx, deps)
-  await showIssued(ctx, deps, announcement, id, {drafting: announcedOn === null})
+  const round = await roundOf(ctx, deps)
+  const drafting = round.announcedOn === null
+  const doubt = drafting && (await sourceDoubt(deps.db, round, translatorFor(ctx)))
+  const since = doubt ? [{text: doubt, href: null, forSigner: true as const}] : []
+  await showIssued(ctx, deps, announcement, round.id, {drafting, since})
 }

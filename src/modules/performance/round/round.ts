@@ -18,6 +18,13 @@ export const salaryAnnexPath = (id: string): string => `${roundPath(id)}/salary-
 export const roundSubject = 'AppraisalRound'
 export const roundMatter = 'appraisal-announcement'
 
+/** The record whose history shows changes to a round's announcements. */
+export const roundRecord = ({id, unitId}: Pick<AppraisalRoundTable, 'id' | 'unitId'>) => ({
+  subject: roundSubject,
+  subjectId: id,
+  unitId,
+})
+
 export const roundTones = {
   draft: 'neutral',
   proposed: 'attention',

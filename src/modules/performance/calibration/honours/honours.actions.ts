@@ -1,12 +1,12 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {field, type Versioned} from '#web'
 import {weightPlaces, wholeWeight} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
 import {rowKeys} from '../../forms.ts'
 import {editableRound, requireOwnNumber} from '../../round/round.actions.ts'
-import {bandsOf} from '../../round/round.ts'
+import {bandsOf, roundRecord} from '../../round/round.ts'
 import type {Band} from '../../round/scheme.ts'
 import {honoursList} from './honours.paper.ts'
 import {honours, lockHonours} from './honours.store.ts'
@@ -22,7 +22,7 @@ export const percentRows = (bands: readonly Band[]) =>
   })
 
 export const honoursFields = {publishedOn: field.actDay(), number: field.text(120), percents: percentRows([])}
-type HonoursInput = Versioned<typeof honoursFields>
+type HonoursInput = Versioned<typeof honoursFields> & OriginalInput
 
 /**
  * Publishes the names of officials with the upper grades, as the announcement promises. Publishing again corrects the
@@ -32,7 +32,7 @@ export async function publishHonours(
   tx: Tx,
   deps: Deps,
   roundId: string,
-  {percents: rows, version, ...published}: HonoursInput,
+  {percents: rows, version, scan, signerChanges, ...published}: HonoursInput,
 ): Promise<void> {
   const round = await editableRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
@@ -49,4 +49,10 @@ export async function publishHonours(
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
   await honours.put(tx, before, input, 'names-published', {unitId: round.unitId})
   await archiveIssued(tx, deps, honoursList, roundId, {on: published.publishedOn})
+  await attachOriginal(
+    tx,
+    deps,
+    {kind: honoursList.name, subjectId: roundId, record: roundRecord(round)},
+    {scan, signerChanges},
+  )
 }

@@ -66,7 +66,7 @@ export function honoursPage(read: HonoursRead, reading: Reading) {
     publish: canEdit
       ? {href: publicationPath(round.id), label: t(`calibration.honours.${honours ? 'correct' : 'publish'}`)}
       : null,
-    print: honours ? honoursPrintPath(round.id) : null,
+    print: honours || canEdit ? honoursPrintPath(round.id) : null,
     percents: honours
       ? percentsOf(honours).map((each) =>
           fact(each.grade, t('calibration.honours.percent', {percent: formatWeight(each.percent)})),
@@ -91,7 +91,7 @@ const thai = translator('th')
 
 /** The printed list that is put up in the office, always in Thai. */
 export function honoursSheet(
-  {round, honours, directory}: {round: RoundRow; honours: AppraisalHonoursTable; directory: Directory},
+  {round, honours, directory}: {round: RoundRow; honours: AppraisalHonoursTable | undefined; directory: Directory},
   names: ReadonlyMap<string, readonly HonouredRow[]>,
 ) {
   const reader = {t: thai}
@@ -100,8 +100,10 @@ export function honoursSheet(
     title: thai('calibration.paper.title', {about, round: roundName(round, reader)}),
     crumbs: [],
     back: withQuery(honoursPath, {round: round.id}),
-    announcement: thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn}),
-    percents: percentsOf(honours).map(({grade, percent}) =>
+    announcement: honours
+      ? thai('calibration.paper.announcement', {number: honours.number, day: honours.publishedOn})
+      : null,
+    percents: (honours ? percentsOf(honours) : []).map(({grade, percent}) =>
       thai('calibration.paper.percent', {grade, percent: formatWeight(percent)}),
     ),
     grades: publishedGrades.map((grade) => ({

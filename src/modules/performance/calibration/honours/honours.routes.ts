@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {showIssued} from '#services/documents'
+import {draftCallout, originalFields, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
@@ -38,7 +38,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     requireOpen({round}) {
       if (round.toldOn === null) throw conflict('calibration.problem.notTold')
     },
-    fields: honoursFields,
+    fields: {...honoursFields, ...originalFields},
     adapt: ({round}) => ({percents: percentRows(bandsOf(round))}),
     // The salary round publishes percentages. Programs may still send them, and stored ones can be corrected.
     widgets: ({round, honours}, _, ctx) =>
@@ -54,7 +54,8 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     page({round, honours}, t) {
       const title = t(`calibration.honours.${honours ? 'correct' : 'publish'}`)
       const lead = t('calibration.honours.formLead', {grades: publishedGrades.join(' '), round: roundName(round, {t})})
-      return {title, lead, verb: title}
+      const callout = honours ? null : draftCallout(t, honoursList.name, round.id, honoursPrintPath(round.id))
+      return {title, lead, verb: title, callout}
     },
     run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
     flash: 'calibration.said.honours',
@@ -84,6 +85,9 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
 }
 
 async function printHonours(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await followedRound(ctx, deps)
-  await showIssued(ctx, deps, honoursList, id)
+  const round = await followedRound(ctx, deps)
+  // The draft discloses grades, so only its authors see it.
+  if (!can(ctx.state.caller.ability, 'edit', roundSubject, round) && !(await honoursOf(deps.db, round.id)))
+    throw notFound()
+  await showIssued(ctx, deps, honoursList, round.id)
 }

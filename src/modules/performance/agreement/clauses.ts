@@ -1,0 +1,45 @@
+// The clauses of an agreement. The request and the printed agreement share them, so the signers read what is archived.
+import {type Ability, can} from '#core'
+import {forbidden} from '#lib'
+import {type DocumentBlock, type RequireAuthor, shippedBody} from '#services/documents'
+import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
+import {frameworkName} from '../framework/framework.ts'
+import type {AgreementTable} from '../tables.ts'
+import {agreements} from './agreement.store.ts'
+import {agreementMatter, agreementPath, agreementSubject, partyText} from './agreement.ts'
+
+const shipped = `
+  1. คำรับรองระหว่าง {ผู้รับคำรับรอง} ผู้รับคำรับรอง และ {ผู้ทำคำรับรอง} ผู้ทำคำรับรอง
+  2. คำรับรองนี้ใช้สำหรับระยะเวลาตั้งแต่วันที่ {วันเริ่มต้น} ถึงวันที่ {วันสิ้นสุด}
+  3. รายละเอียดของคำรับรอง ได้แก่ ตัวชี้วัด น้ำหนัก เป้าหมายและเกณฑ์การให้คะแนน ตาม{กรอบการประเมิน} ที่กำหนดไว้ในเอกสารแนบท้ายคำรับรองนี้
+  {ตัวชี้วัด}
+  4. ข้าพเจ้า {ผู้รับคำรับรอง} ได้พิจารณาและเห็นชอบกับรายละเอียดของคำรับรองแล้ว และยินดีให้การสนับสนุนเพื่อให้การปฏิบัติราชการเป็นไปตามคำรับรอง
+  5. ข้าพเจ้า {ผู้ทำคำรับรอง} ได้ทำความเข้าใจรายละเอียดของคำรับรองแล้ว ขอให้คำรับรองว่าจะมุ่งมั่นปฏิบัติราชการให้เกิดผลตามเป้าหมายของตัวชี้วัดแต่ละตัวในระดับสูงสุด
+  6. ผู้รับคำรับรองและผู้ทำคำรับรองเข้าใจคำรับรองและเห็นพ้องกันแล้ว จึงได้ลงลายมือชื่อไว้เป็นสำคัญ`
+
+/** `indicators` is empty for the printed agreement, which has them in its annex. */
+export const agreementBody = (row: AgreementTable, indicators: DocumentBlock[]) =>
+  shippedBody({
+    kind: row.officialId === null ? agreementMatter : 'personal-agreement',
+    unitId: row.unitId,
+    shipped,
+    required: {
+      ผู้รับคำรับรอง: partyText(row.receiverName, row.receiverPost),
+      ผู้ทำคำรับรอง: partyText(row.makerName, row.makerPost),
+      วันเริ่มต้น: formatDay(fiscalYearStart(row.fiscalYear), 'th', 'long'),
+      วันสิ้นสุด: formatDay(fiscalYearEnd(row.fiscalYear), 'th', 'long'),
+      กรอบการประเมิน: frameworkName(row.framework, 'th'),
+      ตัวชี้วัด: indicators,
+    },
+  })
+
+/** An author can set the default wording of the whole unit, so the right to propose one's own agreement is not enough. */
+export const mayRewordAgreement = (ability: Ability, row: AgreementTable): boolean =>
+  can(ability, 'propose', agreementSubject, {...row, officialId: null})
+
+export const requireAgreementAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+  const row = await agreements.require(db, ability, id, 'propose')
+  if (!mayRewordAgreement(ability, row)) throw forbidden()
+  const record = {subject: agreementSubject, subjectId: id, unitId: row.unitId}
+  return {record, href: `${agreementPath(id)}/print`, stage: row.state === 'draft' ? 'draft' : 'frozen'}
+}

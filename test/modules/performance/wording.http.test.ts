@@ -1,0 +1,73 @@
+import test from 'ava'
+import {agreementApproval} from '#modules/performance/agreement/agreement.paper.ts'
+import {roundApproval} from '#modules/performance/round/round.paper.ts'
+import {changeSettings} from '#services/settings'
+import {past} from '../../support/audit/findings.ts'
+import {scored} from '../../support/integrity/screening.ts'
+import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {appraisalOffice, openRound, provinceName, sendNow} from '../../support/performance/appraisals.ts'
+import {samples} from '../../support/services/files.ts'
+import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+const scan = {field: 'scan', name: 'signed.pdf', bytes: samples.pdf}
+const idOf = (address: string) => address.split('/').at(-1) ?? ''
+
+test('a reworded announcement cites the circular before its deadlines, with a warning until the source is confirmed', async (t) => {
+  const {deps, hr, governor, id} = await appraisalOffice(t)
+  await sent(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  const round = (await hr.getJson('/appraisal?year=2570')).json().items[0].href
+  const earlier = (await roundApproval.draw(deps.db, idOf(round), {}))?.document
+  t.regex(earlier?.opening ?? '', /เป็นธรรม จังหวัดมุกดาหารจึงประกาศ/, 'an earlier request keeps its text')
+  t.regex(JSON.stringify(earlier?.blocks.at(-1)), /ที่มา: .*ว 20/)
+  await rewordFrom(t, `${round}/proposal`, hr, governor)
+  const request = await sent(t, hr, `${round}/proposal`, {route: 'governor'})
+  const pages = [`${round}/print`, request]
+  for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
+  await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
+  for (const page of pages) t.notRegex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
+  await sent(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
+  await sendNow(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
+  const issued = await printedText(hr, `${round}/print`)
+  t.regex(issued, addedSentence)
+  t.regex(issued, /ว 20.*กำหนดเวลา/s)
+  t.notRegex(issued, /กำหนดเวลา.*ว 20/s)
+})
+
+test('only HR sees the draft of the honours announcement, which is published with a signature block', async (t) => {
+  const office = await appraisalOffice(t)
+  const {hr, official, otherHead, clerk} = office
+  const round = await openRound(t, office)
+  const print = `${round}/honours/print`
+  await scored(t, office, official.id, '4')
+  await sent(t, hr, `${round}/results`)
+  await rewordFrom(t, `${round}/honours`, hr, otherHead.client)
+  t.regex(await printedText(hr, print), /วีระ ขยันยิ่ง/)
+  for (const reader of [otherHead.client, official.client, clerk]) {
+    for (const query of ['', '?as=word', '?edition=1']) t.is((await reader.get(print + query)).status, 404)
+    t.is((await reader.getJson(print)).status, 404)
+  }
+  await hr.upload(`${round}/honours`, {publishedOn: '5/4/2570', number: '21/2570', version: '0'}, scan)
+  const issued = await printedText(otherHead.client, print)
+  t.regex(issued, addedSentence)
+  t.regex(issued, /ที่ 21\/2570.*วีระ ขยันยิ่ง.*ประกาศ ณ วันที่ 5 เมษายน.*ผู้ว่าราชการ/s)
+  t.is((await hr.get(`${print}?as=scan`)).status, 200)
+})
+
+test('a clause that is added to an agreement is in the request and in the archive', async (t) => {
+  const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
+  const agreement = await drafted()
+  for (const each of indicators) await sent(t, hr.client, `${agreement}/indicators`, each)
+  const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
+  t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
+  const editor = await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
+  for (const page of [await proposed(agreement), agreement])
+    t.regex(await printedText(hr.client, `${page}/print`), addedSentence)
+  t.is((await hr.client.get(editor)).status, 409)
+
+  await sendNow(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
+  await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
+  const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
+  await sendNow(t, hr.client, href, {...indicators[0], target1: '65'})
+  t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
+})
