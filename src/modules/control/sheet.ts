@@ -1,13 +1,17 @@
 // The forms of the Ministry of Finance as leaves of a paper. Their words are Thai, as on every official paper.
 
-import {type Translate, translator} from '#core'
+import {type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
 import type {Drawn, Note} from '#services/documents'
+import {isSourceConfirmed} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
 import type {Components, RowTable} from './tables.ts'
 
 export const sheetView = 'control/print'
+
+/** The whole text of a form that exists only on paper. Archived forms are recognised by it, so it must not change. */
+export const seeScan = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 
 /** `form` stands in the upper right corner. `wide`: the page lies on its side. */
 export type Leaf = {form: string | null; head: string[]; to?: string; blocks: DocumentBlock[]; wide?: true}
@@ -18,8 +22,11 @@ export type Leaf = {form: string | null; head: string[]; to?: string; blocks: Do
  */
 type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
 
-/** Stands beside every ปค. form. */
-export const recalled = (t: Translate): Note => ({text: t('control.recalled'), href: null})
+/** Warns that the wording of the ปค. forms is unchecked, until the office confirms it. The warning is printed with an unsigned form. */
+export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<Note[]> {
+  if (await isSourceConfirmed(db, 'control.formsChecked')) return []
+  return [{text: t('control.recalled'), href: null, ...(isUnsigned && {forSigner: true as const})}]
+}
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 export const shortDay = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')

@@ -20,7 +20,8 @@ import {controlForms} from '../forms.ts'
 import {badgeOf, type Entry, factsOf, showRecord, stepLink, type View} from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {isOpen} from '../report/report.ts'
-import {recalled} from '../sheet.ts'
+import {showScannedForm} from '../scanned-form.ts'
+import {uncheckedFormNotes} from '../sheet.ts'
 import type {AssessmentTable, RowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
 import {assessmentSheet} from './assessment.paper.ts'
@@ -155,8 +156,10 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
   })
   router.get(`${one}/print`, async (ctx) => {
     const {id, state} = await readable(ctx)
-    const since = [recalled(translatorFor(ctx))]
-    await showIssued(ctx, deps, assessmentSheet, id, {drafting: state !== 'submitted', since})
+    const drafting = state !== 'submitted'
+    if (await showScannedForm(ctx, deps, assessmentSheet, {subject: assessmentSubject, id, drafting})) return
+    const since = await uncheckedFormNotes(deps.db, translatorFor(ctx), drafting)
+    await showIssued(ctx, deps, assessmentSheet, id, {drafting, since})
   })
   form('components', {
     path: `${one}/components`,

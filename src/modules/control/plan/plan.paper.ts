@@ -12,7 +12,7 @@ import {
   text,
   whenAmended,
 } from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
 import {matters, planPath, planSubject, routesTo} from '../control.ts'
@@ -121,12 +121,30 @@ async function reopenPlan(tx: Tx, id: string): Promise<void> {
   await plans.change(tx, plan, {state: 'proposed', ...(isApproved && unapproved)}, 'proposed')
 }
 
+const requestOpening = `
+  ฝ่ายเลขานุการขอเสนอ{ชื่อเอกสาร} ของ{จังหวัด} มีความเสี่ยง {จำนวนความเสี่ยง} รายการ เป็นความเสี่ยงการทุจริต {จำนวนความเสี่ยงการทุจริต} รายการ ดังนี้
+  {ตารางความเสี่ยง}`
+
+const shippedRequests = {
+  plan: `${requestOpening}\nจึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`,
+  results: `${requestOpening}\nจึงเรียนมาเพื่อโปรดทราบ`,
+}
+
+/** Whether the plan is in the state from which this request is proposed. */
+export const isDraftRequest = (which: Which, {state}: PlanTable): boolean =>
+  state === (which === 'plan' ? 'draft' : 'approved')
+
 const approvalKind = (which: Which): ApprovalKind => ({
   label: `control.${which}`,
   subject: planSubject,
   routes: routesTo('decision'),
   href: planPath,
   printed: planSheets[which],
+  async requireAuthor(_, db, {ability}, id) {
+    const plan = await plans.require(db, ability, id, 'edit')
+    const record = {subject: planSubject, subjectId: id, unitId: plan.unitId}
+    return {record, href: planPath(id), stage: isDraftRequest(which, plan) ? 'draft' : 'frozen'}
+  },
   async stake(typing, id) {
     const plan = await planById(typing.db, id)
     if (!plan || which !== 'plan') return {}
@@ -141,13 +159,20 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
-    const document = {
-      opening: `ฝ่ายเลขานุการขอเสนอ${title} ของ${unitName} มีความเสี่ยง ${risks.length} รายการ เป็นความเสี่ยงการทุจริต ${corruption} รายการ ดังนี้`,
-      blocks: blocksOf(which, risks),
-      closing: which === 'plan' ? 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ' : 'จึงเรียนมาเพื่อโปรดทราบ',
-    }
+    const body = shippedBody({
+      kind: matters[which],
+      unitId: plan.unitId,
+      shipped: shippedRequests[which],
+      required: {ตารางความเสี่ยง: blocksOf(which, risks)},
+      optional: {
+        ชื่อเอกสาร: title,
+        จังหวัด: unitName,
+        จำนวนความเสี่ยง: String(risks.length),
+        จำนวนความเสี่ยงการทุจริต: String(corruption),
+      },
+    })
     const asks = which === 'results' && {asks: 'information' as const}
-    return {unitId: plan.unitId, unitName, title, amount: null, document, names: usedNames, ...asks}
+    return {unitId: plan.unitId, unitName, title, amount: null, ...body, names: usedNames, ...asks}
   },
   async ended(tx, id, {state, on, signature = []}) {
     const plan = await plans.locked(tx, id, null)

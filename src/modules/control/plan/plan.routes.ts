@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {levelOf, levelsFrom} from '#modules/audit'
-import {approvalFields} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {approvalFields, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
@@ -15,12 +15,12 @@ import {
   readerOf,
   withdrawalForm,
 } from '#web'
-import {controlPath, planPath, planSubject} from '../control.ts'
+import {controlPath, matters, planPath, planSubject} from '../control.ts'
 import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {badgeOf, type Entry, factsOf, showRecord, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
-import {isAhead, levelText, planSheets} from './plan.paper.ts'
+import {isAhead, isDraftRequest, levelText, planSheets} from './plan.paper.ts'
 import {plans, risksOf} from './plan.store.ts'
 import {checkRisk, hasBegun, resultFields, riskFields} from './plan.ts'
 
@@ -136,6 +136,11 @@ export const planRoutes: DefinePages = (router, deps) => {
       path: `${one}/${path}`,
       load: editable,
       ...proposal,
+      page: (plan, t) => ({
+        callout: isDraftRequest(which, plan)
+          ? draftCallout(t, requestDocumentName(matters[which]), plan.id, `${planPath(plan.id)}/${print}`)
+          : null,
+      }),
       version: ({version}) => version,
       run: (tx, {id}, input, {version}) => propose(tx, deps, id, input, version),
     })

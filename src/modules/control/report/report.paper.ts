@@ -2,10 +2,21 @@
 
 import {conflict} from '#lib'
 import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, holderName, lines, text} from '#services/approvals'
-import {archiveIssued, type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {archiveIssued, type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
-import {reportPath, reportSubject, routesTo} from '../control.ts'
-import {formFive, formFour, type Leaf, longDay, type SheetRow, sheetOf, sheetView, yearEnd} from '../sheet.ts'
+import {matters, reportPath, reportSubject, routesTo} from '../control.ts'
+import {
+  formFive,
+  formFour,
+  type Leaf,
+  longDay,
+  type SheetRow,
+  seeScan,
+  sheetOf,
+  sheetView,
+  uncheckedFormNotes,
+  yearEnd,
+} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {reportById, reports, reviewOf} from './report.store.ts'
 import {isDisputed, type Merged, mergedOf} from './report.ts'
@@ -16,7 +27,6 @@ const assurance =
   'โดยมีวัตถุประสงค์เพื่อให้ความมั่นใจอย่างสมเหตุสมผลว่า ภารกิจของหน่วยงานจะบรรลุวัตถุประสงค์ของการควบคุมภายใน ด้านการดำเนินงานที่มีประสิทธิผล ประสิทธิภาพ ด้านการรายงานที่เกี่ยวกับการเงินและไม่ใช่การเงินที่เชื่อถือได้ ทันเวลา และโปร่งใส รวมทั้งด้านการปฏิบัติตามกฎหมาย ระเบียบ และข้อบังคับที่เกี่ยวข้องกับการดำเนินงาน'
 const adequate = `มีความเพียงพอ ปฏิบัติตามอย่างต่อเนื่อง และเป็นไปตาม${standard}`
 const notAdequate = `ยังไม่เพียงพอตาม${standard}`
-const seeScan = 'จัดทำและลงนามบนกระดาษ เนื้อหาเป็นไปตามไฟล์สแกนที่แนบไว้กับรายงาน'
 const contradicted = 'โดยเห็นว่าการควบคุมภายในยังไม่เพียงพอ ซึ่งต่างจากคำรับรองในแบบ ปค.1'
 
 const governorOf = ({province}: Merged) => `ผู้ว่าราชการ${province}`
@@ -137,11 +147,22 @@ const within = ({form, head, to, blocks}: Leaf): DocumentBlock[] => [
   ...blocks,
 ]
 
+const shippedRequest = `
+  ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ {จำนวนหน่วยงานที่ส่ง} หน่วยงาน จากที่แจ้งให้ประเมิน {จำนวนหน่วยงานที่แจ้ง} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ {วันที่สอบทาน} {ความเห็นต่างของผู้ตรวจสอบภายใน} ดังนี้
+  {แบบรายงาน}
+  จึงเรียนมาเพื่อโปรดพิจารณาลงนามในแบบ ปค.1 ปค.4 และ ปค.5`
+
 export const certificateApproval: ApprovalKind = {
   label: 'control.report',
   subject: reportSubject,
   routes: routesTo('signature'),
   href: reportPath,
+  doubt: async (db, _, t) => (await uncheckedFormNotes(db, t, true))[0]?.text,
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, state} = await reports.require(db, ability, id, 'edit')
+    const record = {subject: reportSubject, subjectId: id, unitId}
+    return {record, href: `${reportPath(id)}/proposal`, stage: state === 'reviewed' ? 'draft' : 'frozen'}
+  },
   async draw(db, id) {
     const report = await reportById(db, id)
     const review = await reviewOf(db, id)
@@ -152,16 +173,25 @@ export const certificateApproval: ApprovalKind = {
     const about = {unitId: report.unitId, unitName: province, title, amount: null}
     if (merged.onPaper) return {...about, document: {opening: seeScan, blocks: [], closing: ''}}
     if (review?.state !== 'signed' || !review.signedOn) return null
-    const differing = isDisputed(merged, review) ? ` ${contradicted}` : ''
     const leaves = [formOne(report, merged, review), formSix(report, merged, review)]
     const annexes = [signedByGovernor[4](report, merged), signedByGovernor[5](report, merged)]
     return {
       ...about,
-      document: {
-        opening: `ฝ่ายเลขานุการได้รวมผลการประเมินการควบคุมภายในของ ${sent} หน่วยงาน จากที่แจ้งให้ประเมิน ${sent + missing.length} หน่วยงาน และผู้ตรวจสอบภายในได้สอบทานแล้วเมื่อวันที่ ${longDay(review.signedOn)}${differing} ดังนี้`,
-        blocks: [...leaves, ...annexes].flatMap(within),
-        closing: 'จึงเรียนมาเพื่อโปรดพิจารณาลงนามในแบบ ปค.1 ปค.4 และ ปค.5',
-      },
+      ...shippedBody({
+        kind: matters.certificate,
+        unitId: report.unitId,
+        shipped: shippedRequest,
+        required: {
+          แบบรายงาน: [...leaves, ...annexes].flatMap(within),
+          // The auditors signed this opinion, so the proposer cannot remove it.
+          ความเห็นต่างของผู้ตรวจสอบภายใน: isDisputed(merged, review) ? contradicted : '',
+        },
+        optional: {
+          จำนวนหน่วยงานที่ส่ง: String(sent),
+          จำนวนหน่วยงานที่แจ้ง: String(sent + missing.length),
+          วันที่สอบทาน: longDay(review.signedOn),
+        },
+      }),
     }
   },
   async ended(tx, id, {state, on, signature = []}, deps) {

@@ -1,8 +1,8 @@
 import {z} from 'zod'
 import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound} from '#lib'
-import {approvalFields} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {approvalFields, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
@@ -18,10 +18,11 @@ import {
 } from '#web'
 import {problemAt, ticked} from '#web/fields'
 import {assessmentsOf} from '../assessment/assessment.store.ts'
-import {controlPath, eachComponent, reportPath, reportSubject, reviewSubject} from '../control.ts'
+import {controlPath, eachComponent, matters, reportPath, reportSubject, reviewSubject} from '../control.ts'
 import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {showRecord} from '../page.ts'
-import {recalled, stacked} from '../sheet.ts'
+import {showScannedForm} from '../scanned-form.ts'
+import {stacked, uncheckedFormNotes} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import * as act from './report.actions.ts'
@@ -117,8 +118,12 @@ export const reportRoutes: DefinePages = (router, deps) => {
     const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = translatorFor(ctx)
-    const since = [...(state === 'void' ? [{text: t('control.voided'), href: null}] : []), recalled(t)]
     const drafting = sheet === reportSheets[6] ? state === 'draft' : report.signedOn === null
+    if (await showScannedForm(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
+    const since = [
+      ...(state === 'void' ? [{text: t('control.voided'), href: null, forSigner: true as const}] : []),
+      ...(await uncheckedFormNotes(db, t, drafting)),
+    ]
     await showIssued(ctx, deps, sheet, report.id, {drafting, since})
   })
   form('changeCall', {
@@ -160,6 +165,12 @@ export const reportRoutes: DefinePages = (router, deps) => {
     path: `${one}/proposal`,
     load: editable,
     ...proposal,
+    page: ({id, state}, t) => ({
+      callout:
+        state === 'reviewed'
+          ? draftCallout(t, requestDocumentName(matters.certificate), id, `${reportPath(id)}/print/1`)
+          : null,
+    }),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.proposeReport(tx, deps, id, input, version),
   })

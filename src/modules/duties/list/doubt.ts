@@ -30,8 +30,8 @@ export const doubted = <Page extends {refused: object | null}>(page: Page, duty:
   refused: page.refused ?? doubtOf(duty, t),
 })
 
-/** Beside a paper. */
+/** The doubt as a note that is printed with a document, until the office names the source of its list. */
 export function doubtNotes(duty: DutyTable, t: Translate): Note[] {
   const doubt = doubtOf(duty, t)
-  return doubt ? [{text: `${doubt.title} · ${doubt.text}`, href: null}] : []
+  return doubt ? [{text: `${doubt.title} · ${doubt.text}`, href: null, forSigner: true}] : []
 }

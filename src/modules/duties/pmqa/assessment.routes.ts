@@ -1,6 +1,6 @@
 import type {Deps, Translate} from '#core'
-import {approvalFields} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {approvalFields, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
 import {choice, problemAt} from '#web/fields'
@@ -22,7 +22,7 @@ import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields
 import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {staffOf, standingNow} from './pmqa.store.ts'
-import {hasReached, pmqaYearPath, profileParts} from './pmqa.ts'
+import {hasReached, pmqaMatter, pmqaYearPath, profileParts} from './pmqa.ts'
 import {formatScore} from './score.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
@@ -101,8 +101,17 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
       return handOutCategories(tx, year.duty.id, new Map(changed))
     },
   })
+  const reviewStep = step('review', ({own}) => ({score: formatScore(own.overall)}))
   form('review', {
-    ...step('review', ({own}) => ({score: formatScore(own.overall)})),
+    ...reviewStep,
+    async page(year, t) {
+      const {id, closedOn} = year.duty
+      const links = draftCallout(t, requestDocumentName(pmqaMatter), id, pmqaYearPath(id, 'print'))
+      return {
+        ...(await reviewStep.page(year, t)),
+        callout: closedOn || hasReached(year.stage, 'reviewed') ? null : links,
+      }
+    },
     fields: {note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, {note}, {version}) => review(tx, deps, duty.id, version, note),

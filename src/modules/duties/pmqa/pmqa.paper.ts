@@ -1,6 +1,7 @@
 // The self-assessment on paper: its scores for the governor and as a live page, and the document of its answers.
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
+import {notFound} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {
   type ApprovalKind,
@@ -12,14 +13,22 @@ import {
   officeNames,
   text,
 } from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
-import {dutyById} from '../duty.store.ts'
+import {duties, dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
 import {decided, reopenApproval, review} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
-import {type AssessmentTable, answerParts, hasReached, pageLimits, profileParts, type Staff} from './pmqa.ts'
+import {
+  type AssessmentTable,
+  answerParts,
+  hasReached,
+  pageLimits,
+  pmqaMatter,
+  profileParts,
+  type Staff,
+} from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
 import type {Criterion, Standing} from './standing.ts'
 
@@ -127,6 +136,12 @@ export const pmqaDocument: DocumentTemplate = {
   unkept: async () => [],
 }
 
+const shippedRequest = `
+  คณะทำงานได้ทบทวนผลการประเมินตนเองตามเกณฑ์ PMQA 4.0 ปีงบประมาณ พ.ศ. {ปีงบประมาณ} แล้ว ได้คะแนนรวม {คะแนนรวม} ระดับ {ระดับ} ดังนี้
+  {ตารางคะแนน}
+  {ข้อที่ยังไม่ครบถ้วน}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ส่งสำนักงาน ก.พ.ร. ต่อไป`
+
 export const pmqaApproval: ApprovalKind = {
   label: 'pmqa.one',
   subject: dutySubject,
@@ -151,6 +166,16 @@ export const pmqaApproval: ApprovalKind = {
   ended: decided,
   reopen: reopenApproval,
   doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
+  async requireAuthor(_, db, {ability}, id) {
+    const {kind, unitId, closedOn, destroyedOn} = await duties.require(db, ability, id, 'edit')
+    if (kind !== 'pmqa' || destroyedOn) throw notFound()
+    const isFrozen = closedOn !== null || hasReached((await standingById(db, id)).stage, 'reviewed')
+    return {
+      record: {subject: dutySubject, subjectId: id, unitId},
+      href: dutyPath(id),
+      stage: isFrozen ? 'frozen' : 'draft',
+    }
+  },
   async draw(db, id, frozen) {
     const {unitId, fiscalYear} = await dutyById(db, id)
     const [now, last] = await twoYears(db, unitId, fiscalYear)
@@ -162,16 +187,14 @@ export const pmqaApproval: ApprovalKind = {
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
     const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
     const {overall} = now.own
-    const document = {
-      opening: thai('pmqa.opening', {
-        year: fiscalYear,
-        score: formatScore(overall),
-        band: bandName(now, overall, thai),
-      }),
-      blocks: [{kind: 'table' as const, head: cells(head), rows: rows.map(cells)}, ...lacks],
-      closing: thai('pmqa.closing'),
-    }
+    const body = shippedBody({
+      kind: pmqaMatter,
+      unitId,
+      shipped: shippedRequest,
+      required: {ตารางคะแนน: [{kind: 'table', head: cells(head), rows: rows.map(cells)}], ข้อที่ยังไม่ครบถ้วน: lacks},
+      optional: {ปีงบประมาณ: String(fiscalYear), คะแนนรวม: formatScore(overall), ระดับ: bandName(now, overall, thai)},
+    })
     const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    return {unitId, unitName, title: titleOf(now), amount: null, document, names: usedNames}
+    return {unitId, unitName, title: titleOf(now), amount: null, ...body, names: usedNames}
   },
 }

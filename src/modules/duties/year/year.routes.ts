@@ -28,7 +28,7 @@ import {assignItems} from '../item/item.actions.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
 import {type Standing, standingOfYear} from '../item/standing.store.ts'
 import {isOrphan, itemRows, tally} from '../item/standing.ts'
-import {doubtOf, isIssuedYearly} from '../list/doubt.ts'
+import {doubtNotes, doubtOf, isIssuedYearly} from '../list/doubt.ts'
 import {isFixed} from '../list/list.actions.ts'
 import {describeChanges} from '../list/list.page.ts'
 import {differences, type List, listFor} from '../list/list.ts'
@@ -162,7 +162,8 @@ export function yearRoutes(router: Routes, deps: Deps): void {
   router.get(dutyPath(':id'), (ctx) => showYear(ctx, deps))
   router.get(`${dutyPath(':id')}/print`, async (ctx) => {
     const {duty} = await openedYear(ctx, deps)
-    await showIssued(ctx, deps, yearTemplate, duty.id, {drafting: !duty.closedOn})
+    const since = isIssuedYearly(duty) && !duty.closedOn ? doubtNotes(duty, translatorFor(ctx)) : []
+    await showIssued(ctx, deps, yearTemplate, duty.id, {drafting: !duty.closedOn, since})
   })
 }
 

@@ -1,0 +1,59 @@
+// A form that was signed on paper is its scan. What was typed of it is incomplete, and is never shown above a signature.
+import type {Deps} from '#core'
+import {text} from '#services/approvals'
+import {type DocumentTemplate, editionOf, editionsOf, linesOfBlock, showDocument} from '#services/documents'
+import {type PaperRecordTable, paperEntriesOf, scansOf} from '#services/from-paper'
+import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
+import {assessmentSubject} from './control.ts'
+import {type Leaf, longDay, seeScan, sheetView} from './sheet.ts'
+
+type ArchivedLeaf = Leaf & {signature: string[]}
+type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...ArchivedLeaf[]]}
+
+/** Whether a form only refers to its scan, or has no answer in its table. */
+function hasNoContent({blocks: [first]}: Leaf): boolean {
+  if (first?.kind === 'table') return first.rows.length > 0 && first.rows.every(([, answer]) => answer?.text === '-')
+  return first !== undefined && linesOfBlock(first).includes(seeScan)
+}
+
+const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string =>
+  `ต้นฉบับ${paperNumber ? `ที่ ${paperNumber} ` : ''}ลงวันที่ ${longDay(doneOn)}${signer ? ` ลงนามโดย ${signer}` : ''}`
+
+/**
+ * Responds with an unsigned cover sheet that links to the scans, if the requested edition was recorded from paper.
+ * Programs still get the archived model. The caller has checked that the reader may see the record.
+ * @returns whether a response was sent
+ */
+export async function showScannedForm(
+  ctx: Ctx,
+  deps: Deps,
+  {name}: DocumentTemplate,
+  {subject, id, drafting}: {subject: string; id: string; drafting: boolean},
+): Promise<boolean> {
+  const query = queryOf(ctx)
+  if (query.as !== 'word' && wantsJson(ctx)) return false
+  const editions = await editionsOf(deps.db, name, id)
+  const shown = editions.find(({edition}) => edition === Number(query.edition)) ?? (drafting ? null : editions.at(-1))
+  if (!shown) return false
+  const {title, back, leaves}: ArchivedModel = JSON.parse((await editionOf(deps.db, name, id, shown.edition)).model)
+  const entry = (await paperEntriesOf(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
+  // The secretary types only those parts of an agency's letter that go into the province's report.
+  const isAgencyLetter = subject === assessmentSubject && entry && leaves[0].signature[0] === `(${entry.signer ?? ''})`
+  if (!isAgencyLetter && !hasNoContent(leaves[0])) return false
+
+  const t = translatorFor(ctx)
+  const scans = (entry ? scansOf(entry) : []).map((fileId, at) => ({
+    text: t('control.openScan', {number: at + 1}),
+    href: `/files/${fileId}`,
+  }))
+  const otherEditions = editions
+    .filter((each) => each !== shown)
+    .map(({edition, issuedOn: day}) => ({
+      text: t(edition > shown.edition ? 'print.laterEdition' : 'print.earlierEdition', {edition, day}),
+      href: `${ctx.path}?edition=${edition}`,
+    }))
+  const blocks = [text(seeScan), ...(entry ? [text(describePaper(entry))] : [])]
+  const cover = {form: null, head: [title], to: null, wide: false, draft: false, blocks, signature: []}
+  await showDocument(ctx, deps, sheetView, {title, crumbs: [], back, leaves: [cover]}, [...scans, ...otherEditions])
+  return true
+}
