@@ -29,7 +29,7 @@ export {
   lastModel,
 } from './enclosure.ts'
 export {sealImprint} from './imprint.ts'
-export {unarchivedIn} from './issued.store.ts'
+export {editionOf, editionsOf, unarchivedIn} from './issued.store.ts'
 export {archiveIssued, showIssued} from './issued.ts'
 export {emptyLayout} from './layout/stationery.ts'
 export {attachOriginal} from './original/original.actions.ts'
