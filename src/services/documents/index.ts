@@ -47,6 +47,7 @@ export {
 export {filledIn, modelReadBy, withheld} from './withheld.ts'
 export {rewordedBody} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
+export {copyWording} from './wording/wording.actions.ts'
 export {type Fact, shippedBody, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {

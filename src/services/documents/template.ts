@@ -1,6 +1,6 @@
 // What a module declares of a kind of document, and how the document is drawn from that declaration.
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {Refusal} from '#lib'
+import {type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {shownDocument} from './body.ts'
 import {editionsOf, type Sent} from './issued.store.ts'
@@ -35,6 +35,17 @@ export type Authorship = {
   /** Whether the author may read a withheld passage. By default the author may read none. */
   may?: (passage: string) => boolean
   fill?: Fill
+  /** Returns the module's own objections to a wording. They are shown at the field. */
+  checkWording?(text: string, asDefault: boolean): Message[]
+  /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
+  afterRewording?(tx: Tx): Promise<void>
+  /** For a document of a secret case. Only the history of that case shows who saved a default from it. */
+  secretCase?: {
+    /** Returns the names and phrases of the case that a default with this text must not contain. */
+    privateValues(text: string): string[]
+    /** Logs that the editor has shown the document. */
+    recordView(): Promise<unknown>
+  }
 }
 
 /** @throws Refusal not-found or forbidden, unless the caller may write this document */

@@ -14,7 +14,8 @@ const textsOf = (wording: Wording): string[] =>
 /** Shorter values occur in any text by chance. */
 const minLength = 4
 
-function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
+/** Returns those of the values that a text spells out and the shipped wording does not. */
+export function typedAmong(values: string[], text: string, {shipped}: Wording): string[] {
   const [typed = '', proposed = ''] = [text, shipped].map((each) => comparable(each.replace(/\{[^{}]*\}/g, '|')))
   return [...new Set(values)].filter((value) => {
     const sought = comparable(value)

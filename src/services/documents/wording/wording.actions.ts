@@ -3,18 +3,26 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem} from '#lib'
 import type {Urgency} from '../body.ts'
 import {archiveIssued} from '../issued.ts'
+import type {Authorship} from '../template.ts'
 import {type EditedDocument, loadForEditing} from './editable.ts'
-import {typedCaseValues, typedWithheldValues} from './typed-facts.ts'
-import {insertWording} from './wording.store.ts'
-import {normaliseWording, validateWording} from './wording.ts'
+import {typedAmong, typedCaseValues, typedWithheldValues} from './typed-facts.ts'
+import {insertWording, wordingVersions} from './wording.store.ts'
+import {normaliseWording, validateWording, type Wording} from './wording.ts'
 
-export function wordingProblems({wording, names, may, fill}: EditedDocument, text: string, asDefault: boolean) {
+export function wordingProblems(document: EditedDocument, text: string, asDefault: boolean) {
+  const {wording, names, may, fill, secretCase} = document
+  const caseValues = () =>
+    new Set([
+      ...typedCaseValues(text, wording, names, may),
+      ...typedAmong(secretCase?.privateValues(text) ?? [], text, wording),
+    ])
   const problem = (key: string, values: string[]): Message[] =>
     values.length === 0 ? [] : [{key, values: {values: values.slice(0, 5).join(', ')}}]
   return [
     ...validateWording(text, wording),
     ...problem('wording.problem.withheld', typedWithheldValues(text, wording, may, fill)),
-    ...problem('wording.problem.ofCase', asDefault ? typedCaseValues(text, wording, names, may) : []),
+    ...problem('wording.problem.ofCase', asDefault ? [...caseValues()] : []),
+    ...(document.checkWording?.(text, asDefault) ?? []),
   ].map((message): Problem => ({field: 'wording', message}))
 }
 
@@ -43,16 +51,40 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
   if (input.asDefault) {
     const id = newId()
     const isShipped = text === normaliseWording(shipped)
-    await insertWording(tx.db, {...common, id, subjectId: null, wording: isShipped ? null : text, urgency: null})
+    const recordedByName = document.secretCase ? thai('print.withheld') : tx.actor.name
+    await insertWording(tx.db, {
+      ...common,
+      id,
+      recordedByName,
+      subjectId: null,
+      wording: isShipped ? null : text,
+      urgency: null,
+    })
     const type = isShipped ? 'documents.wording.restored' : 'documents.wording.saved-as-default'
-    tx.record({type, subject: 'DocumentWording', subjectId: id, unitId, after: {documentKind: kind, wording: text}})
+    const record = document.secretCase ? document.record : {subject: 'DocumentWording', subjectId: id, unitId}
+    tx.record({type, ...record, after: {documentKind: kind, wording: text}})
   }
+  await document.afterRewording?.(tx)
   const {stage, template, lastEdition} = document
   if (stage === 'unsigned' && template && lastEdition)
     await archiveIssued(tx, deps, template, subjectId, {
       on: lastEdition.issuedOn,
       reason: thai('wording.editionReason'),
     })
+}
+
+/** Gives a record the own wording, if any, of the record that it replaces. The caller has checked the permission. */
+export async function copyWording(
+  tx: Tx,
+  wording: Wording,
+  fromId: string,
+  toId: string,
+  record: Authorship['record'],
+) {
+  const own = (await wordingVersions(tx.db, wording, fromId)).find(({subjectId}) => subjectId !== null)
+  if (!own?.wording) return
+  await insertWording(tx.db, {...own, id: newId(), subjectId: toId})
+  tx.record({type: 'documents.wording.changed', ...record, after: {contentHash: hash('sha256', own.wording)}})
 }
 
 const thai = translator('th')

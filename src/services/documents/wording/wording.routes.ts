@@ -37,6 +37,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
     }),
     view: 'documents/wording',
     async model(document, {page, state}, ctx) {
+      await document.secretCase?.recordView()
       const text = String(state.values?.wording ?? startingText(document, queryOf(ctx).from))
       return {...(await page()), ...editorModel(document, text, translatorFor(ctx))}
     },
