@@ -158,6 +158,10 @@ export const integrity: Module = {
     if (of.subject === 'Official') return interestsPanel(deps, caller, of, lang)
     return of.subject === 'AgendaItem' ? itemPanels(deps, caller, of, lang) : []
   },
+  editableDocuments: async () => [
+    (await import('./step/step-author.ts')).editableCoveringMemo,
+    (await import('./gift/gift.paper.ts')).editableGiftReport,
+  ],
   issuedDocuments: async () => [
     (await import('./step/paper.ts')).stepTemplate,
     (await import('./gift/policy.paper.ts')).policySheet,

@@ -4,98 +4,16 @@ import test from 'ava'
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import {kindOf, kinds} from '#modules/integrity/kinds.ts'
 import {correct, prefilled, reason} from '../../support/integrity/docket-corrections.ts'
-import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
+import {inquiryOffice} from '../../support/integrity/inquiries.ts'
+import {stories, storyAnswers} from '../../support/integrity/step-stories.ts'
 import {quick} from '../../support/marks.ts'
 import {scan, signer} from '../../support/moving-in/case.ts'
-import {act, cut, reduction, ruling, suspension} from '../../support/services/decided.ts'
 
 const otherWay: Partial<Record<StepName, string>> = {
   'taken-over': 'Its days are corrected with the receipt of the docket.',
   'committee-answered': 'Nobody types it; it follows when the secretary corrects the resolution.',
   joined: 'It is withdrawn, and the docket joined to the right one.',
   revoked: 'What a signed paper has revoked is issued or recorded again.',
-}
-
-/** `*` chooses every option, and `?` the first. */
-type Story = [StepName, Record<string, string>?][]
-
-const takenUp: Story = [['screened', {marks: '*', end: 'ours'}]]
-const committee = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
-const present = {place: 'ห้อง 3', present: '*'}
-const confessed: Story = [
-  ...takenUp,
-  ['grounds-decided', {grounds: 'minor', corruption: ''}],
-  ['manifest', {ground: '?', proof: 'หนังสือ'}],
-]
-
-const stories: Record<string, Story> = {
-  inquiry: [
-    ['note'],
-    ['told'],
-    ['added'],
-    ['post-stated', {source: 'ก.พ. 7', post: 'นักวิชาการคลัง'}],
-    ...takenUp,
-    ['fact-finding-ordered', committee],
-    ['evidence', {item: 'บัญชี', from: 'ธนาคาร', form: 'electronic'}],
-    ['fact-finding-reported', {reasons: 'ตรงกัน', grounds: 'yes'}],
-    ['grounds-decided', {grounds: 'serious'}],
-    ['inquiry-ordered', committee],
-    ['amended', {step: '?', was: 'เก้า', reads: 'หก'}],
-    ['nacc-told'],
-    ['chair-informed'],
-    ['member-out', {member: '?', why: 'other'}],
-    ['members-changed', {chair: 'สำรอง มาแทน'}],
-    ['order-served', {way: 'post'}],
-    ['objection', {member: '?', ground: 'quarrel'}],
-    ['objection-answered'],
-    ['objection-decided', {outcome: 'refused'}],
-    ['meeting', present],
-    ['statement', {...present, of: 'witness', name: 'นางพยาน เห็นจริง'}],
-    ['extended', {days: '30'}],
-    ['delay-reported'],
-    ['meeting', present],
-    ['charged', charge],
-    ['charge-served', {way: 'hand'}],
-    ['heard', {answer: 'denies'}],
-    ['meeting', present],
-    ['inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'}],
-    ['inquiry-resumed'],
-  ],
-  dismissal: [
-    ['finding-received', {finder: 'nacc', offence: 'corruption'}],
-    ['review-asked'],
-    ['review-answered', {answer: 'stands'}],
-    ['suspended', suspension],
-    ['suspension-reviewed', {need: 'no-more'}],
-    ['brought-back'],
-    ['sent-to-committee', {decidedOutside: 'yes'}],
-    ['resolved', {guilt: 'serious', penalty: 'ไล่ออก'}],
-    ['penalty-ordered', act],
-    ['penalty-served', {way: 'hand'}],
-    ['appealed'],
-    ['appeal-extended'],
-    ['appeal-decided', {...ruling, outcome: 'quashed-procedure'}],
-    ['penalty-cancelled'],
-    ['anew', {as: 'serious'}],
-  ],
-  'changed penalty': [
-    ...confessed,
-    ['penalty-ordered', {...reduction, inRegister: 'unreduced'}],
-    ['payer-told', {to: 'คลัง'}],
-    ['reported-up'],
-    ['superior-answered', {answer: 'penalty', penalty: 'ตัดเงินเดือน'}],
-    ['penalty-ordered', cut],
-  ],
-  remission: [...confessed, ['discharged', {way: 'warning'}], ['reported-up'], ['closed']],
-  move: [
-    ...takenUp,
-    ['accused-moved', {administration: 'central'}],
-    ['sent-on'],
-    ['hand-over-received', {receipt: '7'}],
-  ],
-  death: [['accused-left', {how: 'retired'}], ['accused-died']],
-  'grievance decided': [['grievance-decided', {outcome: 'dismissed'}]],
-  'grievance sent': [['grievance-sent', {to: 'ปลัดกระทรวง'}]],
 }
 
 quick(test)('every kind of step stands in a story, or in the list of those with another way back', (t) => {
@@ -148,13 +66,6 @@ for (const [name, story] of Object.entries(stories))
 
       for (const [at, [kind, own = {}]] of story.entries()) {
         const path = `${address}/steps/new/${kind}?paper=1`
-        const {fields} = (await officer.getJson(path)).json().form
-        const choices = (field: string) =>
-          fields[field].options.map(({value}: {value: string}) => value).filter(Boolean)
-        const answers = Object.entries(own).map(([field, value]) => [
-          field,
-          value === '*' ? choices(field) : value === '?' ? choices(field)[0] : value,
-        ])
         const shared = {
           onDay: `${Math.ceil((at + 1) / 2)}/11/2569`,
           letter: `${at + 1}/2569`,
@@ -164,7 +75,7 @@ for (const [name, story] of Object.entries(stories))
         const file = {...scan, field: kindOf(kind)?.signed ? 'scans' : 'files'}
         const answer = await officer.upload(
           path,
-          {...(await prefilled(officer, path)), ...shared, ...Object.fromEntries(answers)},
+          {...(await prefilled(officer, path)), ...shared, ...(await storyAnswers(officer, path, own))},
           file,
         )
         t.is(answer.status, 303, kind)

@@ -9,6 +9,7 @@ import {lastDayAfterLeaving} from '../penalty/penalty.ts'
 import * as say from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {next, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 const own = {area: 'appeal', about: 'accused', by: 'edit', words: 'optional'} as const
 
@@ -34,14 +35,25 @@ export const penaltyCancelled = stepKind({
     return {
       form: 'order',
       title: `ยกเลิกคำสั่งลงโทษ${effect?.returns ? 'และให้กลับเข้ารับราชการ' : ''}`,
-      opening: `ตามที่ได้มี${order} แก่ ${say.named(at)} นั้น บัดนี้มี${grounds.join('')} ให้ยกเลิกการลงโทษดังกล่าว${ruling?.anew ? ' และให้ดำเนินการใหม่ให้ถูกต้อง' : ''}`,
-      blocks: say.paragraphs(
-        text,
-        `${say.byVirtueOf('มาตรา 105', [])} จึงให้ยกเลิก${order}`,
-        filing.returnText(at, effect),
-        moneyText(at, false),
-      ),
-      closing: 'ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ',
+      ...stepBody(at, 'penalty-cancelled', {
+        shipped: `
+          ตามที่ได้มี{คำสั่งเดิม} แก่ {ผู้ถูกลงโทษ} นั้น บัดนี้มี{คำวินิจฉัย} ให้ยกเลิกการลงโทษดังกล่าว {การดำเนินการใหม่}
+          {เหตุผล}
+          ${say.byVirtueOf('มาตรา 105', [])} จึงให้{ข้อสั่งการ}
+          {การกลับเข้ารับราชการ}
+          {ผลต่อเงินเดือน}
+          ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ`,
+        required: {
+          ผู้ถูกลงโทษ: say.named(at),
+          คำวินิจฉัย: grounds.join(''),
+          การดำเนินการใหม่: ruling?.anew ? 'และให้ดำเนินการใหม่ให้ถูกต้อง' : '',
+          เหตุผล: say.paragraphs(text),
+          ข้อสั่งการ: `ยกเลิก${order}`,
+          การกลับเข้ารับราชการ: filing.returnText(at, effect) ?? '',
+          ผลต่อเงินเดือน: moneyText(at, false) ?? '',
+        },
+        optional: {คำสั่งเดิม: order},
+      }),
     }
   },
   revert: filing.revert,

@@ -2,7 +2,7 @@
 // A finding of ป.ป.ช. or ป.ป.ท. stands for screening and inquiry (NC-02, NC-05, PC-01). It can be sent back for review.
 
 import {deadlines} from '#modules/compliance'
-import {heading, lines} from '#services/approvals'
+import {lines} from '#services/approvals'
 import {addDays, daysBetween, formatDay} from '#thai'
 import {act, corruptionAct} from '../acts.ts'
 import {isEnd} from '../docket/docket.ts'
@@ -15,6 +15,7 @@ import {isOutside, powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {awaitsReview, findingOf, isSerious, leftOn} from './basis.ts'
 
 const isFromFinder = ({docket}: Now) => docket.channel === 'nacc' || docket.channel === 'pacc'
@@ -97,9 +98,20 @@ export const reviewAsked = stepKind({
       title: 'ขอให้พิจารณาทบทวนมติชี้มูลความผิดทางวินัย',
       to: `เลขาธิการ${name}`,
       ...(letter && {refers: `หนังสือแจ้งมติ ที่ ${letter}`}),
-      opening: `ตามที่${name} มีมติชี้มูลความผิด ${at.who && withPost(at.who)} ซึ่งจังหวัดได้รับแจ้งเมื่อวันที่ ${longDay(onDay)} นั้น`,
-      blocks: [heading('พยานหลักฐานใหม่'), ...lines(text)],
-      closing: `จึงเรียนมาเพื่อโปรดเสนอ${name} พิจารณาทบทวนมติตาม${law}`,
+      ...stepBody(at, 'review-asked', {
+        shipped: `
+          ตามที่{ผู้ชี้มูล} มีมติชี้มูลความผิด {ผู้ถูกกล่าวหา} ซึ่งจังหวัดได้รับแจ้งเมื่อวันที่ {วันที่ได้รับแจ้ง} นั้น
+          # พยานหลักฐานใหม่
+          {พยานหลักฐานใหม่}
+          จึงเรียนมาเพื่อโปรดเสนอ{ผู้ชี้มูล} พิจารณาทบทวนมติตาม{ข้อกฎหมาย}`,
+        required: {
+          ผู้ชี้มูล: name,
+          ผู้ถูกกล่าวหา: at.who ? withPost(at.who) : '',
+          วันที่ได้รับแจ้ง: longDay(onDay),
+          พยานหลักฐานใหม่: lines(text),
+        },
+        optional: {ข้อกฎหมาย: law},
+      }),
     }
   },
 })
@@ -180,18 +192,28 @@ export const manifest = stepKind({
       form: 'memo',
       title: 'การดำเนินการทางวินัยกรณีความผิดที่ปรากฏชัดแจ้ง',
       to: 'ผู้ว่าราชการจังหวัด',
-      opening: `ตามที่กรณีมีมูลว่า ${at.who && withPost(at.who)} กระทำผิดวินัย เรื่อง ${at.docket.title} นั้น`,
-      blocks: [
-        ...lines(text),
-        facts({
-          กรณี: thai(`branch.ground.${ground}`),
-          ละทิ้งหน้าที่:
-            absentFrom &&
-            `ตั้งแต่วันที่ ${longDay(absentFrom)} ถึงวันที่ ${longDay(until)} รวม ${daysBetween(absentFrom, until) + 1} วัน`,
-          หลักฐาน: proof,
-        }),
-      ],
-      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้ดำเนินการทางวินัยโดยไม่ต้องสอบสวนตามมาตรา 95 วรรคสอง และ${then} แห่ง${act}`,
+      ...stepBody(at, 'manifest', {
+        shipped: `
+          ตามที่กรณีมีมูลว่า {ผู้ถูกกล่าวหา} กระทำผิดวินัย เรื่อง {เรื่องที่ร้องเรียน} นั้น
+          {เหตุผล}
+          {กรณีและหลักฐาน}
+          จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้ดำเนินการทางวินัยโดยไม่ต้องสอบสวนตามมาตรา 95 วรรคสอง และ{ขั้นตอนต่อไป} แห่ง${act}`,
+        required: {
+          ผู้ถูกกล่าวหา: at.who ? withPost(at.who) : '',
+          เหตุผล: lines(text),
+          กรณีและหลักฐาน: [
+            facts({
+              กรณี: thai(`branch.ground.${ground}`),
+              ละทิ้งหน้าที่:
+                absentFrom &&
+                `ตั้งแต่วันที่ ${longDay(absentFrom)} ถึงวันที่ ${longDay(until)} รวม ${daysBetween(absentFrom, until) + 1} วัน`,
+              หลักฐาน: proof,
+            }),
+          ],
+          ขั้นตอนต่อไป: then,
+        },
+        optional: {เรื่องที่ร้องเรียน: at.docket.title},
+      }),
     }
   },
 })

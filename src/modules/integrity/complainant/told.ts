@@ -7,8 +7,10 @@ import {guard} from '../docket/guard.ts'
 import {alertNewBars} from '../docket/oversight.ts'
 import {ever} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
+import {letterSigners} from '../step/letter-signers.ts'
 import {longDay, thai} from '../step/paper.ts'
 import {possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 const toldIn = (dossier: Dossier) => ever({...dossier, who: null}, 'told').map(({details}) => details.what)
 
@@ -50,13 +52,18 @@ export const told = stepKind({
     return {what}
   },
   // the name is for the envelope, which the custodian writes
-  paper: ({docket}, {details: {what}, words: text}) => ({
+  paper: async (at, {details: {what}, words: text}) => ({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
-    to: `ผู้ร้องเรียน เรื่องที่ ${docket.reference}`,
-    opening: `ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ ${longDay(docket.receivedOn)} นั้น จังหวัด${payload[what]}`,
-    blocks: lines(text),
-    closing: 'จึงเรียนมาเพื่อทราบ',
+    to: `ผู้ร้องเรียน เรื่องที่ ${at.docket.reference}`,
+    signers: await letterSigners(at),
+    ...stepBody(at, `told.${what}`, {
+      shipped: `
+          ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัด${payload[what]}
+          {ข้อความที่แจ้ง}
+          จึงเรียนมาเพื่อทราบ`,
+      required: {วันที่รับเรื่อง: longDay(at.docket.receivedOn), ข้อความที่แจ้ง: lines(text)},
+    }),
   }),
   aside: true,
 })

@@ -11,6 +11,7 @@ import * as ask from '../step/ask.ts'
 import {changesFile, isOrder} from '../step/order-number.ts'
 import {thai} from '../step/paper.ts'
 import {type At, type Now, possible, type StepDocument, type StepKind, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 // both need the list of kinds, of which these two are a part
 const corrections = () => import('./correction.ts')
@@ -60,7 +61,7 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
       ...(document?.to && {to: document.to}),
       ...(form === 'order' && {forSigner: opinion}),
       title: `${verb}${noun}`,
-      opening: `ตาม${noun}${citedAs(step)} เรื่อง ${document?.title ?? thai(`docket.step.${step.kind}`)} นั้น`,
+      earlier: `${noun}${citedAs(step)} เรื่อง ${document?.title ?? thai(`docket.step.${step.kind}`)}`,
     }
   }
 
@@ -84,18 +85,30 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
     asks: (at) => ({step: whichPaper('amended', at), was: ask.text(1000), reads: ask.text(1000)}),
     async details(at, {step, was, reads}, refuse) {
       const document = await documentOf(at, step)
-      const isThere = textsIn({...document, forSigner: null}).some((each) => each.includes(cleanText(was)))
+      const isThere = textsIn({...document, forSigner: null, wording: null, urgency: null}).some((each) =>
+        each.includes(cleanText(was)),
+      )
       if (document && !isThere) refuse('was', 'docket.problem.notInPaper')
       if (was === reads) refuse('reads', 'docket.problem.sameWords')
       for (const {field, message} of unnamedProblems(at, {reads}, true)) refuse(field, message.key, message.values)
       return {paperStepId: step, outlives: changesFile(stepIn(at, step))}
     },
     problems: (at, {details, onDay}) => problemsOf(at, [stepIn(at, details.paperStepId)], onDay),
-    paper: async (at, {words: reason}, {step, was, reads}) => ({
-      ...(await headOf(at, stepIn(at, step), 'แก้ไข', `${reason} เห็นควรแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`)),
-      blocks: [...lines(reason), text(`จึงแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`)],
-      closing: 'นอกนั้นให้เป็นไปตามเดิม',
-    }),
+    async paper(at, {words: reason}, {step, was, reads}) {
+      const opinion = `${reason} เห็นควรแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`
+      const {earlier, ...head} = await headOf(at, stepIn(at, step), 'แก้ไข', opinion)
+      return {
+        ...head,
+        ...stepBody(at, 'amended', {
+          shipped: `
+          ตาม{เอกสารเดิม} นั้น
+          {เหตุผล}
+          จึงแก้ไขข้อความ จาก "{ข้อความเดิม}" เป็น "{ข้อความใหม่}"
+          นอกนั้นให้เป็นไปตามเดิม`,
+          required: {เอกสารเดิม: earlier, เหตุผล: lines(reason), ข้อความเดิม: was, ข้อความใหม่: reads},
+        }),
+      }
+    },
   })
 
   const revoked = stepKind({
@@ -117,15 +130,26 @@ export function amendingKinds(kindOf: (name: string) => StepKind | undefined): S
       ...answers,
       ...details.stepIds.slice(1).map((id) => ({label: 'docket.revoked.also', value: cited(stepIn(at, id))})),
     ],
-    paper: async (at, {details: {stepIds}, words: reason}) => ({
-      ...(await headOf(at, stepIn(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)),
-      blocks: [
-        ...lines(reason),
-        text('จึงเพิกถอนการดำเนินการดังต่อไปนี้'),
-        ...stepIds.map((id, place) => text(`${place + 1}. ${cited(stepIn(at, id))}`)),
-      ],
-      closing: 'ทั้งนี้ ให้มีผลตั้งแต่วันที่ได้ดำเนินการนั้น',
-    }),
+    async paper(at, {details: {stepIds}, words: reason}) {
+      const {earlier, ...head} = await headOf(at, stepIn(at, stepIds[0]), 'เพิกถอน', `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`)
+      return {
+        ...head,
+        ...stepBody(at, 'revoked', {
+          shipped: `
+          ตาม{เอกสารเดิม} นั้น
+          {เหตุผล}
+          จึงเพิกถอนการดำเนินการดังต่อไปนี้
+          {รายการที่เพิกถอน}
+          ทั้งนี้ ให้มีผล{วันที่มีผล}`,
+          required: {
+            เอกสารเดิม: earlier,
+            เหตุผล: lines(reason),
+            รายการที่เพิกถอน: stepIds.map((id, place) => text(`${place + 1}. ${cited(stepIn(at, id))}`)),
+            วันที่มีผล: 'ตั้งแต่วันที่ได้ดำเนินการนั้น',
+          },
+        }),
+      }
+    },
     async done(tx, at, {details, words: reason}) {
       const falling = details.stepIds.map((id) => stepIn(at, id))
       return (await actions()).takeOut(tx, at.deps, at, falling, {state: 'revoked', reason: reason ?? ''})

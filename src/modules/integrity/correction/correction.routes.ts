@@ -1,19 +1,22 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
+import {attachOriginal, duplicateNumberQuestions, originalFields} from '#services/documents'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formModel, type Routes, translatorFor, widgetsOf} from '#web'
 import {stepById} from '../docket/docket.store.ts'
-import {stepPath, stepSubject} from '../docket/docket.ts'
+import {docketRecord, stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
-import {mayNumber, numberStep} from '../step/step.actions.ts'
+import {stepTemplate} from '../step/paper.ts'
+import {mayNumber} from '../step/step.actions.ts'
 import {stepName} from '../step/step.page.ts'
 import {formOf, stepDays, storedAnswers} from '../step/step-form.ts'
 import {consequences} from './consequences.ts'
 import {correcting, correctionFields, correctStep, versionOf, withdrawSteps} from './correction.actions.ts'
 import {mayCorrect, mayDeleteFiles} from './correction.ts'
+import {recordNumberAndDate} from './numbering.actions.ts'
 
 async function loadStep(ctx: Ctx, deps: Deps) {
   const opened = await openDocket(ctx, deps, 'inquire')
@@ -72,11 +75,25 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
   })
   form('number', {
     ...common('number'),
-    fields: {letter: field.text(120), reason: field.omissible(correctionReason)},
+    fields: {
+      letter: field.text(120),
+      signedOn: field.date({label: 'original.field.signedOn', optional: true}),
+      ...originalFields,
+      reason: field.omissible(correctionReason),
+    },
     adapt: ({row}) => (row.letter !== null && mayNumber(row) ? {} : {reason: null}),
-    values: ({row}) => ({letter: row.letter}),
-    async run(tx, {row}, input) {
-      await numberStep(tx, deps, row, input)
+    values: ({row}) => ({letter: row.letter, signedOn: row.onDay}),
+    // The register of orders refuses a number that is taken.
+    questions: ({row}, {letter, signedOn}) =>
+      kindOf(row.kind)?.isOrder
+        ? []
+        : duplicateNumberQuestions(deps.db, letter, signedOn ?? row.onDay, {
+            kind: stepTemplate.name,
+            subjectId: row.id,
+          }),
+    async run(tx, {row, docket}, input) {
+      await recordNumberAndDate(tx, deps, row.id, input)
+      await attachOriginal(tx, deps, {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)}, input)
       return staysOpen(tx, row.docketId)
     },
   })

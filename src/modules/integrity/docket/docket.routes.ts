@@ -84,7 +84,14 @@ async function showDocket(ctx: Ctx, deps: Deps): Promise<void> {
     timelineFor(deps, caller, docketSubject, docket.id, lang, 5),
     accusedActions({deps, caller, opened, lang, t}),
   ])
-  const steps = shownSteps(opened, rows, stepFiles, await signerNotes(deps.db, ids, t), t)
+  const steps = await shownSteps(
+    {db: deps.db, actor: caller.actor},
+    opened,
+    rows,
+    stepFiles,
+    await signerNotes(deps.db, ids, t),
+    t,
+  )
   const beside = {
     ...withReturned(stepLinksIn(opened, deps.clock.today(), t), steps.steps),
     ...steps,

@@ -5,6 +5,13 @@ import {type Day, fiscalYearOf} from '#thai'
 export const docketSubject = 'Docket'
 export const stepSubject = 'DocketStep'
 
+/** Names a docket as the record in whose history an event is shown. */
+export const docketRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+  subject: docketSubject,
+  subjectId: id,
+  unitId,
+})
+
 /** The matter of its papers among those for decision, and in orders of delegation. */
 export const disciplineMatter = 'discipline'
 

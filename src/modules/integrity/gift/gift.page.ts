@@ -1,12 +1,11 @@
-import {can, canSome, type Translate, translator} from '#core'
-import {cell, type DocumentBlock, figure, memo, nameLine, text} from '#services/approvals'
+import {can, canSome, type Translate} from '#core'
+import {wordingPath} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
-import {giftChanges, isChangeable, rulingsOf} from './gift.actions.ts'
-import {giftName, giftPath, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
-import type {GiftLaw} from './law.ts'
+import {giftChanges, isChangeable} from './gift.actions.ts'
+import {giftName, giftPath, giftReportName, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
 import type {GiftTable} from './tables.ts'
 
 export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'ability' | 't'>) => ({
@@ -95,6 +94,9 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     menu: [
       {label: t('gift.print'), href: `${path}/print`, icon: 'printer'},
       ...(corrects ? [{label: t('gift.correct'), href: `${path}/edit`, icon: 'pencil'}] : []),
+      ...(corrects && gift.accountId !== null
+        ? [{label: t('wording.form.edit.title'), href: wordingPath(giftReportName, gift.id), icon: 'pencil'}]
+        : []),
       ...links
         .filter((link) => link !== main)
         .map((link) => ({...link, icon: {withdrawal: 'trash', correction: 'pencil'}[link.name] ?? 'check'})),
@@ -128,63 +130,5 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       },
       t,
     ),
-  }
-}
-
-const thai = translator('th')
-const long = (day: Day) => formatDay(day, 'th', 'long')
-const joinTexts = (...texts: (string | null | false)[]) => texts.filter(Boolean).join(' ')
-
-/** The report in the order of the regulation's own form, with the decision under it. */
-export function giftSheet(
-  gift: GiftTable,
-  {office, governor}: {office: string; governor: string},
-  law: GiftLaw,
-  decider: string | null,
-) {
-  const {reporter, post, agency, receiver, relation, knownOn, giver, giverAddress, ruling, outcome, settledOn} = gift
-  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
-  const table: DocumentBlock = {
-    kind: 'table',
-    head: [cell('ของขวัญที่ได้รับ'), cell('ประเภท'), figure('มูลค่าโดยประมาณ (บาท)')],
-    rows: [
-      ...itemsOf(gift).map(({what, kind, value}) => [
-        cell(what),
-        cell(thai(`gift.kind.${kind}`)),
-        figure(formatBaht(value)),
-      ]),
-      [cell('รวม'), cell(''), figure(formatBaht(gift.amount))],
-    ],
-  }
-  const document = {
-    opening: joinTexts(
-      `ข้าพเจ้า ${reporter}`,
-      post && `ตำแหน่ง ${post}`,
-      agency && `สังกัด ${agency}`,
-      receiver ? `ขอรายงานว่า ${receiver} ซึ่งมีความสัมพันธ์เป็น${relation}ของข้าพเจ้า` : 'ขอรายงานว่าข้าพเจ้า',
-      `ได้รับของขวัญจาก ${giver} (${thai(`gift.giverIs.${gift.giverIs}`)})`,
-      giverAddress && `ที่อยู่ ${giverAddress}`,
-      `เมื่อวันที่ ${long(gift.receivedOn)}`,
-      knownOn && `ซึ่งข้าพเจ้าทราบเมื่อวันที่ ${long(knownOn)}`,
-      'ดังนี้',
-    ),
-    blocks: [table, text(`เหตุผลที่รับของขวัญ ${gift.occasion}`)],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
-  }
-  const title = `รายงานรายละเอียดข้อเท็จจริงเกี่ยวกับการรับของขวัญ${gift.state === 'withdrawn' ? ' (ถอนรายงานแล้ว)' : ''}`
-  return {
-    ...memo({title, day: gift.reportedOn, to, from: agency ?? office, document, letter: gift.sentUpLetter}),
-    back: giftPath(gift.id),
-    signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
-    ruling: ruling
-      ? joinTexts(thai(`gift.ruling.${ruling}`), gift.rulingWords)
-      : rulingsOf(gift, law)
-          .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
-          .join(' '),
-    decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [nameLine(decider), to],
-    outcome:
-      outcome &&
-      settledOn &&
-      joinTexts(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
   }
 }

@@ -30,7 +30,8 @@ import {problemAt} from '#web/fields'
 import {dayProblems, requireOpen} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
-import {giftBadge, giftCrumbs, giftPage, giftSheet, giftsPage} from './gift.page.ts'
+import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
+import {giftReportBody, giftSheet} from './gift.paper.ts'
 import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
 import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
 import {giftLaw} from './law.ts'
@@ -306,10 +307,11 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await loadById(deps, gifts, 'read')(ctx)
   const names = await officeNames(deps, deps.db, gift.unitId)
   const decider = gift.ofGovernor ? null : await holderName(deps, deps.db, 'governor', gift.unitId)
+  const body = await giftReportBody(deps.db, gift)
   await showDocument(
     ctx,
     deps,
     'integrity/gift/print',
-    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db), decider),
+    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db), decider, body),
   )
 }

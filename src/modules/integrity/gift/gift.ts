@@ -6,6 +6,8 @@ import {proposerActions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
+/** The name under which the wording editor knows the report of a gift. */
+export const giftReportName = 'gift-report'
 export const giftsPath = '/integrity/gifts'
 export const giftFromPaperPath = (officialId: string): string => `${giftsPath}/officials/${officialId}/from-paper`
 export const giftPath = (id: string): string => `${giftsPath}/${id}`

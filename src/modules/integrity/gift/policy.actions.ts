@@ -29,6 +29,27 @@ export function policyDayProblems({fiscalYear, doneOn}: {fiscalYear?: number; do
     : dayProblems('doneOn', doneOn, today)
 }
 
+/** Returns the year's draft, if there is one. @throws Refusal forbidden; conflict: a policy of that year is proposed */
+async function lockDraft(tx: Tx, unitId: string, fiscalYear: number) {
+  tx.require('propose', policySubject, {unitId})
+  await lockProvince(tx.db, unitId)
+  const open = (await policiesOf(tx.db, unitId)).find(
+    (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
+  )
+  if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
+  return open
+}
+
+/** Saves a policy without proposing it, so that it can be printed and its memorandum reworded. Returns its id. */
+export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words}: Proposal): Promise<string> {
+  return policies.put(
+    tx,
+    await lockDraft(tx, unitId, fiscalYear),
+    {unitId, fiscalYear, words, state: 'draft'},
+    'drafted',
+  )
+}
+
 /** `earlier`: the paper on which it was signed already. */
 type Proposal = {fiscalYear: number; words: string; route: string | null; earlier?: Input<typeof approvalFields>}
 
@@ -42,12 +63,7 @@ export async function proposePolicy(
   unitId: string,
   {fiscalYear, words, route, earlier}: Proposal,
 ): Promise<string> {
-  tx.require('propose', policySubject, {unitId})
-  await lockProvince(tx.db, unitId)
-  const open = (await policiesOf(tx.db, unitId)).find(
-    (each) => each.fiscalYear === fiscalYear && each.state !== 'declared',
-  )
-  if (open?.state === 'proposed') throw conflict('decision.problem.onItsWay')
+  const open = await lockDraft(tx, unitId, fiscalYear)
   const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
   if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
   return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null, earlier})

@@ -1,9 +1,9 @@
 // The No Gift Policy as a paper for the governor, and as the announcement that he signs.
 import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
-import {policyById} from './gift.store.ts'
-import {policiesPath, policyMatter, policySubject} from './gift.ts'
+import {policies, policyById} from './gift.store.ts'
+import {policiesPath, policyMatter, policyPath, policySubject} from './gift.ts'
 import {policyEnded, reopenPolicy} from './policy.actions.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
@@ -12,6 +12,13 @@ export const policyTitle = (fiscalYear: number): string =>
 
 export const paragraphsOf = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
 
+const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+  const {unitId, state} = await policies.require(db, ability, id, 'propose')
+  const record = {subject: policySubject, subjectId: id, unitId}
+  return {record, href: policyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}
+}
+
+/** The whole body is typed in the policy's form. The usual closing is added unless the text has its own. */
 export const policySheet: DocumentTemplate = {
   name: policyMatter,
   view: 'integrity/gift/announcement',
@@ -26,6 +33,7 @@ export const policySheet: DocumentTemplate = {
       back: policiesPath,
       province: names.unit,
       paragraphs: paragraphsOf(policy),
+      closing: /^\s*จึง(ขอ)?ประกาศ/m.test(policy.words) ? null : 'จึงประกาศให้ทราบและถือปฏิบัติโดยทั่วกัน',
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
       signature: signature
         ? JSON.parse(signature)
@@ -36,6 +44,7 @@ export const policySheet: DocumentTemplate = {
     }
     return {model, named: []}
   },
+  requireAuthor,
   unkept: async () => [],
 }
 
@@ -57,13 +66,18 @@ export const policyApproval: ApprovalKind = {
     const policy = await policyById(db, id)
     if (!policy) return null
     const title = policyTitle(policy.fiscalYear)
-    const document = {
-      opening: `กลุ่มงานบริหารทรัพยากรบุคคลขอเสนอประกาศจังหวัด เรื่อง ${title} ซึ่งมีข้อความ ดังนี้`,
-      blocks: lines(policy.words),
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติและลงนามในประกาศ',
-    }
-    return {unitId: policy.unitId, unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล', title: `ประกาศ${title}`, amount: null, document}
+    const body = shippedBody({
+      kind: 'gift-policy-request',
+      unitId: policy.unitId,
+      shipped: `
+        กลุ่มงานบริหารทรัพยากรบุคคลขอเสนอประกาศจังหวัด เรื่อง {ชื่อประกาศ} ซึ่งมีข้อความ ดังนี้
+        {ข้อความของประกาศ}
+        จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติและลงนามในประกาศ`,
+      required: {ชื่อประกาศ: title, ข้อความของประกาศ: lines(policy.words)},
+    })
+    return {unitId: policy.unitId, unitName: 'กลุ่มงานบริหารทรัพยากรบุคคล', title: `ประกาศ${title}`, amount: null, ...body}
   },
+  requireAuthor,
   printed: policySheet,
   ended: policyEnded,
   reopen: reopenPolicy,

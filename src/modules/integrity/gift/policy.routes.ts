@@ -1,17 +1,28 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {approvalFields, decisionPath, openDecision} from '#services/approvals'
-import {showIssued} from '#services/documents'
+import {approvalFields, decisionPath, openDecision, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners, paperEntriesOf} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, loadById, panelsOf, plainOptions, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  loadById,
+  panelsOf,
+  plainOptions,
+  queryOf,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {policies, policiesOf} from './gift.store.ts'
-import {policiesPath, policyPath, policySubject} from './gift.ts'
-import {policyDayProblems, proposePolicy, usualText, yearsOpen} from './policy.actions.ts'
+import {policiesPath, policyMatter, policyPath, policySubject} from './gift.ts'
+import {policyDayProblems, proposePolicy, savePolicyDraft, usualText, yearsOpen} from './policy.actions.ts'
 import {paragraphsOf, policyApproval, policySheet} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
@@ -39,16 +50,23 @@ export function policyRoutes(router: Routes, deps: Deps): void {
       fiscalYear: yearField([]),
       words: field.textarea(8000, {rows: 12}),
       route: field.custom({kind: 'radios', options: routeOptions}, optionalText(60)),
+      asDraft: field.checkbox(),
     },
     adapt: () => ({fiscalYear: yearField(years())}),
-    async values(unitId) {
+    async values(unitId, ctx) {
       const earlier = await policiesOf(deps.db, unitId)
       const taken = earlier.filter(({state}) => state !== 'draft').map(({fiscalYear}) => String(fiscalYear))
-      const fiscalYear = years().find((year) => !taken.includes(year))
-      return {fiscalYear, words: earlier[0]?.words ?? usualText, route: policyApproval.routes[0].id}
+      const draft = earlier.find(({id}) => id === queryOf(ctx).draft)
+      const fiscalYear = draft ? String(draft.fiscalYear) : years().find((year) => !taken.includes(year))
+      return {fiscalYear, words: (draft ?? earlier[0])?.words ?? usualText, route: policyApproval.routes[0].id}
     },
-    run: (tx, unitId, input) => proposePolicy(tx, deps, unitId, input),
-    redirect: decisionPath,
+    async run(tx, unitId, {asDraft, ...input}) {
+      return asDraft
+        ? policyPath(await savePolicyDraft(tx, unitId, input))
+        : decisionPath(await proposePolicy(tx, deps, unitId, input))
+    },
+    redirect: (path) => path,
+    flash: (path) => (path.startsWith(policiesPath) ? 'giftPolicy.draftSaved' : 'giftPolicy.said'),
     created: true,
   })
   form('fromPaper', {
@@ -80,6 +98,8 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const name = t('giftPolicy.year', {year})
+  const callout = draftCallout(t, requestDocumentName(policyMatter), id, `${policyPath(id)}/print`)
+  callout.items.push({text: t('giftPolicy.add'), href: `${policiesPath}/new?draft=${id}`})
   show(ctx, deps, 'integrity/gift/policy', {
     title: `${t('giftPolicy.one')} ${name}`,
     crumbs: [
@@ -88,6 +108,7 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
     ],
     badge: {tone: tones[state], label: t(`giftPolicy.state.${state}`)},
     print: `${policyPath(id)}/print`,
+    callout: state === 'draft' && can(caller.ability, 'propose', policySubject, policy) ? callout : null,
     paragraphs: paragraphsOf(policy),
     panels: await panelsOf(deps, caller, {subject: policySubject, id}, lang),
   })
@@ -109,7 +130,7 @@ const policyList = (deps: Deps) =>
         const href =
           approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
             ? decisionPath(approvalRequest.id)
-            : `${policyPath(id)}${hasMark ? '' : '/print'}`
+            : `${policyPath(id)}${hasMark || state === 'draft' ? '' : '/print'}`
         items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
       }
       return items

@@ -6,6 +6,7 @@ import {paragraphs} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
 
@@ -59,9 +60,15 @@ export const grievanceSent = stepKind({
     form: 'letter',
     title: 'ส่งคำร้องทุกข์',
     to,
-    opening: `ด้วยจังหวัดได้รับคำร้องทุกข์ซึ่งอยู่ในอำนาจพิจารณาของท่านตามมาตรา 123 แห่ง${act} จึงขอส่งคำร้องทุกข์พร้อมเอกสารประกอบมา ดังนี้`,
-    blocks: [factsOf(at), ...paragraphs(text)],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
+    enclosed: 'คำร้องทุกข์และเอกสารประกอบ',
+    ...stepBody(at, 'grievance-sent', {
+      shipped: `
+          ด้วยจังหวัดได้รับคำร้องทุกข์ซึ่งอยู่ในอำนาจพิจารณาของท่านตามมาตรา 123 แห่ง${act} จึงขอส่งคำร้องทุกข์พร้อมเอกสารประกอบมา ดังนี้
+          {คำร้องทุกข์}
+          {รายละเอียด}
+          จึงเรียนมาเพื่อโปรดพิจารณา`,
+      required: {คำร้องทุกข์: [factsOf(at)], รายละเอียด: paragraphs(text)},
+    }),
   }),
 })
 
@@ -90,8 +97,18 @@ export const grievanceDecided = stepKind({
   paper: (at, {details: {outcome}, words: text}, {remedy}) => ({
     form: 'record',
     title: 'คำวินิจฉัยร้องทุกข์',
-    opening: `ผู้ว่าราชการจังหวัดได้พิจารณาคำร้องทุกข์ตามมาตรา 122 และมาตรา 123 แห่ง${act} แล้ว ดังนี้`,
-    blocks: [factsOf(at), ...paragraphs(text)],
-    closing: [`จึงวินิจฉัยว่า ${thai(`grievance.outcome.${outcome}`)}`, remedy].filter(Boolean).join(' '),
+    ...stepBody(at, 'grievance-decided', {
+      shipped: `
+          ผู้ว่าราชการจังหวัดได้พิจารณาคำร้องทุกข์ตามมาตรา 122 และมาตรา 123 แห่ง${act} แล้ว ดังนี้
+          {คำร้องทุกข์}
+          {เหตุผล}
+          จึงวินิจฉัยว่า {คำวินิจฉัย} {การเยียวยา}`,
+      required: {
+        คำร้องทุกข์: [factsOf(at)],
+        เหตุผล: paragraphs(text),
+        คำวินิจฉัย: thai(`grievance.outcome.${outcome}`),
+        การเยียวยา: remedy ?? '',
+      },
+    }),
   }),
 })

@@ -2,7 +2,6 @@
 
 import type {Problem} from '#lib'
 import {levelsOf, postsHeldOn} from '#modules/personnel'
-import {text} from '#services/approvals'
 import {isCalled} from '#thai'
 import {act, regulation} from '../acts.ts'
 import {basisOf, isSerious} from '../branch/basis.ts'
@@ -12,14 +11,16 @@ import {stateOf} from '../docket/standing.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {civilServant, isOutside, jointOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
+import {pen} from '../step/paper.ts'
 import {type At, type Now, next, type Refuse, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {followMembers} from './follow.ts'
 import {compositionFaults, type Fault, inquiryOf, within} from './members.ts'
 import {describeMembers, field, fieldOfMember, membersTyped, namingProblems, problem} from './naming.ts'
 import {numberOf} from './numbers.ts'
 import {isInvestigating, isWithoutCommittee, sitting, sittingOf} from './stage.ts'
 import {unnamedProblems} from './unnamed.ts'
-import {accusedListed, blank, gravity, listed, memberLines, part, underOrder} from './wording.ts'
+import {accusedListed, gravity, listed, memberLines, part, underOrder} from './wording.ts'
 
 // The questions and the gate of an order that composes an inquiry committee: a wrong one voids the whole inquiry.
 
@@ -154,7 +155,7 @@ function powerProblems(now: Now, ids: readonly string[]): Problem[] {
   ]
 }
 
-const coSigner = (together: string | null | undefined) => (together ? {signers: [[`(${blank})`, together]]} : {})
+const coSigner = (together: string | null | undefined) => (together ? {signers: [[pen, together]]} : {})
 
 export const inquiryOrdered = stepKind({
   kind: 'inquiry-ordered',
@@ -222,18 +223,23 @@ export const inquiryOrdered = stepKind({
     return {
       form: 'order',
       title: 'แต่งตั้งคณะกรรมการสอบสวน',
-      opening: `ด้วย ${accusedListed(chosen(at, accusedIds))} มีกรณีถูกกล่าวหาว่ากระทำผิดวินัย${gravity(serious)} ในเรื่อง ${matter}`,
-      blocks: [
-        text(
-          `อาศัยอำนาจตามความใน${sections} แห่ง${act} ${together ? `ผู้ว่าราชการจังหวัดและ${together} จึงร่วมกัน` : 'จึง'}แต่งตั้งคณะกรรมการสอบสวน${instead}เพื่อสอบสวนผู้ถูกกล่าวหาในเรื่องดังกล่าว ประกอบด้วยบุคคลดังต่อไปนี้`,
-        ),
-        ...memberLines(members),
-        text(
-          `ทั้งนี้ ให้คณะกรรมการสอบสวนดำเนินการตามที่กำหนดใน${regulation} ให้แล้วเสร็จ แล้วเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อพิจารณาต่อไป`,
-        ),
-      ],
-      closing:
-        'ถ้าคณะกรรมการสอบสวนเห็นว่ากรณีมีมูลว่าผู้ถูกกล่าวหากระทำผิดวินัยในเรื่องอื่น หรือการสอบสวนพาดพิงไปถึงข้าราชการผู้อื่น ให้ประธานกรรมการรายงานมาโดยเร็ว',
+      ...stepBody(at, 'inquiry-ordered', {
+        shipped: `
+          ด้วย {ผู้ถูกกล่าวหา} มีกรณีถูกกล่าวหาว่ากระทำผิดวินัย{ความร้ายแรง} ในเรื่อง {เรื่องที่กล่าวหา}
+          อาศัยอำนาจตามความใน{มาตรา} แห่ง${act} {ผู้ร่วมแต่งตั้ง} จึง{ข้อสั่งการ}เพื่อสอบสวนผู้ถูกกล่าวหาในเรื่องดังกล่าว ประกอบด้วยบุคคลดังต่อไปนี้
+          {รายชื่อกรรมการ}
+          ทั้งนี้ ให้คณะกรรมการสอบสวนดำเนินการตามที่กำหนดใน${regulation} ให้แล้วเสร็จ แล้วเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อพิจารณาต่อไป
+          ถ้าคณะกรรมการสอบสวนเห็นว่ากรณีมีมูลว่าผู้ถูกกล่าวหากระทำผิดวินัยในเรื่องอื่น หรือการสอบสวนพาดพิงไปถึงข้าราชการผู้อื่น ให้ประธานกรรมการรายงานมาโดยเร็ว`,
+        required: {
+          ผู้ถูกกล่าวหา: accusedListed(chosen(at, accusedIds)),
+          ความร้ายแรง: gravity(serious),
+          เรื่องที่กล่าวหา: matter ?? '',
+          มาตรา: sections,
+          ผู้ร่วมแต่งตั้ง: together ? `ผู้ว่าราชการจังหวัดและ${together}` : '',
+          ข้อสั่งการ: `${together ? 'ร่วมกัน' : ''}แต่งตั้งคณะกรรมการสอบสวน${instead}`,
+          รายชื่อกรรมการ: memberLines(members),
+        },
+      }),
       ...coSigner(together),
     }
   },
@@ -285,13 +291,19 @@ export const membersChanged = stepKind({
   paper: async (at, {details, words: wording}) => ({
     form: 'order',
     title: 'เปลี่ยนแปลงกรรมการสอบสวน',
-    opening: await underOrder(at, sitting(at).order),
-    blocks: [
-      ...part('เหตุที่เปลี่ยนแปลง', wording),
-      text(`อาศัยอำนาจตาม${regulation} จึงเปลี่ยนแปลงกรรมการสอบสวน โดยให้คณะกรรมการสอบสวนประกอบด้วยบุคคลดังต่อไปนี้`),
-      ...memberLines(details.members),
-    ],
-    closing: 'ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป การเปลี่ยนแปลงนี้ไม่กระทบถึงการสอบสวนที่ได้ดำเนินการไปแล้ว',
+    ...stepBody(at, 'members-changed', {
+      shipped: `
+          {การอ้างคำสั่งสอบสวน}
+          {เหตุที่เปลี่ยนแปลง}
+          อาศัยอำนาจตาม${regulation} จึงเปลี่ยนแปลงกรรมการสอบสวน โดยให้คณะกรรมการสอบสวนประกอบด้วยบุคคลดังต่อไปนี้
+          {รายชื่อกรรมการ}
+          ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป การเปลี่ยนแปลงนี้ไม่กระทบถึงการสอบสวนที่ได้ดำเนินการไปแล้ว`,
+      required: {
+        การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
+        เหตุที่เปลี่ยนแปลง: part('เหตุที่เปลี่ยนแปลง', wording),
+        รายชื่อกรรมการ: memberLines(details.members),
+      },
+    }),
     ...coSigner(sitting(at).order.details.together),
   }),
   done: (tx, at) => followMembers(tx, at),

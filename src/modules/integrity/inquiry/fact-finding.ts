@@ -1,12 +1,12 @@
 // Fact-finding (การสืบสวน): one official or a committee finds out whether there are grounds.
 
-import {heading, text} from '#services/approvals'
 import {act} from '../acts.ts'
 import {lawOf} from '../law.ts'
 import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
 import {type At, next, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {evidenceBlocks} from './evidence.ts'
 import {followMembers} from './follow.ts'
 import {within} from './members.ts'
@@ -50,18 +50,23 @@ export const factFindingOrdered = stepKind({
     return {
       form: 'order',
       title: `แต่งตั้ง${named}`,
-      opening: `ด้วย${caseOf(at)}`,
-      blocks: [
-        text(
-          `อาศัยอำนาจตามความในมาตรา 91 แห่ง${act} จึง${earlier?.open ? `ยกเลิก${orderCited(province, earlier.order)} และ` : ''}แต่งตั้ง${named} ดังนี้`,
-        ),
-        ...memberLines(members),
-        ...part('ประเด็นที่ให้สืบสวน', wording),
-        text(
-          `ให้${named}รวบรวมข้อเท็จจริงและพยานหลักฐานในทางลับ แล้วรายงานพร้อมความเห็นว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่ ${due && due > at.today ? `ภายในวันที่ ${longDay(due)}` : 'โดยเร็ว'}`,
-        ),
-      ],
-      closing: 'ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป',
+      ...stepBody(at, 'fact-finding-ordered', {
+        shipped: `
+          ด้วย{กรณีที่กล่าวหา}
+          อาศัยอำนาจตามความในมาตรา 91 แห่ง${act} จึง{การยกเลิกคำสั่งเดิม}แต่งตั้ง{ผู้สืบสวน} ดังนี้
+          {รายชื่อผู้สืบสวน}
+          {ประเด็นที่ให้สืบสวน}
+          ให้{ผู้สืบสวน}รวบรวมข้อเท็จจริงและพยานหลักฐานในทางลับ แล้วรายงานพร้อมความเห็นว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัยหรือไม่ {กำหนดรายงาน}
+          ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป`,
+        required: {
+          กรณีที่กล่าวหา: caseOf(at),
+          การยกเลิกคำสั่งเดิม: earlier?.open ? `ยกเลิก${orderCited(province, earlier.order)} และ` : '',
+          รายชื่อผู้สืบสวน: memberLines(members),
+          ประเด็นที่ให้สืบสวน: part('ประเด็นที่ให้สืบสวน', wording),
+          กำหนดรายงาน: due && due > at.today ? `ภายในวันที่ ${longDay(due)}` : 'โดยเร็ว',
+        },
+        optional: {ผู้สืบสวน: named},
+      }),
     }
   },
   done: (tx, at) => followMembers(tx, at),
@@ -92,15 +97,24 @@ export const factFindingReported = stepKind({
       form: 'memo',
       title: 'รายงานการสืบสวนข้อเท็จจริง',
       to: governor,
-      opening: `ตาม${orderCited(province, order)} ให้สืบสวนข้อเท็จจริงกรณี${caseOf(at)} นั้น บัดนี้ การสืบสวนเสร็จแล้ว ขอรายงานดังนี้`,
-      blocks: [
-        ...part('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
-        ...evidenceBlocks(at),
-        ...part('ข้อพิจารณา', reasons),
-        heading('ความเห็น'),
-        text(`กรณี${details.grounds ? 'มีมูล' : 'ไม่มีมูล'}ที่ควรกล่าวหาว่ากระทำผิดวินัย`),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
+      ...stepBody(at, 'fact-finding-reported', {
+        shipped: `
+          ตาม{คำสั่งแต่งตั้ง} ให้สืบสวนข้อเท็จจริงกรณี{กรณีที่กล่าวหา} นั้น บัดนี้ การสืบสวนเสร็จแล้ว ขอรายงานดังนี้
+          {ข้อเท็จจริง}
+          {พยานหลักฐาน}
+          {ข้อพิจารณา}
+          # ความเห็น
+          กรณี{ผลการสืบสวน}ที่ควรกล่าวหาว่ากระทำผิดวินัย
+          จึงเรียนมาเพื่อโปรดพิจารณา`,
+        required: {
+          คำสั่งแต่งตั้ง: orderCited(province, order),
+          กรณีที่กล่าวหา: caseOf(at),
+          ข้อเท็จจริง: part('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
+          พยานหลักฐาน: evidenceBlocks(at),
+          ข้อพิจารณา: part('ข้อพิจารณา', reasons),
+          ผลการสืบสวน: details.grounds ? 'มีมูล' : 'ไม่มีมูล',
+        },
+      }),
       signers: signing(members, order.details.members),
     }
   },

@@ -1,9 +1,9 @@
-import {text} from '#services/approvals'
 import {regulation} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
 import * as ask from '../step/ask.ts'
 import {longDay} from '../step/paper.ts'
 import {type Now, possible, type StepKind, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {inquiryOrdered, membersChanged} from './appointing.ts'
 import {charged, chargeServed, heard} from './charge.ts'
 import {evidence} from './evidence.ts'
@@ -53,12 +53,19 @@ const inquiryResumed = stepKind({
     return {
       form: 'order',
       title: 'ให้สอบสวนเพิ่มเติม',
-      opening: `${await underOrder(at, committee.order)} คณะกรรมการสอบสวนได้เสนอรายงานการสอบสวนลงวันที่ ${reportDay} แล้ว แต่ยังมีประเด็นที่ต้องสอบสวนเพิ่มเติม`,
-      blocks: [
-        text(`อาศัยอำนาจตาม${regulation} จึงให้คณะกรรมการสอบสวนคณะเดิมสอบสวน ${accused} เพิ่มเติม`),
-        ...part('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
-      ],
-      closing: 'ทั้งนี้ ให้ดำเนินการให้แล้วเสร็จโดยเร็ว แล้วเสนอรายงานพร้อมพยานหลักฐานที่ได้มาเพื่อพิจารณาต่อไป',
+      ...stepBody(at, 'inquiry-resumed', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน} คณะกรรมการสอบสวนได้เสนอรายงานการสอบสวนลงวันที่ {วันที่รายงาน} แล้ว แต่ยังมีประเด็นที่ต้องสอบสวนเพิ่มเติม
+          อาศัยอำนาจตาม${regulation} จึงให้คณะกรรมการสอบสวนคณะเดิมสอบสวน {ผู้ถูกกล่าวหา} เพิ่มเติม
+          {ประเด็นที่ให้สอบสวน}
+          ทั้งนี้ ให้ดำเนินการให้แล้วเสร็จโดยเร็ว แล้วเสนอรายงานพร้อมพยานหลักฐานที่ได้มาเพื่อพิจารณาต่อไป`,
+        required: {
+          การอ้างคำสั่งสอบสวน: await underOrder(at, committee.order),
+          ผู้ถูกกล่าวหา: accused,
+          ประเด็นที่ให้สอบสวน: part('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
+        },
+        optional: {วันที่รายงาน: reportDay},
+      }),
     }
   },
   done: (tx, at) => followMembers(tx, at),

@@ -1,6 +1,5 @@
 // More time, and what others must be told of an inquiry: the ministry's อ.ก.พ. of its length, ป.ป.ช. of corruption.
 
-import {text} from '#services/approvals'
 import {corruptionAct, regulation} from '../acts.ts'
 import {isCorruption} from '../branch/basis.ts'
 import {isEnd} from '../docket/docket.ts'
@@ -8,6 +7,7 @@ import {stateOf} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {type Inquiry, inquiryOf, within} from './members.ts'
 import {problem} from './naming.ts'
 import {numberOf} from './numbers.ts'
@@ -57,9 +57,21 @@ export const extended = stepKind({
       form: 'memo',
       title: `ขอขยายเวลา${what} ครั้งที่ ${earlier.length + 1}`,
       to: (await provinceOf(at)).governor,
-      opening: `${of === 'inquiry' ? await underOrder(at, sitting(at).order) : `ตามที่มีการดำเนินการทางวินัยแก่ ${accusedListed(running(at).decision)} นั้น`} ${what}ไม่อาจแล้วเสร็จภายในกำหนดเวลา`,
-      blocks: part('เหตุผลและความจำเป็น', text),
-      closing: `จึงเรียนมาเพื่อโปรดพิจารณาขยายเวลา${what}ออกไปอีก ${days} วันนับแต่วันครบกำหนดเดิม ตาม${regulation}`,
+      ...stepBody(at, 'extended', {
+        shipped: `
+          {เรื่องเดิม} {งานที่ขอขยายเวลา}ไม่อาจแล้วเสร็จภายในกำหนดเวลา
+          {เหตุผล}
+          จึงเรียนมาเพื่อโปรดพิจารณาขยายเวลา{งานที่ขอขยายเวลา}ออกไปอีก {จำนวนวัน} วันนับแต่วันครบกำหนดเดิม ตาม${regulation}`,
+        required: {
+          เรื่องเดิม:
+            of === 'inquiry'
+              ? await underOrder(at, sitting(at).order)
+              : `ตามที่มีการดำเนินการทางวินัยแก่ ${accusedListed(running(at).decision)} นั้น`,
+          งานที่ขอขยายเวลา: what,
+          เหตุผล: part('เหตุผลและความจำเป็น', text),
+          จำนวนวัน: String(days),
+        },
+      }),
     }
   },
 })
@@ -103,15 +115,24 @@ export const delayReported = stepKind({
       form: 'letter',
       title: 'รายงานการสอบสวนทางวินัยที่ใช้เวลาเกินกำหนด',
       to,
-      opening: `${await underOrder(at, committee.order)} การสอบสวนไม่อาจแล้วเสร็จภายใน ${await numberOf(at, 'reportDelayDays')} วันนับแต่วันประชุมครั้งแรก จึงขอรายงานตาม${regulation} ดังนี้`,
-      blocks: [
-        facts({
-          วันประชุมครั้งแรก: longDay(meetingsOf(committee, 'first')[0]?.onDay ?? at.today),
-          การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
-        }),
-        ...part('เหตุที่ล่าช้าและความคืบหน้า', text),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดทราบและติดตามเร่งรัดต่อไป',
+      ...stepBody(at, 'delay-reported', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน} การสอบสวนไม่อาจแล้วเสร็จภายใน {จำนวนวัน} วันนับแต่วันประชุมครั้งแรก จึงขอรายงานตาม${regulation} ดังนี้
+          {ระยะเวลาที่ใช้}
+          {เหตุที่ล่าช้า}
+          จึงเรียนมาเพื่อโปรดทราบและติดตามเร่งรัดต่อไป`,
+        required: {
+          การอ้างคำสั่งสอบสวน: await underOrder(at, committee.order),
+          จำนวนวัน: String(await numberOf(at, 'reportDelayDays')),
+          ระยะเวลาที่ใช้: [
+            facts({
+              วันประชุมครั้งแรก: longDay(meetingsOf(committee, 'first')[0]?.onDay ?? at.today),
+              การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
+            }),
+          ],
+          เหตุที่ล่าช้า: part('เหตุที่ล่าช้าและความคืบหน้า', text),
+        },
+      }),
     }
   },
 })
@@ -136,14 +157,14 @@ export const naccTold = stepKind({
       title: 'แจ้งการดำเนินการทางวินัยกรณีทุจริตต่อหน้าที่',
       to,
       enclosed: `สำเนา${orderCited((await provinceOf(at)).province, order)}`,
-      opening: await underOrder(at, order),
-      blocks: [
-        text(
-          `เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${corruptionAct}`,
-        ),
-        ...part('ข้อเท็จจริงโดยสังเขป', wording),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+      ...stepBody(at, 'nacc-told', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน}
+          เนื่องจากเป็นการดำเนินการทางวินัยในความผิดฐานทุจริตต่อหน้าที่ จังหวัดจึงขอแจ้งให้คณะกรรมการ ป.ป.ช. ทราบ ตามมาตรา 136 แห่ง${corruptionAct}
+          {ข้อเท็จจริง}
+          จึงเรียนมาเพื่อโปรดทราบ`,
+        required: {การอ้างคำสั่งสอบสวน: await underOrder(at, order), ข้อเท็จจริง: part('ข้อเท็จจริงโดยสังเขป', wording)},
+      }),
     }
   },
 })

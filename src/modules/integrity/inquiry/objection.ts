@@ -1,7 +1,6 @@
 // An objection to a member, its answer and its decision; and a member who goes for another reason.
 
 import {certain} from '#modules/compliance'
-import {text} from '#services/approvals'
 import {addDays} from '#thai'
 import {regulation} from '../acts.ts'
 import type {Member} from '../docket/details.ts'
@@ -9,6 +8,7 @@ import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {describeOut, followMembers, memberByKey, recuse, undoLapse} from './follow.ts'
 import {grounds, servedSince} from './informing.ts'
 import {type Objection, objectionsOf, within} from './members.ts'
@@ -69,9 +69,21 @@ export const objection = stepKind({
       form: 'record',
       title: 'บันทึกแจ้งคำคัดค้านกรรมการสอบสวน',
       to: name,
-      opening: `${await underOrder(at, sitting(at).order)} ${at.who?.name} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ ${longDay(onDay)} ด้วยเหตุว่าท่าน${thai(`inquiry.ground.${details.ground}`)}`,
-      blocks: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
-      closing: `จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ${(await provinceOf(at)).governor}ภายใน ${await numberOf(at, 'answerObjectionDays')} วันนับแต่วันที่ได้รับแจ้ง`,
+      ...stepBody(at, 'objection', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน} {ผู้คัดค้าน} ได้ยื่นหนังสือคัดค้านท่านเมื่อวันที่ {วันที่คัดค้าน} ด้วยเหตุว่าท่าน{เหตุคัดค้าน}
+          {ข้อเท็จจริงที่อ้าง}
+          จึงแจ้งมาเพื่อให้หยุดปฏิบัติหน้าที่กรรมการสอบสวนไว้ก่อน และชี้แจงเป็นหนังสือต่อ{ผู้สั่งแต่งตั้ง}ภายใน {จำนวนวัน} วันนับแต่วันที่ได้รับแจ้ง`,
+        required: {
+          การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
+          ผู้คัดค้าน: at.who?.name ?? '',
+          วันที่คัดค้าน: longDay(onDay),
+          เหตุคัดค้าน: thai(`inquiry.ground.${details.ground}`),
+          ข้อเท็จจริงที่อ้าง: part('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
+          จำนวนวัน: String(await numberOf(at, 'answerObjectionDays')),
+        },
+        optional: {ผู้สั่งแต่งตั้ง: (await provinceOf(at)).governor},
+      }),
       signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },
@@ -169,20 +181,29 @@ export const objectionDecided = stepKind({
     return {
       form: 'order',
       title: 'การคัดค้านกรรมการสอบสวน',
-      opening: `${await underOrder(at, sitting(at).order)} ผู้ถูกกล่าวหาได้คัดค้านกรรมการสอบสวน ดังนี้`,
-      blocks: [
-        facts({
-          ผู้คัดค้าน: at.accused.find((who) => who.id === step.accusedId)?.name,
-          ผู้ถูกคัดค้าน: member?.name,
-          เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
-          วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
-          วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
-          ต้องสั่งภายในวันที่: longDay(step.details.decideBy),
-        }),
-        ...part('ข้อพิจารณา', wording),
-        text(`อาศัยอำนาจตาม${regulation} พิจารณาแล้วเห็นว่า${outcomes[outcome]}`),
-      ],
-      closing: 'ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว',
+      ...stepBody(at, 'objection-decided', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน} ผู้ถูกกล่าวหาได้คัดค้านกรรมการสอบสวน ดังนี้
+          {คำคัดค้าน}
+          {ข้อพิจารณา}
+          อาศัยอำนาจตาม${regulation} พิจารณาแล้วเห็นว่า{คำวินิจฉัย}
+          ให้แจ้งผู้คัดค้าน ผู้ถูกคัดค้าน และประธานกรรมการทราบโดยเร็ว`,
+        required: {
+          การอ้างคำสั่งสอบสวน: await underOrder(at, sitting(at).order),
+          คำคัดค้าน: [
+            facts({
+              ผู้คัดค้าน: at.accused.find((who) => who.id === step.accusedId)?.name,
+              ผู้ถูกคัดค้าน: member?.name,
+              เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
+              วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
+              วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
+              ต้องสั่งภายในวันที่: longDay(step.details.decideBy),
+            }),
+          ],
+          ข้อพิจารณา: part('ข้อพิจารณา', wording),
+          คำวินิจฉัย: outcomes[outcome],
+        },
+      }),
     }
   },
   async done(tx, before, {details}) {

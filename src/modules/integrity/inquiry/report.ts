@@ -1,7 +1,7 @@
 // The report of the inquiry: the evidence weighed, an opinion on each accused, and any dissent.
 
 import {penalties} from '#modules/committee'
-import {heading, text} from '#services/approvals'
+import {text} from '#services/approvals'
 import type {Opinion} from '../docket/details.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {isGrave} from '../penalty/course.ts'
@@ -9,6 +9,7 @@ import {sectionProblem} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {longDay, thai} from '../step/paper.ts'
 import {type At, next, type Refuse, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {evidenceBlocks} from './evidence.ts'
 import {within} from './members.ts'
 import {keyed, memberChoices, unfitMemberProblems} from './naming.ts'
@@ -127,18 +128,30 @@ export const inquiryReported = stepKind({
       form: 'record',
       title: `รายงานการสอบสวน${within(committee, 'inquiry-resumed').length > 0 ? 'เพิ่มเติม' : ''}`,
       to: (await provinceOf(at)).governor,
-      opening: `${await underOrder(at, order)} บัดนี้ คณะกรรมการสอบสวนได้สอบสวนเสร็จแล้ว ขอรายงานดังนี้`,
-      blocks: [
-        ...part('การประชุมของคณะกรรมการสอบสวน', meetings.join('\n')),
-        ...accused.flatMap((who) => hearingBlocks(at, who)),
-        ...evidenceBlocks(at),
-        ...part('ข้อเท็จจริงที่รับฟังได้', found),
-        ...part('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
-        heading(`ความเห็นของคณะกรรมการสอบสวน (${dissent ? 'เสียงข้างมาก' : 'ไม่มีผู้ทำความเห็นแย้ง'})`),
-        ...details.opinions.map((opinion) => text(opinionText(at, opinion))),
-        ...part(`ความเห็นแย้งของ ${listed(keyed(members, dissenters).map(({name}) => name))}`, dissent),
-      ],
-      closing: 'จึงเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อโปรดพิจารณา',
+      ...stepBody(at, 'inquiry-reported', {
+        shipped: `
+          {การอ้างคำสั่งสอบสวน} บัดนี้ คณะกรรมการสอบสวนได้สอบสวนเสร็จแล้ว ขอรายงานดังนี้
+          {การประชุม}
+          {ข้อกล่าวหาและคำชี้แจง}
+          {พยานหลักฐาน}
+          {ข้อเท็จจริง}
+          {ข้อพิจารณา}
+          # ความเห็นของคณะกรรมการสอบสวน ({ลักษณะมติ})
+          {ความเห็น}
+          {ความเห็นแย้ง}
+          จึงเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อโปรดพิจารณา`,
+        required: {
+          การอ้างคำสั่งสอบสวน: await underOrder(at, order),
+          การประชุม: part('การประชุมของคณะกรรมการสอบสวน', meetings.join('\n')),
+          ข้อกล่าวหาและคำชี้แจง: accused.flatMap((who) => hearingBlocks(at, who)),
+          พยานหลักฐาน: evidenceBlocks(at),
+          ข้อเท็จจริง: part('ข้อเท็จจริงที่รับฟังได้', found),
+          ข้อพิจารณา: part('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
+          ลักษณะมติ: dissent ? 'เสียงข้างมาก' : 'ไม่มีผู้ทำความเห็นแย้ง',
+          ความเห็น: details.opinions.map((opinion) => text(opinionText(at, opinion))),
+          ความเห็นแย้ง: part(`ความเห็นแย้งของ ${listed(keyed(members, dissenters).map(({name}) => name))}`, dissent),
+        },
+      }),
       signers: signing(members),
     }
   },

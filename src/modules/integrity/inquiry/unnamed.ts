@@ -50,3 +50,9 @@ export function unnamedProblems(dossier: Dossier, texts: Record<string, string |
     return other && !checked ? problem(field, 'namesSomebody', {name: other.slice(0, 60)}) : []
   })
 }
+
+/** Returns every name with a title in a text, and the name, post or address of a witness if the text has one. */
+export const peopleIn = (dossier: Dossier, text: string): string[] => [
+  ...(cleanText(text).match(titled) ?? []),
+  ...[witnessIn(dossier, text) ?? []].flat(),
+]

@@ -16,9 +16,9 @@ export async function provinceOf({deps, db, docket}: Pick<At, 'deps' | 'db' | 'd
   return {province: names.office.replace(/^สำนักงาน/, ''), governor: postOf('governor', names)}
 }
 
-/** A number that the order does not have yet is left for the pen. */
+/** Cites an order. An order that has no number yet is cited by its date alone. */
 export const orderCited = (province: string, {letter, onDay}: Pick<Step, 'letter' | 'onDay'>): string =>
-  `คำสั่ง${province} ที่ ${letter ?? blank.slice(20)} ลงวันที่ ${longDay(onDay)}`
+  `คำสั่ง${province}${letter ? ` ที่ ${letter}` : ''} ลงวันที่ ${longDay(onDay)}`
 
 export function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(' ')} และ${names.at(-1)}`

@@ -4,6 +4,7 @@ import {isUndecided, last, stateOf} from '../docket/standing.ts'
 import {resolutionForSigner, resolutionProblems, resolvedPenalty} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {isRipe, isSpared, suspensionOf} from './course.ts'
 import * as filing from './filing.ts'
 import {lastDayAfterLeaving} from './penalty.ts'
@@ -77,11 +78,19 @@ export const discharged = stepKind({
       form: 'order',
       ...resolutionForSigner(at),
       title: way === 'no-guilt' || way === 'lapsed' ? 'ยุติเรื่องการดำเนินการทางวินัย' : 'งดโทษทางวินัย',
-      opening: `ตามที่ได้ดำเนินการทางวินัยแก่ ${say.named(at)} นั้น ผลการพิจารณาปรากฏดังนี้`,
-      blocks: say.paragraphs(text),
-      closing: [say.byVirtueOf(sections, say.describeGrounds(at)), order, filing.returnText(at, details.effect)]
-        .filter(Boolean)
-        .join(' '),
+      ...stepBody(at, 'discharged', {
+        shipped: `
+          ตามที่ได้ดำเนินการทางวินัยแก่ {ผู้ถูกกล่าวหา} นั้น ผลการพิจารณาปรากฏดังนี้
+          {เหตุผล}
+          {การอ้างอำนาจ} {ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
+        required: {
+          ผู้ถูกกล่าวหา: say.named(at),
+          เหตุผล: say.paragraphs(text),
+          การอ้างอำนาจ: say.byVirtueOf(sections, say.describeGrounds(at)),
+          ข้อสั่งการ: order,
+          การกลับเข้ารับราชการ: filing.returnText(at, details.effect) ?? '',
+        },
+      }),
     }
   },
   revert: filing.revert,

@@ -3,6 +3,7 @@ import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
 import {resolutionForSigner} from '../resolution/resolved.ts'
 import type {At, Draft, StepDocument} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
 import {citedAs, effectiveFromText, returnText} from './filing.ts'
 import {type Numbers, numbersOn} from './numbers.ts'
@@ -53,14 +54,27 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
     form: 'order',
     ...(!ruling && resolutionForSigner(at)),
     title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
-    opening: `ด้วย ${say.named(at)} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้`,
-    blocks: say.paragraphs(
-      text,
-      `การกระทำดังกล่าวเป็น${say.offenceText(details)} แห่ง${wealth ? corruptionAct : act}${leniency ? ` โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : ''}`,
-      `${say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds)} จึงให้${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
-      serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnText(at, effect),
-      moneyText(at, true),
-    ),
-    closing: remedyText(at, ruling, await numbersOn(at, at.today)),
+    ...stepBody(at, 'penalty-ordered', {
+      shipped: `
+          ด้วย {ผู้ถูกลงโทษ} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้
+          {ข้อเท็จจริง}
+          การกระทำดังกล่าวเป็น{ฐานความผิด} {เหตุลดหย่อน}
+          {การอ้างอำนาจ} จึงให้{ข้อสั่งการ}
+          {ผลต่อการรับราชการ}
+          {ผลต่อเงินเดือน}
+          {สิทธิอุทธรณ์}`,
+      required: {
+        ผู้ถูกลงโทษ: say.named(at),
+        ข้อเท็จจริง: say.paragraphs(text),
+        ฐานความผิด: `${say.offenceText(details)} แห่ง${wealth ? corruptionAct : act}`,
+        เหตุลดหย่อน: leniency ? `โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : '',
+        การอ้างอำนาจ: say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds),
+        ข้อสั่งการ: `${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
+        ผลต่อการรับราชการ:
+          (serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnText(at, effect)) ?? '',
+        ผลต่อเงินเดือน: moneyText(at, true) ?? '',
+        สิทธิอุทธรณ์: remedyText(at, ruling, await numbersOn(at, at.today)),
+      },
+    }),
   }
 }

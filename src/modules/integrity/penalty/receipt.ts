@@ -3,9 +3,11 @@
 import {payerOf} from '#modules/personnel'
 import {ever, stateOf} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
+import {letterSigners} from '../step/letter-signers.ts'
 import {facts, longDay, pen, thai} from '../step/paper.ts'
 import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {next, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {isGone, orderForPayer, owedToRuling, penaltyOf, servingOf} from './course.ts'
 import {citedAs} from './filing.ts'
 import * as say from './wording.ts'
@@ -65,7 +67,7 @@ export const payerTold = stepKind({
     return {to: ask.text(240, {help: 'penalty.payer-told.toHelp', first: payer ?? ''})}
   },
   details: (_at, {to}) => ({to}),
-  paper(at, {details: {to}}) {
+  async paper(at, {details: {to}}) {
     const [order, earlier] = ever(at, 'penalty-ordered', 'penalty-cancelled').toReversed()
     const pay = order?.kind === 'penalty-ordered' && say.payText(order.details, order.onDay)
     const ended = earlier?.kind === 'penalty-ordered' && earlier.details.cutAMonth ? earlier : null
@@ -73,13 +75,22 @@ export const payerTold = stepKind({
       form: 'letter',
       title: 'แจ้งคำสั่งที่มีผลต่อการจ่ายเงินเดือน',
       to,
-      opening: `ด้วยจังหวัดได้มีคำสั่ง${order && citedAs(order)} ซึ่งมีผลต่อการจ่ายเงินเดือนของ ${say.named(at)} ดังนี้`,
-      blocks: say.paragraphs(
-        ended &&
-          `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${citedAs(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,
-        pay && `ให้${order.details.penalty} ${pay}`,
-      ),
-      closing: 'จึงเรียนมาเพื่อโปรดดำเนินการเบิกจ่ายให้เป็นไปตามคำสั่งต่อไป',
+      signers: await letterSigners(at),
+      ...stepBody(at, 'payer-told', {
+        shipped: `
+          ด้วยจังหวัดได้มีคำสั่ง{เลขที่และวันที่ของคำสั่ง} ซึ่งมีผลต่อการจ่ายเงินเดือนของ {ผู้ถูกลงโทษ} ดังนี้
+          {ผลต่อเงินเดือน}
+          จึงเรียนมาเพื่อโปรดดำเนินการเบิกจ่ายให้เป็นไปตามคำสั่งต่อไป`,
+        required: {
+          เลขที่และวันที่ของคำสั่ง: order ? citedAs(order) : '',
+          ผู้ถูกลงโทษ: say.named(at),
+          ผลต่อเงินเดือน: say.paragraphs(
+            ended &&
+              `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${citedAs(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,
+            pay && `ให้${order.details.penalty} ${pay}`,
+          ),
+        },
+      }),
     }
   },
 })

@@ -10,6 +10,7 @@ import {superiorOf} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, matterAsk, matterOf, thai} from '../step/paper.ts'
 import {type Now, next, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {
   appealOf,
   decisionOf,
@@ -64,17 +65,26 @@ export const reportedUp = stepKind({
       form: 'letter',
       title: 'รายงานการดำเนินการทางวินัย',
       to: to === 'ocsc' ? 'เลขาธิการ ก.พ.' : `ประธาน อ.ก.พ.${ministry.startsWith('สำนัก') ? '' : 'กระทรวง'}${ministry}`,
-      opening: `ด้วยจังหวัดได้ดำเนินการทางวินัยแก่ ${say.named(at)} เสร็จแล้ว จึงขอรายงานตามมาตรา 103 แห่ง${act} พร้อมส่งสำเนาคำสั่งและสำนวนมาด้วย ดังนี้`,
-      blocks: [
-        facts({
-          เรื่องที่กล่าวหา: matter ?? matterOf(at),
-          ผลการดำเนินการ: resultOf(at, decision),
-          คำสั่งหรือหนังสือ: citedAs(decision),
-          สั่งตาม: say.describeGrounds(at).join(' และ'),
-        }),
-        ...say.paragraphs(text),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณา',
+      enclosed: 'สำเนาคำสั่งและสำนวนการดำเนินการทางวินัย',
+      ...stepBody(at, 'reported-up', {
+        shipped: `
+          ด้วยจังหวัดได้ดำเนินการทางวินัยแก่ {ผู้ถูกกล่าวหา} เสร็จแล้ว จึงขอรายงานตามมาตรา 103 แห่ง${act} พร้อมส่งสำเนาคำสั่งและสำนวนมาด้วย ดังนี้
+          {ผลการดำเนินการ}
+          {รายละเอียด}
+          จึงเรียนมาเพื่อโปรดพิจารณา`,
+        required: {
+          ผู้ถูกกล่าวหา: say.named(at),
+          ผลการดำเนินการ: [
+            facts({
+              เรื่องที่กล่าวหา: matter ?? matterOf(at),
+              ผลการดำเนินการ: resultOf(at, decision),
+              คำสั่งหรือหนังสือ: citedAs(decision),
+              สั่งตาม: say.describeGrounds(at).join(' และ'),
+            }),
+          ],
+          รายละเอียด: say.paragraphs(text),
+        },
+      }),
     }
   },
 })

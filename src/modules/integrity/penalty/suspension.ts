@@ -5,6 +5,7 @@ import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
 import {possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {isAfter, suspensionOf} from './course.ts'
 import * as filing from './filing.ts'
 import {numbersOn} from './numbers.ts'
@@ -43,13 +44,23 @@ export const suspended = stepKind({
     return {
       form: 'order',
       title: titleOf(removed),
-      opening: `ด้วย ${say.named(at)} ${thai(`penalty.cause.${cause}`)} ในเรื่องดังต่อไปนี้`,
-      blocks: say.paragraphs(
-        text,
-        `และมีเหตุที่จะสั่ง คือ ${why}`,
-        `${say.byVirtueOf('มาตรา 101', [])} จึง${titleOf(removed)}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี ${effect && filing.effectiveFromText(effect)}`,
-      ),
-      closing: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
+      ...stepBody(at, 'suspended', {
+        shipped: `
+          ด้วย {ผู้ถูกสั่ง} {กรณี} ในเรื่องดังต่อไปนี้
+          {ข้อเท็จจริง}
+          และมีเหตุที่จะสั่ง คือ {เหตุที่สั่ง}
+          ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี {วันที่มีผล}
+          {สิทธิร้องทุกข์}`,
+        required: {
+          ผู้ถูกสั่ง: say.named(at),
+          กรณี: thai(`penalty.cause.${cause}`),
+          ข้อเท็จจริง: say.paragraphs(text),
+          เหตุที่สั่ง: why ?? '',
+          ข้อสั่งการ: titleOf(removed),
+          วันที่มีผล: effect ? filing.effectiveFromText(effect) : '',
+          สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
+        },
+      }),
     }
   },
   revert: filing.revert,
@@ -94,9 +105,14 @@ export const broughtBack = stepKind({
   paper: (at, {details: {effect}, words: text}) => ({
     form: 'order',
     title: effect ? filing.describeReturn(effect).subject : '',
-    opening: `ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ ${say.named(at)} นั้น บัดนี้`,
-    blocks: say.paragraphs(text),
-    closing: `${say.byVirtueOf('มาตรา 101', [])} จึง${filing.returnText(at, effect)}`,
+    ...stepBody(at, 'brought-back', {
+      shipped: `
+          ตามที่ได้สั่ง{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง} นั้น บัดนี้
+          {เหตุผล}
+          ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
+      required: {ผู้ถูกสั่ง: say.named(at), เหตุผล: say.paragraphs(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},
+      optional: {ข้อสั่งการเดิม: titleOf(suspensionOf(at)?.details.removed)},
+    }),
   }),
   revert: filing.revert,
   async done(tx, at, step) {

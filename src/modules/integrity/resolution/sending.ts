@@ -1,7 +1,7 @@
 // The commander's letter that sends a case to the อ.ก.พ. (DP-20, DP-21).
 
 import {committeeOfProvince, mattersOf, offerSecret, takeBack} from '#modules/committee'
-import {lines, text} from '#services/approvals'
+import {lines} from '#services/approvals'
 import {act} from '../acts.ts'
 import {awaitsDecision, type Basis, basisOf, isUncharged, needsResolution, opinionOf} from '../branch/basis.ts'
 import type {Subcommittee} from '../docket/details.ts'
@@ -11,6 +11,7 @@ import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
 
 const subcommittees = ['province', 'department', 'ministry'] as const
@@ -79,22 +80,32 @@ export const sentToCommittee = stepKind({
       title: `ขอให้ ${name} พิจารณาการดำเนินการทางวินัยอย่างร้ายแรง`,
       to: `ประธาน ${name}`,
       enclosed: 'สำนวนการดำเนินการทางวินัย จำนวน 1 ชุด',
-      opening: `ด้วย ${who && withPost(who)} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง ${input.matter ?? matterOf(at)} และ${reasons[basisOf(at)]}`,
-      blocks: [
-        ...(report && opinion
-          ? [
-              facts({
-                รายงานการสอบสวนลงวันที่: longDay(report.onDay),
-                ความเห็นของคณะกรรมการ: thai(`verdict.guilt.${opinion.guilt}`),
-                ฐานความผิด: opinion.section,
-                โทษที่เสนอ: opinion.penalty,
-              }),
-            ]
-          : []),
-        text('จังหวัดพิจารณาแล้วมีความเห็น ดังนี้'),
-        ...lines(wording),
-      ],
-      closing: `จึงเรียนมาเพื่อโปรดนำเสนอ ${name} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
+      ...stepBody(at, 'sent-to-committee', {
+        shipped: `
+          ด้วย {ผู้ถูกกล่าวหา} ถูกกล่าวหาว่ากระทำผิดวินัยอย่างร้ายแรง ในเรื่อง {เรื่องที่กล่าวหา} และ{เหตุที่เสนอ}
+          {ผลการสอบสวน}
+          จังหวัดพิจารณาแล้วมีความเห็น ดังนี้
+          {ความเห็น}
+          จึงเรียนมาเพื่อโปรดนำเสนอ {คณะอนุกรรมการ} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
+        required: {
+          ผู้ถูกกล่าวหา: who ? withPost(who) : '',
+          เรื่องที่กล่าวหา: input.matter ?? matterOf(at),
+          ผลการสอบสวน:
+            report && opinion
+              ? [
+                  facts({
+                    รายงานการสอบสวนลงวันที่: longDay(report.onDay),
+                    ความเห็นของคณะกรรมการ: thai(`verdict.guilt.${opinion.guilt}`),
+                    ฐานความผิด: opinion.section,
+                    โทษที่เสนอ: opinion.penalty,
+                  }),
+                ]
+              : [],
+          ความเห็น: lines(wording),
+          คณะอนุกรรมการ: name,
+        },
+        optional: {เหตุที่เสนอ: reasons[basisOf(at)]},
+      }),
     }
   },
   async done(tx, at, {id, details}) {

@@ -11,6 +11,7 @@ import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, matterOf, thai, withPost} from '../step/paper.ts'
 import {type Now, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 const proposals = {
   none: `ให้ยุติเรื่องตามมาตรา 91 และรายงานตามมาตรา 103 แห่ง${act}`,
@@ -76,9 +77,17 @@ export const groundsDecided = stepKind({
       return {
         form: 'order',
         title: 'ยุติเรื่องเพราะกรณีไม่มีมูล',
-        opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} ในเรื่อง ${matterOf(at)} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย`,
-        blocks: [],
-        closing: `อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้ยุติเรื่อง ${filing.returnText(at, effect)}`,
+        ...stepBody(at, 'grounds-decided.order', {
+          shipped: `
+          ตามที่มีการกล่าวหา {ผู้ถูกกล่าวหา} ในเรื่อง {เรื่องที่กล่าวหา} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย
+          อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${act} จึงให้{ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
+          required: {
+            ผู้ถูกกล่าวหา: who ? withPost(who) : '',
+            ข้อสั่งการ: 'ยุติเรื่อง',
+            การกลับเข้ารับราชการ: filing.returnText(at, effect) ?? '',
+          },
+          optional: {เรื่องที่กล่าวหา: matterOf(at)},
+        }),
       }
     const report = last(at, 'fact-finding-reported')
     const left = leftOn(at)
@@ -86,17 +95,28 @@ export const groundsDecided = stepKind({
       form: 'memo',
       title: grounds === 'none' ? 'การยุติเรื่องเพราะกรณีไม่มีมูล' : 'การพิจารณาว่ากรณีมีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย',
       to: 'ผู้ว่าราชการจังหวัด',
-      opening: `ตามที่มีการกล่าวหา ${who && withPost(who)} เรื่อง ${docket.title} นั้น`,
-      blocks: [
-        ...lines(text),
-        facts({
-          ผลการสืบสวน: report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
-          ออกจากราชการเมื่อ: left && longDay(left),
-          ความเห็น: thai(`triage.grounds.${grounds}`),
-          ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,
-        }),
-      ],
-      closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ${proposals[grounds]}`,
+      ...stepBody(at, 'grounds-decided', {
+        shipped: `
+          ตามที่มีการกล่าวหา {ผู้ถูกกล่าวหา} เรื่อง {เรื่องที่ร้องเรียน} นั้น
+          {เหตุผล}
+          {ผลการพิจารณา}
+          จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ{ข้อเสนอ}`,
+        required: {
+          ผู้ถูกกล่าวหา: who ? withPost(who) : '',
+          เหตุผล: lines(text),
+          ผลการพิจารณา: [
+            facts({
+              ผลการสืบสวน:
+                report && `${report.details.grounds ? 'มีมูล' : 'ไม่มีมูล'} ตามรายงานลงวันที่ ${longDay(report.onDay)}`,
+              ออกจากราชการเมื่อ: left && longDay(left),
+              ความเห็น: thai(`triage.grounds.${grounds}`),
+              ฐานความผิด: corruption ? 'ทุจริตต่อหน้าที่ ต้องแจ้ง ป.ป.ช. เมื่อสั่งสอบสวน' : null,
+            }),
+          ],
+          ข้อเสนอ: proposals[grounds],
+        },
+        optional: {เรื่องที่ร้องเรียน: docket.title},
+      }),
     }
   },
 })

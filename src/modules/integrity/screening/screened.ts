@@ -12,6 +12,7 @@ import {isOutside, jointOf, powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 
 const ends = ['ours', 'other-commander', 'anti-corruption', 'service', 'closed'] as const
 
@@ -43,7 +44,7 @@ const namesEvidence = ({docket, steps}: Now) =>
 const commanders = (accused: readonly AccusedTable[]) =>
   [...new Set(accused.map((who) => commanderOf(who, thai)))].join(' และ') || 'ผู้บังคับบัญชาผู้มีอำนาจ'
 
-function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): {title: string; closing: string} {
+function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): {title: string; proposal: string} {
   const others = accused.filter(isOutside)
   const rest = ` ส่วนกรณีของ ${others.map(({name}) => name).join(' และ ')} ให้ส่งเรื่องให้${commanders(others)}`
   const to = isPastGovernor ? aboveGovernor : commanders(others)
@@ -63,7 +64,7 @@ function proposalOf({accused}: At, end: ScreeningEnd, isPastGovernor: boolean): 
     ],
     closed: ['การไม่รับเรื่องร้องเรียนไว้พิจารณา', 'ไม่รับเรื่องไว้พิจารณาด้วยเหตุผลข้างต้น และแจ้งผู้ร้องหากติดต่อได้'],
   }[end] as [string, string]
-  return {title, closing: `จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้${proposal}`}
+  return {title, proposal}
 }
 
 function powerBlocks({accused}: At): DocumentBlock[] {
@@ -122,24 +123,36 @@ export const screened = stepKind({
     const {docket} = at
     const signer = await pastGovernor(at)
     const is = (mark: (typeof marks)[number]) => (marks.includes(mark) ? 'ใช่' : 'ไม่ใช่')
+    const {title, proposal} = proposalOf(at, end, signer !== null)
     return {
       form: 'memo',
-      ...proposalOf(at, end, signer !== null),
+      title,
       to: thai(`docket.desk.${signer ?? 'governor'}`),
-      opening: `จังหวัดได้รับเรื่องร้องเรียน เรื่อง ${docket.title} เมื่อวันที่ ${longDay(docket.receivedOn)} (ช่องทาง: ${thai(`docket.channel.${docket.channel}`)}) และได้กลั่นกรองแล้ว ดังนี้`,
-      blocks: [
-        ...powerBlocks(at),
-        heading('ผลการตรวจคำร้อง'),
-        facts({
-          มีชื่อและลายมือชื่อผู้ร้อง: is('signed'),
-          ทราบว่ากล่าวหาผู้ใด: is('identified'),
-          มีข้อเท็จจริงเพียงพอ: is('enough'),
-          เหตุที่รับเรื่องซึ่งไม่ลงชื่อ: unsigned && thai(`triage.unsigned.${unsigned}`),
-        }),
-        heading('เหตุผล'),
-        ...lines(signer && 'เรื่องนี้เกี่ยวข้องกับผู้ว่าราชการจังหวัด จึงไม่เสนอผู้ว่าราชการจังหวัด'),
-        ...lines(text),
-      ],
+      ...stepBody(at, 'screened', {
+        shipped: `
+          จังหวัดได้รับเรื่องร้องเรียน เรื่อง {เรื่องที่ร้องเรียน} เมื่อวันที่ {วันที่รับเรื่อง} (ช่องทาง: {ช่องทาง}) และได้กลั่นกรองแล้ว ดังนี้
+          {ผู้ถูกร้องเรียนและผู้มีอำนาจ}
+          # ผลการตรวจคำร้อง
+          {ผลการตรวจคำร้อง}
+          # เหตุผล
+          {เหตุผล}
+          จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้{ข้อเสนอ}`,
+        required: {
+          วันที่รับเรื่อง: longDay(docket.receivedOn),
+          ผู้ถูกร้องเรียนและผู้มีอำนาจ: powerBlocks(at),
+          ผลการตรวจคำร้อง: [
+            facts({
+              มีชื่อและลายมือชื่อผู้ร้อง: is('signed'),
+              ทราบว่ากล่าวหาผู้ใด: is('identified'),
+              มีข้อเท็จจริงเพียงพอ: is('enough'),
+              เหตุที่รับเรื่องซึ่งไม่ลงชื่อ: unsigned && thai(`triage.unsigned.${unsigned}`),
+            }),
+          ],
+          เหตุผล: [...lines(signer && 'เรื่องนี้เกี่ยวข้องกับผู้ว่าราชการจังหวัด จึงไม่เสนอผู้ว่าราชการจังหวัด'), ...lines(text)],
+          ข้อเสนอ: proposal,
+        },
+        optional: {เรื่องที่ร้องเรียน: docket.title, ช่องทาง: thai(`docket.channel.${docket.channel}`)},
+      }),
     }
   },
 })

@@ -12,6 +12,7 @@ import {isOutside} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {facts, longDay, matterAsk, matterOf, pen, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
+import {stepBody} from '../step/step-wording.ts'
 import {isHisOwn} from './screened.ts'
 
 /** A committee that is at work finishes first (DP-24). */
@@ -125,13 +126,20 @@ export const sentOn = stepKind({
       title: titles[route],
       to,
       enclosed: 'สำเนาเรื่องและเอกสารที่เกี่ยวข้อง ซึ่งปกปิดชื่อผู้ร้องแล้ว',
-      opening: `ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง ${matter ?? matterOf({...at, who: accused[0] ?? null})} เมื่อวันที่ ${longDay(docket.receivedOn)} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้`,
-      blocks: [
-        ...lines(accused.map((who) => doneHere(at, who)).join('\n')),
-        ...lines(text),
-        ...lines('ทั้งนี้ จังหวัดไม่ได้ระบุชื่อและที่ติดต่อของผู้ร้อง โปรดเก็บเรื่องเป็นความลับและคุ้มครองผู้ร้องและพยานด้วย'),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการต่อไป และโปรดแจ้งเลขรับและวันที่รับเรื่องให้จังหวัดทราบ',
+      ...stepBody(at, 'sent-on', {
+        shipped: `
+          ด้วยจังหวัดได้รับเรื่องร้องเรียน เรื่อง {เรื่องที่ร้องเรียน} เมื่อวันที่ {วันที่รับเรื่อง} พิจารณาแล้วเห็นว่าเป็นเรื่องที่อยู่ในหน้าที่และอำนาจของท่าน จึงขอส่งเรื่องมาพร้อมหนังสือนี้
+          {ผู้ถูกกล่าวหาและการดำเนินการ}
+          {รายละเอียด}
+          ทั้งนี้ จังหวัดไม่ได้ระบุชื่อและที่ติดต่อของผู้ร้อง โปรดเก็บเรื่องเป็นความลับและคุ้มครองผู้ร้องและพยานด้วย
+          จึงเรียนมาเพื่อโปรดพิจารณาดำเนินการต่อไป และโปรดแจ้งเลขรับและวันที่รับเรื่องให้จังหวัดทราบ`,
+        required: {
+          เรื่องที่ร้องเรียน: matter ?? matterOf({...at, who: accused[0] ?? null}),
+          วันที่รับเรื่อง: longDay(docket.receivedOn),
+          ผู้ถูกกล่าวหาและการดำเนินการ: lines(accused.map((who) => doneHere(at, who)).join('\n')),
+          รายละเอียด: lines(text),
+        },
+      }),
     }
   },
 })

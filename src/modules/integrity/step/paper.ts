@@ -1,4 +1,4 @@
-// The paper of a step. It is drawn once, when the step is taken, and kept as it went out.
+// The paper of a step. Its facts are stored when the step is taken, and it is archived as it went out.
 
 import {type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, shownDocument} from '#services/approvals'
@@ -87,7 +87,7 @@ function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed) 
     enclosed,
     letter: step.letter ?? null,
     date: draft || !step.onDay ? dots(40) : longDay(step.onDay),
-    document: shownDocument({opening, blocks, closing}),
+    document: shownDocument({opening, blocks, closing, ...(document.urgency && {urgency: document.urgency})}),
     signatures: signaturesOf(step, document),
   }
 }
@@ -99,7 +99,11 @@ export const blankSheet = (docket: DocketTable, document: ArchivedDocument) =>
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
   if (!step?.paper) return null
-  return {model: sheetOf(await docketById(db, step.docketId), JSON.parse(step.paper), step), named: []}
+  const document = JSON.parse(step.paper) as ArchivedDocument
+  const model = sheetOf(await docketById(db, step.docketId), document, step)
+  // Once its request has ended, a paper is the text that was stored when it was proposed.
+  const isFrozen = step.decisionId !== null && step.state !== 'proposed'
+  return {model, named: [], wording: isFrozen ? undefined : document.wording, requestId: step.decisionId}
 }
 
 /** An order or letter that waits for its signature, without the mark of a draft and with its day left open. */
@@ -117,6 +121,9 @@ export const stepTemplate: DocumentTemplate = {
   view: 'integrity/step/paper',
   draw: (_deps, db, stepId) => draw(db, stepId),
   unkept: async () => [],
+  // Both files need the list of kinds, and every kind imports this file.
+  requireAuthor: async (...args) => (await import('./step-author.ts')).requireStepAuthor(...args),
+  recordNumber: async (...args) => (await import('../correction/numbering.actions.ts')).recordNumberAndDate(...args),
 }
 
 /**

@@ -2,15 +2,8 @@
 import {type Deps, nobody, type Tx} from '#core'
 import {conflict, type Message, Refusal} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {
-  type ApprovalKind,
-  changedLines,
-  type DocumentBlock,
-  type DocumentBody,
-  type Ended,
-  heading,
-  text,
-} from '#services/approvals'
+import {type ApprovalKind, changedLines, type Ended, heading, text} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {freeOutsideNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {docketById, dossierOf, stepById, steps} from '../docket/docket.store.ts'
@@ -25,34 +18,8 @@ import {stepStake} from './signer.ts'
 import {follow, takeStep} from './step.actions.ts'
 import type {At, StepDocument, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
+import {coveringMemo} from './step-wording.ts'
 import {nextPlace, stepContext} from './step-write.ts'
-
-// The memorandum under which an order goes up: facts, law, opinion and request, all taken from the order itself.
-
-const byVirtueOf = (block: DocumentBlock) =>
-  block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined
-
-/** An order tells its facts first, and then by virtue of which law it is given. */
-function coveringMemo(order: Omit<StepDocument, 'form'>): DocumentBody {
-  const {title, opening, blocks, closing, forSigner} = order
-  const whole = [text(opening), ...blocks, text(closing)]
-  const at = whole.findIndex(byVirtueOf)
-  const law = whole.map(byVirtueOf).find(Boolean)
-  return {
-    opening: `ขอเสนอคำสั่ง เรื่อง ${title} เพื่อโปรดพิจารณา ดังนี้`,
-    blocks: [
-      heading('1. ข้อเท็จจริง'),
-      ...whole.slice(0, Math.max(at, 1)),
-      heading('2. ข้อกฎหมาย'),
-      text(law ? `การออกคำสั่งนี้อาศัยอำนาจ${law}` : 'ตามที่ระบุในคำสั่งที่แนบ'),
-      heading('3. ข้อพิจารณา'),
-      text(forSigner ?? `จากข้อเท็จจริงและข้อกฎหมายข้างต้น เห็นควรมีคำสั่ง เรื่อง ${title}`),
-      heading('4. ข้อเสนอ'),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
-    attached: [heading('คำสั่งที่เสนอให้ลงนาม'), ...whole],
-  }
-}
 
 export const proposedStep: ApprovalKind = {
   label: 'docket.matter',
@@ -77,16 +44,17 @@ export const proposedStep: ApprovalKind = {
     const step = await stepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
-    const {form, to, title, office, blocks, closing, ...paper} = JSON.parse(step.paper) as ArchivedDocument
+    const paper = JSON.parse(step.paper) as ArchivedDocument
+    const {form, to, title, office, blocks, closing, urgency} = paper
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const request = {unitId, unitName: office, title: marked, amount: null}
     // an order that went up without a memorandum is drawn as it was then, so that it can still be signed
     if (form === 'order' && (frozen === undefined || 'memo' in frozen))
-      return {...request, names: {memo: ''}, document: coveringMemo({...paper, title, blocks, closing})}
+      return {...request, names: {memo: ''}, ...coveringMemo(step.kind, unitId, paper)}
     const document = paper.forSigner
       ? {opening: paper.forSigner, blocks: [heading('คำสั่งที่เสนอให้ลงนาม'), text(opening), ...blocks], closing}
-      : {opening, blocks, closing}
+      : {opening, blocks, closing, ...(urgency && {urgency})}
     return {...request, document}
   },
   secrecy: 'ลับ',
@@ -102,11 +70,16 @@ export const proposedStep: ApprovalKind = {
     const at = {...dossier, who, today: deps.clock.today(), deps, db, ability: await deps.abilityOf(nobody, db)}
     const obstacles = await obstaclesTo(at, row, on)
     if (obstacles.length > 0) return obstacles
-    return [...((await kind.outdated?.(at, signedOn(at, row, on))) ?? []), ...(await rewordings(at, kind, row))]
+    return [...((await kind.outdated?.(at, signedOn(at, row, on))) ?? []), ...(await changedFacts(at, kind, row))]
   },
   async propose(tx, deps, id) {
     const {docketId, kind, accusedId, typed} = await steps.locked(tx, id, null)
-    const again = await takeStep(tx, deps, {docketId, kind, accusedId, body: JSON.parse(typed ?? '{}')})
+    const again = await takeStep(tx, deps, {
+      docketId,
+      kind,
+      accusedId,
+      body: {...JSON.parse(typed ?? '{}'), replaces: id},
+    })
     return (await stepById(tx.db, again))?.decisionId ?? ''
   },
   ended,
@@ -122,8 +95,16 @@ async function obstaclesTo(at: At, row: StepTable, on: Day): Promise<Message[]> 
   return ((await kind.problems?.(at, signedOn(at, row, on))) ?? []).map(({message}) => message)
 }
 
+/** Returns a stored paper without the office's rewording, which is no difference from the records. */
+function inShippedWording(stored: string): StepDocument {
+  const paper = JSON.parse(stored) as StepDocument
+  if (paper.wording) return {...paper, ...shippedBody(paper.wording).document}
+  // Papers of earlier releases have dots where they cite an order without a number.
+  return JSON.parse(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
+}
+
 /** How its paper would read if the same form had been sent on its day with what the docket holds now. */
-async function rewordings(now: At, kind: StepKind, row: StepTable): Promise<Message[]> {
+async function changedFacts(now: At, kind: StepKind, row: StepTable): Promise<Message[]> {
   if (!row.typed || !row.paper) return []
   const proposed = now.proposed.filter(({id}) => id !== row.id)
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
@@ -131,7 +112,7 @@ async function rewordings(now: At, kind: StepKind, row: StepTable): Promise<Mess
   const body = {...JSON.parse(row.typed), ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await readStep(kind, at, body, [])).step
-    return paper ? changedLines(JSON.parse(row.paper), paper) : []
+    return paper ? changedLines(inShippedWording(row.paper), paper) : []
   } catch (error) {
     // such as a typed name whose bearer was renamed, which holds nothing up
     if (error instanceof Refusal) return []

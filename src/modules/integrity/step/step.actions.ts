@@ -2,12 +2,12 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, copyWording, rewordedBody} from '#services/documents'
 import {markFromPaper, noteLateEntry, typingIn} from '#services/from-paper'
 import {freeOutsideNumber} from '#services/registers'
 import type {State, Upload} from '#web'
 import {stepRowsOf, steps} from '../docket/docket.store.ts'
-import {disciplineMatter, stepSubject} from '../docket/docket.ts'
+import {disciplineMatter, docketRecord, stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {watchersOn} from '../docket/guard.store.ts'
 import {guard, isBarred} from '../docket/guard.ts'
@@ -21,6 +21,7 @@ import {stepTemplate} from './paper.ts'
 import {stepPower} from './signer.ts'
 import type {At, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
+import {coveringMemo, storedPaper} from './step-wording.ts'
 import {stepContext, writeStep} from './step-write.ts'
 import {recordedUntil, typedDay} from './true-day.ts'
 
@@ -88,17 +89,40 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
       power: await stepPower(typingIn(tx, deps), kind, at, id),
     })
   else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
-  if (step.isProposed) await submit(tx, deps, kind, id, at)
+  if (step.isProposed && typeof body.replaces === 'string') await inheritWording(tx, at, id, body.replaces)
+  if (step.isProposed) await submitStep(tx, deps, kind, id, at)
   else await follow(tx, {...at, ...after}, id)
   return id
 }
 
-async function submit(tx: Tx, deps: Deps, kind: StepKind, id: string, at: At): Promise<void> {
+/** Gives a step that is proposed again the wording of the returned step that it replaces. */
+async function inheritWording(tx: Tx, {docket}: At, id: string, earlierId: string): Promise<void> {
+  const row = await steps.locked(tx, id, null)
+  const earlier = (await stepRowsOf(tx.db, docket.id)).find((each) => each.id === earlierId)
+  const paper = storedPaper(row)
+  if (!paper?.wording || earlier?.state !== 'returned' || earlier.accusedId !== row.accusedId) return
+  const ofMemo = paper.form === 'order' ? [coveringMemo(row.kind, docket.unitId, paper).wording] : []
+  for (const wording of [paper.wording, ...ofMemo]) await copyWording(tx, wording, earlierId, id, docketRecord(docket))
+}
+
+/** Stores the office's wording in the step, whose paper is the source of the request, the clean copy and the archive. */
+async function storeWording(tx: Tx, id: string, unitId: string): Promise<void> {
+  const row = await steps.locked(tx, id, null)
+  const stored = storedPaper(row)
+  const body = stored?.wording && (await rewordedBody(tx.db, stored.wording, id))
+  if (!body) return
+  const paper = JSON.stringify({...stored, ...body, urgency: body.urgency})
+  if (paper !== row.paper) await steps.change(tx, row, {paper}, 'step-proposed', {unitId})
+}
+
+/** Makes the approval request of a proposed step. */
+export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string, at: At): Promise<void> {
   const {docket, who} = at
   const route = await routeFor(tx, kind, at)
   for (const earlier of await stepRowsOf(tx.db, docket.id))
     if (earlier.state === 'returned' && earlier.kind === kind.kind && earlier.accusedId === (who?.id ?? null))
       await withdrawReturned(tx, stepSubject, earlier.id)
+  await storeWording(tx, id, docket.unitId)
   const decisionId = await propose(tx, deps, {matter: disciplineMatter, subjectId: id, route, note: null})
   await steps.change(tx, await steps.locked(tx, id, null), {decisionId}, 'step-submitted', {unitId: docket.unitId})
   await renewAbilities(tx)
@@ -137,8 +161,8 @@ export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
 type Numbering = {letter: string; reason: string | null}
 
 /** A paper gets its number from the register of secret papers, often after it was signed. Another needs a reason. */
-export async function numberStep(tx: Tx, deps: Deps, {id, docketId}: StepTable, {letter, reason}: Numbering) {
-  const dossier = await lockDocketFor(tx, docketId, 'edit')
+export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: StepTable, {letter, reason}: Numbering) {
+  const dossier = await lockDocketFor(tx, docketId, kindOf(kind)?.by ?? 'edit')
   const row = await steps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
   if (row.letter !== null && (reason === null || !mayNumber(row))) throw conflict('docket.problem.numbered')

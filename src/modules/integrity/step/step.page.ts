@@ -1,6 +1,6 @@
 // The steps of a docket on its page, and those that can be taken now.
 
-import type {Translate} from '#core'
+import type {Actor, Reader, Translate} from '#core'
 import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {SignerNotes} from '#services/from-paper'
@@ -15,6 +15,7 @@ import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
 import {amendmentNotes, describeSummary, paperSigner} from './paper.ts'
 import {mayNumber, openOn, whenOf} from './step.actions.ts'
+import {wordingLinks} from './step-author.ts'
 
 /** The name of a step, with that of the accused where there are several. */
 export function stepName({accused}: Pick<Dossier, 'accused'>, kind: string, accusedId: string | null, t: Translate) {
@@ -87,17 +88,23 @@ const isRenewed = ({steps, proposed}: Dossier, {id, kind, accusedId}: StepTable)
   [...steps, ...proposed].some((step) => step.kind === kind && step.accusedId === accusedId && step.id > id)
 
 /** The newest first, then what stood in corrected ones; apart from them those that wait for a signature. */
-export function shownSteps(
+export async function shownSteps(
+  {db, actor}: {db: Reader; actor: Actor},
   opened: Opened,
   rows: readonly StepTable[],
   files: Map<string, ShownFile[]>,
   noteOn: SignerNotes,
   t: Translate,
 ) {
-  const shown = rows
+  const sorted = rows
     .toReversed()
     .sort((one, other) => Number(one.state === 'corrected') - Number(other.state === 'corrected'))
-    .map((row) => shownStep(opened, row, files.get(row.id) ?? [], noteOn, t))
+  const shown = await Promise.all(
+    sorted.map(async (row) => ({
+      ...shownStep(opened, row, files.get(row.id) ?? [], noteOn, t),
+      reword: await wordingLinks(db, actor, opened, row),
+    })),
+  )
   return {
     steps: shown.filter(({state}) => state !== 'proposed'),
     waiting: shown.filter(({state}) => state === 'proposed'),
@@ -105,7 +112,7 @@ export function shownSteps(
 }
 
 /** A step whose paper came back, and that can still be taken, begins from what was typed. */
-export function withReturned(links: readonly StepLink[], steps: ReturnType<typeof shownSteps>['steps']) {
+export function withReturned(links: readonly StepLink[], steps: Awaited<ReturnType<typeof shownSteps>>['steps']) {
   const backOf = ({kind, accusedId}: StepLink) =>
     steps.find((step) => step.again && step.kind === kind && step.accusedId === accusedId)
   return {

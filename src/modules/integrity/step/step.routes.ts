@@ -44,9 +44,15 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
       const values = state.values ?? (earlier ? JSON.parse(earlier) : {...first, step})
       const shown = await page()
+      const replaces = from ?? ctx.state.body.replaces
       return {
         ...shown,
-        hidden: [{name: 'taken', value: String(timesTaken(kind, at))}, ...shown.hidden],
+        hidden: [
+          {name: 'taken', value: String(timesTaken(kind, at))},
+          ...(typeof replaces === 'string' ? [{name: 'replaces', value: replaces}] : []),
+          ...shown.hidden,
+        ],
+        wordingHint: at.isProposed ? t('docket.wordingHint') : null,
         otherForm: at.isProposed ? {label: t('docket.fromPaper.link'), href: withParam(ctx.url, 'paper=1')} : null,
         form: {...formModel({fields, submission: newId()}, values, state.problems, t), confirmed: shown.form.confirmed},
       }

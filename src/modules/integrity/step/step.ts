@@ -2,6 +2,7 @@
 import type {Ability, Deps, Reader, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {DocumentBody} from '#services/approvals'
+import type {Wording} from '#services/documents'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import type {Action} from '../docket/access.store.ts'
@@ -29,6 +30,8 @@ export type StepDocument = DocumentBody & {
   signers?: string[][]
   /** What those who sign read above it. It is no part of the paper that goes out. */
   forSigner?: string
+  /** The shipped text and the facts of its body. Minutes, receipts and prescribed forms have none. */
+  wording?: Wording
 }
 
 /** What the form has of the fields that many steps share. */

@@ -1,0 +1,117 @@
+// Who may reword the paper of a step, until when, and what a wording must not reveal.
+import {type Actor, type Deps, type Reader, recordSeen, type Tx} from '#core'
+import {conflict, forbidden, orNotFound} from '#lib'
+import {openDecision, stepsOf, withdrawRequest} from '#services/approvals'
+import {type Authorship, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
+import {bareName} from '#thai'
+import {knownDocket} from '../docket/access.store.ts'
+import {dossierOf, stepById, steps} from '../docket/docket.store.ts'
+import {docketPath, docketRecord, stepPath, stepSubject} from '../docket/docket.ts'
+import type {Dossier} from '../docket/dossier.ts'
+import {guard} from '../docket/guard.ts'
+import {lockDocketFor} from '../docket/lock.ts'
+import type {StepTable} from '../docket/tables.ts'
+import {everNamed} from '../inquiry/follow.ts'
+import {within} from '../inquiry/members.ts'
+import {peopleIn, unnamedProblems} from '../inquiry/unnamed.ts'
+import {kindOf} from '../kinds.ts'
+import {stepTemplate} from './paper.ts'
+import {submitStep} from './step.actions.ts'
+import {coveringMemo, coveringMemoName, storedPaper} from './step-wording.ts'
+import {stepContext} from './step-write.ts'
+
+const hasSignature = async (db: Reader, decisionId: string): Promise<boolean> =>
+  (await stepsOf(db, decisionId)).some(({signedOn}) => signedOn !== null)
+
+async function stageOf(db: Reader, actor: Actor, dossier: Dossier, row: StepTable): Promise<Authorship['stage']> {
+  if (!storedPaper(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
+  if (row.state === 'proposed') {
+    const request = await openDecision(db, stepSubject, row.id)
+    // Rewording proposes the step again. If a colleague did that, its writer could sign it or record its signature.
+    return request && request.proposedBy === actor.accountId && !(await hasSignature(db, request.id))
+      ? 'draft'
+      : 'frozen'
+  }
+  // The report of a committee stays as it is once the case has gone on from it.
+  const latest = dossier.steps.findLast(({kind}) => !kindOf(kind)?.aside)
+  const isReliedOn = kindOf(row.kind)?.by === 'inquire' && latest?.id !== row.id
+  return row.state === 'done' && row.decisionId === null && !isReliedOn ? 'unsigned' : 'frozen'
+}
+
+/** Returns the links to the editors of a waiting step's paper and covering memorandum, if this person may use them. */
+export async function wordingLinks(db: Reader, actor: Actor, dossier: Dossier, row: StepTable) {
+  if (row.state !== 'proposed' || (await stageOf(db, actor, dossier, row)) !== 'draft') return null
+  const memo = storedPaper(row)?.form === 'order' ? wordingPath(coveringMemoName, row.id) : null
+  return {paper: wordingPath(stepTemplate.name, row.id), memo}
+}
+
+/** Replaces the request of a reworded step, so that a routing slip printed earlier does not count for the new text. */
+async function resubmit(tx: Tx, deps: Deps, {id, docketId, decisionId}: StepTable): Promise<void> {
+  // The request is locked before the docket, as it is when somebody signs.
+  await withdrawRequest(tx, stepSubject, id)
+  await lockDocketFor(tx, docketId, 'edit')
+  const row = await steps.locked(tx, id, null)
+  const isWaiting = row.state === 'proposed' && row.decisionId === decisionId
+  if (!isWaiting || (await hasSignature(tx.db, decisionId ?? ''))) throw conflict('wording.problem.frozen')
+  const at = stepContext(tx, deps, await guard(tx, docketId), row.accusedId)
+  await submitStep(tx, deps, orNotFound(kindOf(row.kind)), id, at)
+}
+
+/** A shorter phrase of a complaint or statement is likely to be ordinary language. */
+const minPhraseLength = 16
+
+/** The sealed complainant is not among these values, because a refusal would confirm a guess. */
+function privateValues(dossier: Dossier, text: string): string[] {
+  const {docket, accused, duties, proposed} = dossier
+  const allSteps = [...dossier.steps, ...proposed]
+  const witnesses = within(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
+  const aggrieved = within(dossier, 'grievance-filed').flatMap(({details}) => details.aggrieved ?? [])
+  const people = [...accused, ...duties, ...witnesses, ...aggrieved, ...everNamed({steps: allSteps})]
+  const passages = [docket.what, docket.whenWhere, docket.evidence, ...allSteps.map(({words}) => words)]
+  return [
+    ...peopleIn(dossier, text),
+    ...people.flatMap(({name}) => bareName(name).split(' ')),
+    ...accused.flatMap(({post, agency}) => [post, agency]),
+    ...[docket.reference, docket.title, docket.against, docket.letter],
+    ...allSteps.map(({letter}) => letter),
+    ...passages.flatMap((passage) => passage?.split(/\s/) ?? []).filter(({length}) => length >= minPhraseLength),
+  ].filter((value) => value !== null)
+}
+
+/** The authors of a paper are those who may take its step. */
+export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => {
+  const row = orNotFound(await stepById(db, id))
+  const {docket, allowed} = orNotFound(await knownDocket(db, caller.ability, row.docketId))
+  const kind = kindOf(row.kind)
+  if (!allowed[kind?.by ?? 'edit']) throw forbidden()
+  const dossier = await dossierOf(db, docket)
+  const form = storedPaper(row)?.form
+  const leavesDocket = kind?.handed || form === 'order' || form === 'letter' || row.kind === 'sent-on'
+  const isProposed = row.state === 'proposed'
+  const seen = {unitId: docket.unitId, after: {step: row.kind}}
+  return {
+    record: docketRecord(docket),
+    href: isProposed ? docketPath(docket.id) : `${stepPath(docket.id, id)}/paper`,
+    stage: await stageOf(db, caller.actor, dossier, row),
+    checkWording: (wording) =>
+      leavesDocket ? unnamedProblems(dossier, {wording}, true).map(({message}) => message) : [],
+    ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
+    secretCase: {
+      privateValues: (text) => privateValues(dossier, text),
+      recordView: () => recordSeen(deps, caller, async (tx) => steps.tell(tx, row, 'viewed', seen)),
+    },
+  }
+}
+
+export const editableCoveringMemo: EditableDocument = {
+  name: coveringMemoName,
+  // The accused is not handed the memorandum, so it may name a witness.
+  requireAuthor: async (...args) => ({...(await requireStepAuthor(...args)), checkWording: () => []}),
+  async draft(_, db, id) {
+    const row = await stepById(db, id)
+    const order = row && storedPaper(row)
+    if (!row || order?.form !== 'order' || !order.wording) return null
+    const {wording} = coveringMemo(row.kind, order.wording.unitId, order)
+    return {title: order.title, wording, names: [], takesUrgency: true}
+  },
+}

@@ -1,0 +1,51 @@
+// The editable wording of a step's paper, and of the memorandum under which an order is proposed.
+import {type DocumentBlock, heading, text} from '#services/approvals'
+import {shippedBody, type Wording} from '#services/documents'
+import type {Dossier} from '../docket/dossier.ts'
+import type {StepTable} from '../docket/tables.ts'
+import type {StepDocument} from './step.ts'
+
+/** The name under which the wording editor knows the covering memorandum of an order. */
+export const coveringMemoName = 'docket-memo'
+
+/** Builds the body of a step's paper in the shipped wording. Papers of one `name` share the office's default. */
+export function stepBody({docket}: Dossier, name: string, parts: Omit<Wording, 'kind' | 'unitId'>) {
+  const {document, wording} = shippedBody({kind: `docket.${name}`, unitId: docket.unitId, ...parts})
+  return {...document, wording}
+}
+
+export const storedPaper = ({paper}: Pick<StepTable, 'paper'>): StepDocument | null => JSON.parse(paper ?? 'null')
+
+const byVirtueOf = (block: DocumentBlock) =>
+  block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined
+
+/** Builds the memorandum of an order from the order itself, which states its facts first and then its legal power. */
+export function coveringMemo(kind: StepTable['kind'], unitId: string, order: StepDocument) {
+  const {title, opening, blocks, closing, forSigner} = order
+  const whole = [...(opening ? [text(opening)] : []), ...blocks, ...(closing ? [text(closing)] : [])]
+  const law = whole.map(byVirtueOf).find(Boolean)
+  const note = forSigner ? {ข้อพิจารณา: forSigner} : null
+  // The note on an amendment is the proposer's opinion. Any other note is a resolution, which binds the signer.
+  const isOpinion = kind === 'amended' || kind === 'revoked'
+  const {document, wording} = shippedBody({
+    kind: `docket.${kind}.${note ? 'noted-memo' : 'memo'}`,
+    unitId,
+    shipped: `
+      ขอเสนอคำสั่ง เรื่อง {ชื่อคำสั่ง} เพื่อโปรดพิจารณา ดังนี้
+      # 1. ข้อเท็จจริง
+      {ข้อเท็จจริง}
+      # 2. ข้อกฎหมาย
+      {ข้อกฎหมาย}
+      # 3. ข้อพิจารณา
+      ${note ? '{ข้อพิจารณา}' : 'จากข้อเท็จจริงและข้อกฎหมายข้างต้น เห็นควรมีคำสั่ง เรื่อง {ชื่อคำสั่ง}'}
+      # 4. ข้อเสนอ
+      จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`,
+    required: {ชื่อคำสั่ง: title, ...(!isOpinion && note)},
+    optional: {
+      ข้อเท็จจริง: whole.slice(0, Math.max(whole.findIndex(byVirtueOf), 1)),
+      ข้อกฎหมาย: law ? `การออกคำสั่งนี้อาศัยอำนาจ${law}` : 'ตามที่ระบุในคำสั่งที่แนบ',
+      ...(isOpinion && note),
+    },
+  })
+  return {document: {...document, attached: [heading('คำสั่งที่เสนอให้ลงนาม'), ...whole]}, wording}
+}
