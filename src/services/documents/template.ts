@@ -36,9 +36,18 @@ export type Authorship = {
   may?: (passage: string) => boolean
   fill?: Fill
   /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
-  checkText?: (text: string) => Message[]
+  checkText?: (text: string, asDefault?: boolean) => Message[]
   /** The message key that explains why this author may record a scan but cannot open it now. */
   scanRefusal?: string | null
+  /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
+  afterRewording?(tx: Tx): Promise<void>
+  /** For a document of a secret case. Only the history of that case shows who saved a default from it. */
+  secretCase?: {
+    /** Returns the names and phrases of the case that a default with this text must not contain. */
+    privateValues(text: string): string[]
+    /** Logs that the editor has shown the document. */
+    recordView(): Promise<unknown>
+  }
 }
 
 /** @throws Refusal not-found or forbidden, unless the caller may write this document */
