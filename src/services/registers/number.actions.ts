@@ -13,10 +13,10 @@ export type Holder = {subject: string | null; subjectId: string | null; label: s
 
 export type NumberInput = {number: number; year: number}
 
-/** Which number is wanted: the next one, a reserved one, or one that was skipped, with the reason. */
+/** Which number is wanted: the next one, a reserved one, one that was skipped, or one that e-saraban gave. */
 export type WantedNumber =
   | {manner: 'next'}
-  | {manner: 'reserved' | 'back-filled'; number: number; reason: string | null}
+  | {manner: 'reserved' | 'back-filled' | 'external'; number: number; reason: string | null}
 
 export type Which = {provinceId: string; code: string}
 
@@ -66,7 +66,9 @@ export async function takeFrom(
   if (outsideDocument) throw await usedBy(tx, deps, outsideDocument, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
-  if (wanted.manner === 'back-filled') assertPassedOver(register, known, number)
+  if (wanted.manner !== 'reserved' && known?.state === 'reserved')
+    throw invalidField('number', 'register.problem.reservedFor', {number, label: known.label})
+  if (wanted.manner === 'back-filled') assertPassedOver(register, number)
   const {on, ...input} = holder
   const recorded = {...input, takenOn: on, recordedAt: tx.now, recordedByName: tx.actor.name}
   const reason = wanted.manner === 'next' ? null : wanted.reason
@@ -75,7 +77,8 @@ export async function takeFrom(
     await insertNumbers(tx.db, [
       {...numberRow(register, number, wanted.manner), ...recorded, state: 'taken', reason, reservedBy: null},
     ])
-  if (wanted.manner === 'next') await updateRegister(tx.db, register, {lastNumber: number})
+  if (wanted.manner !== 'reserved' && number > register.lastNumber)
+    await updateRegister(tx.db, register, {lastNumber: number})
   tx.record({
     ...eventOf('given', register),
     after: {number: writtenNumber({number, year: register.year}), numberManner: wanted.manner, label: holder.label},
@@ -94,9 +97,7 @@ export const numberRow = ({id, unitId}: RegisterTable, number: number, manner: N
 })
 
 /** A number can be given late only if it was skipped after this program took over the register. */
-function assertPassedOver(register: RegisterTable, known: RegisterNumberTable | undefined, number: number): void {
-  if (known?.state === 'reserved')
-    throw invalidField('number', 'register.problem.reservedFor', {number, label: known.label})
+function assertPassedOver(register: RegisterTable, number: number): void {
   if (number > register.lastNumber)
     throw invalidField('number', 'register.problem.notPassed', {number, last: register.lastNumber})
   if (number <= register.begunAfter)

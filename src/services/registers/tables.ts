@@ -38,8 +38,8 @@ export type RegisterTable = {
 /** `released`: it was reserved, or entered by mistake, and is free again; it may be given later, with a reason. */
 export type NumberState = 'taken' | 'reserved' | 'released'
 
-/** How a number was given: as the next one, from a reservation, or afterwards because it had been skipped. */
-export type NumberManner = 'next' | 'reserved' | 'back-filled'
+/** How a number was given: as the next one, from a reservation, after it had been skipped, or by e-saraban. */
+export type NumberManner = 'next' | 'reserved' | 'back-filled' | 'external'
 
 type Taken = {
   subject: string | null

@@ -15,7 +15,16 @@ function runningNumber({text, on}: TypedNumber) {
   return /^\d{1,6}$/.test(number) ? {number: Number(number), year: year ?? registerYear(on)} : null
 }
 
-/** Null unless the register has given the number to another document, or has not reached it. It names no document. */
+/** Other units take numbers from e-saraban too, so gaps are normal. A larger gap is probably a typing error. */
+const maxUsualGap = 500
+
+/** For a form's `questions`: asks back a number far beyond the register's last, because the register continues after it. */
+export async function numberGapQuestions(db: Reader, which: Which, number: number, on: Day): Promise<Message[]> {
+  const last = (await registerOf(db, which, registerYear(on)))?.lastNumber ?? 0
+  return number > last + maxUsualGap ? [{key: 'register.farAhead', values: {number, last}}] : []
+}
+
+/** Null unless another document has the number, or the number is far beyond the register's last. It names no document. */
 export async function typedNumberProblem(db: Reader, which: Which, typed: TypedNumber): Promise<Message | null> {
   const running = runningNumber(typed)
   const register = running && (await registerOf(db, which, running.year))
@@ -29,7 +38,7 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   if (holder) return isSameDocument ? null : problem('given')
   // a register that has given no number yet does not know where the office's book stands
   const isInUse = await hasNumbers(db, register.id)
-  return isInUse && running.number > (typed.cited ? register.lastNumber : next) ? problem('ahead') : null
+  return isInUse && running.number > register.lastNumber + maxUsualGap ? problem('ahead') : null
 }
 
 /**

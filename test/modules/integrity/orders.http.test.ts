@@ -183,13 +183,13 @@ test('a cut whose rate is raised from above runs from the month of the new order
   t.regex((await head.getJson(notesPath)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
 })
 
-test('a typed number of an order is neither one that was given nor one that will be', async (t) => {
+test('a typed number of an order is neither one that was given nor one far ahead', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const second = await minor()
   const third = await minor()
   const fourth = await minor()
-  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9/2570'])
+  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9000/2570'])
     t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
   await second.send('discharged', {...innocent, letter: '2/2570'})
   await second.sign([chief, governor], {outcome: 'reject', words: 'แก้ถ้อยคำ'})
@@ -204,13 +204,11 @@ test('a typed number of an order is neither one that was given nor one that will
   t.is((await orders()).at(-1)?.number, '4')
 })
 
-test('a number that the office gave on paper is typed once it is reserved, as its refusal says', async (t) => {
-  const {minor, deps, head} = await decidingOffice(t)
+test('a typed number may leave a gap in the register, unless it lies far ahead', async (t) => {
+  const {minor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const {send, take} = await minor()
-  t.regex((await send('discharged', {...innocent, letter: '7/2570'})).text, /จองเลขถึง 7\/2570/)
-  const {registerId} = await deps.db.selectFrom('registerNumber').select('registerId').executeTakeFirstOrThrow()
-  await head.postJson(`/registers/${registerId}/reservations`, {count: '6', label: 'ออกเลขในสมุดแล้ว'})
+  t.regex((await send('discharged', {...innocent, letter: '7000/2570'})).text, /ห่างจากเลขถัดไป/)
   await take('discharged', {...innocent, letter: '7/2570'})
 })
 
@@ -235,7 +233,7 @@ test('a mandate cites no number that the register gave to another order, or has 
     position: 'ปลัด',
   }
   const record = (orderNumber: string) => governor.postJson('/mandates', {...mandate, ...days, orderNumber})
-  for (const number of ['1/2570', '2/2570']) t.deepEqual(refusedAt(await record(number)), ['orderNumber'])
+  for (const number of ['1/2570', '2000/2570']) t.deepEqual(refusedAt(await record(number)), ['orderNumber'])
   t.is((await record('มท 2/2570')).status, 201)
 })
 

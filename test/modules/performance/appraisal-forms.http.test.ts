@@ -160,7 +160,7 @@ test('government employees have a round of their own for the whole year', async 
     .select('version')
     .where('id', '=', own.href.slice(-26))
     .executeTakeFirstOrThrow()
-  for (const announcementNumber of ['2/2570', '4/2570']) {
+  for (const announcementNumber of ['2/2570', '4000/2570']) {
     const refused = await hr.postJson(`${own.href}/announcement`, {
       announcedOn: '15/1/2570',
       announcementNumber,

@@ -218,7 +218,7 @@ test('the published names cite no number that the register gave to another paper
     await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
   const published = {publishedOn: '5/4/2570', percent0: '3.5', percent1: '3', version: '0'}
   const publish = (number: string) => hr.postJson(`${round}/honours`, {...published, number})
-  for (const number of ['1/2570', '3/2570'])
+  for (const number of ['1/2570', '3000/2570'])
     t.deepEqual(Object.keys((await publish(number)).json().error?.fields ?? {}), ['number'])
   t.is((await publish('2/2570')).status, 200)
 })
