@@ -75,6 +75,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
       ...Object.keys(places),
       ...['breach-notice', 'breach-telling', 'data-request-answer'],
       ...['centre-report-letter', 'centre-report-memo', 'centre-report-print', 'link-reminder', 'agreement-report'],
+      'certificate',
       'docket-paper',
       'petitioner-letter',
       'resolution-letter',

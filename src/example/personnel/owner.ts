@@ -1,11 +1,8 @@
 // Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
 
 import {type Deps, transact, translator} from '#core'
-import {
-  askCertificate,
-  certificateSigners,
-  settleCertificate,
-} from '#modules/personnel/certificate/certificate.actions.ts'
+import {askCertificate, settleCertificate} from '#modules/personnel/certificate/certificate.actions.ts'
+import {certificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
 import {storedValues} from '#modules/personnel/entry/entry.page.ts'
 import {entriesOf} from '#modules/personnel/entry/entry.store.ts'
 import {entryKind} from '#modules/personnel/entry/entry-kind.ts'

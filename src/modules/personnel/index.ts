@@ -204,7 +204,14 @@ export const personnel: Module = {
     'leave-totals': totalsIntake,
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
-  issuedDocuments: async () => [(await import('./order/paper/paper.page.ts')).orderForm],
+  issuedDocuments: async () => [
+    (await import('./order/paper/paper.page.ts')).orderForm,
+    (await import('./certificate/certificate.paper.ts')).certificateTemplate(),
+  ],
+  editableDocuments: async () => [
+    (await import('./retirement/notice.paper.ts')).editableNotice,
+    (await import('./handover/handover.wording.ts')).editableHandover,
+  ],
   approvalKinds: {[orderMatter]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
   paperActs: {
     'order-signed': async () => (await import('./order/signer.actions.ts')).orderSigned,

@@ -29,6 +29,7 @@ export const salary: Module = {
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': scoresIntake},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
+  editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableLetters],
   listeners: [
     {hears: ['Order'], listen: followOrders},
     {hears: sources, listen: planRecheck},

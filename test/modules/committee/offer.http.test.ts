@@ -121,7 +121,7 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
   t.is((await hr.post(read?.cite ?? '', unknown)).status, 422)
   await send(t, hr, read?.cite ?? '', {resolutionId, version: String(version)})
   const print = await hr.get(`${order}/print`)
-  t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงมีคำสั่ง/)
+  t.regex(print.text, /ตามมติ อ\.ก\.พ\.จังหวัดมุกดาหาร ในการประชุมครั้งที่ 1\/2570 เมื่อวันที่ 15 มกราคม พ\.ศ\. 2570 จึงให้/)
 
   const decided = await deps.db
     .selectFrom('agendaItem')

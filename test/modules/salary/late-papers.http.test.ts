@@ -144,7 +144,7 @@ test('special pay cites the increase, waits for it, ends with its half-year and 
   t.regex(await text(`${special}/print`), /ตามผลในคำสั่งจังหวัดมุกดาหาร ที่ 1\/2570.*ถึงวันที่ 30 กันยายน/)
   await ordered(top.id, 'salary', '1/2/2570', {toSalary: '69000'})
   await amend()
-  t.regex(await text(`${(await ordersOf(round)).at(-1)}/print`), /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 2\/2570.*ตกเบิก 600 บาท/)
+  t.regex(await text(`${(await ordersOf(round)).at(-1)}/print`), /แก้ไขคำสั่งจังหวัดมุกดาหาร ที่ 2\/2570.*ตกเบิก 600 บาท/)
   t.like(await paid(), {ค่าตอบแทนพิเศษ: 946.6, คำสั่งค่าตอบแทนพิเศษที่: '4/2570'})
 })
 

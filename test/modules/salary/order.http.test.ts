@@ -202,7 +202,7 @@ test('a score that is corrected after the order becomes an amending order for hi
   t.is(await salaryOf(people.โท.id), 3_044_000)
   t.is((await model(people.เอก.client, href)).state, 'replaced')
   t.regex((await people.เอก.client.get(`${(await row('เอก')).href}/print`)).text, /ใช้แทนฉบับก่อน[\s\S]*28,690/)
-  t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไข คำสั่งจังหวัดมุกดาหาร ที่ 2\/2570/)
+  t.regex((await hr.get(`${lowering}/print`)).text, /แก้ไขคำสั่งจังหวัดมุกดาหาร ที่ 2\/2570/)
   t.is((await model(hr, round)).facts.find(({label}: {label: string}) => /ยังไม่ได้ส่ง/.test(label)).value, '1')
   const raising = await save(`${better}/amendment`, {remark: 'คะแนนผิด'})
   await save(`${raising}/discard`, {reason: 'ร่างผิด'})

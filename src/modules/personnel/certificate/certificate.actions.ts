@@ -1,18 +1,15 @@
-import {can, type Deps, type Reader, type Tx} from '#core'
+import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
-import {type Signer, signersOf} from '#services/approvals'
-import {certificateRegister, takeNumber} from '#services/registers'
-import {formatDay, fullName} from '#thai'
+import {archiveIssued, attachOriginal, originalFields} from '#services/documents'
+import {certificateRegister, takeNumber, type WantedNumber} from '#services/registers'
+import {fullName} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {optionalText, problemAt} from '#web/fields'
-import {datedRowsOf, lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
+import {lockVisibleOfficial, visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {servesElsewhere} from '../official/official-status.ts'
-import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
-import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
-import {type CertificateRow, certificates, visibleCertificate} from './certificate.store.ts'
-import {type CertificatePayload, certifiedText} from './certificate.ts'
+import {certificateContent, certificateFrame, certificateSigners, certificateTemplate} from './certificate.paper.ts'
+import {certificates, visibleCertificate} from './certificate.store.ts'
 
 export const requestFields = {
   purpose: field.text(200, {label: 'certificate.purpose', help: 'certificate.purposeHelp', optional: true}),
@@ -25,8 +22,20 @@ export const answerFields = {
   reason: field.textarea(2000, {label: 'certificate.reason', help: 'certificate.reasonHelp', rows: 2, optional: true}),
 }
 
+/** For a certificate that was signed as a draft. Without them it gets the next number and today's date. */
+export const numberingFields = {
+  number: field.integer(1, 999_999, {label: 'certificate.number', help: 'certificate.numberHelp', optional: true}),
+  issuedOn: field.date({
+    label: 'certificate.issuedOn',
+    help: 'certificate.issuedOnHelp',
+    optional: true,
+    usualWithin: 30,
+  }),
+  ...originalFields,
+}
+
 type CertificateRequest = Input<typeof requestFields>
-type CertificateAnswer = Versioned<typeof answerFields>
+type CertificateAnswer = Versioned<typeof answerFields> & Partial<Input<typeof numberingFields>>
 
 /** A certificate is issued with a signer, or refused with a reason. */
 export const checkAnswer = ({outcome, signer, reason}: Partial<CertificateAnswer>) => [
@@ -64,35 +73,16 @@ export async function askCertificate(
 export const mayAskCertificate = (ability: Tx['ability'], row: OfficialRow): boolean =>
   can(ability, 'ask', 'Official', row) || can(ability, 'issue', 'Certificate', row)
 
-/** The offices that sign a certificate. */
-const offices = ['governor', 'head-of-office', 'unit-head'] as const
-
-type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
-
-/** The people who may sign today. For the people of a group, the head of its office signs. */
-export async function certificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
-  return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
-}
-
-/** What a certificate would say if it were issued now. */
-export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
-  const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
-  const {status} = await datedRowsOf(db, row.id)
-  const breaks = breaksInFile(row.enteredOn, status)
-  const movedOn = lastingBreak(breaksInFile(row.enteredOn, status, servesElsewhere))?.from ?? null
-  return certifiedText({row, unit, breaks, movedOn}, {purpose: request.purpose, withSalary: request.withSalary === 1})
-}
-
 /**
- * HR issues a certificate with the next number in its register, or refuses it with a reason. The text is stored and
+ * HR issues a certificate with a number in its register, or refuses it with a reason. The text is stored and
  * never changes.
  * @throws Refusal not-found, forbidden, invalid, conflict
  */
 export async function settleCertificate(
   tx: Tx,
-  deps: CertificateDeps,
+  deps: Deps,
   id: string,
-  {outcome, signer: signerId, reason, version}: CertificateAnswer,
+  {outcome, signer: signerId, reason, version, number: typed, issuedOn, scan, signerChanges}: CertificateAnswer,
 ): Promise<'issue' | 'refuse'> {
   const request = await visibleCertificate(tx.db, tx.ability, id)
   const row = request && (await lockVisibleOfficial(tx.db, tx.ability, request.officialId))
@@ -110,33 +100,24 @@ export async function settleCertificate(
   const signer = (await certificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
   if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (request.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
-  const payload = await payloadOf(tx, row, request, signer)
+  const on = issuedOn ?? tx.today
+  if (on > tx.today) throw invalidField('issuedOn', 'register.problem.notYet')
+  const {text} = await certificateContent(tx.db, row, request)
+  const payload = {text, ...(await certificateFrame(tx.db, row, signer, on))}
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
-  const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on: tx.today}
-  const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, {manner: 'next'}, holder)
-  const issued = {number, numberYear: year, issuedOn: tx.today, said: JSON.stringify(payload)}
+  const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on}
+  const wanted: WantedNumber = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
+  const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, wanted, holder)
+  const issued = {number, numberYear: year, issuedOn: on, said: JSON.stringify(payload)}
   await certificates.change(tx, locked, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
   })
+  const template = certificateTemplate()
+  await archiveIssued(tx, deps, template, id, {on})
+  const record = {subject: 'Certificate', subjectId: id, unitId: row.unitId}
+  await attachOriginal(tx, deps, {kind: template.name, subjectId: id, record}, {scan, signerChanges})
   return outcome
-}
-
-/** The text to store. The office at the top is the province's own, or that of the unit whose head signs. */
-async function payloadOf(
-  tx: Tx,
-  row: OfficialRow,
-  request: CertificateRow,
-  signer: Signer,
-): Promise<CertificatePayload> {
-  const text = await certificateContent(tx.db, row, request)
-  const unit = await officeOfUnit(tx.db, row.unitId)
-  const post = signer.lines.at(-1) ?? ''
-  const office =
-    signer.office === 'unit-head'
-      ? ((await unitLetterheads(tx.db, [unit])).get(unit) ?? '')
-      : post.replace(/^(ผู้ว่าราชการ|หัวหน้า)/, '')
-  return {office, text, givenOn: `ให้ไว้ ณ วันที่ ${formatDay(tx.today, 'th', 'long')}`, signature: signer.lines}
 }
 
 /** An issued certificate is revoked, and keeps its number and text. A refused one waits again. */

@@ -1,19 +1,16 @@
 import {type Ability, type Caller, can, type Reader, type Translate, translator} from '#core'
-import {writtenNumber} from '#services/registers'
 import {fullName, type Lang} from '#thai'
 import {type Panel, pageHead, withQuery} from '#web'
 import type {Moment} from '../entry/entry.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {mayAskCertificate} from './certificate.actions.ts'
+import {certificateNumber} from './certificate.paper.ts'
 import {type CertificateRow, certificatesOf} from './certificate.store.ts'
-import {type CertificatePayload, certificatePrint, certificatesPath} from './certificate.ts'
+import {certificatePrint, certificatesPath} from './certificate.ts'
 import type {CertificateState} from './tables.ts'
 
 const tones = {waiting: 'attention', issued: 'good', refused: 'neutral', revoked: 'neutral'} as const
-
-const numberOf = ({number, numberYear}: CertificateRow): string | null =>
-  number === null ? null : writtenNumber({number, year: numberYear ?? 0})
 
 /** A line of a list. It leads to the printed certificate, or to the form to issue it. */
 function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
@@ -22,7 +19,7 @@ function certificateItem(row: CertificateRow, ability: Ability, t: Translate) {
   return {
     id: row.id,
     name: fullName(row),
-    number: numberOf(row),
+    number: certificateNumber(row),
     purpose: row.purpose,
     salary: t(row.withSalary === 1 ? 'certificate.withSalary' : 'certificate.withoutSalary'),
     state: {label: t(`certificate.state.${row.state}`), tone: tones[row.state]},
@@ -53,13 +50,6 @@ export function certificatesPage({rows, later, state}: List, ability: Ability, t
     total: null,
     empty: {why: t(`certificate.none.${state}`), todo: null, action: null},
   }
-}
-
-/** The certificate as it was issued, even if the official's file has changed since. */
-export function certificateDocument(row: CertificateRow, back: string) {
-  const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
-  const number = `${numberOf(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
-  return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }
 
 // The part of an official's file about his certificates, for himself and for HR, with a link to ask for another.

@@ -1,25 +1,28 @@
 import {can, canSome, type Deps} from '#core'
-import {forbidden, idPattern, notFound, orNotFound} from '#lib'
-import {showDocument} from '#services/documents'
+import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
+import {draftCallout, lastEdition, showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
+import {certificateRegister, numberGapQuestions} from '#services/registers'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
 import {leftService} from '../official/official-status.ts'
+import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
   answerFields,
   askCertificate,
-  certificateContent,
-  certificateSigners,
   checkAnswer,
   mayAskCertificate,
+  numberingFields,
   requestFields,
   settleCertificate,
   withdrawCertificate,
 } from './certificate.actions.ts'
-import {certificateDocument, certificatesPage} from './certificate.page.ts'
+import {certificatesPage} from './certificate.page.ts'
+import {certificateContent, certificateDocument, certificateSigners, certificateTemplate} from './certificate.paper.ts'
 import {type CertificateRow, certificatesIn, visibleCertificate} from './certificate.store.ts'
 import {certificatePrint, certificatesPath} from './certificate.ts'
 
@@ -62,7 +65,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
   form('issue', {
     path: `${one}/issue`,
     load: (ctx: Ctx) => toIssue(ctx, deps),
-    fields: answerFields,
+    fields: {...answerFields, ...numberingFields},
     widgets: async ({official}) => ({
       signer: {
         options: (await certificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
@@ -81,18 +84,21 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
       above: [{label: t('certificate.many'), href: certificatesPath}],
       lead: t('certificate.issueLead'),
       verb: t('certificate.save'),
+      callout: row.state === 'waiting' ? draftCallout(t, 'certificate', row.id, certificatePrint(row.id)) : null,
     }),
     view: 'personnel/certificate/issue',
     model: async ({row, official}, {page}) => ({
       ...(await page()),
-      text: await certificateContent(deps.db, official, row),
+      text: (await certificateContent(deps.db, official, row)).text,
     }),
     requireVersion: true,
     check: checkAnswer,
-    questions: ({official: {retiresOn: day, status}}, {outcome}) =>
-      outcome === 'issue' && day !== null && day <= deps.clock.today() && status !== leftService
-        ? [{key: 'certificate.pastRetirement', values: {day}}]
-        : [],
+    async questions({official}, {outcome, number, issuedOn}) {
+      if (outcome !== 'issue') return []
+      const register = {provinceId: await provinceOfUnit(deps.db, official.unitId), code: certificateRegister}
+      const gaps = await numberGapQuestions(deps.db, register, number ?? 0, issuedOn ?? deps.clock.today())
+      return [...retirementWarnings(deps, official), ...gaps]
+    },
     run: (tx, {row}, input, {version}) => settleCertificate(tx, deps, row.id, {...input, version}),
     redirect: (outcome, {row}) => (outcome === 'issue' ? certificatePrint(row.id) : certificatesPath),
     flash: (outcome) => `certificate.said.${outcome}`,
@@ -108,11 +114,36 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
 
   router.get(`${one}/print`, async (ctx) => {
     const row = await certificateOf(ctx, deps)
-    if (row.issuedOn === null) throw notFound()
+    if (row.issuedOn === null) return printDraft(ctx, deps, row)
     const mine = row.officialId === ctx.state.caller.actor.officialId
     const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
+    if (row.state === 'issued' && (await lastEdition(deps.db, 'certificate', row.id)))
+      return showIssued(ctx, deps, certificateTemplate(), row.id, {back})
     await showDocument(ctx, deps, 'personnel/certificate/print', certificateDocument(row, back))
   })
+}
+
+const retirementWarnings = ({clock}: Deps, {retiresOn: day, status}: OfficialRow): Message[] =>
+  day !== null && day <= clock.today() && status !== leftService
+    ? [{key: 'certificate.pastRetirement', values: {day}}]
+    : []
+
+/** Only whoever may issue a certificate sees its draft, which links to a copy for each possible signer. */
+async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}: CertificateRow): Promise<void> {
+  if (state !== 'waiting' || !can(ctx.state.caller.ability, 'issue', 'Certificate', {id: officialId, unitId}))
+    throw notFound()
+  const {official} = await toIssue(ctx, deps)
+  const t = translatorFor(ctx)
+  const warnings = retirementWarnings(deps, official).map(({key, values}) => ({
+    text: t(key, values),
+    href: null,
+    forSigner: true,
+  }))
+  const copies = (await certificateSigners(deps, deps.db, official)).map((signer) => ({
+    text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
+    href: withQuery(certificatePrint(id), {signer: signer.id}),
+  }))
+  await showIssued(ctx, deps, certificateTemplate(queryOf(ctx).signer), id, {since: [...warnings, ...copies]})
 }
 
 async function officialOf(ctx: Ctx, deps: Deps) {

@@ -49,6 +49,9 @@ export const certificatesIn = (
 export const visibleCertificate = (db: Reader, ability: Ability, id: string): Promise<CertificateRow | undefined> =>
   visibleCertificates(db, ability).where('certificate.id', '=', id).executeTakeFirst()
 
+export const certificateById = (db: Reader, id: string): Promise<CertificateRow | undefined> =>
+  allCertificates(db).where('certificate.id', '=', id).executeTakeFirst()
+
 export async function certificateNumbers(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('certificate')

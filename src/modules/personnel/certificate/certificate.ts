@@ -1,6 +1,7 @@
 // A certificate (หนังสือรับรอง) confirms an official's post and service to anybody concerned, in the form that the
 // rules for official papers (งานสารบรรณ) give.
 
+import {shippedBody} from '#services/documents'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {type PersonnelType, postName} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -34,27 +35,32 @@ function periodsText(enteredOn: Day, breaks: readonly Break[]): string {
 }
 
 /** The sentences of a certificate, for the official as he is today. */
-export function certifiedText(
+export function certificateBody(
+  provinceId: string,
   {row, unit, breaks, movedOn}: Certified,
   {purpose, withSalary}: {purpose: string | null; withSalary: boolean},
-): string[] {
+) {
   const {is, serves, pay} = labels[row.personnelType as PersonnelType]
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
   const gone = row.status === leftService
   const post = postName(row)
   const left = leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${day(leftOn)}`
-  const moved = `และได้ย้ายหรือโอนไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${day(movedOn)}` : 'แล้ว'}`
+  const moved = `และได้ไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${day(movedOn)}` : 'แล้ว'}`
   const [was, end] = row.isElsewhere ? ['ขณะอยู่ในจังหวัดนี้เป็น', moved] : ['เคยเป็น', left]
-  const phrases = [
-    `หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า ${fullName(row)} ${gone ? was : 'เป็น'}${is}`,
-    post === '' ? null : `ตำแหน่ง${post}`,
-    row.positionNumber === null ? null : `ตำแหน่งเลขที่ ${row.positionNumber}`,
-    `สังกัด${unit}`,
-    serves + periodsText(row.enteredOn, breaks),
-    gone ? end : 'จนถึงปัจจุบัน',
-    withSalary && !gone && row.salary !== null
-      ? `ได้รับ${pay} เดือนละ ${formatBaht(row.salary)} บาท (${bahtText(row.salary)})`
-      : null,
-  ]
-  return [phrases.filter(Boolean).join(' '), ...(purpose === null ? [] : [`หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose}`])]
+  const position = [post && `ตำแหน่ง${post}`, row.positionNumber && `ตำแหน่งเลขที่ ${row.positionNumber}`]
+  const salary = withSalary && !gone ? row.salary : null
+  return shippedBody({
+    kind: 'certificate',
+    unitId: provinceId,
+    shipped: 'หนังสือฉบับนี้ให้ไว้เพื่อรับรองว่า {ชื่อ} {สถานภาพ} {ตำแหน่ง} สังกัด{หน่วยงาน} {เวลาราชการ} {เงินเดือน}\n{วัตถุประสงค์}',
+    required: {
+      ชื่อ: fullName(row),
+      สถานภาพ: `${gone ? was : 'เป็น'}${is}`,
+      ตำแหน่ง: position.filter(Boolean).join(' '),
+      หน่วยงาน: unit,
+      เวลาราชการ: `${serves}${periodsText(row.enteredOn, breaks)} ${gone ? end : 'จนถึงปัจจุบัน'}`,
+      เงินเดือน: salary === null ? '' : `ได้รับ${pay} เดือนละ ${formatBaht(salary)} บาท (${bahtText(salary)})`,
+    },
+    optional: {วัตถุประสงค์: purpose === null ? '' : `หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose.replace(/^(ใช้)?เพื่อ/, '')}`},
+  })
 }

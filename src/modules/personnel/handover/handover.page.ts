@@ -1,7 +1,9 @@
 // The page and the paper say the same sentence of each thing.
+
 import {type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
+import {rewordedBody} from '#services/documents'
 import type {Setback} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
@@ -11,6 +13,7 @@ import {writtenOrder} from '../order/order.ts'
 import {type HandoverView, mayArrange, type Row, readsLabel} from './handover.read.ts'
 import {orderOn} from './handover.store.ts'
 import {handoverPath, type Succession} from './handover.ts'
+import {handoverBody} from './handover.wording.ts'
 
 const sections = ['passed', 'agreed', 'waiting', 'proposed', 'refused', 'revoked', 'open', 'stays', 'gone'] as const
 
@@ -158,7 +161,7 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
   if (isUndone(view)) blocks.push(text('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
   const orders = await ordersCited(deps, view, leftOn)
   const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
-  const opening = `${orders && `ตาม${orders} นั้น `}งานในความรับผิดชอบของ ${from.name}${post && ` ตำแหน่ง${post}`} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้`
+  const {document, wording} = handoverBody(from, {orders, post, blocks})
   return {
     ...memo({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
@@ -166,7 +169,7 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
       // heads and auditors write to the governor
       to: head && !(post && head.startsWith(post)) ? head : postOf('governor', names),
       from: await letterheadOf(deps, deps.db, unitId),
-      document: {opening, blocks, closing: 'จึงเรียนมาเพื่อโปรดทราบ'},
+      document: (await rewordedBody(deps.db, wording, from.officialId)) ?? document,
     }),
     back: handoverPath(from.officialId),
     giver: from.name,

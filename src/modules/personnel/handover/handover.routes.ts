@@ -1,6 +1,6 @@
 import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {showDocument} from '#services/documents'
+import {draftCallout, showDocument} from '#services/documents'
 import type {Lang} from '#thai'
 import {type Ctx, callerOf, type DefinePages, formGroup, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
@@ -11,6 +11,7 @@ import {handoverPage, handoverPaper, returnPage} from './handover.page.ts'
 import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
 import {noticeOf} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
+import {editableHandover} from './handover.wording.ts'
 
 export const handoverRoutes: DefinePages = (router, deps) => {
   async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
@@ -73,6 +74,8 @@ export const handoverRoutes: DefinePages = (router, deps) => {
   router.get(`${handoverPath(':id')}/print`, async (ctx) => {
     const view = await load(ctx, 'th')
     if (!view.seesWhole) throw notFound()
-    await showDocument(ctx, deps, 'personnel/handover/print', await handoverPaper(deps, view))
+    const {items} = draftCallout(translatorFor(ctx), editableHandover.name, view.handover.from.officialId)
+    const links = mayArrange(view.handover, view.person) ? items : []
+    await showDocument(ctx, deps, 'personnel/handover/print', await handoverPaper(deps, view), links)
   })
 }

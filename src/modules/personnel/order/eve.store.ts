@@ -30,7 +30,7 @@ export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable):
   )
   for (const line of lines) {
     if (isFrozen(line)) {
-      const {salary, ...posting} = JSON.parse(line.eve ?? '')
+      const {salary, terms, ...posting} = JSON.parse(line.eve ?? '')
       postings.set(line.officialId, posting)
       salaries.set(line.officialId, {salary})
     } else if (line.toSalary !== null && order.salaryRoundId !== null)
@@ -41,11 +41,19 @@ export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable):
 
 export const storedEve = (values: object): string => JSON.stringify(values, [...postingFields, 'salary'])
 
-export async function freezeEve(db: Writer, lines: Lines, order: OrderTable): Promise<void> {
+/** `termsOf` gives what else is frozen with a line: see `line-terms.ts`. */
+export async function freezeEve(
+  db: Writer,
+  lines: Lines,
+  order: OrderTable,
+  termsOf: (line: OrderLineTable) => object,
+): Promise<void> {
   const {postings, salaries} = await onEveOf(db, lines, order)
-  const changes = lines.map(({id, eve, officialId}) => ({
-    row: {id, eve} as OrderLineTable,
-    next: {id, eve: storedEve({...postings.get(officialId), ...salaries.get(officialId)})} as OrderLineTable,
-  }))
+  const changes = lines.map((line) => {
+    const {id, eve, officialId} = line
+    const values = JSON.parse(storedEve({...postings.get(officialId), ...salaries.get(officialId)}))
+    const next = {id, eve: JSON.stringify({...values, terms: termsOf(line)})}
+    return {row: {id, eve} as OrderLineTable, next: next as OrderLineTable}
+  })
   await changeMany(db, 'personnelOrderLine', changes)
 }

@@ -32,6 +32,9 @@ export async function hidesPay({db}: {db: Reader}, ability: Ability, id: string)
 
 const amounts = /[\d,.]+ บาท/g
 
+/** Amounts in the sentences of a memorandum, which its proposer may have typed. The limit of a delegation is not pay. */
+const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,.])(?:[\d๐-๙,.]+ ?บาท|[\d๐-๙]+,[\d๐-๙]{3}[\d๐-๙,.]*)/g
+
 /** It works on the frozen text, because the lines of a returned order may have changed since. */
 export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
@@ -43,15 +46,23 @@ export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, 
   // in a salary round, the last column also tells who got no increase
   const cellText = (text: string, isLast: boolean) =>
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
+  const prose = (text: string) => text.replace(amountsInProse, hidden)
   const redact = (block: DocumentBlock): DocumentBlock => {
     if (block.kind === 'labelled' && payLabels.some((label) => label === block.label)) return {...block, text: hidden}
     if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
+    if (block.kind === 'text' || block.kind === 'heading') return {...block, text: prose(block.text)}
     if (block.kind !== 'table') return block
     return {
       ...block,
       rows: block.rows.map((row) => row.map((cell) => ({...cell, text: cellText(cell.text, cell === row.at(-1))}))),
     }
   }
-  const {blocks, attached} = document
-  return {...document, blocks: blocks.map(redact), ...(attached && {attached: attached.map(redact)})}
+  const {opening, blocks, closing, attached} = document
+  return {
+    ...document,
+    opening: prose(opening),
+    closing: prose(closing),
+    blocks: blocks.map(redact),
+    ...(attached && {attached: attached.map(redact)}),
+  }
 }

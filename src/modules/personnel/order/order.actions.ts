@@ -36,12 +36,13 @@ export async function attachToOrder(
   {keys}: Pick<Deps, 'keys'>,
   id: string,
   {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
+  field = 'file',
 ) {
   const {unitId, kind, secret} = await orders.lockForUpdate(tx, id, 'draft', null)
   if (isDiscipline(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}
-  await storeFile(tx, {...owner, name, bytes, kinds, field: 'file'})
+  await storeFile(tx, {...owner, name, bytes, kinds, field})
 }
 
 /**

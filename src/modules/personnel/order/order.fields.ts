@@ -7,7 +7,7 @@ export const signedFields = {
   signedByPost: field.text(200, {label: 'order.signedByPost'}),
 }
 
-export const issueManners = ['next', 'reserved', 'back-filled'] as const
+export const issueManners = ['next', 'reserved', 'back-filled', 'external'] as const
 
 export const issueFields = {
   manner: field.radios(issueManners, 'order.issue', {label: 'order.issue.manner'}),

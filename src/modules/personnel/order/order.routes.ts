@@ -1,16 +1,17 @@
-import {type Deps, recordSeen} from '#core'
-import {notFound} from '#lib'
+import {type Deps, recordSeen, type Translate} from '#core'
+import {type Message, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {proposalFor} from '#services/approvals'
-import {showIssued} from '#services/documents'
-import {nextOrderNumber, registerYear, writtenNumber} from '#services/registers'
+import {proposalFor, requestDocumentName} from '#services/approvals'
+import {draftCallout, originalFields, showIssued, wordingPath} from '#services/documents'
+import {filesSeenBy} from '#services/files'
+import {nextOrderNumber, numberGapQuestions, orderRegister, registerYear, writtenNumber} from '#services/registers'
 import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
 import {ordersInStep} from './folder.store.ts'
 import {amends, salaryRounds} from './increase/increase.ts'
 import {attachToOrder, enforceRecorded} from './order.actions.ts'
-import {issueFields, issueManners} from './order.fields.ts'
+import {type Issue, issueFields, issueManners} from './order.fields.ts'
 import {approvalDay, approvingSignature, orders} from './order.store.ts'
-import {isDiscipline, orderPath} from './order.ts'
+import {isDiscipline, orderMatter, orderPath} from './order.ts'
 import {orderForms, orderOf} from './order-forms.ts'
 import {differencesShown, orderShown} from './page/page.ts'
 import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
@@ -61,6 +62,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...proposal,
     ...compared,
     fields: {...proposal.fields, together: field.checkbox({label: 'order.propose.together', optional: true})},
+    page: (order, t) => ({callout: wordingLinks(order, t)}),
     widgets: async (order) => ({together: await together(order)}),
     run: (tx, {id}, input) => proposeOrder(tx, deps, id, input),
     flash: 'order.said.proposed',
@@ -70,11 +72,11 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...compared,
     fields: {
       ...issueFields,
+      ...originalFields,
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },
-    questions: async (order) =>
-      order.salaryRoundId && !amends(order) ? (await salaryRounds(deps)).questions(deps.db, order.salaryRoundId) : [],
+    questions: (order, input) => issueQuestions(deps, order, input),
     async widgets(order, t, _, {refused, values}) {
       const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
       const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
@@ -108,6 +110,27 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
+  if (origin !== 'own' || state !== 'draft') return null
+  const callout = draftCallout(t, orderForm.name, id, `${orderPath(id)}/print`)
+  const memo = {text: t('order.propose.rewordMemo'), href: wordingPath(requestDocumentName(orderMatter), id)}
+  return {...callout, items: [...callout.items, memo]}
+}
+
+async function issueQuestions(
+  deps: Deps,
+  order: OrderTable,
+  {manner, number, orderedOn}: Omit<Issue, 'version'>,
+): Promise<Message[]> {
+  const {salaryRoundId, unitId} = order
+  const register = {provinceId: unitId, code: orderRegister}
+  return [
+    ...(salaryRoundId && !amends(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
+    ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
+    ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),
+  ]
+}
+
 /** Only the province's own orders are printed here. For others the scan is the paper; that of discipline lies in its docket. */
 async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await orderOf(ctx, deps)
@@ -115,5 +138,10 @@ async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller} = ctx.state
   const fill = await nationalIdsSeen(deps, order, caller)
   if (Object.keys(fill).length > 0) await recordSeen(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
-  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, caller), fill})
+  const t = translatorFor(ctx)
+  const scans = order.issued ? await filesSeenBy(deps, caller.ability, {subject: 'Order', id: order.id}, t) : []
+  const since = scans.map(({href, name}) =>
+    href ? {text: `${t('original.note.scan')} (${name})`, href} : {text: t('original.note.scanWithheld'), href: null},
+  )
+  await showIssued(ctx, deps, orderForm, order.id, {may: await paysSeen(deps.db, order, caller), fill, since})
 }

@@ -1,4 +1,5 @@
 // An order on its way to the signer and back until it is issued, alone or in the folder of its salary round.
+
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
 import {
@@ -11,15 +12,16 @@ import {
   propose,
   updateRequest,
 } from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {orderRegister, takeNumber} from '#services/registers'
 import {isSameName} from '#thai'
 import {decidedByDelegate} from './acting/acting.actions.ts'
 import {problemsBefore} from './effect/effect.ts'
 import {freezeEve} from './eve.store.ts'
 import {folderOf, ordersInStep} from './folder.store.ts'
-import {salaryRounds, termsOf} from './increase/increase.ts'
-import {assertSound, draftOf, putInForce} from './order.actions.ts'
+import {amends, salaryRounds, termsOf} from './increase/increase.ts'
+import {currentLineTerms, termsSource} from './line-terms.ts'
+import {assertSound, attachToOrder, draftOf, putInForce} from './order.actions.ts'
 import type {Issue} from './order.fields.ts'
 import {approvalDay, approvingSignature, approvingStep, linesOf, orderById, orders} from './order.store.ts'
 import {givesPower, orderMatter, orderPath, undoes} from './order.ts'
@@ -46,13 +48,26 @@ async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note}: R
   for (const id of new Set(ids)) {
     const order = await draftOf(tx, id)
     await assertSound(tx, order)
-    if (order.salaryRoundId === null) await freezeEve(tx.db, await linesOf(tx.db, id), order)
-    await orders.update(tx, order, {state: 'proposed', folderId: order.terms ? subjectId : null})
+    if (order.salaryRoundId === null) {
+      const lines = await linesOf(tx.db, id)
+      const terms = await currentLineTerms(deps, tx.db, order, lines)
+      await freezeEve(tx.db, lines, order, (line) => ({...terms.get(line.id), source: termsSource(line)}))
+    }
+    const warned = await withRoundWarnings(tx, deps, order)
+    await orders.update(tx, order, {...warned, state: 'proposed', folderId: order.terms ? subjectId : null})
     drafts.push(order)
   }
   const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId, route, note})
   for (const order of drafts) orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
+}
+
+/** Freezes the warnings of a salary round with its order, so that the memorandum prints them. */
+async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
+  if (!order.terms || !order.salaryRoundId || amends(order)) return {}
+  const messages = await (await salaryRounds(deps)).questions(db, order.salaryRoundId)
+  const warnings = messages.map(({key, values}) => translator('th')(key, values)).join(' ')
+  return {terms: JSON.stringify({...termsOf(order), warnings})}
 }
 
 async function lockFolder(tx: Tx, id: string): Promise<OrderTable[]> {
@@ -91,7 +106,7 @@ const isWaiting = ({state}: OrderTable) => state === 'proposed' || state === 'ap
 export const requestOf = async (db: Reader, order: OrderTable) =>
   isWaiting(order) ? (await decisionsOf(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
-/** The memorandum of a typed order says that nothing stands in its way, so an obstacle is a difference too. */
+/** A typed order is proposed only if nothing stands in its way, so a later obstacle is a difference too. */
 export async function outdatedOrder(deps: Deps, db: Reader, id: string): Promise<Message[]> {
   const order = await orderById(db, id)
   if (!order) return []
@@ -145,7 +160,7 @@ export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Ro
 }
 
 /** `together`: with the others of its folder, numbered in a row. `asSigned`: it is signed in ink, whatever has changed since. */
-type Input = Issue & {together?: boolean; asSigned?: boolean}
+type Input = Issue & OriginalInput & {together?: boolean; asSigned?: boolean}
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): Promise<void> {
@@ -156,7 +171,7 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   // what the files cannot take is held up when it is applied
   if (order.salaryRoundId === null && !(await standsAsSigned(tx.db, order))) await assertSound(tx, order)
   const number = Number(input.number)
-  if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1))
+  if (manner !== 'next' && (input.number === null || !Number.isInteger(number) || number < 1 || number > 999_999))
     throw invalidField('number', 'form.numberUnreadable')
   if (manner === 'back-filled' && reason === null) throw invalidField('reason', 'form.required')
   const approvedOn = await approvalDay(tx.db, order.decisionId)
@@ -167,8 +182,16 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
     if (input.asSigned || (await approvingStep(tx.db, request.id))?.onPaper) await acceptAsSigned(tx, deps, request)
     else assertNoDifferences(await differencesOf(deps, tx.db, request))
   }
-  for (const [at, each] of (input.together ? await ordersInStep(tx.db, order) : [order]).entries())
+  const {scan, signerChanges} = input
+  const issued = input.together ? await ordersInStep(tx.db, order) : [order]
+  // Who may open a scan depends on the people of its order, so a scan cannot cover several orders.
+  if (issued.length > 1 && (scan || signerChanges))
+    throw invalidField(scan ? 'scan' : 'signerChanges', 'order.problem.originalOfOne')
+  if (scan) await attachToOrder(tx, deps, id, scan, 'scan')
+  for (const [at, each] of issued.entries())
     await numberOrder(tx, deps, await orders.locked(tx, each.id, each.version), input, number + at)
+  const record = {subject: 'Order', subjectId: id, unitId: order.unitId}
+  await attachOriginal(tx, deps, {kind: orderForm.name, subjectId: id, record}, {signerChanges})
 }
 
 async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, number: number): Promise<void> {

@@ -90,7 +90,8 @@ export async function assertSigner(tx: Tx, deps: Deps, id: string): Promise<void
 /** Lines change without a new version, so they belong to what the second person confirms. */
 async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {
   const drawn = await (await approvalKinds(modules)).get(orderMatter)?.draw(db, order.id)
-  const blocks = (drawn?.document.attached ?? drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
+  const blocks =
+    (order.terms ? drawn?.document.attached : drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
   const facts = [
     {label: 'order.number', value: `${order.issuer} ${writtenOrder(order)}`},
     {label: 'order.kindTitle', value: {key: `order.kind.${order.kind}`}},

@@ -24,6 +24,8 @@ export type OrderTable = {
   signedByName: string | null
   signedByPost: string | null
   effectiveOn: Day
+  /** The reason for the order, which is its first paragraph. */
+  preamble?: string | null
   /** The delegation or law that the order cites as its basis. */
   cites: string | null
   /** Whether the order cites a delegation of this power; null if not known. */

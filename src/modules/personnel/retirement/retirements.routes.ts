@@ -1,8 +1,8 @@
-import {canSome, type Deps, translator} from '#core'
+import {can, canSome, type Deps, translator} from '#core'
 import {idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {draftCallout, showDocument} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
 import {formatDay, fullName} from '#thai'
 import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
@@ -10,14 +10,9 @@ import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
+import {editableNotice, noticePath, retirementNotice} from './notice.paper.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
-import {
-  noticePath,
-  retirementFilters,
-  retirementNotice,
-  retirementsDocument,
-  retirementsPage,
-} from './retirements.page.ts'
+import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
 
 const rowsAtOnce = 500
@@ -163,8 +158,11 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await retirements(deps.db, ability, reading, {after: null, limit: inNotice})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
   const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
-  const notice = retirementNotice({year, rows, directory, signature: signer?.lines ?? []})
-  await showDocument(ctx, deps, 'personnel/official/retirement-notice', notice)
+  const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
+  const links = can(ability, 'draft', 'Order', {unitId})
+    ? draftCallout(translatorFor(ctx), editableNotice.name, unitId).items
+    : []
+  await showDocument(ctx, deps, 'personnel/official/retirement-notice', notice, links)
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

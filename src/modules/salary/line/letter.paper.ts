@@ -1,15 +1,17 @@
 // The letter that tells one person his result. Each is a page of its own, to be folded and sealed.
 
-import {type Deps, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {postName, unitDirectory, writtenOrder} from '#modules/personnel'
-import {fullName} from '#thai'
+import {cell, type DocumentBlock, figure, holderOn, penHolders, text} from '#services/approvals'
+import {type EditableDocument, rewordedBody, shippedBody, shownDocument} from '#services/documents'
+import {type Day, formatDay, fullName, isSameName} from '#thai'
 import {grievanceDays} from '../law.ts'
 import {arrearsTexts, type Issued, issuedResults, owedByOrders} from '../order/issued.ts'
 import {orderedIncrease} from '../pool/pool.ts'
-import {ordersOfRound} from '../round/round.store.ts'
-import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
+import {ordersOfRound, roundById, rounds} from '../round/round.store.ts'
+import {daysOf, isOfEmployees, roundName, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import type {NamedLine} from './line.store.ts'
+import {allEditions, type NamedLine} from './line.store.ts'
 import {recordedOf} from './line.ts'
 import {workingOf} from './working.ts'
 
@@ -22,6 +24,82 @@ function specialPayText(line: NamedLine, round: SalaryRoundTable, {special}: Iss
   return [t('salaryRound.paper.special', {number: writtenOrder(special.order) ?? '', day: daysOf(round).paidUntil})]
 }
 
+const shipped = `
+  {คำสั่งที่อ้าง} ลงวันที่ {วันที่ของคำสั่ง} ผลของท่านตั้งแต่วันที่ {วันที่มีผล} เป็นดังนี้
+  {ผลการเลื่อน}
+  หากเห็นว่าผลนี้ไม่ถูกต้อง ท่านมีสิทธิร้องทุกข์{กำหนดเวลาร้องทุกข์}ได้ที่กลุ่มงานบริหารทรัพยากรบุคคล`
+
+type Result = {
+  opening: string
+  orderedOn: Day | null
+  effectiveOn: Day | null
+  steps: ReturnType<typeof workingOf>
+  notes: string[]
+  remark: string | null
+}
+
+const longDay = (day: Day | null): string => (day ? formatDay(day, 'th', 'long') : '…')
+
+function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, notes, remark}: Result, days: unknown) {
+  const table: DocumentBlock = {
+    kind: 'table',
+    head: [cell('รายการ'), figure('ผล'), cell('ที่มา')],
+    rows: steps.map(({label, value, note}) => [cell(label), figure(String(value ?? '')), cell(note ?? '')]),
+  }
+  return shippedBody({
+    kind: 'salary-letter',
+    unitId,
+    shipped,
+    required: {
+      คำสั่งที่อ้าง: opening,
+      วันที่ของคำสั่ง: longDay(orderedOn),
+      วันที่มีผล: longDay(effectiveOn),
+      ผลการเลื่อน: [table, ...notes.map(text), ...(remark ? [text(`หมายเหตุ ${remark}`)] : [])],
+      กำหนดเวลาร้องทุกข์: days ? `ภายใน ${days} วันนับแต่วันที่ทราบผลนี้ โดยสอบถามวิธี` : ' โดยสอบถามวิธีและกำหนดเวลา',
+    },
+  })
+}
+
+export const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
+  (await allEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
+
+/** All letters of a round have one wording, so the editor shows nobody's result. */
+export const editableLetters: EditableDocument = {
+  name: 'salary-letter',
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, orderedOn} = await rounds.require(db, ability, id, 'edit')
+    return {
+      record: {subject: 'SalaryRound', subjectId: id, unitId},
+      href: orderedOn ? `${roundPath(id)}/letters/print` : roundPath(id),
+      stage: (await hasSentLetters(db, id)) ? 'frozen' : 'draft',
+    }
+  },
+  async draft(_, db, id) {
+    const round = await roundById(db, id)
+    if (!round) return null
+    const result = {opening: 'ตามคำสั่ง …', orderedOn: null, effectiveOn: null, steps: [], notes: [], remark: null}
+    const {wording} = letterBody(round.unitId, result, '…')
+    return {
+      title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
+      wording,
+      names: [],
+      takesUrgency: false,
+    }
+  },
+}
+
+/** Whoever signed the order also signs its letters. If that person has left office by the letter's day, the governor signs. */
+async function successorOf(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
+  const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
+  const maySign = async (on: Day) =>
+    (await penHolders(deps, deps.db, step, on)).some(({name}) => isSameName(name, signerName ?? ''))
+  if ((await maySign(day)) || !(await maySign(orderedOn ?? day))) return null
+  return {
+    signerName: (await holderOn(deps, deps.db, 'governor', unitId, day))?.name ?? null,
+    signerPost: `ผู้ว่าราชการ${(await unitDirectory(deps.db)).get(unitId)?.name ?? ''}`,
+  }
+}
+
 export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: readonly NamedLine[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
@@ -29,7 +107,7 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await owedByOrders(db, round, amended)
   const units = await unitDirectory(db)
-  const letters = lines.map((line, at) => {
+  const results = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)
     const amendments = line.edition > 1 ? owed(issued).filter(({isAmendment}) => isAmendment) : []
@@ -58,12 +136,30 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
       remark: issued.increase?.remark || line.remark,
     }
   })
+  // the limit is that of civil servants
+  const days = isOfEmployees(round) ? null : await grievanceDays(deps, db)
+  // Letters are not archived, so a default that is saved after the round's first order must not change them.
+  const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
+  const successors = new Map<string, Awaited<ReturnType<typeof successorOf>>>()
+  const letters = []
+  for (const result of results) {
+    const {signerName, orderedOn, datedOn} = result
+    const key = `${signerName} ${orderedOn} ${datedOn}`
+    if (!successors.has(key)) successors.set(key, await successorOf(deps, round.unitId, signerName, orderedOn, datedOn))
+    const {document, wording} = letterBody(round.unitId, result, days)
+    const body = (await rewordedBody(db, wording, round.id, moment)) ?? document
+    letters.push({
+      ...result,
+      ...successors.get(key),
+      date: longDay(datedOn).replace('พ.ศ. ', ''),
+      document: shownDocument(body),
+    })
+  }
   return {
     title: t('salaryRound.paper.letters', {round: roundName(round, t)}),
     crumbs: [],
     pay: isOfEmployees(round) ? 'ค่าตอบแทน' : 'เงินเดือน',
-    // the limit is that of civil servants
-    grievanceDays: isOfEmployees(round) ? null : await grievanceDays(deps, db),
+    grievanceDays: days,
     letters,
   }
 }

@@ -12,7 +12,10 @@ const t = translator('th')
 
 const maxNamed = 20
 
-export type Heading = Pick<IncreaseOrder, 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>
+export type Heading = Pick<
+  IncreaseOrder,
+  'preamble' | 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'
+>
 
 type Draft = {
   kind: IncreaseOrder['kind']

@@ -2,10 +2,10 @@
 
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {showDocument, showIssued} from '#services/documents'
+import {draftCallout, originalFields, showDocument, showIssued} from '#services/documents'
 import {sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, queryOf, type Routes} from '#web'
-import {lettersOf} from '../line/letter.paper.ts'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes, translatorFor} from '#web'
+import {editableLetters, hasSentLetters, lettersOf} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
@@ -48,9 +48,12 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   form('publish', {
     path: `${one}/publication`,
     requireOpen: assertOrdered,
-    fields: {publishedOn: field.actDay()},
+    fields: {publishedOn: field.actDay(), ...originalFields},
+    page: ({id, publishedOn}, t) => ({
+      callout: publishedOn ? null : draftCallout(t, publication.name, id, publicationPath(id)),
+    }),
     values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
-    run: (tx, {id}, {publishedOn}) => publishRates(tx, deps, id, publishedOn),
+    run: (tx, {id}, {publishedOn, ...original}) => publishRates(tx, deps, id, publishedOn, original),
   })
   form('letters', {
     path: `${one}/letters`,
@@ -86,10 +89,9 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
     ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
   )
   await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
-  await showDocument(ctx, deps, 'salary/letters', {
-    ...(await lettersOf(deps, round, ordered)),
-    back: roundPath(round.id),
-  })
+  const {items} = draftCallout(translatorFor(ctx), editableLetters.name, round.id)
+  const model = {...(await lettersOf(deps, round, ordered)), back: roundPath(round.id)}
+  await showDocument(ctx, deps, 'salary/letters', model, (await hasSentLetters(deps.db, round.id)) ? [] : items)
 }
 
 /** For all staff once it is published; before that it is a draft for those who read the round. */

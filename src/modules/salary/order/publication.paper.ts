@@ -2,15 +2,15 @@
 import {type Reader, translator} from '#core'
 import {publishedGrades} from '#modules/performance'
 import {directoryOn} from '#modules/personnel'
-import {holderOn} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {cell, type DocumentBlock, figure, holderOn, text} from '#services/approvals'
+import {type DocumentTemplate, shippedBody, shownDocument, unarchivedIn} from '#services/documents'
 import {fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {recordedOf} from '../line/line.ts'
 import {termsOf} from '../pool/pool.ts'
-import {poolsOf, roundById} from '../round/round.store.ts'
-import {gradesOf, roundName} from '../round/round.ts'
+import {poolsOf, roundById, rounds} from '../round/round.store.ts'
+import {gradesOf, publicationPath, roundName} from '../round/round.ts'
 
 /** Those of the top levels whom no appraisal round can publish, because their scores are only here (SR-10). */
 async function topNames(db: Reader, roundId: string) {
@@ -23,6 +23,21 @@ async function topNames(db: Reader, roundId: string) {
 }
 
 const t = translator('th')
+
+const shipped = `
+  {จังหวัด}ประกาศร้อยละของฐานในการคำนวณที่ใช้ใน{รอบ} จำแนกตามส่วนราชการ ประเภทตำแหน่ง และระดับผลการประเมิน ดังนี้
+  {ตารางร้อยละ}
+  {รายชื่อผู้มีผลดีเด่นและดีมาก}
+  จึงประกาศให้ทราบโดยทั่วกัน`
+
+const namesBlocks = (names: Awaited<ReturnType<typeof topNames>>): DocumentBlock[] => [
+  text('และประกาศรายชื่อผู้มีผลการประเมินระดับดีเด่นและดีมาก ดังนี้'),
+  {
+    kind: 'table',
+    head: ['ระดับผลการประเมิน', 'ชื่อ-สกุล', 'ตำแหน่ง'].map(cell),
+    rows: names.map(({grade, name, post}) => [grade, name, post ?? ''].map(cell)),
+  },
+]
 
 export const publication: DocumentTemplate = {
   name: 'salary-percentages',
@@ -49,7 +64,26 @@ export const publication: DocumentTemplate = {
     const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
-    return {model: {...model, names: await topNames(db, id)}, named: [{kind: 'Unit', id: round.unitId, name: province}]}
+    const names = await topNames(db, id)
+    const table: DocumentBlock = {
+      kind: 'table',
+      head: [cell('ส่วนราชการ'), cell('ประเภท'), ...grades.map(figure)],
+      rows: rows.map(({pool, type = '', percents}) => [cell(pool), cell(type), ...percents.map(figure)]),
+    }
+    const {document, wording} = shippedBody({
+      kind: 'salary-percentages',
+      unitId: round.unitId,
+      shipped,
+      required: {ตารางร้อยละ: [table], รายชื่อผู้มีผลดีเด่นและดีมาก: names.length > 0 ? namesBlocks(names) : []},
+      optional: {จังหวัด: province, รอบ: roundName(round, t)},
+    })
+    const whole = {...model, names, document: shownDocument(document)}
+    return {model: whole, wording, named: [{kind: 'Unit', id: round.unitId, name: province}]}
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, publishedOn} = await rounds.require(db, ability, id, 'edit')
+    const record = {subject: 'SalaryRound', subjectId: id, unitId}
+    return {record, href: publicationPath(id), stage: publishedOn === null ? 'draft' : 'frozen'}
   },
   unkept: unarchivedIn('salary-percentages', 'salaryRound', 'publishedOn'),
 }

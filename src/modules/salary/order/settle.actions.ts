@@ -138,12 +138,20 @@ export async function reopenRound(tx: Tx, deps: Deps, id: string, reason: string
 
 /** Where the records raise a question or pass the budget, the round stays open for HR to decide. */
 export async function redraftOrders(tx: Tx, deps: Deps, drafts: readonly OrderTable[], outdated: OrderTable[]) {
-  const {salaryRoundId, cites, secret, delegationCited, resolutionId, resolutionCited} = outdated[0] as OrderTable
+  const {
+    salaryRoundId,
+    preamble = null,
+    cites,
+    secret,
+    delegationCited,
+    resolutionId,
+    resolutionCited,
+  } = outdated[0] as OrderTable
   const round = await rounds.lockForUpdate(tx, salaryRoundId ?? '', 'edit', null)
   const others = idsOf(await ordersOfRound(tx.db, round.id)).filter((id) => !idsOf(drafts).includes(id))
   await release(tx, round, outdated, t('salaryRound.form.changes.title'))
   await takeOverChanges(tx, deps, round.id)
-  const heading = {cites, secret, delegationCited, resolutionId, resolutionCited}
+  const heading = {preamble, cites, secret, delegationCited, resolutionId, resolutionCited}
   const problems = await draftOrders(tx, deps, round.id, heading, null)
   const now = (await ordersOfRound(tx.db, round.id)).filter(({id, state}) => state === 'draft' && !others.includes(id))
   return {orderIds: idsOf(now), href: problems.length > 0 || now.length === 0 ? roundPath(round.id) : null}

@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
 import {allEditions, changeLines} from '../line/line.store.ts'
 import {assertBetween} from '../round/round.actions.ts'
@@ -24,9 +24,18 @@ async function orderedRound(tx: Tx, id: string, field: string, day: Day) {
   return round
 }
 
-export async function publishRates(tx: Tx, deps: Deps, id: string, publishedOn: Day): Promise<void> {
-  await rounds.change(tx, await orderedRound(tx, id, 'publishedOn', publishedOn), {publishedOn}, 'published')
+export async function publishRates(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  publishedOn: Day,
+  original: OriginalInput = {},
+): Promise<void> {
+  const round = await orderedRound(tx, id, 'publishedOn', publishedOn)
+  await rounds.change(tx, round, {publishedOn}, 'published')
   await archiveIssued(tx, deps, publication, id, {on: publishedOn})
+  const record = {subject: 'SalaryRound', subjectId: id, unitId: round.unitId}
+  await attachOriginal(tx, deps, {kind: publication.name, subjectId: id, record}, original)
 }
 
 /** For the letters that have not gone out. When all have, it corrects the day of the last ones. */

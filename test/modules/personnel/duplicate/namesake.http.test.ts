@@ -75,7 +75,7 @@ test('somebody who returns is offered his old file and an order, which says บ�
   const lines = (await hr.post('/personnel/orders', {...shown, official: id, effectiveOn: '10/1/2570'})).location ?? ''
   const order = lines.replace(/\/lines.*/, '')
   t.is((await hr.post(`${order}/lines`, {officialId: id, toUnitId: treasury})).status, 303)
-  t.regex((await page(`${order}/print`)).opening, /มีคำสั่งให้บรรจุกลับเข้ารับราชการ นายกลับมา/)
+  t.regex((await page(`${order}/print`)).opening, /มีคำสั่งให้บรรจุ นายกลับมา \S+ กลับเข้ารับราชการ/)
   await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   t.is((await file(id))?.status, 'ปฏิบัติราชการ')
   t.false(await offers(id))
@@ -97,7 +97,7 @@ test('the memorandum says บรรจุกลับ of those who return, unles
   const {id} = await officialIn(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
   const memo = (frozen?: Record<string, string>) => orderApproval.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
-  const kindsIn = (paper: unknown) => JSON.stringify(paper).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
+  const kindsIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
   const first = await memo()
   t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])
   t.deepEqual(await memo(first?.names), first)

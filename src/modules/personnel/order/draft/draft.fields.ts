@@ -13,6 +13,7 @@ export const kindField = field.select(orderKinds, 'order.kind', {label: 'order.k
 export const headFields = {
   subject: field.text(200, {label: 'order.subject', help: 'order.subjectHelp'}),
   effectiveOn: field.plannedDay({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
+  preamble: field.textarea(2000, {label: 'order.preamble', help: 'order.preambleHelp', optional: true, rows: 2}),
   cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', optional: true}),
   delegationCited: orderFacts.delegationCited,
   correctsOrderId: field.reference({label: 'order.correctsOrderId', help: 'order.correctsHelp', optional: true}),
@@ -37,7 +38,11 @@ export const paperFields = {
 type Head = Input<typeof headFields>
 type Paper = Input<typeof paperFields>
 
-export type NewOrder = Omit<Head, 'delegationCited'> & {kind: OrderKind; delegationCited?: boolean | null}
+export type NewOrder = Omit<Head, 'delegationCited' | 'preamble'> & {
+  preamble?: string | null
+  kind: OrderKind
+  delegationCited?: boolean | null
+}
 
 /** An order of another office, as written on its paper. */
 export type RecordedOrder = NewOrder & ReturnType<typeof paperOf>
@@ -55,9 +60,18 @@ export function checkYear({number, numberYear}: Partial<Paper>) {
 }
 
 /** The columns of the heading, without the form's other fields. */
-export const headOf = ({subject, effectiveOn, cites, delegationCited, correctsOrderId, secret}: Head): Head => ({
+export const headOf = ({
   subject,
   effectiveOn,
+  preamble,
+  cites,
+  delegationCited,
+  correctsOrderId,
+  secret,
+}: Head): Head => ({
+  subject,
+  effectiveOn,
+  preamble,
   cites,
   delegationCited,
   correctsOrderId,

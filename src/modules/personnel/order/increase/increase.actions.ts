@@ -10,7 +10,9 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {IncreaseFigures, IncreaseTerms} from './increase.ts'
 
 export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
-  Partial<Pick<OrderTable, 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>> & {
+  Partial<
+    Pick<OrderTable, 'preamble' | 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>
+  > & {
     kind: 'salary' | 'special-pay'
     salaryRoundId: string
     terms: IncreaseTerms

@@ -1,6 +1,8 @@
 // The one memorandum over a folder of salary orders. It has totals; the people are in the annexes behind it.
+
 import type {Reader} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, labelled} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {officialNames} from '../../official/official-records.store.ts'
 import {linesOf} from '../order.store.ts'
@@ -81,6 +83,15 @@ function budgetOf(orders: Read[]): string {
 /** The passages with amounts or results, which not every reader of the request may see. */
 export const payLabels = ['ข้อเท็จจริง', 'วงเงิน'] as const
 
+const shipped = `
+  ขอเสนอคำสั่ง{จังหวัด} เรื่อง {เรื่อง} เพื่อโปรดพิจารณา ดังนี้
+  {ข้อเท็จจริง}
+  {วงเงิน}
+  {การกลั่นกรอง}
+  {ข้อกฎหมาย}
+  {ข้อควรตรวจสอบ}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้`
+
 export async function folderMemo(db: Reader, folder: readonly OrderTable[], say: Say) {
   const orders: Read[] = []
   for (const order of folder) orders.push(await readOrder(db, order, say))
@@ -102,16 +113,18 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
     ' และ',
   )
   // the order that was drafted last knows whether amounts have changed since the screening
-  const document: DocumentBody = {
-    opening: `ขอเสนอคำสั่ง${first.issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
-    blocks: [
-      ...labelled(payLabels[0], factsOf(orders)),
-      ...labelled(payLabels[1], budgetOf(orders)),
-      ...labelled('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
-      ...labelled('ข้อกฎหมาย', cites),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
-    attached: orders.flatMap(annexOf),
-  }
-  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, document}
+  const body = shippedBody({
+    kind: 'salary-order-request',
+    unitId: first.unitId,
+    shipped,
+    required: {
+      ข้อเท็จจริง: labelled(payLabels[0], factsOf(orders)),
+      วงเงิน: labelled(payLabels[1], budgetOf(orders)),
+      การกลั่นกรอง: labelled('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
+      ข้อกฎหมาย: labelled('ข้อกฎหมาย', cites),
+      ข้อควรตรวจสอบ: labelled('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
+    },
+    optional: {จังหวัด: first.issuer, เรื่อง: subject},
+  })
+  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, ...body, annexes: orders.flatMap(annexOf)}
 }

@@ -41,6 +41,8 @@ export type IncreaseTerms = {
   /** Where the money beyond the budget comes from. */
   funding: string | null
   screening: string
+  /** What the round warned of when the order was proposed. */
+  warnings?: string
   /** The orders that must be issued first. Special pay cites the first of them. */
   waitsFor: string[]
   arrearsUntil: Day | null

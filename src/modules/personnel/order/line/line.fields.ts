@@ -57,6 +57,7 @@ export function lineWidgets(does: OrderAction | null, units: readonly Option[]) 
       'consent',
     ),
     ...only(does === 'transfer' || does === 'move-in', 'toDepartment', 'toRegisterKeeper', 'toPayer'),
+    ...(crossesProvince(does) && {toDepartment: {help: 'order.line.transferHelp'}}),
     ...only(kinds.includes('salary'), 'toSalary'),
     ...only(does === 'second', 'untilOn'),
     ...only(does === 'resign', 'submittedOn', 'politicalOrElection', 'heldDays'),

@@ -205,6 +205,7 @@ function factsOf({order, original, signerNote, requestId}: OrderRead, lang: Lang
       note: signerNote,
     },
     fact(t('order.effectiveOn'), day(order.effectiveOn)),
+    ...(order.preamble ? [fact(t('order.preamble'), order.preamble)] : []),
     ...(order.cites === null ? [] : [fact(t('order.cites'), order.cites)]),
     ...(order.resolutionCited === null ? [] : [fact(t('order.resolutionCited'), order.resolutionCited)]),
     ...(original

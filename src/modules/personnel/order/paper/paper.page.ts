@@ -1,43 +1,46 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 
 import {type Caller, can, type Deps, type Reader, translator} from '#core'
-import {holderOn} from '#services/approvals'
+import {notFound} from '#lib'
+import {decisionsOf, holderOn} from '#services/approvals'
 import {
+  applyWording,
   type DocumentTemplate,
   type Drawn,
   modelReadBy,
   type Named,
+  type RequireAuthor,
+  rewordedBody,
   type Sheet,
+  shownDocument,
   unarchivedIn,
   withheld,
 } from '#services/documents'
-import {addDays, addMonths, type Day, formatBaht, formatDay} from '#thai'
+import type {Day} from '#thai'
 import {mergedInto} from '../../duplicate/duplicate.store.ts'
 import {namesBorneOn} from '../../official/moment/moment.names.ts'
-import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import {readableNationalId} from '../../official/official-row.ts'
+import {paragraphsOf} from '../../paragraphs.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {powerText} from '../acting/acting.ts'
 import {printedEveOf} from '../eve.store.ts'
 import {folderOf} from '../folder.store.ts'
 import {increasePaper, nationalIdPassage, totalsPassage} from '../increase/increase.paper.ts'
 import {termsOf} from '../increase/increase.ts'
-import {linesOf, officialsByIds, orderById} from '../order.store.ts'
-import {kindsOfAction, orderKinds} from '../order.ts'
-import {kindText, reinstatementsIn} from '../reinstatement.ts'
-import {renewalText} from '../renewal/renewal.ts'
-import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {documentOf, joined, typedText} from './paper.text.ts'
+import {lineWarnings, warningText} from '../line/line.warnings.ts'
+import {currentLineTerms, frozenLineTerms} from '../line-terms.ts'
+import {linesOf, officialsByIds, orderById, orders} from '../order.store.ts'
+import {isDiscipline, orderKinds, orderPath} from '../order.ts'
+import {reinstatementsIn} from '../reinstatement.ts'
+import type {OrderTable} from '../tables.ts'
+import {legacyText} from './paper.legacy.ts'
+import {annexRow, type OrderedPerson} from './paper.people.ts'
+import {orderFrame} from './paper.text.ts'
+import {orderBody} from './paper.wording.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
-
-type UnitOf = (id: string | null) => string
-
-const baht = (satang: unknown, officialId: string): string =>
-  typeof satang === 'number' ? withheld(officialId, formatBaht(satang)) : ''
 
 /** The files of the people in an order, by each id under which its paper may name them. */
 async function filesIn(db: Reader, {id}: OrderTable) {
@@ -65,42 +68,25 @@ export async function nationalIdsSeen({db, keys}: Deps, order: OrderTable, {abil
   return Object.fromEntries(seen.map(([id, row]) => [nationalIdPassage(id), readableNationalId(keys, row) ?? '-']))
 }
 
-function oldPlace(posting: Partial<PostingColumns>, unitOf: UnitOf) {
-  const {positionNumber = null, unitId = null} = posting
+export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
+  const order = await orders.require(db, caller.ability, id, 'draft')
+  if (order.origin !== 'own' || isDiscipline(order.kind)) throw notFound()
+  const seesPay = await paysSeen(db, order, caller)
   return {
-    post: postName(posting),
-    number: positionNumber ?? '',
-    unit: unitOf(unitId),
+    record: {subject: 'Order', subjectId: id, unitId: order.unitId},
+    href: `${orderPath(id)}/print`,
+    stage: order.state === 'draft' ? 'draft' : 'frozen',
+    // Neither the body nor the copy that is signed has national ids.
+    may: (passage) => seesPay(passage.replace(nationalIdPassage(''), '')),
   }
 }
 
-function newPlace(line: OrderLineTable, posting: Partial<PostingColumns>, unitOf: UnitOf) {
-  const {toUnitId, untilOn, details} = line
-  const unit = line.action === 'move-out' ? (line.otherOffice ?? '') : unitOf(toUnitId)
-  const power = details === null ? null : powerText(line, unit, t)
-  const contract = details === null ? null : renewalText(line, t)
-  return {
-    post: joined(newPost(line, posting), power),
-    number: line.toPositionNumber ?? '',
-    unit: power === null ? unit : '',
-    more: joined(
-      contract,
-      line.action === 'move-in' && line.otherOffice ? `(เดิมสังกัด${line.otherOffice})` : null,
-      untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
-    ),
-  }
-}
-
-type Post = Partial<Pick<PostingColumns, 'positionTitle' | 'positionType' | 'positionLevel'>>
-
-/** The new post. If the order leaves its level open, the official keeps the one he has. */
-export function newPost(line: OrderLineTable, {positionType = null, positionLevel = null}: Post): string {
-  const {action, toPositionTitle, toPositionType, toPositionLevel} = line
-  const isNamed = toPositionTitle !== null || toPositionType !== null
-  const keepsLevel = isNamed && toPositionLevel === null && (toPositionType ?? positionType) === positionType
-  return keepsLevel && action !== 'second' && kindsOfAction[action].includes('posting')
-    ? postName({positionTitle: toPositionTitle, positionType, positionLevel})
-    : postName({positionTitle: toPositionTitle, positionType: toPositionType, positionLevel: toPositionLevel})
+/** The request that has frozen an order. `isLegacy`: the request dates from before wording could be edited. */
+export async function frozenRequestOf(db: Reader, {id, folderId, state}: OrderTable) {
+  const [request] = state === 'draft' || state === 'discarded' ? [] : await decisionsOf(db, 'Order', folderId ?? id)
+  if (!request) return null
+  const names: Record<string, string> = JSON.parse(request.names ?? '{}')
+  return {id: request.id, isLegacy: !('orderText' in names), warnings: names.warnings ?? ''}
 }
 
 export const orderForm: DocumentTemplate = {
@@ -112,9 +98,32 @@ export const orderForm: DocumentTemplate = {
     const signer =
       order.signedByName ??
       (await holderOn(deps, db, 'governor', order.unitId, order.orderedOn ?? deps.clock.today()))?.name
-    return drawOrder(db, {...order, signedByName: signer ?? null}, on)
+    return drawOrder(db, {...order, signedByName: signer ?? null}, {deps, on})
   },
+  requireAuthor: requireOrderAuthor,
   unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
+}
+
+/** A sheet with the warnings that have arisen since the memorandum was frozen, if there are any. */
+async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Promise<Sheet[]> {
+  if (order.terms) return []
+  const printed = (await frozenRequestOf(db, order))?.warnings.split('\n') ?? []
+  const found = await lineWarnings(db, order, await linesOf(db, order.id))
+  const names = await officialNames(
+    db,
+    found.map(({officialId}) => officialId),
+  )
+  const warnings = found.flatMap((each) => {
+    const text = t('order.atLine', {
+      place: each.place,
+      name: names.get(each.officialId) ?? '',
+      problem: warningText(each, t),
+    })
+    return printed.includes(text) ? [] : withheld(each.officialId, text)
+  })
+  if (warnings.length === 0) return []
+  const model = {title: t('order.warningsHeading'), crumbs: [], back: orderPath(order.id), warnings}
+  return [{view: 'personnel/order/warnings', model: modelReadBy(model, await paysSeen(db, order, caller))}]
 }
 
 /** The orders of a request as they are signed: number and day are written in by hand. */
@@ -122,9 +131,10 @@ export async function orderToSign(db: Reader, id: string, signature: string[], c
   const first = await orderById(db, id)
   if (!first) return null
   const [name = '', ...post] = signature
-  const sheets: Sheet[] = []
+  const sheets = await laterWarnings(db, first, caller)
   for (const order of await folderOf(db, first)) {
-    const {model} = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
+    const drawn = await drawOrder(db, {...order, signedByName: name.slice(1, -1), signedByPost: post.join(' ')})
+    const {model} = await applyWording(db, orderForm.name, order.id, drawn)
     // those who pass this copy on, sign it or read its scan may not see national ids
     const toSign = {...model, hasNationalIds: false}
     sheets.push({view: orderForm.view, model: modelReadBy(toSign, await paysSeen(db, order, caller))})
@@ -132,48 +142,79 @@ export async function orderToSign(db: Reader, id: string, signature: string[], c
   return sheets
 }
 
-async function drawOrder(db: Reader, order: OrderTable, on?: Day): Promise<Drawn> {
+/** The paragraphs that a request shows to whoever signs on screen. A salary round shows them only if it has its own words. */
+export async function proposedText(db: Reader, order: OrderTable): Promise<string[]> {
+  if (order.state !== 'proposed') return []
+  const {document, wording} = orderBody(order, await readContent(db, order))
+  const reworded = await rewordedBody(db, wording, order.id)
+  if (order.salaryRoundId && !reworded && !order.preamble) return []
+  return modelReadBy(paragraphsOf(reworded ?? document), (passage) => passage !== totalsPassage)
+}
+
+/** `deps` is needed for a draft, whose terms are not frozen yet. `on`: use the names of that day. */
+type Drawing = {deps?: Deps; on?: Day | undefined}
+
+async function readContent(db: Reader, order: OrderTable, {deps, on}: Drawing = {}) {
   const lines = await linesOf(db, order.id)
   const ids = lines.map(({officialId}) => officialId)
-  const people = on === undefined ? await officialNames(db, ids) : await namesBorneOn(db, ids, on)
+  const names = on === undefined ? await officialNames(db, ids) : await namesBorneOn(db, ids, on)
+  const files = await officialsByIds(db, ids)
   const {postings, salaries} = await printedEveOf(db, lines, order)
   const unitIds = new Set([
     ...lines.flatMap(({toUnitId}) => toUnitId ?? []),
     ...[...postings.values()].map(({unitId}) => String(unitId)),
   ])
   const units = await unitLetterheads(db, [...unitIds], on)
-  const unitOf: UnitOf = (id) => (id === null ? '' : (units.get(id) ?? ''))
-  const items = lines.map((line) => {
-    const {officialId} = line
-    const posting = (postings.get(officialId) ?? {}) as Partial<PostingColumns>
-    // the file does not know his post and pay at the office that he comes from
-    const movesIn = line.action === 'move-in'
+  const isDraft = order.state === 'draft' || order.state === 'discarded'
+  const terms = deps && isDraft ? await currentLineTerms(deps, db, order, lines) : null
+  const reinstated = await reinstatementsIn(db, [order])
+  const people = lines.map((line): OrderedPerson => {
+    const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
     return {
-      place: String(line.place),
-      name: people.get(officialId) ?? '',
-      old: oldPlace(movesIn ? {} : posting, unitOf),
-      oldPay: movesIn ? '' : baht(salaries.get(officialId)?.salary, officialId),
-      next: newPlace(line, posting, unitOf),
-      nextPay: baht(line.toSalary, officialId),
+      line,
+      name: names.get(line.officialId) ?? '',
+      personnelType: files.get(line.officialId)?.personnelType ?? '',
+      posting,
+      salary: salaries.get(line.officialId)?.salary,
+      oldUnit: units.get(posting.unitId ?? '') ?? '',
+      newUnit: units.get(line.toUnitId ?? '') ?? '',
+      terms: terms?.get(line.id) ?? frozenLineTerms(line),
+      isReinstated: reinstated.has(line.id),
     }
   })
   const original = order.correctsOrderId === null ? undefined : await orderById(db, order.correctsOrderId)
   const named = (kind: string, names: Map<string, string>): Named[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
-  const personOf = (line: OrderLineTable) => ({
-    line,
-    name: people.get(line.officialId) ?? '',
-    posting: postings.get(line.officialId) ?? {},
-    salary: salaries.get(line.officialId)?.salary,
-  })
-  const isSpecial = order.kind === 'special-pay'
-  const cited = isSpecial ? await orderById(db, termsOf(order)?.waitsFor[0] ?? '') : undefined
-  const {text, ...annex} = order.salaryRoundId
-    ? increasePaper(order, lines.map(personOf), cited)
-    : {text: null, increases: []}
-  const kind = kindText(order.kind, (await reinstatementsIn(db, [order])).has(order.id), t)
-  const untilOn = isSpecial ? addDays(addMonths(order.effectiveOn, 6), -1) : null
-  const ruling = {text: text ?? `ให้${typedText(kind, items)}`, untilOn}
-  const model = {...documentOf(order, ruling, items, original), ...annex, hasNationalIds: annex.increases.length > 0}
-  return {model, named: [...named('Official', people), ...named('Unit', units)]}
+  const cited = order.kind === 'special-pay' ? await orderById(db, termsOf(order)?.waitsFor[0] ?? '') : undefined
+  const {text, ...figures} = order.salaryRoundId ? increasePaper(order, people, cited) : {text: null, increases: []}
+  return {people, original, roundResult: text, figures, named: [...named('Official', names), ...named('Unit', units)]}
+}
+
+async function drawOrder(db: Reader, order: OrderTable, drawing: Drawing = {}): Promise<Drawn> {
+  const {figures, named, ...content} = await readContent(db, order, drawing)
+  const request = await frozenRequestOf(db, order)
+  const common = {...figures, hasNationalIds: figures.increases.length > 0}
+  if (request ? request.isLegacy : drawing.on !== undefined) {
+    const {rows, ...sentences} = legacyText(order, content)
+    const frame = orderFrame(order, rows)
+    const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
+    return {model, named}
+  }
+  const {document, wording} = orderBody(order, content)
+  const frame = orderFrame(order, content.people.map(annexRow))
+  // Programs read the body in these three fields.
+  const [opening = '', ...rest] = paragraphsOf(
+    (await rewordedBody(db, wording, order.id, {requestId: request?.id})) ?? document,
+  )
+  const model = {
+    ...frame,
+    ...common,
+    opening,
+    also: rest.slice(0, -1).join(' ') || null,
+    from: rest.at(-1) ?? '',
+    document: shownDocument(document),
+    secrecy: order.secret === 1 ? 'ลับ' : null,
+    postLines: frame.post.split(/(?<=ราชการแทน|รักษาการในตำแหน่ง) /),
+  }
+  return {model, named, wording, requestId: request?.id}
 }

@@ -1,39 +1,40 @@
 // The paper on which an order is decided, with the list of its people.
 
 import {type Reader, type Translate, translator} from '#core'
+import {forbidden} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
   cell,
   type DocumentBlock,
-  type DocumentBody,
   figure,
   heading,
   nameFreezer,
   lines as paragraphs,
-  text,
 } from '#services/approvals'
 import {formatBaht, formatDay} from '#thai'
 import {postName} from '../../official/official.ts'
 import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
-import {powerText} from '../acting/acting.ts'
+import {powerOf, powerText} from '../acting/acting.ts'
 import {onEveOf} from '../eve.store.ts'
 import {folderOf} from '../folder.store.ts'
-import {memoWithoutPay} from '../hidden-pay.ts'
+import {hidesPay, memoWithoutPay} from '../hidden-pay.ts'
 import {folderMemo} from '../increase/increase.proposal.ts'
 import {figuresOf, isNotRaised} from '../increase/increase.ts'
 import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {linesOf, orderById} from '../order.store.ts'
-import {orderPath, writtenOrder} from '../order.ts'
+import {crossesProvince, orderPath, writtenOrder} from '../order.ts'
 import {orderEnded, outdatedOrder, proposeOrderAnew, reopenOrder} from '../proposal.actions.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import {renewalText} from '../renewal/renewal.ts'
 import {orderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {newPost, orderToSign} from './paper.page.ts'
-import {joined} from './paper.text.ts'
+import {legacyMemo, memoBody, plainRequest} from './paper.memo.ts'
+import {frozenRequestOf, orderToSign, proposedText, requireOrderAuthor} from './paper.page.ts'
+import {moveVerb} from './paper.people.ts'
+import {joined, newPost} from './paper.text.ts'
 
 export const orderApproval: ApprovalKind = {
   label: 'order.one',
@@ -52,6 +53,12 @@ export const orderApproval: ApprovalKind = {
   ],
   href: orderPath,
   draw: drawOrder,
+  requireAuthor: async (deps, db, caller, id) => {
+    const author = await requireOrderAuthor(deps, db, caller, id)
+    // The editor shows the memorandum with its amounts.
+    if (await hidesPay({db}, caller.ability, id)) throw forbidden()
+    return {...author, href: `${orderPath(id)}/proposal`}
+  },
   outdated: outdatedOrder,
   proposeAnew: proposeOrderAnew,
   stake: orderStake,
@@ -68,8 +75,34 @@ const t = translator('th')
 /** Those who only pass the paper on read this too, so it has no amounts and nothing of a secret order. */
 async function warningsBeside(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const order = await orderById(db, id)
-  const warnings = order?.secret === 0 && !order.terms ? await lineWarnings(db, order, await linesOf(db, id)) : []
-  return warnings.length > 0 ? t('order.warnings', {count: warnings.length}) : undefined
+  if (order?.secret !== 0 || order.terms) return undefined
+  const lines = await linesOf(db, id)
+  const count = (await lineWarnings(db, order, lines)).length
+  const isLimited = lines
+    .map(powerOf)
+    .some((power) => power && (power.matters[0] || power.agencies[0] || power.limit !== null))
+  const omitsLimits = isLimited && (await frozenRequestOf(db, order))?.isLegacy
+  return (
+    joined(count > 0 ? t('order.warnings', {count}) : null, omitsLimits ? t('order.limitsNotPrinted') : null) ||
+    undefined
+  )
+}
+
+type Frozen = ApprovalRequest['names']
+type Say = ReturnType<typeof nameFreezer>['say']
+
+const isEditable = (frozen: Frozen): boolean => frozen === undefined || 'orderText' in frozen
+
+/** The text of the orders, for whoever signs on screen. It is frozen like a name, because it contains names. */
+async function attachedText(db: Reader, folder: OrderTable[], frozen: Frozen, say: Say): Promise<DocumentBlock[]> {
+  if (!isEditable(frozen)) return []
+  const texts: string[] = []
+  for (const order of frozen ? [] : folder) {
+    const own = await proposedText(db, order)
+    if (own.length > 0) texts.push(`เรื่อง ${order.subject}`, ...own)
+  }
+  const blocks = paragraphs(say('orderText', texts.join('\n')))
+  return blocks.length > 0 ? [heading('ข้อความในคำสั่ง'), ...blocks] : []
 }
 
 async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
@@ -98,7 +131,10 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   // Frozen too, so that a paper that went up as an instatement can still be signed.
   const reinstatements = frozen ? (frozen.reinstatements ?? '') : [...(await reinstatementsIn(db, [order]))].join(' ')
   if (reinstatements !== '') say('reinstatements', reinstatements)
-  const kind = kindText(order.kind, reinstatements.includes(id), t)
+  const isMove = isEditable(frozen) && lines.some(({action}) => crossesProvince(action))
+  const moveText = (some: OrderLineTable[]) =>
+    `${[...new Set(some.map(moveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
+  const kind = isMove ? moveText(lines) : kindText(order.kind, reinstatements.includes(id), t)
   const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
   const actionOf = (line: OrderLineTable) =>
     notRaised && isNotRaised(line) ? notRaised : kindText(line.action, reinstatements.includes(line.id), t)
@@ -115,7 +151,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       ),
       cell(
         joined(
-          actionOf(line),
+          isMove ? moveText([line]) : actionOf(line),
           changeText(line, oldOf(line), unitOf(line.toUnitId)),
           line.action === 'move-out' ? line.otherOffice : null,
         ),
@@ -123,68 +159,35 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     ]),
   }
   const warned = warnings.length === 0 ? [] : [heading(t('order.warningsHeading')), ...warnings]
-  // A paper that went up before there was a memorandum is drawn as it was then, so that it can still be signed.
-  const isMemo = frozen === undefined || 'undone' in frozen
-  const document = isMemo
-    ? memoOf(order, {kind, table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))})
-    : plainRequest(order, [...warned, table])
   const title = `ขออนุมัติออกคำสั่ง ${order.subject}`
-  return {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, document, names: usedNames}
+  const head = {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, names: usedNames}
+  // A request in an earlier form is drawn as it was then, so that it can still be signed.
+  if (frozen && !('undone' in frozen)) return {...head, document: plainRequest(order, [...warned, table])}
+  const facts = {kind, table, count: lines.length, warned, undone: say('undone', await undoneBy(db, order))}
+  if (!isEditable(frozen)) return {...head, document: legacyMemo(order, facts)}
+  const {document, wording} = memoBody(order, lines, facts)
+  return {...head, wording, document: {...document, attached: await attachedText(db, [order], frozen, say)}}
 }
 
 async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest['names']): Promise<ApprovalRequest> {
   const {say, usedNames} = nameFreezer(frozen)
-  const memo = await folderMemo(db, await folderOf(db, order), say)
-  return {...memo, unitId: order.unitId, unitName: order.issuer, amount: null, names: usedNames}
+  const folder = await folderOf(db, order)
+  const {annexes, ...memo} = await folderMemo(db, folder, say)
+  const attached = [...(await attachedText(db, folder, frozen, say)), ...annexes]
+  return {
+    ...memo,
+    document: {...memo.document, attached},
+    unitId: order.unitId,
+    unitName: order.issuer,
+    amount: null,
+    names: usedNames,
+  }
 }
 
 /** The order that this one corrects or cancels, as it is cited; empty if there is none. */
 async function undoneBy(db: Reader, {correctsOrderId}: OrderTable): Promise<string> {
   const original = correctsOrderId === null ? undefined : await orderById(db, correctsOrderId)
   return original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
-}
-
-type Facts = {kind: string; table: DocumentBlock; count: number; warned: DocumentBlock[]; undone: string}
-
-/** Facts, law, opinion and request. It cites nothing but what the order cites. */
-function memoOf(order: OrderTable, {kind, table, count, warned, undone}: Facts): DocumentBody {
-  const {issuer, subject, cites, resolutionCited} = order
-  const from = `มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`
-  const what =
-    undone === ''
-      ? `เรื่องนี้เป็นการ${kind} จำนวน ${count} ราย`
-      : `เรื่องนี้เป็นการ${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'}${undone}`
-  const opinion =
-    warned.length === 0
-      ? 'ตรวจสอบกับทะเบียนประวัติแล้ว ไม่พบข้อขัดข้อง เห็นควรออกคำสั่งตามที่เสนอ'
-      : 'ตรวจสอบกับทะเบียนประวัติแล้ว เห็นควรออกคำสั่งตามที่เสนอ โดยมีข้อที่ควรพิจารณาก่อนลงนาม ดังนี้'
-  return {
-    opening: `ขอเสนอคำสั่ง${issuer} เรื่อง ${subject} เพื่อโปรดพิจารณา ดังนี้`,
-    blocks: [
-      heading('1. ข้อเท็จจริง'),
-      text(joined(what, from, resolutionCited && `ตาม${resolutionCited}`, count > 0 ? 'รายละเอียดดังนี้' : null)),
-      ...(count > 0 ? [table] : []),
-      heading('2. ข้อกฎหมาย'),
-      text(cites === null ? 'คำสั่งที่เสนอไม่ได้อ้างบทบัญญัติหรือคำสั่งมอบอำนาจ' : `การออกคำสั่งนี้อาศัยอำนาจตาม ${cites}`),
-      heading('3. ข้อพิจารณา'),
-      text(opinion),
-      ...warned,
-      heading('4. ข้อเสนอ'),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ หากเห็นชอบโปรดลงนามในคำสั่งที่แนบมาพร้อมนี้',
-  }
-}
-
-function plainRequest({kind, subject, effectiveOn, cites, resolutionCited}: OrderTable, blocks: DocumentBlock[]) {
-  const rows = [
-    ...(cites === null ? [] : [{label: 'อาศัยอำนาจตาม', value: cites}]),
-    ...(resolutionCited === null ? [] : [{label: 'ตาม', value: resolutionCited}]),
-  ]
-  return {
-    opening: `ขออนุมัติออกคำสั่ง${t(`order.kind.${kind}`)} เรื่อง ${subject} มีผลตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')}`,
-    blocks: [...(rows.length === 0 ? [] : [{kind: 'facts' as const, rows}]), ...blocks],
-    closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
-  }
 }
 
 const numbered = (number: string | null | undefined): string => (number ? `ตำแหน่งเลขที่ ${number}` : '')

@@ -38,8 +38,8 @@ test('an order over one person says it in a sentence, over several in a list tha
   await moved(at, (await official(1)).id)
   const alone = (await hr.get(`${at}/print`)).text
   t.regex(alone, /<div class="garuda-room"><\/div>\s*<h2/, 'room for the garuda on the paper')
-  t.regex(alone, /อาศัยอำนาจตาม มาตรา 53/)
-  t.regex(alone, /ย้าย นายสมชาย ใจดี ตำแหน่ง นักวิชาการเงินและบัญชีชำนาญการ/)
+  t.regex(alone, /อาศัยอำนาจตามความในมาตรา 53/)
+  t.regex(alone, /ย้าย นายสมชาย ใจดี ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ/)
   t.regex(alone, /ตั้งแต่วันที่ 1 กุมภาพันธ์ พ\.ศ\. 2570/)
   t.notRegex(alone, /บัญชีรายละเอียดแนบท้าย/)
   await moved(at, (await official(2)).id)

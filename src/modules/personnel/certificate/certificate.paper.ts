@@ -1,0 +1,88 @@
+// The printed certificate: a draft that HR can reword, and the text that is stored when it is issued.
+import {can, type Deps, type Reader} from '#core'
+import {forbidden, orNotFound} from '#lib'
+import {type Signer, signersOf} from '#services/approvals'
+import {type DocumentTemplate, rewordedBody} from '#services/documents'
+import {writtenNumber} from '#services/registers'
+import {type Day, formatDay, fullName} from '#thai'
+import {datedRowsOf} from '../official/official-file.store.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import {servesElsewhere} from '../official/official-status.ts'
+import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
+import {officialsByIds} from '../order/order.store.ts'
+import {paragraphsOf} from '../paragraphs.ts'
+import {provinceOfUnit} from '../unit/unit.store.ts'
+import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
+import {type CertificateRow, certificateById, visibleCertificate} from './certificate.store.ts'
+import {type CertificatePayload, certificateBody, certificatePrint, certificatesPath} from './certificate.ts'
+
+const blank = '................'
+
+/** The offices that sign a certificate. */
+const offices = ['governor', 'head-of-office', 'unit-head'] as const
+
+type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
+
+/** The people who may sign today. For the people of a group, the head of its office signs. */
+export async function certificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
+  return signersOf(deps, db, {offices, unitId: await officeOfUnit(db, unitId), matter: 'certificate'})
+}
+
+/** What a certificate would say if it were issued now. */
+export async function certificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
+  const unit = (await unitLetterheads(db, [row.unitId])).get(row.unitId) ?? ''
+  const {status} = await datedRowsOf(db, row.id)
+  const breaks = breaksInFile(row.enteredOn, status)
+  const movedOn = lastingBreak(breaksInFile(row.enteredOn, status, servesElsewhere))?.from ?? null
+  const asked = {purpose: request.purpose, withSalary: request.withSalary === 1}
+  const {document, wording} = certificateBody(await provinceOfUnit(db, row.unitId), {row, unit, breaks, movedOn}, asked)
+  return {text: paragraphsOf((await rewordedBody(db, wording, request.id)) ?? document), wording}
+}
+
+/** The office at the top is the province's own, or that of the unit whose head signs. A draft has no day. */
+export async function certificateFrame(db: Reader, row: OfficialRow, signer: Signer | undefined, on: Day | null) {
+  const unit = await officeOfUnit(db, row.unitId)
+  const signature = signer?.lines ?? []
+  const office =
+    signer?.office === 'unit-head'
+      ? ((await unitLetterheads(db, [unit])).get(unit) ?? '')
+      : (signature.at(-1) ?? '').replace(/^(ผู้ว่าราชการ|หัวหน้า)/, '')
+  return {office, givenOn: `ให้ไว้ ณ วันที่ ${on ? formatDay(on, 'th', 'long') : blank}`, signature}
+}
+
+export const certificateNumber = ({number, numberYear}: CertificateRow): string | null =>
+  number === null ? null : writtenNumber({number, year: numberYear ?? 0})
+
+/** The certificate as it was issued, even if the official's file has changed since. */
+export function certificateDocument(row: CertificateRow, back: string) {
+  const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
+  const number = `${certificateNumber(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
+  return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
+}
+
+/** `signerId` chooses who signs a draft. Without it, the draft names the first who may sign. */
+export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
+  name: 'certificate',
+  view: 'personnel/certificate/print',
+  async draw(deps, db, id) {
+    const request = await certificateById(db, id)
+    if (!request) return null
+    const named = [{kind: 'Official', id: request.officialId, name: fullName(request)}]
+    if (request.issuedOn) return {model: certificateDocument(request, certificatesPath), named}
+    const row = orNotFound((await officialsByIds(db, [request.officialId])).get(request.officialId))
+    const signers = await certificateSigners(deps, db, row)
+    const frame = await certificateFrame(db, row, signers.find((each) => each.id === signerId) ?? signers[0], null)
+    const {text, wording} = await certificateContent(db, row, request)
+    const back = `${certificatesPath}/${id}/issue`
+    const model = {title: `หนังสือรับรอง ${fullName(row)}`, crumbs: [], back, number: blank, text, ...frame}
+    return {model, named, wording}
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {officialId, unitId, state} = orNotFound(await visibleCertificate(db, ability, id))
+    if (!can(ability, 'issue', 'Certificate', {id: officialId, unitId})) throw forbidden()
+    const record = {subject: 'Certificate', subjectId: id, unitId}
+    return {record, href: certificatePrint(id), stage: state === 'waiting' ? 'draft' : 'frozen'}
+  },
+  // Earlier certificates are shown from the text that their record stores.
+  unkept: async () => [],
+})

@@ -1,0 +1,38 @@
+// The editable wording of the memorandum by which somebody hands over work.
+import {can} from '#core'
+import {notFound, orNotFound} from '#lib'
+import {type DocumentBlock, type EditableDocument, shippedBody} from '#services/documents'
+import {holderOf} from './handover.read.ts'
+import {handoverPath} from './handover.ts'
+
+const shipped = `
+  {คำสั่งที่อ้าง} งานในความรับผิดชอบของ {ผู้ส่งมอบ} {ตำแหน่ง} เท่าที่บันทึกไว้ในระบบ โดยไม่รวมเรื่องลับ (ถ้ามี) มีสถานะการส่งมอบ ณ วันที่ของบันทึกนี้ ดังนี้
+  {รายการงาน}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+type Facts = {orders: string; post: string; blocks: DocumentBlock[]}
+
+export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {orders, post, blocks}: Facts) =>
+  shippedBody({
+    kind: 'work-handover',
+    unitId,
+    shipped,
+    required: {ผู้ส่งมอบ: name, รายการงาน: blocks},
+    optional: {คำสั่งที่อ้าง: orders && `ตาม${orders} นั้น`, ตำแหน่ง: post && `ตำแหน่ง${post}`},
+  })
+
+/** The listed work depends on who reads the memorandum, so the editor shows none of it. */
+export const editableHandover: EditableDocument = {
+  name: 'work-handover',
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId} = orNotFound(await holderOf(db, id))
+    if (!can(ability, 'handOver', 'Official', {id, unitId})) throw notFound()
+    return {record: {subject: 'Official', subjectId: id, unitId}, href: `${handoverPath(id)}/print`, stage: 'draft'}
+  },
+  async draft(_, db, id) {
+    const giver = await holderOf(db, id)
+    if (!giver) return null
+    const {wording} = handoverBody(giver, {orders: 'คำสั่ง …', post: ' …', blocks: [{kind: 'text', text: '…'}]})
+    return {title: `บันทึกส่งมอบงานของ ${giver.name}`, wording, names: [giver.name], takesUrgency: true}
+  },
+}

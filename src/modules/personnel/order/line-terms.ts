@@ -1,0 +1,76 @@
+// What a line applies beyond its own columns, in words. These words are frozen when the order is proposed.
+
+import {type Deps, type Reader, translator} from '#core'
+import {approvalKinds, officeNames, postOf} from '#services/approvals'
+import {bahtText, formatBaht} from '#thai'
+import {unitLetterheads} from '../unit/unit-directory.ts'
+import {type Power, powerOf} from './acting/acting.ts'
+import {orderMatter} from './order.ts'
+import type {OrderLineTable, OrderTable} from './tables.ts'
+import {transfersOf} from './transfer/transfer.store.ts'
+import type {Belonging} from './transfer/transfer.ts'
+
+/** `office`: the post whose power is given. `conditions`: the limits of that power, or the new department and payer. */
+export type LineTerms = {office: string; conditions: string}
+
+const t = translator('th')
+
+const phrases = (...parts: (string | null | undefined | false)[]): string => parts.filter(Boolean).join(' ')
+
+const listed = (names: string[]): string =>
+  names.length > 1 ? `${names.slice(0, -1).join(' ')} และ${names.at(-1)}` : names.join('')
+
+async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable, power: Power) {
+  const {office, matters, limit} = power
+  const unitId = line.toUnitId ?? order.unitId
+  const isWholeOffice = power.agencies.length === 0 && (unitId === order.unitId || office === 'unit-head')
+  const agencies = power.agencies.length > 0 ? power.agencies : [unitId]
+  const units = await unitLetterheads(db, agencies)
+  const kinds = await approvalKinds(deps.modules)
+  const labels = matters.map((matter) =>
+    matter === orderMatter ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
+  )
+  return {
+    office: postOf(office, {...(await officeNames(deps, db, unitId)), office: `สำนักงาน${order.issuer}`}),
+    conditions: phrases(
+      matters.length > 0 ? `เฉพาะเรื่อง${listed(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
+      !isWholeOffice && `ในส่วนของ${listed(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
+      limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${bahtText(limit)}) ต่อเรื่อง`,
+      `โดยลงนามในตำแหน่ง${power.position}`,
+    ),
+  }
+}
+
+function belongingTerms(line: OrderLineTable, to: Belonging | undefined): LineTerms {
+  const department = line.toDepartment ?? to?.department
+  const keeper = line.toRegisterKeeper ?? to?.registerKeeper
+  const payer = line.toPayer ?? to?.payer
+  const duties = [...(keeper ? [`${keeper}เป็นผู้เก็บทะเบียนประวัติ`] : []), ...(payer ? [`${payer}เป็นผู้เบิกจ่าย`] : [])]
+  return {
+    office: '',
+    conditions: phrases(department && `สังกัด${department}`, duties.length > 0 && `โดยให้${listed(duties)}`),
+  }
+}
+
+/** Returns the terms of each line by its id, from the records as they are now. */
+export async function currentLineTerms(deps: Deps, db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
+  const transfers = await transfersOf(db, order, lines)
+  const terms = new Map<string, LineTerms>()
+  for (const line of lines) {
+    const power = powerOf(line)
+    terms.set(
+      line.id,
+      power ? await powerTerms(deps, db, order, line, power) : belongingTerms(line, transfers.get(line.id)?.to),
+    )
+  }
+  return terms
+}
+
+/** The columns that a line's terms were made from. Frozen terms are void if the line has changed since. */
+export const termsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: OrderLineTable): string =>
+  JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
+
+export function frozenLineTerms(line: OrderLineTable): LineTerms {
+  const {terms} = JSON.parse(line.eve ?? '{}') as {terms?: LineTerms & {source: string}}
+  return terms?.source === termsSource(line) ? terms : belongingTerms(line, undefined)
+}

@@ -1,0 +1,104 @@
+// The sentences of orders that were proposed before wording could be edited. Such an order may already be signed in ink,
+// so these sentences must never change.
+import {translator} from '#core'
+import {withheld} from '#services/documents'
+import {addDays, addMonths, formatBaht, formatDay} from '#thai'
+import {postName} from '../../official/official.ts'
+import {powerText} from '../acting/acting.ts'
+import {writtenOrder} from '../order.ts'
+import {kindText} from '../reinstatement.ts'
+import {renewalText} from '../renewal/renewal.ts'
+import type {OrderTable} from '../tables.ts'
+import type {OrderedPerson} from './paper.people.ts'
+import {joined, newPost} from './paper.text.ts'
+import type {Content} from './paper.wording.ts'
+
+const t = translator('th')
+
+const baht = (satang: unknown, officialId: string): string =>
+  typeof satang === 'number' ? withheld(officialId, formatBaht(satang)) : ''
+
+function newPlace({line, posting, newUnit}: OrderedPerson) {
+  const {untilOn, details} = line
+  const unit = line.action === 'move-out' ? (line.otherOffice ?? '') : newUnit
+  const power = details === null ? null : powerText(line, unit, t)
+  const contract = details === null ? null : renewalText(line, t)
+  return {
+    post: joined(newPost(line, posting), power),
+    number: line.toPositionNumber ?? '',
+    unit: power === null ? unit : '',
+    more: joined(
+      contract,
+      line.action === 'move-in' && line.otherOffice ? `(เดิมสังกัด${line.otherOffice})` : null,
+      untilOn === null ? null : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
+    ),
+  }
+}
+
+function itemOf(person: OrderedPerson) {
+  const {line, name, posting, salary, oldUnit} = person
+  const movesIn = line.action === 'move-in'
+  return {
+    place: String(line.place),
+    name,
+    old: movesIn
+      ? {post: '', number: '', unit: ''}
+      : {post: postName(posting), number: posting.positionNumber ?? '', unit: oldUnit},
+    oldPay: movesIn ? '' : baht(salary, line.officialId),
+    next: newPlace(person),
+    nextPay: baht(line.toSalary, line.officialId),
+  }
+}
+
+type Item = ReturnType<typeof itemOf>
+
+function typedText(kind: string, items: Item[]): string {
+  if (items.length > 1) return `${kind}บุคลากร จำนวน ${items.length} ราย ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`
+  return items[0] ? sentenceOf(items[0], kind) : kind
+}
+
+export function legacyText(order: OrderTable, {people, original, roundResult}: Content) {
+  const {issuer, effectiveOn, cites, resolutionCited} = order
+  const items = people.map(itemOf)
+  const isReinstatement = people.length > 0 && people.every(({isReinstated}) => isReinstated)
+  const text = roundResult ?? `ให้${typedText(kindText(order.kind, isReinstatement, t), items)}`
+  const untilOn = order.kind === 'special-pay' ? addDays(addMonths(effectiveOn, 6), -1) : null
+  const grounds = [
+    ...(cites === null ? [] : [`อาศัยอำนาจตาม ${cites}`]),
+    ...(resolutionCited === null ? [] : [`${cites === null ? 'ตาม' : 'และ'}${resolutionCited}`]),
+  ]
+  const undone = original ? `คำสั่ง${original.issuer} ที่ ${writtenOrder(original)} เรื่อง ${original.subject}` : ''
+  return {
+    opening: joined(
+      ...grounds,
+      `${grounds.length === 0 ? issuer : 'จึง'}มีคำสั่ง${undone === '' ? text : `${order.kind === 'cancel' ? 'ยกเลิก' : 'แก้ไข'} ${undone}`}`,
+    ),
+    also: undone !== '' && items.length > 0 ? `${order.salaryRoundId ? 'เฉพาะราย ' : ''}โดย${text}` : null,
+    from: `ทั้งนี้ ตั้งแต่วันที่ ${formatDay(effectiveOn, 'th', 'long')} ${untilOn ? `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}` : 'เป็นต้นไป'}`,
+    rows: items.map(rowOf),
+  }
+}
+
+const numbered = (number: string): string => (number === '' ? '' : `ตำแหน่งเลขที่ ${number}`)
+const paid = (pay: string): string => (pay === '' ? '' : `เงินเดือน ${pay} บาท`)
+
+const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
+  const place = (of: Omit<Item['old'], 'more'>) => joined(of.post, numbered(of.number), of.unit)
+  // whoever enters service may be in the register already, in the post that the order gives him
+  const goes = place(next) !== '' && place(next) !== place(old)
+  return joined(
+    kind,
+    name,
+    old.post === '' ? null : `ตำแหน่ง ${place(old)}`,
+    goes ? `ไปดำรงตำแหน่งหรือปฏิบัติหน้าที่ ${place(next)}` : null,
+    paid(nextPay) === '' ? null : `ได้รับ${paid(nextPay)}`,
+    next.more,
+  )
+}
+
+const rowOf = ({place, name, old, oldPay, next, nextPay}: Item) => ({
+  place,
+  name,
+  was: joined(old.post, numbered(old.number), old.unit, paid(oldPay)),
+  becomes: joined(next.post, numbered(next.number), next.unit, paid(nextPay), next.more),
+})

@@ -1,0 +1,138 @@
+// What an order says about its people: one person within its sentence, several in the rows of its annex.
+import {withheld} from '#services/documents'
+import {formatBaht, formatDay} from '#thai'
+import {civilServant, postName} from '../../official/official.ts'
+import type {PostingColumns} from '../../tables.ts'
+import type {LineTerms} from '../line-terms.ts'
+import {appoints, crossesProvince, givesPower, kindsWritten, leaves} from '../order.ts'
+import {renewalOf} from '../renewal/renewal.ts'
+import type {OrderLineTable} from '../tables.ts'
+import {dots, joined} from './paper.text.ts'
+
+/** `posting`, `salary` and `oldUnit` are those of the day before the order. */
+export type OrderedPerson = {
+  line: OrderLineTable
+  name: string
+  personnelType: string
+  posting: Partial<PostingColumns>
+  salary: unknown
+  oldUnit: string
+  newUnit: string
+  terms: LineTerms
+  isReinstated: boolean
+}
+
+const payWords: Record<string, string> = {พนักงานราชการ: 'ค่าตอบแทน', ลูกจ้างประจำ: 'ค่าจ้าง'}
+const payWord = ({personnelType}: OrderedPerson): string => payWords[personnelType] ?? 'เงินเดือน'
+
+const payText = (person: OrderedPerson, satang: unknown): string =>
+  typeof satang === 'number' ? `${payWord(person)} ${withheld(person.line.officialId, formatBaht(satang))} บาท` : ''
+
+const prefixed = (prefix: string, text: string | null | undefined): string => (text ? prefix + text : '')
+
+/** The file of a newcomer does not describe an earlier post. */
+const isNewcomer = ({line}: OrderedPerson): boolean => line.action === 'instate' || line.action === 'move-in'
+
+function formerPlace(person: OrderedPerson): string {
+  const {line, posting, oldUnit} = person
+  if (isNewcomer(person)) return prefixed('เดิมสังกัด', line.otherOffice)
+  return joined(prefixed('ตำแหน่ง', postName(posting)), prefixed('ตำแหน่งเลขที่ ', posting.positionNumber), oldUnit)
+}
+
+/** The post that a line gives. `kept` supplies what the line leaves open. */
+function newPostText(line: OrderLineTable, kept: Partial<PostingColumns>): string {
+  const positionType = line.toPositionType ?? kept.positionType ?? null
+  const keptLevel = positionType === kept.positionType ? kept.positionLevel : null
+  const positionTitle = line.toPositionTitle ?? kept.positionTitle ?? null
+  return joined(
+    postName({positionTitle, positionType, positionLevel: line.toPositionLevel ?? keptLevel ?? null}),
+    prefixed('ประเภท', line.toPositionType),
+    prefixed(
+      'ตำแหน่งเลขที่ ',
+      line.toPositionNumber ?? (line.action === 'instate' && !line.toUnitId ? kept.positionNumber : null),
+    ),
+  )
+}
+
+/** The words that continue the command without a space: the new post, the office or the unit. */
+function destination({line, posting, oldUnit, newUnit, terms}: OrderedPerson): string {
+  if (appoints.includes(line.action)) return joined(newPostText(line, posting), newUnit || oldUnit)
+  if (line.action === 'second') return joined(prefixed('ที่', newUnit), prefixed('ในหน้าที่', newPostText(line, {})))
+  return line.action === 'move-out' ? prefixed('ที่', line.otherOffice) : terms.office
+}
+
+function conditions(person: OrderedPerson): string {
+  const {line, terms} = person
+  return joined(
+    terms.conditions,
+    prefixed('ตามสัญญาเลขที่ ', renewalOf(line)?.contractNumber),
+    kindsWritten(line).includes('salary') ? `ให้ได้รับ${payText(person, line.toSalary)}` : null,
+  )
+}
+
+/** A move is โอน if the line names a receiving department, and otherwise ย้าย. */
+export const moveVerb = ({action, toDepartment}: OrderLineTable): string =>
+  `${action === 'move-in' ? 'รับ' : ''}${toDepartment === null ? 'ย้าย' : 'โอน'}`
+
+function verbOf(person: OrderedPerson): string {
+  const {line, salary, isReinstated} = person
+  if (crossesProvince(line.action)) return moveVerb(line)
+  if (line.action === 'instate') return isReinstated ? 'กลับเข้ารับราชการ' : 'เข้ารับราชการ'
+  return `${(line.toSalary ?? 0) > Number(salary ?? 0) ? 'เลื่อน' : 'ปรับ'}${payWord(person)}`
+}
+
+const distinct = (texts: string[]): string => [...new Set(texts)].join('และ')
+
+/** The placeholders of a command. Thai puts a space before a name, but none before a common noun. */
+export function commandFacts(people: OrderedPerson[]) {
+  const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)
+  const common = {การดำเนินการ: distinct(people.map(verbOf)), probation: isOnProbation ? 'โดยให้ทดลองปฏิบัติหน้าที่ราชการ' : ''}
+  const [first, second] = people
+  if (!first) return {...common, บุคคล: ` ${dots}`, รายละเอียด: ''}
+  if (!second)
+    return {
+      ...common,
+      บุคคล: ` ${joined(first.name, formerPlace(first))}`,
+      รายละเอียด: destination(first) + prefixed(' ', conditions(first)),
+    }
+  const office = people.every(({terms}) => terms.office === first.terms.office) ? first.terms.office : ''
+  return {
+    ...common,
+    บุคคล: `${distinct(people.map(({personnelType}) => personnelType))} จำนวน ${people.length} ราย`,
+    รายละเอียด: `${office} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
+  }
+}
+
+const annexVerbs: Record<string, string> = {
+  second: 'ช่วยราชการ',
+  renew: 'ต่อสัญญาจ้าง',
+  'end-contract': 'สิ้นสุดสัญญาจ้าง',
+  'probation-passed': 'รับราชการต่อไป',
+  'act-in': 'รักษาการในตำแหน่ง',
+  'act-for': 'รักษาราชการแทน',
+  delegate: 'ปฏิบัติราชการแทน',
+}
+
+function annexVerb(person: OrderedPerson): string {
+  const {action} = person.line
+  if (action === 'move-out') return `${verbOf(person)}ไปรับราชการ`
+  if (action === 'move-in') return `${verbOf(person)}มาดำรงตำแหน่ง`
+  if (action === 'instate') return `บรรจุ${verbOf(person)}ในตำแหน่ง`
+  if (appoints.includes(action)) return 'ตำแหน่ง'
+  return annexVerbs[action] ?? (leaves(action) ? 'พ้นจากราชการ' : '')
+}
+
+export function annexRow(person: OrderedPerson) {
+  const {line, name, salary} = person
+  const showsPay = !isNewcomer(person) && !givesPower(line.action)
+  return {
+    place: String(line.place),
+    name,
+    was: joined(formerPlace(person), showsPay ? payText(person, salary) : null) || '-',
+    becomes: joined(
+      annexVerb(person) + destination(person),
+      conditions(person),
+      line.untilOn && `ถึงวันที่ ${formatDay(line.untilOn, 'th', 'long')}`,
+    ),
+  }
+}

@@ -1,0 +1,107 @@
+// The shipped wording of each kind of order: reason, power, command and effective day.
+import {shippedBody} from '#services/documents'
+import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {type orderActions, writtenOrder} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+import {commandFacts, type OrderedPerson} from './paper.people.ts'
+import {joined} from './paper.text.ts'
+
+/** `{การดำเนินการ}` is the verb where that depends on the people, such as ย้าย or โอน. */
+const commands: Readonly<Record<string, string>> = {
+  instate: 'ให้บรรจุ{บุคคล} {การดำเนินการ} และแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด} {การทดลองปฏิบัติราชการ}',
+  relocate: 'ให้ย้าย{บุคคล} ไปแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
+  transfer: 'ให้โอน{บุคคล} ไปแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
+  'move-out': 'ให้{บุคคล} พ้นจากตำแหน่งและอัตราเงินเดือนเดิม เพื่อ{การดำเนินการ}ไปรับราชการ{รายละเอียด}',
+  'move-in': 'ให้{การดำเนินการ}{บุคคล} มาแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
+  promote: 'ให้เลื่อน{บุคคล} ขึ้นแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
+  'probation-passed': 'ให้{บุคคล} ซึ่งผ่านการทดลองปฏิบัติหน้าที่ราชการแล้ว รับราชการต่อไป{รายละเอียด}',
+  'probation-failed': 'ให้{บุคคล} ออกจากราชการ เพราะมีผลการประเมินการทดลองปฏิบัติหน้าที่ราชการต่ำกว่ามาตรฐานที่กำหนด{รายละเอียด}',
+  second: 'ให้{บุคคล} ไปช่วยราชการ{รายละเอียด}',
+  salary: 'ให้{การดำเนินการ}{บุคคล}{รายละเอียด}',
+  resign: 'อนุญาตให้{บุคคล} ลาออกจากราชการ{รายละเอียด}',
+  retire: 'ให้{บุคคล} พ้นจากราชการเพราะเกษียณอายุ{รายละเอียด}',
+  'end-contract': 'ให้สัญญาจ้างของ{บุคคล} สิ้นสุดลง{รายละเอียด}',
+  renew: 'ให้ต่อสัญญาจ้าง{บุคคล}{รายละเอียด}',
+  'act-in': 'ให้{บุคคล} รักษาการในตำแหน่ง{รายละเอียด}',
+  'act-for': 'แต่งตั้งให้{บุคคล} รักษาราชการแทน{รายละเอียด}',
+  delegate: 'มอบอำนาจให้{บุคคล} ปฏิบัติราชการแทน{รายละเอียด}',
+} satisfies Record<(typeof orderActions)[number], string>
+
+const longDay = (day: Day): string => formatDay(day, 'th', 'long')
+
+/** The reason as one paragraph. It opens with ด้วย, unless the writer has chosen another usual opening. */
+export function preambleText({preamble}: OrderTable): string {
+  const text = (preamble ?? '').replace(/\s+/g, ' ').trim()
+  return text === '' || /^(ด้วย|ตาม|เพื่อ|เนื่อง|สืบเนื่อง|โดยที่|อนุสนธิ)/.test(text) ? text : `ด้วย${text}`
+}
+
+/** The cited power as a phrase, whether or not the writer has typed its first words. */
+export function citedPower({cites}: OrderTable): string {
+  const cited = (cites ?? '').replace(/\s+/g, ' ').replace(/^(อาศัยอำนาจ)?ตาม ?/, '')
+  return cited && `อาศัยอำนาจตาม${/^(มาตรา|ข้อ ?[\d๐-๙])/.test(cited) ? 'ความใน' : ''}${cited}`
+}
+
+function periodText({kind, effectiveOn}: OrderTable, people: OrderedPerson[]): string {
+  const from = `ตั้งแต่วันที่ ${longDay(effectiveOn)}`
+  const ends = new Set(people.map(({line}) => line.untilOn))
+  if (ends.size > 1) return `${from} โดยมีระยะเวลาตามบัญชีรายละเอียดแนบท้าย`
+  const [until] = kind === 'special-pay' ? [addDays(addMonths(effectiveOn, 6), -1)] : ends
+  return `${from} ${until ? `ถึงวันที่ ${longDay(until)}` : 'เป็นต้นไป'}`
+}
+
+const citation = (order: OrderTable): string =>
+  joined(
+    `คำสั่ง${order.issuer} ที่ ${writtenOrder(order)}`,
+    order.orderedOn && `ลงวันที่ ${longDay(order.orderedOn)}`,
+    `เรื่อง ${order.subject}`,
+  )
+
+/** `original`: the order that this one corrects or cancels. `roundResult`: what an order of a salary round gives. */
+export type Content = {people: OrderedPerson[]; original: OrderTable | undefined; roundResult: string | null}
+
+/** An amendment of a round replaces the results of its own people only. A correction replaces the whole earlier order. */
+function commandOf({kind}: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
+  if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
+  if (roundResult === null) {
+    const action = original?.kind ?? kind
+    const command = commands[action] ?? '{บุคคล}{รายละเอียด}'
+    return original
+      ? {
+          variant: `correct-${action}`,
+          command: `แก้ไข{คำสั่งเดิม} โดยให้ยกเลิกความในคำสั่งดังกล่าว และให้ใช้ความต่อไปนี้แทน\n${command}`,
+        }
+      : {variant: kind, command}
+  }
+  return original
+    ? {
+        variant: `amend-${kind}`,
+        command: 'แก้ไข{คำสั่งเดิม}\nเฉพาะรายที่มีชื่อในคำสั่งนี้ {ผลการพิจารณา} นอกนั้นให้เป็นไปตามคำสั่งเดิมทุกประการ',
+      }
+    : {variant: `round-${kind}`, command: '{ผลการพิจารณา}'}
+}
+
+export function orderBody(order: OrderTable, content: Content) {
+  const {issuer, cites, resolutionCited, preamble} = order
+  const {people, original, roundResult} = content
+  const {variant, command} = commandOf(order, content)
+  const power = joined(citedPower(order), resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`)
+  const {probation, ...ofPeople} = commandFacts(people)
+  const used = (facts: Record<string, string>) =>
+    Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))
+  return shippedBody({
+    kind: `order-${variant}`,
+    unitId: order.unitId,
+    shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}`,
+    required: {
+      เหตุที่ออกคำสั่ง: preambleText(order),
+      อำนาจที่อ้าง: power,
+      ...used({...ofPeople, คำสั่งเดิม: original ? citation(original) : '', ผลการพิจารณา: roundResult ?? ''}),
+      วันที่มีผล: periodText(order, people),
+    },
+    optional: {
+      คำเชื่อม: power ? 'จึง' : `${issuer}${preamble ? 'จึง' : ''}มีคำสั่ง`,
+      จังหวัด: issuer,
+      ...used({การทดลองปฏิบัติราชการ: probation}),
+    },
+  })
+}

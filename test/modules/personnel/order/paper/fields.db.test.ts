@@ -1,0 +1,120 @@
+import test from 'ava'
+import {newId} from '#lib'
+import {lineWidgets} from '#modules/personnel/order/line/line.fields.ts'
+import {linesOf, orderById} from '#modules/personnel/order/order.store.ts'
+import {givesPower, type OrderAction, orderKinds, undoes} from '#modules/personnel/order/order.ts'
+import {orderForm} from '#modules/personnel/order/paper/paper.page.ts'
+import type {OrderLineTable, OrderTable} from '#modules/personnel/order/tables.ts'
+import {emptyLayout, modelReadBy, readSheet, write} from '#services/documents'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {officialIn} from '../../../../support/personnel/official-form.ts'
+
+/** The columns that are not varied below, by the reason. A new column must be varied or listed here. */
+const notPrinted = {
+  bookkeeping: 'id backId orderId unitId origin folderId issued state heldUp heldBefore decisionId appliedAt version',
+  typist: 'recordedBy recordedByName recordedAt',
+  evidenceForRules:
+    'orderedBy delegationCited consent administration lowerLevel submittedOn heldDays politicalOrElection',
+  printedThroughAnotherColumn: 'resolutionId toPositionId',
+  workedOutByMukda: 'place eve salaryRoundId terms',
+  variedByKind: 'kind action details correctsOrderId',
+}
+
+const headChanges = {
+  issuer: 'จังหวัดอื่น',
+  number: '9',
+  numberYear: 2571,
+  subject: 'เรื่องอื่น',
+  orderedOn: '2027-01-02',
+  signedByName: 'นายอื่น ลงนาม',
+  signedByPost: 'ตำแหน่งอื่น',
+  effectiveOn: '2027-03-01',
+  preamble: 'มีตำแหน่งว่าง',
+  cites: 'มาตรา 57',
+  resolutionCited: 'มติที่ 1',
+  secret: 1,
+}
+
+const power = {office: 'governor', position: 'คลังจังหวัด', matters: [], limit: null, agencies: []}
+
+const oneByOne = (changes: object) => Object.entries(changes).map(([name, value]) => ({[name]: value}))
+
+test('changing any field of an order or line changes the printed text, for every kind and for one or two people', async (t) => {
+  const {deps, province, treasury, named, draft} = await hrDesk(t)
+  const {db} = deps
+  const ids: string[] = []
+  for (const number of ['1', '2', '3']) ids.push((await draft({number}, {toSalary: '26000'})).slice(-26))
+  const [id = '', original = '', another = ''] = ids
+  const order = (await orderById(db, id)) as OrderTable
+  const [line] = (await linesOf(db, id)) as [OrderLineTable]
+  const other = await officialIn(deps, 2, treasury)
+  const third = await officialIn(deps, 3, treasury)
+  await db.updateTable('official').set({firstName: 'สมปอง'}).where('id', '=', other.id).execute()
+  const lineChanges = {
+    officialId: other.id,
+    toUnitId: named('สำนักงานจังหวัดมุกดาหาร').id,
+    toPositionTitle: 'นิติกร',
+    toPositionNumber: '777',
+    toPositionType: 'ทั่วไป',
+    toPositionLevel: 'เชี่ยวชาญ',
+    toDepartment: 'กรมที่ดิน',
+    toRegisterKeeper: 'กองกลาง',
+    toPayer: 'กองคลัง',
+    otherOffice: 'สำนักงานจังหวัดเลย',
+    toSalary: 2_700_000,
+    untilOn: '2027-09-30',
+  }
+  const known = [...Object.keys({...headChanges, ...lineChanges}), ...Object.values(notPrinted).join(' ').split(' ')]
+  t.deepEqual(
+    Object.keys({...order, ...line}).filter((name) => !known.includes(name)),
+    [],
+  )
+
+  function changesFor(action: OrderAction): object[] {
+    const {officialId, toUnitId, untilOn} = lineChanges
+    if (action === 'renew') return oneByOne({officialId, untilOn, details: '{"contractNumber":"5/2570"}'})
+    const widgets: Record<string, unknown> = lineWidgets(action, [])
+    if (!givesPower(action))
+      return Object.entries(lineChanges).flatMap(([name, value]) => (widgets[name] === null ? [] : {[name]: value}))
+    const limits = {
+      office: 'head-of-office',
+      position: 'ปลัดจังหวัด',
+      matters: ['personnel-order'],
+      limit: 1,
+      agencies: [treasury],
+    }
+    return [
+      ...oneByOne({officialId, toUnitId, untilOn}),
+      ...oneByOne(limits).map((each) => ({details: JSON.stringify({...power, ...each})})),
+    ]
+  }
+  async function printed(head: OrderTable, lines: OrderLineTable[]) {
+    await db.updateTable('personnelOrder').set(head).where('id', '=', id).execute()
+    await db.deleteFrom('personnelOrderLine').where('orderId', '=', id).execute()
+    await db.insertInto('personnelOrderLine').values(lines).execute()
+    const model = modelReadBy({...(await orderForm.draw(deps, db, id))?.model, ...emptyLayout}, () => true)
+    return write(readSheet(deps.render(orderForm.view, model, 'th')))
+  }
+  const texts = new Set<string>()
+  const unprinted: string[] = []
+  for (const kind of orderKinds) {
+    const action = undoes(kind) ? 'salary' : kind
+    const head = {...order, kind, issuer: 'จังหวัดมุกดาหาร', correctsOrderId: undoes(kind) ? original : null}
+    const first = {...line, action, ...(givesPower(kind) && {toUnitId: province, details: JSON.stringify(power)})}
+    const second = {...first, id: newId(), backId: newId(), place: 2, officialId: third.id}
+    const ofHead = oneByOne({...headChanges, ...(undoes(kind) && {correctsOrderId: another})})
+    for (const others of [[], [second]]) {
+      const text = await printed(head, [first, ...others])
+      texts.add(text)
+      t.notRegex(text, /ให้ให้|หรือ|[{}]|null|undefined|\.{4}/, kind)
+      const compare = (change: object, changed: string) =>
+        changed === text && unprinted.push(`${kind} ${JSON.stringify(change)}`)
+      for (const change of others.length === 0 ? ofHead : [])
+        compare(change, await printed({...head, ...change}, [first, ...others]))
+      for (const change of kind === 'cancel' ? [] : changesFor(action))
+        compare(change, await printed(head, [{...first, ...change}, ...others]))
+    }
+  }
+  t.deepEqual(unprinted, [])
+  t.is(texts.size, orderKinds.length * 2)
+})

@@ -1,0 +1,153 @@
+import test, {type ExecutionContext} from 'ava'
+import {handoverPath} from '#modules/personnel/handover/handover.ts'
+import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
+import {hashOf} from '#services/approvals'
+import {wordingPath} from '#services/documents'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {asShown, type Fields} from '../../../../support/personnel/official-form.ts'
+import {samples} from '../../../../support/services/files.ts'
+import {printedText, reword} from '../../../../support/services/wording.ts'
+
+const sentence = 'ข้อความที่สำนักงานเพิ่มเอง'
+const extended = (text: string) => `${text}\n${sentence}`
+const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: samples.pdf}
+
+async function office(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {hr, official, page} = desk
+  const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครองดี'})
+  async function drafted(kind = 'probation-passed', line: Fields = {}, head: Fields = {}) {
+    const {location} = await hr.post('/personnel/orders', {kind, subject: 'ทดสอบ', effectiveOn: '1/2/2570', ...head})
+    const at = location?.split('?')[0] ?? ''
+    t.is((await hr.post(`${at}/lines`, {officialId: official.id, ...line})).status, 303)
+    return {at, id: at.slice(-26)}
+  }
+  const propose = async (at: string, route = 'governor') => (await hr.post(`${at}/proposal`, {route})).location ?? ''
+  const approve = async (request: string) =>
+    t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
+  const withScan = async (path: string, typed: Record<string, string>) =>
+    hr.upload(path, {...(asShown((await page(path)).form) as Record<string, string>), ...typed}, scan)
+  return {...desk, governor, drafted, propose, approve, withScan}
+}
+
+test('a limited delegation prints its reason and limits in the draft, for the signer and in the archive', async (t) => {
+  const {hr, governor, province, treasury, drafted, propose, approve, send} = await office(t)
+  const power = {office: 'governor', toUnitId: province, position: 'คลังจังหวัด', untilOn: '30/9/2570'}
+  const {at} = await drafted(
+    'delegate',
+    {...power, matters: 'personnel-order', agencies: treasury, limit: '500000'},
+    {preamble: 'มีงานเพิ่มขึ้น'},
+  )
+  const expected =
+    /ด้วยมีงานเพิ่มขึ้น.*มอบอำนาจให้ นายสมชาย.*ปฏิบัติราชการแทนผู้ว่าราชการจังหวัดมุกดาหาร เฉพาะเรื่องคำสั่งด้านบุคลากร ในส่วนของสำนักงานคลัง.*500,000 บาท \(ห้าแสนบาทถ้วน\).*ถึงวันที่ 30 กันยายน/s
+  t.regex(await printedText(hr, `${at}/print`), expected)
+  const request = await propose(at)
+  for (const path of [request, `${request}/print`]) t.regex(await printedText(governor, path), expected)
+  await approve(request)
+  t.is((await send(`${at}/issue`, {})).status, 303)
+  t.regex(await printedText(hr, `${at}/print`), expected)
+})
+
+test('a reworded order and opinion reach the signer, and one form records number, scan and changes', async (t) => {
+  const {deps, hr, governor, as, drafted, propose, approve, withScan} = await office(t)
+  const {at, id} = await drafted('salary', {toSalary: '26000'})
+  const order = wordingPath('order', id)
+  const memo = wordingPath('personnel-order-request', id)
+  for (const editor of [order, memo]) {
+    t.true((await hr.get(`${at}/proposal`)).text.includes(editor))
+    t.is((await governor.get(editor)).status, 404)
+  }
+  t.is((await reword(hr, order, (text) => text.replace('{รายละเอียด}', ''))).status, 422)
+  t.is((await reword(hr, order, (text) => `${text} 26,000`)).status, 422)
+  t.is((await reword(hr, memo, (text) => text.replace('{ข้อควรตรวจสอบ}', ''))).status, 422)
+  t.is((await reword(hr, order, extended)).status, 303)
+  t.is((await reword(hr, memo, (text) => text.replace('เห็นควร', 'มีผลงานดี จึงเห็นควร'))).status, 303)
+  const request = await propose(at)
+  t.is((await hr.get(order)).status, 409)
+  for (const path of [request, `${request}/print`]) {
+    const text = await printedText(governor, path)
+    t.regex(text, new RegExp(`มีผลงานดี.*${sentence}`, 's'))
+    t.notRegex(text, /ไม่พบข้อขัดข้อง/)
+  }
+  await approve(request)
+  t.is((await withScan(`${at}/issue`, {manner: 'external', number: '138', signerChanges: 'แก้คำสะกด'})).status, 303)
+  t.regex(await printedText(hr, `${at}/print`), new RegExp(`138 / 2570.*26,000.*${sentence}`, 's'))
+  const files = await deps.db.selectFrom('file').select('id').execute()
+  t.is(files.length, 1)
+  const deputy = await as({roles: ['deputy-governor']})
+  t.true((await printedText(deputy, `${at}/print`)).includes(sentence))
+  for (const part of [String(files[0]?.id), 'แก้คำสะกด', '26,000']) {
+    t.true((await hr.get(`${at}/print`)).text.includes(part))
+    t.false((await deputy.get(`${at}/print`)).text.includes(part))
+  }
+})
+
+test('pay that is typed into an opinion is withheld, and a warning that arises after the proposal is printed', async (t) => {
+  const {deps, hr, as, drafted, propose} = await office(t)
+  const head = await as({roles: ['head-of-office']})
+  const {at, id} = await drafted('salary', {toSalary: '26000'})
+  await reword(hr, wordingPath('personnel-order-request', id), (text) => `${text} ในอัตรา 26,000 บาท`)
+  const request = await propose(at, 'head-of-office')
+  t.regex(await printedText(hr, request), /ในอัตรา 26,000/)
+  t.regex(await printedText(head, request), /ในอัตรา ไม่แสดง/)
+  t.notRegex(await printedText(head, request), /26,000/)
+  t.notRegex(await printedText(hr, `${request}/print`), /พบภายหลัง/)
+  await deps.db.updateTable('officialSalary').set({salary: 2_700_000}).execute()
+  t.regex(await printedText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
+})
+
+test('a number from e-saraban may leave a gap that stays usable; a duplicate is refused and a far jump asked back', async (t) => {
+  const {hr, drafted, propose, approve, send} = await office(t)
+  async function issued(number: string, manner = 'external') {
+    const {at} = await drafted()
+    await approve(await propose(at))
+    const {status, text} = await send(`${at}/issue`, {manner, number, confirmed: 'none'})
+    return status === 303 ? printedText(hr, `${at}/print`) : text
+  }
+  t.regex(await issued('138'), /ที่ 138 \/ 2570/)
+  t.regex(await issued('138'), /138\/2570 ใช้แล้ว/)
+  t.regex(await issued('20'), /ที่ 20 \/ 2570/)
+  t.regex(await issued('1390'), /ห่างจากเลขล่าสุด.*name="confirmed"/s)
+  t.regex(await issued('', 'next'), /ที่ 139 \/ 2570/)
+})
+
+test('an order that was proposed before wording could be edited is signed and archived in its earlier sentences', async (t) => {
+  const {deps, hr, drafted, propose, approve, send} = await office(t)
+  const {at, id} = await drafted('salary', {toSalary: '26000'})
+  const request = await propose(at)
+  const earlier = await orderApproval.draw(deps.db, id, {warnings: '', undone: ''})
+  if (!earlier) throw new Error('The order has no request.')
+  const frozen = {
+    content: JSON.stringify(earlier.document),
+    contentHash: hashOf(earlier),
+    names: JSON.stringify(earlier.names),
+  }
+  await deps.db.updateTable('decision').set(frozen).execute()
+  const expected = /มีคำสั่งให้เลื่อนเงินเดือน นายสมชาย ใจดี ตำแหน่ง นักวิชาการ.* ได้รับเงินเดือน 26,000 บาท/
+  t.regex(await printedText(hr, `${request}/print`), expected)
+  await approve(request)
+  t.is((await send(`${at}/issue`, {})).status, 303)
+  t.regex(await printedText(hr, `${at}/print`), expected)
+})
+
+test('HR rewords a certificate, the retirement announcement and a handover, and numbers the signed certificate', async (t) => {
+  const {hr, as, official, province, withScan} = await office(t)
+  const auditor = await as({roles: ['auditor']})
+  const issue = (await hr.post(`/personnel/officials/${official.id}/certificates`, {})).location ?? ''
+  const certificate = issue.replace(/issue$/, 'print')
+  const editors = {
+    [certificate]: wordingPath('certificate', issue.split('/').at(-2) ?? ''),
+    '/personnel/officials/retirements/notice': wordingPath('retirement-notice', province),
+    [`${handoverPath(official.id)}/print`]: wordingPath('work-handover', official.id),
+  }
+  for (const [print, editor] of Object.entries(editors)) {
+    t.true((await hr.get(print)).text.includes(editor), print)
+    t.is((await auditor.get(editor)).status, 404)
+    t.is((await reword(hr, editor, extended)).status, 303)
+    t.true((await printedText(hr, print)).includes(sentence))
+  }
+  t.is((await withScan(issue, {number: '45', issuedOn: '16/1/2570'})).status, 422)
+  t.is((await withScan(issue, {number: '45', issuedOn: '14/1/2570'})).status, 303)
+  t.regex(await printedText(hr, certificate), new RegExp(`45/2570.*${sentence}.*14 มกราคม`, 's'))
+  t.is((await hr.get(`${certificate}?as=scan`)).status, 200)
+})

@@ -1,0 +1,23 @@
+import test from 'ava'
+import {wordingPath} from '#services/documents'
+import {fitting, model, salaryOffice} from '../../support/salary/salary.ts'
+import {printedText, reword} from '../../support/services/wording.ts'
+
+test('HR rewords the order, memorandum, announcement and letters of a round until each has gone out', async (t) => {
+  const {hr, people, answered, save, settle, issue} = await salaryOffice(t)
+  const {round, pool} = await answered()
+  await save(pool, fitting)
+  const [, order = ''] = await settle(round)
+  const records = {order, 'personnel-order-request': order, 'salary-percentages': round, 'salary-letter': round}
+  const editors = Object.entries(records).map(([name, path]) => wordingPath(name, path.slice(-26)))
+  for (const [at, editor] of editors.entries()) {
+    t.is((await people.เอก.client.get(editor)).status, 404)
+    t.is((await reword(hr, editor, (text) => `${text}\nข้อความเพิ่มที่ ${at}`)).status, 303)
+  }
+  await issue(order)
+  for (const form of ['publication', 'letters']) await save(`${round}/${form}`)
+  const request = /\/decisions\/\w+/.exec(JSON.stringify((await model(hr, order)).facts))?.[0]
+  for (const [at, path] of [order, request, `${round}/publication`, `${round}/letters`].entries())
+    t.true((await printedText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
+  for (const editor of editors) t.is((await hr.get(editor)).status, 409)
+})
