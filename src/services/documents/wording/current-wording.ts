@@ -16,7 +16,8 @@ export type WordingMoment = {
 export function chooseWording(versions: WordingTable[], wording: Wording, {requestId, firstEditionId}: WordingMoment) {
   const counted = versions.filter(({id}) => !requestId || id < requestId)
   const own = counted.find(({subjectId}) => subjectId !== null)
-  const office = counted.find(({id, subjectId}) => subjectId === null && (!firstEditionId || id < firstEditionId))
+  const until = wording.followsDefault ? undefined : firstEditionId
+  const office = counted.find(({id, subjectId}) => subjectId === null && (!until || id < until))
   const saved = own?.wording ?? office?.wording ?? null
   // A later release may require a fact that the saved text lacks.
   const isOutdated = saved !== null && validateWording(saved, wording).length > 0
