@@ -72,6 +72,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
   t.deepEqual(
     forms.flatMap((some) => some.map(({name}) => name)).sort(),
     [
+      ...['audit-new-days', 'impairment-disclosure', 'risk-assessment', 'follow-up-report', 'follow-up-period-report'],
       ...Object.keys(places),
       ...['breach-notice', 'breach-telling', 'data-request-answer'],
       ...['centre-report-letter', 'centre-report-memo', 'centre-report-print', 'link-reminder', 'agreement-report'],

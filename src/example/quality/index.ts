@@ -21,6 +21,7 @@ import {edition} from '#modules/quality/standard/standard.ts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
+import {numberMemoranda} from '../audit/memorandum-numbers.ts'
 import {prepareNext} from './next-cycle.ts'
 
 // What the example unit scored in each practice, better from year to year, and the gaps that were found.
@@ -65,6 +66,7 @@ export async function demo(deps: Deps): Promise<void> {
       await assess(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
   }
   await prepareNext(deps, addYears(lastFromOutside, 5))
+  await numberMemoranda(deps)
 }
 
 type Made = {year: number; ago: number; on: Day; completedOn: Day}

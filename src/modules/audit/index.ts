@@ -66,7 +66,7 @@ export {drawSample, hashOfLines} from './fieldwork/paper/sample.ts'
 export {staffOf} from './fieldwork/paper/signer.store.ts'
 export {kinOfUnit} from './fieldwork/team/auditor-kin.store.ts'
 export {ageOf, ages} from './follow-up/annual-report/annual-report.ts'
-export {memorandum} from './memorandum.ts'
+export {inOfficeWording, memorandum} from './memorandum.ts'
 export {ownAuditUnit, ownAuditUnits} from './own-unit.ts'
 export {type ApprovalRef, approvalRefs, auditProposal} from './paper-refs.ts'
 export {
@@ -101,8 +101,13 @@ export const audit: Module = {
     (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermSheet,
     (await import('./planning/plan/annual-audit-plan.paper.ts')).planSheet,
     (await import('./fieldwork/engagement/notice.page.ts')).noticeLetter,
+    (await import('./fieldwork/engagement/new-days.paper.ts')).newDaysLetter(),
+    (await import('./fieldwork/team/disclosure.paper.ts')).disclosureMemo,
+    (await import('./planning/risk/risk-assessment.paper.ts')).riskMemo,
+    (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).engagementFollowUpMemo,
+    (await import('./follow-up/finding/follow-up-report/follow-up-report.memo.ts')).periodFollowUpMemo(),
     (await import('./follow-up/finding/urgent/urgent.paper.ts')).urgentLetter,
-    (await import('./follow-up/finding/edition/edition.letter.ts')).editionLetter,
+    (await import('./follow-up/finding/edition/edition.paper.ts')).archivedEditionLetter,
     (await import('./fieldwork/report/draft-letter.page.ts')).draftReportLetter,
     (await import('./fieldwork/report/covering-letter.paper.ts')).coveringLetter,
     (await import('./fieldwork/report/report.paper.ts')).reportSheet,

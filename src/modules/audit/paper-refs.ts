@@ -1,7 +1,8 @@
 // The decisions on one record, for its page, and the form that sends it up.
 
 import type {Reader, Translate} from '#core'
-import {type DecisionTable, decisionPath, decisionsOf, proposalFor, type RouteTemplate} from '#services/approvals'
+import {type ApprovalKind, type DecisionTable, decisionPath, decisionsOf, proposalFor} from '#services/approvals'
+import {draftCallout} from '#services/documents'
 
 export type ApprovalRef = {
   href: string
@@ -33,12 +34,29 @@ export function returnedNotice([latest]: ApprovalRef[], isDraft: boolean, t: Tra
   }
 }
 
-/** The part of a form that proposes one of the audit unit's documents. `nameOf` names it in the title. */
-export const auditProposal = <R>(routes: readonly RouteTemplate[], nameOf: (record: R, t: Translate) => string) => ({
+/**
+ * The part of a form that proposes one of the audit unit's documents. `nameOf` names it in the title.
+ * @param documentName its name in the wording editor
+ * @param hasDraft for a form that also opens while there is no draft to reword
+ */
+export const auditProposal = <R extends {id: string}>(
+  {routes, href, printed}: ApprovalKind,
+  documentName: string,
+  nameOf: (record: R, t: Translate) => string,
+  hasDraft: (record: R) => boolean = () => true,
+) => ({
   ...proposalFor(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
   page: (record: R, t: Translate) => ({
     title: t('audit.propose.title', {name: nameOf(record, t)}),
     lead: t('audit.propose.lead'),
     verb: t('audit.propose.submit'),
+    callout: hasDraft(record)
+      ? draftCallout(
+          t,
+          documentName,
+          record.id,
+          printed?.name === documentName ? `${href(record.id)}/print` : undefined,
+        )
+      : null,
   }),
 })

@@ -82,6 +82,7 @@ export const knownSettings = {
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
   // no law sets it
   'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
+  'audit.qualityLevelsChecked': {kind: 'switch', default: 'off'},
   // in baht, for tests of ledgers; the office's own number, not read in the law
   'audit.procurementLimit': {kind: 'number', default: 500_000, min: 1, max: 1_000_000_000},
   // the most serious first: a finding of that level is reported to the governor at once

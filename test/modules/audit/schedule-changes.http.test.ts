@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {textOf} from '../../support/answers.ts'
 import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {fill} from '../../support/audit/engagement-walk.ts'
+import {rewordAs} from '../../support/audit/rewording.ts'
 import {accepting, placing, proposalYear, scheduleYear, toPlace} from '../../support/audit/schedule.ts'
 
 const november = (from: number, to: number, personDays = to - from + 1) => ({
@@ -42,6 +43,17 @@ test('the team of a notified audit moves together, and each member passes the ch
   t.deepEqual(await days(), ['16-22:5', '18-22:3'])
   await move({...november(15, 19), alone: 'yes'})
   t.deepEqual(await days(), ['15-19:5', '18-22:3'])
+})
+
+test('the letter with new days is archived in the wording of the head', async (t) => {
+  const {chief, auditor, head, place, move, notify, engagement} = await desk(t)
+  await place(head, november(1, 5))
+  await notify()
+  await move(november(8, 12))
+  const from = `${engagement}/notice/new-days`
+  const assertIssued = await rewordAs(t, chief, auditor, {from, print: `${from}/print`})
+  await send(t, chief, from, {onDay: '15/1/2570', letter: 'มห 1/2'})
+  await assertIssued()
 })
 
 test('a move offers a letter with the new days until one is recorded, and the notice stays', async (t) => {

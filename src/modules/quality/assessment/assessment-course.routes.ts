@@ -1,9 +1,9 @@
 // The steps of an assessment as a whole: begun, drafted, answered, concluded, reported, sent.
 
-import type {Deps, Translate} from '#core'
+import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {auditProposal} from '#modules/audit'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {type Ctx, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {edition} from '../standard/standard.ts'
 import {
@@ -35,6 +35,7 @@ import {lacksOf} from './practice-rows.page.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
+import {scaleCaveat} from './scale-caveat.ts'
 
 const one = assessmentPath(':id')
 
@@ -115,7 +116,7 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
     },
-    ...auditProposal(assessmentApproval.routes, nameOf),
+    ...auditProposal(assessmentApproval, assessmentSheet.name, nameOf),
     run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -125,7 +126,12 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'reported') throw conflict('assessment.problem.notReported')
     },
-    fields: sendingFields,
+    fields: {...sendingFields, ...originalFields},
+    page: ({id, sentOn}, t) => ({
+      callout: sentOn ? null : draftCallout(t, assessmentLetter.name, id, `${assessmentPath(id)}/letter`),
+    }),
+    questions: ({id}, {sentLetter, sentOn}) =>
+      duplicateNumberQuestions(deps.db, sentLetter, sentOn, {kind: assessmentLetter.name, subjectId: id}),
     values: (row) => row,
     ...named,
     run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
@@ -173,5 +179,7 @@ function givingUpRoutes(router: Routes, deps: Deps): void {
 async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Promise<void> {
   const row = await assessmentOf(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
-  await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting})
+  const text = await scaleCaveat(deps.db, row.id, translator('th'))
+  const since = text ? [{text, href: null, forSigner: true as const}] : []
+  await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
 }

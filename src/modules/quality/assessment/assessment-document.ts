@@ -1,10 +1,11 @@
 // The report of an assessment, for the governor and the Department. It is in Thai, as all official papers are.
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import type {Edition} from '../standard/standard.ts'
-import {isBeingAmended, isSelf} from './assessment.ts'
+import {assessmentMatter, isBeingAmended, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {concluded, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
@@ -20,7 +21,7 @@ export type Reported = {
 
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
-const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
+export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
   isSelf(row) ? 'หน่วยตรวจสอบภายในประเมินตนเอง' : `ประเมินโดย${externalKind(row.kind)?.name.th ?? row.kind}`
 
 export const assessmentTitle = (row: QualityAssessmentTable): string =>
@@ -45,20 +46,29 @@ export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable):
     )
 }
 
-export function assessmentDocument(reported: Reported): DocumentBody {
+const shipped = `
+  ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ({วิธีประเมิน}) ดังนี้
+  {ผลการประเมิน}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+export function assessmentBody(reported: Reported) {
   const {row, by, scores, actions} = reported
-  return {
-    opening: `ขอรายงานผลการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} (${assessorText(row)}) ดังนี้`,
-    blocks: [
-      ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
-      {kind: 'facts', rows: factsOf(reported)},
-      ...lines(row.summary),
-      ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
-      ...gapsOf(by, scores),
-      ...planOf(actions),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
+  return shippedBody({
+    kind: assessmentMatter,
+    unitId: row.unitId,
+    shipped,
+    required: {
+      ผลการประเมิน: [
+        ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
+        {kind: 'facts', rows: factsOf(reported)},
+        ...lines(row.summary),
+        ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
+        ...gapsOf(by, scores),
+        ...planOf(actions),
+      ],
+    },
+    optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
+  })
 }
 
 const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlock[] => [

@@ -1,15 +1,20 @@
 // The content of an assessment's report, and the letter that sends it to the Department.
 import type {Reader} from '#core'
 import {type DocumentBody, holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
-import {assessmentById} from './assessment.store.ts'
-import {assessmentPath, isCompleted} from './assessment.ts'
-import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
+import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
+import {assessmentById, assessments} from './assessment.store.ts'
+import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
+import {assessmentBody, assessmentTitle, assessorText} from './assessment-document.ts'
 import {reportedOf} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** กรมบัญชีกลาง, which issues the form of external assessments and keeps their results. */
 const department = 'อธิบดีกรมบัญชีกลาง'
+
+const shipped = `
+  ด้วย{หน่วยตรวจสอบ}ได้จัดให้มีการประเมินคุณภาพงานตรวจสอบภายใน ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ({วิธีประเมิน}) แล้วเสร็จ จังหวัดขอรายงานผลการประเมิน ดังนี้
+  {ผลการประเมิน}
+  จึงเรียนมาเพื่อโปรดทราบ`
 
 /** The letter that sends the results to the Department after the governor has seen them. */
 export const assessmentLetter: DocumentTemplate = {
@@ -21,7 +26,15 @@ export const assessmentLetter: DocumentTemplate = {
     if (!row || !content) return null
     const names = await officeNames(deps, db, row.unitId)
     const from = await letterheadOf(deps, db, row.unitId)
-    const document = {...content.document, closing: 'จึงเรียนมาเพื่อโปรดทราบ'}
+    // A reworded report may go on after its closing sentence, which addresses the governor and not the Department.
+    const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
+    const {document, wording} = shippedBody({
+      kind: 'quality-assessment-letter',
+      unitId: row.unitId,
+      shipped,
+      required: {ผลการประเมิน: results},
+      optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
+    })
     const day = row.sentOn ?? deps.clock.today()
     const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
     const signerName = await holderName(deps, db, 'governor', row.unitId, day)
@@ -30,9 +43,15 @@ export const assessmentLetter: DocumentTemplate = {
       date: row.sentOn && sheet.date,
       signerName,
       signer: postOf('governor', names),
+      responsibleUnit: names.unit,
       back: assessmentPath(id),
     }
-    return {model, named: [{kind: 'Unit', id: row.unitId, name: from}]}
+    return {model, wording, named: [{kind: 'Unit', id: row.unitId, name: from}]}
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, sentOn} = await assessments.require(db, ability, id, 'edit')
+    const record = {subject: assessmentSubject, subjectId: id, unitId}
+    return {record, href: `${assessmentPath(id)}/letter`, stage: sentOn === null ? 'draft' : 'frozen'}
   },
   unkept: unarchivedIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
 }
@@ -41,6 +60,6 @@ export const assessmentLetter: DocumentTemplate = {
 export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
   if (!row || !isCompleted(row)) return null
   const proposed = row.document ? (JSON.parse(row.document) as DocumentBody) : null
-  const document = proposed ?? assessmentDocument(await reportedOf(db, row))
-  return {unitId: row.unitId, title: assessmentTitle(row), document}
+  const body = proposed ? {document: proposed} : assessmentBody(await reportedOf(db, row))
+  return {unitId: row.unitId, title: assessmentTitle(row), ...body}
 }

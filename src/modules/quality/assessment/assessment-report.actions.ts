@@ -1,12 +1,13 @@
 import {isDeepStrictEqual} from 'node:util'
 import type {Deps, Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
+import {inOfficeWording} from '#modules/audit'
 import {contentOf, decisionsOf, type Ended, propose, withdrawReturned} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import type {Sending} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentSubject, isBeforeReport, isBeingAmended} from './assessment.ts'
-import {assessmentDocument, findingsIn} from './assessment-document.ts'
+import {assessmentBody, findingsIn} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {concluded} from './practice-score.ts'
 import {reportedOf} from './read-report.ts'
@@ -20,7 +21,7 @@ export async function proposeAssessment(
 ): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const document = assessmentDocument(await reportedOf(tx.db, row))
+  const document = await inOfficeWording(tx.db, assessmentBody(await reportedOf(tx.db, row)), id)
   await assessments.update(tx, row, {state: 'proposed', document: JSON.stringify(document)})
   const decisionId = await propose(tx, deps, {matter: assessmentMatter, subjectId: id, ...input})
   assessments.tell(tx, row, 'proposed', {after: {decisionId}})
@@ -55,7 +56,7 @@ export async function sendAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {sentOn, sentLetter, version}: Sending,
+  {sentOn, sentLetter, version, ...original}: Sending & OriginalInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
@@ -63,6 +64,8 @@ export async function sendAssessment(
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')
   await archiveIssued(tx, deps, assessmentLetter, id, {on: sentOn})
+  const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}
+  await attachOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
 }
 
 /** The report that the governor noted holds again. @throws Refusal conflict: the assessment no longer says the same */
@@ -72,7 +75,8 @@ export const amendmentWithdrawal = assessments.withdrawal({
     const noted = (await decisionsOf(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
     const reported = await reportedOf(tx.db, row)
-    if (!isDeepStrictEqual(findingsIn(assessmentDocument(reported), row), findingsIn(contentOf(noted), row)))
+    const document = await inOfficeWording(tx.db, assessmentBody(reported), row.id, noted.id)
+    if (!isDeepStrictEqual(findingsIn(document, row), findingsIn(contentOf(noted), row)))
       throw conflict('assessment.problem.differsFromNoted')
     await withdrawReturned(tx, assessmentSubject, row.id)
     const conclusion = concluded(reported.scores, reported.by.scale)?.band.name ?? row.conclusion

@@ -54,6 +54,8 @@ export type AssessmentRead = {
   row: QualityAssessmentTable
   by: Edition
   scores: readonly PracticeScoreTable[]
+  /** The office has compared the result levels with the assessors' form. */
+  isScaleChecked: boolean
   /** Null for readers who see nothing but the assessment itself. */
   steps: readonly CycleStepTable[] | null
   /** All assessments of the unit, because a step may lead to another one; empty when no steps are shown. */
@@ -82,7 +84,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     replaced: replaced(row, by, reader),
     lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? lacksOf(read, t) : null,
     remarks: remarksOf(read, may('answer'), t),
-    result: resultOf(row, by, scores, reader),
+    result: resultOf(read, reader),
     facts: factsOf(row, by, scores, reader),
     groups: practiceGroups({row, by, scores}, {lang, t}),
     steps:
@@ -195,12 +197,7 @@ function replaced(
 }
 
 /** The conclusion by the scale's rule; before there is one, what the scores so far would lead to. */
-function resultOf(
-  row: QualityAssessmentTable,
-  by: Edition,
-  scores: readonly PracticeScoreTable[],
-  {lang, t}: PageReader,
-) {
+function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {lang, t}: PageReader) {
   const result = concluded(scores, by.scale)
   const band = bandText(row, by, lang)
   if (!result && band)
@@ -212,7 +209,7 @@ function resultOf(
     band,
     text: t(row.conclusion ? 'assessment.result' : 'assessment.soFar', values),
     percent: result.percent,
-    certainty: by.scale.certainty === 'confirmed' ? null : t('assessment.scaleNote'),
+    certainty: by.scale.certainty === 'confirmed' || isScaleChecked ? null : t('assessment.scaleNote'),
     summary: row.summary,
   }
 }

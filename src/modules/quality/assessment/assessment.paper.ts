@@ -1,20 +1,25 @@
 // The report of an assessment on its way to the governor.
 
 import type {Reader} from '#core'
-import {auditUnitNames, memorandum, throughDeputy, toGovernor} from '#modules/audit'
-import {type ApprovalKind, type ApprovalRequest, changedLines, type DocumentBody} from '#services/approvals'
-import {assessmentById} from './assessment.store.ts'
+import {auditUnitNames, inOfficeWording, memorandum, throughDeputy, toGovernor} from '#modules/audit'
+import {type ApprovalKind, type ApprovalRequest, changedLines, decisionsOf} from '#services/approvals'
+import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
-import {assessmentDocument, assessmentTitle} from './assessment-document.ts'
+import {assessmentBody} from './assessment-document.ts'
 import {contentNow} from './assessment-letter.paper.ts'
 import {assessmentEnded, proposeAssessment, reopenReport} from './assessment-report.actions.ts'
 import {reportedOf} from './read-report.ts'
+import {scaleCaveat} from './scale-caveat.ts'
 
 export const assessmentSheet = memorandum({
   matter: assessmentMatter,
   subject: assessmentSubject,
   back: assessmentPath,
   draw: async (db, id) => contentNow(db, await assessmentById(db, id)),
+  async requireProposer(db, {ability}, id) {
+    const {unitId, state} = await assessments.require(db, ability, id, 'propose')
+    return {unitId, isDraft: state === 'concluded'}
+  },
 })
 
 export const assessmentApproval: ApprovalKind = {
@@ -25,19 +30,22 @@ export const assessmentApproval: ApprovalKind = {
   draw: drawAssessment,
   async drifted(_deps, db, {subjectId, document}) {
     const row = await assessmentById(db, subjectId)
-    return row ? changedLines(document, assessmentDocument(await reportedOf(db, row))) : []
+    if (!row) return []
+    const [request] = await decisionsOf(db, assessmentSubject, subjectId)
+    const body = assessmentBody(await reportedOf(db, row))
+    return changedLines(document, await inOfficeWording(db, body, subjectId, request?.id))
   },
+  doubt: scaleCaveat,
   printed: assessmentSheet,
+  requireAuthor: assessmentSheet.requireAuthor,
   propose: proposeAssessment,
   ended: assessmentEnded,
   reopen: reopenReport,
 }
 
-/** Draws the report as it was proposed; null before that. */
 async function drawAssessment(db: Reader, id: string): Promise<ApprovalRequest | null> {
-  const row = await assessmentById(db, id)
-  if (!row?.document) return null
-  const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
-  const document = JSON.parse(row.document) as DocumentBody
-  return {unitId: row.unitId, unitName, title: assessmentTitle(row), amount: null, asks: 'information', document}
+  const content = await contentNow(db, await assessmentById(db, id))
+  if (!content) return null
+  const unitName = (await auditUnitNames(db, [content.unitId])).get(content.unitId) ?? ''
+  return {...content, unitName, amount: null, asks: 'information'}
 }

@@ -22,6 +22,7 @@ import {type Comparison, compared, comparisonPage, comparisons} from './comparis
 import {externalKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
+import {isScaleChecked} from './scale-caveat.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 type AssessmentsPageData = {
@@ -172,6 +173,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     by: edition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
+    isScaleChecked: await isScaleChecked(db),
     steps: prepared ? await stepsOfAssessment(db, id) : null,
     ofUnit: prepared ? await assessmentsOf(db, unitId) : [],
     actions: unitSide && row.completedOn !== null ? await actionsOfAssessment(db, id) : null,

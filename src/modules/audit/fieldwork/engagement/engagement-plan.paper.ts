@@ -3,6 +3,8 @@
 import {type Deps, translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, officeNames, shownBlocks} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
+import {withAgencyNameOn} from '../../agency.store.ts'
+import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {matrixBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {programmePath} from '../programme/procedure.ts'
@@ -34,11 +36,12 @@ export type Sheet = {
 }
 
 /** แนวการตรวจสอบ */
-export async function programmeSheet(deps: Deps, {engagement, file}: FileRead): Promise<Sheet> {
+export async function programmeSheet(deps: Deps, read: FileRead): Promise<Sheet> {
+  const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: 'แนวการตรวจสอบ',
     crumbs: [],
-    office: await officeOf(deps, engagement),
+    office,
     under: engagement.title,
     back: programmePath(engagement.id),
     blocks: [factsOf(engagement.agencyName, file), ...programmeBlocks(file)],
@@ -48,12 +51,13 @@ export async function programmeSheet(deps: Deps, {engagement, file}: FileRead): 
 }
 
 /** แผนการปฏิบัติงานตรวจสอบ */
-export async function planSheet(deps: Deps, {engagement, file}: FileRead): Promise<Sheet> {
+export async function planSheet(deps: Deps, read: FileRead): Promise<Sheet> {
+  const {engagement, file, office} = await withNamesAtApproval(deps, read)
   const {small} = file
   return {
     title: 'แผนการปฏิบัติงานตรวจสอบ',
     crumbs: [],
-    office: await officeOf(deps, engagement),
+    office,
     under: engagement.title,
     back: engagementPath(engagement.id),
     blocks: [
@@ -90,20 +94,30 @@ const annexOf = (documentName: string, file: EngagementFile): Sheet['annex'] =>
     : {title: `${matrixName} แนบท้าย${documentName}`, blocks: shownBlocks(matrixBlocks(file, null))}
 
 /** The matrix with its results. `withFindings`: the reader may see them. */
-export async function matrixSheet(deps: Deps, {engagement, file}: FileRead, withFindings: boolean) {
+export async function matrixSheet(deps: Deps, read: FileRead, withFindings: boolean) {
+  const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: matrixName,
     crumbs: [],
-    office: await officeOf(deps, engagement),
+    office,
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,
     back: matrixPath(engagement.id),
     blocks: shownBlocks(matrixBlocks(file, {findings: withFindings ? file.findings : []})),
   }
 }
 
-async function officeOf(deps: Deps, {unitId, programmeApprovedOn}: FileRead['engagement']): Promise<string> {
-  const {unit, office} = await officeNames(deps, deps.db, unitId, programmeApprovedOn)
-  return [...new Set([unit, office])].filter(Boolean).join(' ')
+/** Gives the audit unit, the agency and the team the names that they bore when the programme was approved. */
+async function withNamesAtApproval(deps: Deps, {engagement, file}: FileRead) {
+  const day = programmeApproval(file)?.signedOn ?? engagement.programmeApprovedOn
+  const {unit, office} = await officeNames(deps, deps.db, engagement.unitId, day)
+  const ids = file.small.member.flatMap(({who}) => who ?? [])
+  const names = day && ids.length > 0 ? await auditorNames(deps.db, ids, day) : null
+  const member = file.small.member.map((each) => ({...each, whoName: names?.get(each.who ?? '') ?? each.whoName}))
+  return {
+    engagement: await withAgencyNameOn(deps.db, engagement, day),
+    file: {...file, small: {...file.small, member}},
+    office: [...new Set([unit, office])].filter(Boolean).join(' '),
+  }
 }
 
 const numbered = (some: readonly string[]): DocumentBlock[] =>

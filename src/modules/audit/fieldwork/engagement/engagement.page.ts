@@ -78,6 +78,9 @@ export function engagementPage(read: EngagementPageData, reader: PersonalReader)
   const may = (action: Action<'Engagement'>) => !isOver(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   const prints = [
+    ...(nextState(engagement) === 'notified'
+      ? [{label: t('engagement.print.noticeDraft'), href: `${path}/notice/print`, icon: 'printer'}]
+      : []),
     ...(engagement.noticeLetter === null
       ? []
       : [{label: t('engagement.print.notice'), href: `${path}/notice/print`, icon: 'printer'}]),

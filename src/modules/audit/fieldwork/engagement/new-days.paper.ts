@@ -1,16 +1,17 @@
 // The letter that tells a notified agency of other days. The notice itself stays as it went out.
 import type {Reader} from '#core'
-import {holderName, memo, officeNames, postOf, text} from '#services/approvals'
-import {type DocumentTemplate, lastModel} from '#services/documents'
+import {holderName, memo, officeNames, postOf} from '#services/approvals'
+import {type DocumentTemplate, lastModel, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {distributionsOf} from '../report/report.store.ts'
+import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
 import {engagementById} from './engagement.store.ts'
 import {engagementPath, isOver} from './engagement.ts'
 import {addresseeOf, noticeLetter, partiesOf, periodOf} from './notice.page.ts'
 import type {DistributionTable, EngagementTable} from './tables.ts'
 
 export const newDaysPath = (id: string): string => `${engagementPath(id)}/notice/new-days`
-const newDaysKind = 'audit-new-days'
+export const newDaysKind = 'audit-new-days'
 
 /**
  * Compares the schedule with what the agency was told; null without a notice. The archive holds each letter's `periods`
@@ -40,6 +41,11 @@ export async function notifiedDays(db: Reader, engagement: EngagementTable) {
 export const isLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
   row.startedOn === null && !isOver(row) && (await notifiedDays(db, row))?.differs === true
 
+const shipped = `
+  ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งการเข้าตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” นั้น
+  {หน่วยตรวจสอบ} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น{ช่วงวันที่เข้าตรวจสอบ}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
 /** Without an entry it is a draft, with neither number nor date. */
 export const newDaysLetter = (entry?: DistributionTable): DocumentTemplate => ({
   name: newDaysKind,
@@ -51,20 +57,28 @@ export const newDaysLetter = (entry?: DistributionTable): DocumentTemplate => ({
     const names = await officeNames(deps, db, row.unitId)
     const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
     const day = entry?.sentOn ?? deps.clock.today()
-    const document = {
-      opening: `ตามหนังสือที่ ${letter} ลงวันที่ ${formatDay(sentOn, 'th', 'long')} แจ้งการเข้าตรวจสอบเรื่อง “${row.title}” นั้น`,
-      blocks: [text(`${names.unit} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น${days.period}`)],
-      closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-    }
+    const {document, wording} = shippedBody({
+      kind: newDaysKind,
+      unitId: row.unitId,
+      shipped,
+      required: {เรื่องที่ตรวจสอบ: row.title, ช่วงวันที่เข้าตรวจสอบ: days.period ?? ''},
+      optional: {หน่วยตรวจสอบ: names.unit, เลขที่หนังสือเดิม: letter ?? '', วันที่ของหนังสือเดิม: formatDay(sentOn, 'th', 'long')},
+    })
     const to = await addresseeOf(deps, db, row)
     const model = {
       ...memo({title: 'แจ้งกำหนดการเข้าตรวจสอบใหม่', day, to, from: names.office, document}),
       ...(entry ? {letter: entry.letter, periods: {...days.periods, [entry.id]: days.period}} : {date: null}),
+      responsibleUnit: names.unit,
       signer: postOf('governor', names),
       signerName: await holderName(deps, db, 'governor', row.unitId, day),
       back: engagementPath(id),
     }
-    return {model, named: await partiesOf(deps, db, row)}
+    return {model, wording, named: await partiesOf(deps, db, row)}
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
+    const isDraft = (await notifiedDays(db, engagement))?.differs
+    return {record: engagementRecord(engagement), href: `${newDaysPath(id)}/print`, stage: isDraft ? 'draft' : 'frozen'}
   },
   unkept: async () => [],
 })

@@ -6,7 +6,8 @@ import {heading, holderName, letterheadOf, officeNames, postOf, shownDocument, t
 import {type DocumentTemplate, type Named, shippedBody, unarchivedIn} from '#services/documents'
 import {bangkokDay, type Day, formatDay} from '#thai'
 import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
-import {type EngagementRow, engagementById, engagements} from './engagement.store.ts'
+import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
+import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
@@ -114,15 +115,20 @@ export const noticeLetter: DocumentTemplate = {
       opening: document.opening,
       closing: document.closing,
       document: shownDocument(document),
+      responsibleUnit: names.unit,
       signer: postOf('governor', names),
       signerName: await holderName(deps, db, 'governor', unitId, day),
     }
     return {model, wording, named: await partiesOf(deps, db, engagement)}
   },
-  async requireAuthor(_, db, {ability}, id) {
-    const {unitId, state} = await engagements.require(db, ability, id, 'lead')
-    const record = {subject: 'Engagement', subjectId: id, unitId}
-    return {record, href: `${engagementPath(id)}/notice/print`, stage: state === 'planned' ? 'draft' : 'frozen'}
+  async requireAuthor(deps, db, caller, id) {
+    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
+    const isDraft = engagement.state === 'planned'
+    return {
+      record: engagementRecord(engagement),
+      href: `${engagementPath(id)}/notice/print`,
+      stage: isDraft ? 'draft' : 'frozen',
+    }
   },
   unkept: unarchivedIn('audit-notice', 'engagement', 'notifiedOn'),
 }

@@ -13,12 +13,13 @@ import {dropsOf, engagementsOfLineages} from '../../planning/plan/carry-over.sto
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, distributionsOf} from '../report/report.store.ts'
+import {engagementRecord} from './authorship.ts'
 import {clearedFrom, stateByDays} from './correction.ts'
 import {engagementFor, recordStep, requireUnopened} from './engagement.actions.ts'
 import {engagements} from './engagement.store.ts'
 import {type Block, nextState, pathOf, planLineageOf, stepDays} from './engagement.ts'
 import {blocksBefore} from './gates.ts'
-import {newDaysLetter, notifiedDays} from './new-days.paper.ts'
+import {newDaysKind, newDaysLetter, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
@@ -164,12 +165,16 @@ export async function issueNotice(
   await comeInto(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
   await recordSent(tx, row, 'notice', letter, onDay)
   await archiveIssued(tx, deps, noticeLetter, id, {on: onDay})
-  const record = {subject: 'Engagement', subjectId: id, unitId: row.unitId}
-  await attachOriginal(tx, deps, {kind: noticeLetter.name, subjectId: id, record}, original)
+  await attachOriginal(tx, deps, {kind: noticeLetter.name, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 /** Records the letter with the days that the schedule has now. @throws Refusal conflict: the agency knows them */
-export async function notifyNewDays(tx: Tx, deps: Deps, id: string, {onDay, letter}: {onDay: Day; letter: string}) {
+export async function notifyNewDays(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {onDay, letter, ...original}: OriginalInput & {onDay: Day; letter: string},
+) {
   const row = await engagementFor(tx, id, 'lead', null)
   const days = await notifiedDays(tx.db, row)
   if (!days?.differs) throw conflict('engagement.newDays.same')
@@ -181,6 +186,7 @@ export async function notifyNewDays(tx: Tx, deps: Deps, id: string, {onDay, lett
   const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
   engagements.tell(tx, row, 'distributed', {after})
   await archiveIssued(tx, deps, newDaysLetter(entry), id, {on: onDay, isAnew: true})
+  await attachOriginal(tx, deps, {kind: newDaysKind, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
@@ -202,7 +208,7 @@ export async function issueDraft(
   tx: Tx,
   deps: Deps,
   id: string,
-  {onDay, letter, responseDueOn, version}: Step & {letter: string; responseDueOn: Day},
+  {onDay, letter, responseDueOn, version, ...original}: Step & OriginalInput & {letter: string; responseDueOn: Day},
 ): Promise<void> {
   const row = await engagementFor(tx, id, 'lead', version)
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
@@ -210,6 +216,7 @@ export async function issueDraft(
   await issueFindings(tx, row, onDay)
   await recordSent(tx, row, 'draft-report', letter, onDay)
   await archiveIssued(tx, deps, draftReportLetter, id, {on: onDay})
+  await attachOriginal(tx, deps, {kind: draftReportLetter.name, subjectId: id, record: engagementRecord(row)}, original)
 }
 
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {

@@ -19,13 +19,14 @@ import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {hullOf} from '../../planning/schedule/working-time.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
+import {draftLetterPath, draftReportLetter, isDraftLetterOpen} from '../report/draft-letter.page.ts'
 import {engagementCorrection, typedOf} from './correction.actions.ts'
 import {clearedFrom, stateByDays} from './correction.ts'
 import {correctableFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath} from './engagement.ts'
-import {newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
+import {newDaysKind, newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter, noticeQuestions} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
 import {
@@ -83,16 +84,19 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       if (!(await notifiedDays(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
     },
     values: step.values,
-    fields: {onDay: dayOf('notice'), letter},
+    fields: {onDay: dayOf('notice'), letter, ...originalFields},
     async model({id, unitId}, {page}, ctx) {
       const t = translatorFor(ctx)
       const shown = await page()
       const days = hullOf(await staffedSlotsOf(deps.db, {id, unitId}))
-      const items = [{text: t('engagement.newDays.draft'), href: `${newDaysPath(id)}/print`}]
+      const {items} = draftCallout(t, newDaysKind, id, `${newDaysPath(id)}/print`)
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
-    questions: async ({id, unitId}, {onDay}) => noticeQuestions(await staffedSlotsOf(deps.db, {id, unitId}), onDay),
+    questions: async ({id, unitId}, {onDay, letter}) => [
+      ...noticeQuestions(await staffedSlotsOf(deps.db, {id, unitId}), onDay),
+      ...(await duplicateNumberQuestions(deps.db, letter, onDay, {kind: newDaysKind, subjectId: id})),
+    ],
     run: (tx, {id}, input) => notifyNewDays(tx, deps, id, input),
     redirect: (_, {id}) => `${newDaysPath(id)}/print`,
   })
@@ -118,7 +122,13 @@ export function stepRoutes(router: Routes, deps: Deps): void {
         label: 'engagement.form.draftReport.due',
         help: 'engagement.form.draftReport.dueHelp',
       }),
+      ...originalFields,
     },
+    page: (row, t) => ({
+      callout: isDraftLetterOpen(row) ? draftCallout(t, draftReportLetter.name, row.id, draftLetterPath(row.id)) : null,
+    }),
+    questions: ({id}, {onDay, letter}) =>
+      duplicateNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
     widgets: async () => ({responseDueOn: {values: {days: (await law(deps)).number('days', today())}}}),
     values: async () => ({onDay: today(), responseDueOn: await usualResponseDay(deps)}),
     run: (tx, {id}, input, {version}) => issueDraft(tx, deps, id, {...input, version}),

@@ -15,6 +15,7 @@ import {
   readerOf,
   withdrawalButton,
 } from '#web'
+import {withAgencyNameOn} from '../../agency.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {Sheet} from '../engagement/engagement-plan.paper.ts'
@@ -36,13 +37,14 @@ const titles = {opening: 'รายงานการประชุมเปิ
  */
 async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<Sheet> {
   const {unit, office} = await officeNames(deps, deps.db, engagement.unitId, row.heldOn)
+  const {agencyName} = await withAgencyNameOn(deps.db, engagement, row.heldOn)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
     title: titles[row.kind],
     crumbs: [],
     annex: null,
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
-    under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
+    under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
     back: meetingsPath(engagement.id),
     blocks: [heading('ผู้มาประชุม'), text(row.attendees), heading('เรื่องที่ประชุม'), text(row.minutes)],
     signers: [

@@ -1,18 +1,22 @@
 // What the routes below a working paper share.
 
 import type {Deps, Translate} from '#core'
+import {officeNames} from '#services/approvals'
 import {formGroup, type Routes} from '#web'
-import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
+import {withAgencyNameOn} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {crumbsTo} from './paper-index.page.ts'
-import {paperInFile} from './read-paper.ts'
+import {type PaperRead, paperInFile} from './read-paper.ts'
 import {paperPath} from './working-paper.ts'
 
 export const papersRoute = `${engagementsPath}/:id/papers`
 export const paperRoute = `${papersRoute}/:paperId`
 
-export async function unitNameOf(deps: Deps, unitId: string): Promise<string> {
-  return (await auditUnitNames(deps.db, [unitId])).get(unitId) ?? ''
+/** Gives the audit unit and the agency the names that they bore when the preparer signed the working paper. */
+export async function withNamesAtSigning(deps: Deps, read: PaperRead) {
+  const day = read.paper.state === 'draft' ? null : read.paper.preparedOn
+  const {unit: unitName} = await officeNames(deps, deps.db, read.engagement.unitId, day)
+  return {read: {...read, engagement: await withAgencyNameOn(deps.db, read.engagement, day)}, unitName}
 }
 
 export const crumbsToPaper = ({engagement, paper}: Awaited<ReturnType<typeof paperInFile>>, t: Translate) => [

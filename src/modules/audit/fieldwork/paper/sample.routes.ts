@@ -6,7 +6,7 @@ import {previewing, receiveTable} from '#services/imports'
 import {type Ctx, callerOf, type Done, type Routes, sendWorkbook, translatorFor} from '#web'
 import {checkPlan, planOf, usualPlan} from '../../analytics/sampling/plan.fields.ts'
 import {samplePrint} from './paper-print.page.ts'
-import {paperForms, paperRoute, unitNameOf} from './paper-route.ts'
+import {paperForms, paperRoute, withNamesAtSigning} from './paper-route.ts'
 import {paperInFile, readPaper, requireWrites} from './read-paper.ts'
 import {samplePaper} from './sample.actions.ts'
 import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
@@ -66,10 +66,9 @@ async function draw(
 }
 
 async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readPaper(ctx, deps)
+  const {read, unitName} = await withNamesAtSigning(deps, await readPaper(ctx, deps))
   const sample = sampleOf(read.paper.sample)
   if (!sample) throw notFound()
-  const unitName = await unitNameOf(deps, read.engagement.unitId)
   await showDocument(ctx, deps, 'audit/paper/print', samplePrint(read, sample, unitName))
 }
 

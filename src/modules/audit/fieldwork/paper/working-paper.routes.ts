@@ -1,6 +1,7 @@
 import {z} from 'zod'
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {officeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -14,7 +15,7 @@ import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
 import {crumbsTo, type PaperFilter, papersPage} from './paper-index.page.ts'
 import {allPapers, countByState, listPapers, papersByState, papersPageSize} from './paper-list.store.ts'
 import {indexPrint, paperPrint} from './paper-print.page.ts'
-import {paperForms, paperRoute, papersRoute, unitNameOf} from './paper-route.ts'
+import {paperForms, paperRoute, papersRoute, withNamesAtSigning} from './paper-route.ts'
 import {addNote, answerNote, clearNote, withdrawNote} from './paper-sign-off.actions.ts'
 import {paperFileHeadOf, paperFileOf, paperInFile, readPaper, requireWrites} from './read-paper.ts'
 import {sampleRoutes} from './sample.routes.ts'
@@ -136,12 +137,8 @@ async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
   const {engagement} = await paperFileOf(ctx, deps)
   const {ability} = ctx.state.caller
   const rows = await allPapers(deps.db, ability, {engagementId: engagement.id, unitId: engagement.unitId})
-  await showDocument(
-    ctx,
-    deps,
-    'audit/paper/print',
-    indexPrint(engagement, rows, await unitNameOf(deps, engagement.unitId)),
-  )
+  const {unit} = await officeNames(deps, deps.db, engagement.unitId, engagement.reportDecidedOn)
+  await showDocument(ctx, deps, 'audit/paper/print', indexPrint(engagement, rows, unit))
 }
 
 async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
@@ -155,8 +152,7 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const read = await readPaper(ctx, deps)
-  const unitName = await unitNameOf(deps, read.engagement.unitId)
+  const {read, unitName} = await withNamesAtSigning(deps, await readPaper(ctx, deps))
   const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
   annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
   await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))

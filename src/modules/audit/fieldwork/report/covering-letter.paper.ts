@@ -1,9 +1,11 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
-import {decisionsOf, labelled, memo, officeNames, postOf, stepsOf, text} from '#services/approvals'
-import {type DocumentTemplate, lastModel} from '#services/documents'
+import {decisionsOf, holderName, labelled, memo, officeNames, penHolders, postOf, stepsOf} from '#services/approvals'
+import {type DocumentTemplate, lastModel, shippedBody} from '#services/documents'
+import {type Day, isSameName} from '#thai'
 import {longDay} from '../../follow-up/finding/finding.paper.ts'
 import {findingsOf} from '../../follow-up/finding/finding.store.ts'
+import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
@@ -28,6 +30,20 @@ export async function sendingToAgency(db: Reader, id: string) {
   )
 }
 
+export const coveringLetterPath = (id: string): string => `${reportPath(id)}/letter`
+
+const shippedWithOrders = `
+  ตามที่{หน่วยตรวจสอบ}ได้{ลักษณะงาน}เรื่อง “{เรื่อง}” ของ{หน่วยรับตรวจ} นั้น
+  {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา} และสั่งการให้ดำเนินการ ดังนี้
+  {ผลการพิจารณา}
+  จึงเรียนมาเพื่อทราบและดำเนินการ แล้วรายงานผลพร้อมหลักฐานให้{หน่วยตรวจสอบ}ทราบด้วย`
+
+const shippedWithoutOrders = `
+  ตามที่{หน่วยตรวจสอบ}ได้{ลักษณะงาน}เรื่อง “{เรื่อง}” ของ{หน่วยรับตรวจ} นั้น
+  {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา}
+  {ผลการพิจารณา}
+  จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้องต่อไป`
+
 export const coveringLetter: DocumentTemplate = {
   name: 'report-letter',
   view: 'audit/report/letter',
@@ -38,39 +54,71 @@ export const coveringLetter: DocumentTemplate = {
     if (!engagement || !report || !decision) return null
     const names = await officeNames(deps, db, engagement.unitId)
     const signer = postOf('governor', names)
-    const signed = (await stepsOf(db, decision.id)).findLast(({state}) => state === 'done')
-    const signature: string[] = JSON.parse(signed?.signature ?? '[]')
     const orders = report.state === 'ordered' ? await ordersOf(db, report.id) : []
     const sending = await sendingToAgency(db, id)
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
-    const outcome = orders.length > 0 ? ' และสั่งการให้ดำเนินการ ดังนี้' : ''
+    const day = sending?.sentOn ?? deps.clock.today()
+    const hasOrders = orders.length > 0
+    const {document, wording} = shippedBody({
+      kind: hasOrders ? 'report-letter-orders' : 'report-letter',
+      unitId: engagement.unitId,
+      shipped: hasOrders ? shippedWithOrders : shippedWithoutOrders,
+      required: {
+        ผลการพิจารณา: [
+          ...(await orderBlocks(db, engagement, orders, await findingsOf(db, id))),
+          ...labelled(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
+        ],
+      },
+      optional: {
+        หน่วยตรวจสอบ: names.unit,
+        ลักษณะงาน: work,
+        เรื่อง: engagement.title,
+        หน่วยรับตรวจ: engagement.agencyName,
+        ผู้พิจารณารายงาน: signer,
+        วันที่พิจารณา: longDay(decision.closedOn),
+      },
+    })
     const sheet = memo({
       title: `แจ้งผลการ${work} เรื่อง ${engagement.title}`,
       to: await addressees(deps, db, engagement, orders),
       from: names.office,
       letter: sending?.letter ?? null,
-      day: sending?.sentOn ?? deps.clock.today(),
-      document: {
-        opening: `ตามที่${names.unit}ได้${work}เรื่อง “${engagement.title}” ของ${engagement.agencyName} นั้น`,
-        blocks: [
-          text(`${signer}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ ${longDay(decision.closedOn)}${outcome}`),
-          ...(await orderBlocks(db, engagement, orders, await findingsOf(db, id))),
-          ...labelled(orders.length > 0 ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
-        ],
-        closing:
-          orders.length > 0
-            ? `จึงเรียนมาเพื่อทราบและดำเนินการ แล้วรายงานผลพร้อมหลักฐานให้${names.unit}ทราบด้วย`
-            : 'จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้องต่อไป',
-      },
+      day,
+      document,
     })
     const enclosed = `รายงานผลการ${work}${report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''} จำนวน 1 ชุด`
     const sentTo = sending?.recipient ?? null
     const date = sending ? sheet.date : null
-    const model = {...sheet, date, sentTo, enclosed, signer, signature, back: reportPath(id)}
-    return {model, named: await partiesOf(deps, db, engagement)}
+    const model = {
+      ...sheet,
+      date,
+      sentTo,
+      enclosed,
+      signer,
+      signerName: await holderName(deps, db, 'governor', engagement.unitId, day),
+      signature: await deciderSignature(deps, db, decision.id, day),
+      responsibleUnit: names.unit,
+      back: reportPath(id),
+    }
+    return {model, wording, named: await partiesOf(deps, db, engagement)}
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'work')
+    const isDraft = !(await sendingToAgency(db, id))
+    return {record: engagementRecord(engagement), href: coveringLetterPath(id), stage: isDraft ? 'draft' : 'frozen'}
   },
   // reports that were sent before there was this letter went with one that the office wrote itself
   unkept: async () => [],
+}
+
+/** Returns the signature lines of whoever decided on the report, or none if that person can no longer sign on the day. */
+async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day: Day): Promise<string[]> {
+  const step = (await stepsOf(db, decisionId)).findLast(({state}) => state === 'done')
+  if (!step) return []
+  const holdersOn = (on: Day) => penHolders(deps, db, step, on)
+  const decider = (await holdersOn(step.signedOn ?? day)).find(({name}) => isSameName(name, step.signedByName ?? ''))
+  const hasLeft = decider && !(await holdersOn(day)).some(({id}) => id === decider.id)
+  return hasLeft ? [] : JSON.parse(step.signature ?? '[]')
 }
 
 /** The head of the audited agency, and of each other one that has an order. */

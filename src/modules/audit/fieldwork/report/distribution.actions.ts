@@ -1,6 +1,7 @@
 import type {Deps, Reasoned, Tx} from '#core'
-import {conflict, invalid, type Problem} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {conflict, invalid, invalidField, type Problem} from '#lib'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {engagementRecord} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {requireTeam} from '../team/team.ts'
@@ -21,7 +22,7 @@ export async function distribute(
   deps: Deps,
   id: string,
   documentKind: IssuedDocumentKind,
-  input: NewDistribution,
+  input: NewDistribution & OriginalInput,
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeam(tx, engagement)
@@ -57,6 +58,14 @@ export async function distribute(
     after: {issuedPaper: documentKind, recipients, sentOn, sendingWay: way, letter},
   })
   await archiveLetter(tx, deps, id, before?.id)
+  if (!input.scan && !input.signerChanges) return
+  if (before || !(await sendingToAgency(tx.db, id))) throw invalidField('scan', 'coveringLetter.scanNeedsAgency')
+  await attachOriginal(
+    tx,
+    deps,
+    {kind: coveringLetter.name, subjectId: id, record: engagementRecord(engagement)},
+    input,
+  )
 }
 
 /** @throws Refusal not-found, forbidden; conflict: a step of the engagement made it */

@@ -1,16 +1,18 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {cell, type DocumentBody, shownDocument} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import {type Ctx, formGroup, loadEntry, type PageReader, pageHead, type Routes, readerOf, withdrawalForm} from '#web'
 import {wordOptions} from '../../follow-up/finding/finding.fields.ts'
+import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath, isOver} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
+import {coveringLetter, coveringLetterPath, sendingToAgency} from './covering-letter.paper.ts'
 import {distribute, distributionWithdrawal} from './distribution.actions.ts'
 import {
   distributionPath,
@@ -54,16 +56,22 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     requireOpen({engagement, paper}) {
       if (issuedSince(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
     },
-    fields: distributionFields,
+    fields: {...distributionFields, ...originalFields},
+    adapt: ({numbersLetter}) => (numbersLetter ? {} : {scan: null, signerChanges: null}),
+    questions: async ({id, numbersLetter}, {letter, sentOn}) =>
+      numbersLetter
+        ? duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
+        : [],
     widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: wordOptions(usual)} : null}),
     async values({engagement, paper, usual}) {
       const sent = (await distributionsOf(deps.db, engagement.id)).filter((row) => row.paper === paper)
       const received = sent.map(({recipient}) => recipient)
       return {recipients: notYetReceived(usual, received), way: 'letter'}
     },
-    page: ({engagement, paper}, t) => ({
+    page: ({id, engagement, paper, numbersLetter}, t) => ({
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
       lead: engagement.title,
+      callout: numbersLetter ? draftCallout(t, coveringLetter.name, id, coveringLetterPath(id)) : null,
     }),
     run: (tx, {engagement, paper}, input) => distribute(tx, deps, engagement.id, paper, input),
     flash: 'distribution.said.recorded',
@@ -76,7 +84,9 @@ async function documentToSend(ctx: Ctx, deps: Deps) {
   if (!isIssuedDocumentKind(documentKind)) throw notFound()
   if (!can(ctx.state.caller.ability, 'work', 'Engagement', engagement)) throw forbidden()
   const usual = await readSetting(deps.db, usualRecipients(documentKind), deps.clock.today())
-  return {id: engagement.id, engagement, paper: documentKind, usual: namedRecipients(usual, engagement)}
+  const numbersLetter =
+    documentKind === 'report' && !isReportedOnPaper(engagement) && !(await sendingToAgency(deps.db, engagement.id))
+  return {id: engagement.id, engagement, numbersLetter, paper: documentKind, usual: namedRecipients(usual, engagement)}
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {

@@ -1,7 +1,8 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
 
 import {type Reader, translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, labelled} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatNumber, typedBlocks} from '#thai'
 import {summaryOf} from '../../analytics/analysis/result.ts'
 import {isConcluded, ownSample, sheetOf} from '../../analytics/sampling/tick-sheet.ts'
@@ -24,21 +25,28 @@ import {sampleOf} from '../paper/sample.ts'
 import {resultsIn} from '../paper/working-paper.ts'
 import {effectOf, ordersWithFindings} from './order.ts'
 import {ledgerSamplesOf, type OrderRow, ordersOf, paperSamplesOf} from './report.store.ts'
+import {reportMatter} from './report.ts'
 
 const t = translator('th')
 
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
+const shippedReport = `
+  หน่วยตรวจสอบภายในได้ตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” ของ{หน่วยรับตรวจ} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้
+  {ที่มา}
+  # บทสรุปผู้บริหาร
+  {บทสรุป}
+  {ข้อเสนอเพื่อสั่งการ}
+  {ข้อมูลและผลการตรวจสอบ}
+  {ข้อตรวจพบ}
+  {วิธีสอบทาน}
+  จึงเรียนมาเพื่อโปรดทราบ {คำขอให้สั่งการ}`
+
 /** The report with all its parts, as it is now. Its deadlines are those that signing it `on` that day would give. */
-export async function reportDocument(
-  db: Reader,
-  file: EngagementFile,
-  report: Report,
-  on: Day | null,
-): Promise<DocumentBody> {
+export async function reportBody(db: Reader, file: EngagementFile, report: Report, on: Day | null) {
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
-  if (isConsulting(engagement)) return adviceDocument(file, agency, report, on)
+  if (isConsulting(engagement)) return adviceBody(file, agency, report, on)
   const orders = await ordersOf(db, report.id)
   const findings = await Array.fromAsync(await findingsOf(db, engagement.id), async (row) => {
     const dueOn = (await effectOf(db, row, orders, on))?.dueOn ?? row.dueOn
@@ -48,39 +56,49 @@ export async function reportDocument(
   const payload = await answeredBy(db, await answersIn(db, engagement.id))
   const editions = await editionsIssuedIn(db, engagement.id)
   const time = {responseDueOn: engagement.responseDueOn, final: report.state !== 'draft'}
-  return {
-    opening: `ได้ตรวจสอบเรื่อง “${engagement.title}” ของ${agency} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้`,
-    blocks: [
-      ...(await originBlocks(db, engagement)),
-      heading('บทสรุปผู้บริหาร'),
-      ...typedBlocks(report.summary),
-      ...(orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...proposed, heading('ข้อมูลการตรวจสอบ')] : []),
-      {
-        kind: 'facts',
-        rows: [
-          {label: 'หน่วยรับตรวจ', value: agency},
-          {label: 'คณะผู้ตรวจสอบ', value: teamNames(file, on)},
-          ...factsOf(engagement, report, findings),
-          ...answerFacts(findings, payload, time.final),
-        ],
-      },
-      ...overviewBlocks(findings),
-      ...(engagement.scope ? [heading('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
-      ...(await sampleBlocks(db, engagement.id)),
-      ...objectiveBlocks(file),
-      ...conclusionBlocks(file),
-      ...findings.flatMap((row) => [
-        ...findingBlocks(row),
-        ...amendedBlocks(editions, row.id),
-        ...answerBlocks(row, payload.get(row.id), time),
-      ]),
-      ...totalBlocks(findings.map((row) => ({...row, ...balanceOf(row)}))),
-      ...withdrawnBlocks(editions),
-      ...gapBlocks(file),
-      ...(report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : []),
-    ],
-    closing: orders.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และพิจารณาสั่งการตามที่เสนอ' : 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
+  return shippedBody({
+    kind: reportMatter,
+    unitId: engagement.unitId,
+    shipped: shippedReport,
+    required: {
+      ที่มา: await originBlocks(db, engagement),
+      บทสรุป: typedBlocks(report.summary),
+      ข้อเสนอเพื่อสั่งการ: orders.length > 0 ? [heading('ข้อเสนอเพื่อสั่งการ'), ...proposed] : [],
+      ข้อมูลและผลการตรวจสอบ: [
+        ...(orders.length > 0 ? [heading('ข้อมูลการตรวจสอบ')] : []),
+        {
+          kind: 'facts',
+          rows: [
+            {label: 'หน่วยรับตรวจ', value: agency},
+            {label: 'คณะผู้ตรวจสอบ', value: teamNames(file, on)},
+            ...factsOf(engagement, report, findings),
+            ...answerFacts(findings, payload, time.final),
+          ],
+        },
+        ...overviewBlocks(findings),
+        ...(engagement.scope ? [heading('ขอบเขต'), ...typedBlocks(engagement.scope)] : []),
+        ...(await sampleBlocks(db, engagement.id)),
+        ...objectiveBlocks(file),
+        ...conclusionBlocks(file),
+      ],
+      ข้อตรวจพบ: [
+        ...findings.flatMap((row) => [
+          ...findingBlocks(row),
+          ...amendedBlocks(editions, row.id),
+          ...answerBlocks(row, payload.get(row.id), time),
+        ]),
+        ...totalBlocks(findings.map((row) => ({...row, ...balanceOf(row)}))),
+        ...withdrawnBlocks(editions),
+        ...gapBlocks(file),
+      ],
+      วิธีสอบทาน: report.disclosure ? [heading('วิธีสอบทานงานตรวจสอบ'), ...typedBlocks(report.disclosure)] : [],
+    },
+    optional: {
+      เรื่องที่ตรวจสอบ: engagement.title,
+      หน่วยรับตรวจ: agency,
+      คำขอให้สั่งการ: orders.length > 0 ? 'และพิจารณาสั่งการตามที่เสนอ' : '',
+    },
+  })
 }
 
 /** Why there was an audit: the plan, or an order. */
@@ -108,29 +126,41 @@ export const correctableBlocks = (file: EngagementFile): DocumentBlock[] => [
     : [{kind: 'facts' as const, rows: courseOf(file.engagement)}, ...objectiveBlocks(file), ...conclusionBlocks(file)]),
 ]
 
-const adviceDocument = (
-  {engagement, small}: EngagementFile,
-  agency: string,
-  {summary}: Report,
-  on: Day | null,
-): DocumentBody => ({
-  opening: `ตามที่${engagement.askedBy ?? 'หน่วยรับบริการ'}ขอรับคำปรึกษาเรื่อง “${engagement.title}”${engagement.askedOn ? ` เมื่อวันที่ ${longDay(engagement.askedOn)}` : ''} ขอรายงานผลดังนี้`,
-  blocks: [
-    {
-      kind: 'facts',
-      rows: [
-        {label: 'หน่วยรับบริการ', value: agency},
-        {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small}, on)},
+const shippedAdvice = `
+  ตามที่{ผู้ขอรับคำปรึกษา}ขอรับคำปรึกษาเรื่อง “{เรื่องที่ขอรับคำปรึกษา}” {วันที่ขอ} นั้น ขอรายงานผลดังนี้
+  {ผู้รับและผู้ให้คำปรึกษา}
+  {ขอบเขต}
+  # สรุป
+  {บทสรุป}
+  # คำปรึกษา
+  {คำปรึกษา}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summary}: Report, on: Day | null) =>
+  shippedBody({
+    kind: 'consulting-report',
+    unitId: engagement.unitId,
+    shipped: shippedAdvice,
+    required: {
+      ผู้รับและผู้ให้คำปรึกษา: [
+        {
+          kind: 'facts',
+          rows: [
+            {label: 'หน่วยรับบริการ', value: agency},
+            {label: 'ผู้ให้คำปรึกษา', value: teamNames({engagement, small}, on)},
+          ],
+        },
       ],
+      ขอบเขต: engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : [],
+      บทสรุป: typedBlocks(summary),
+      คำปรึกษา: typedBlocks(engagement.answer),
     },
-    ...(engagement.scope ? [heading('ขอบเขตที่ตกลง'), ...typedBlocks(engagement.scope)] : []),
-    heading('สรุป'),
-    ...typedBlocks(summary),
-    heading('คำปรึกษา'),
-    ...typedBlocks(engagement.answer),
-  ],
-  closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-})
+    optional: {
+      ผู้ขอรับคำปรึกษา: engagement.askedBy ?? 'หน่วยรับบริการ',
+      เรื่องที่ขอรับคำปรึกษา: engagement.title,
+      วันที่ขอ: engagement.askedOn ? `เมื่อวันที่ ${longDay(engagement.askedOn)}` : '',
+    },
+  })
 
 /** Left out where it would only repeat the conclusion on the one objective above it. */
 function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {

@@ -7,6 +7,7 @@ import {answersReported} from '../../follow-up/finding/answer/answer.actions.ts'
 import {editionsOf} from '../../follow-up/finding/edition/edition.store.ts'
 import {findings, findingsOf, lockedFindingsOf} from '../../follow-up/finding/finding.store.ts'
 import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
+import {inOfficeWording} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
 import {engagementFor} from '../engagement/engagement.actions.ts'
@@ -21,7 +22,7 @@ import {applyOrders, withdrawOrders} from './order.actions.ts'
 import type {ReportOrder, ReportText} from './report.fields.ts'
 import {orders, ordersOf, reports, reportsOf, reportsSent} from './report.store.ts'
 import {disclosureOf, isAbout, isDecided, reportMatter} from './report.ts'
-import {reportDocument} from './report-document.ts'
+import {reportBody} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
 
@@ -112,7 +113,8 @@ export async function proposeReport(
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   const disclosure = disclosureOf(file)
   await answersReported(tx, engagement)
-  const document = await reportDocument(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
+  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
+  const document = await inOfficeWording(tx.db, body, engagementId)
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
   if (engagement.reportDecidedOn !== null) {

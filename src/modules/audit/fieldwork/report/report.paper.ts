@@ -6,13 +6,14 @@ import {throughDeputy, toGovernor} from '../../approval.ts'
 import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
+import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {proposeReport, reopenReport, reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
-import {correctableBlocks, originBlocks, reportDocument} from './report-document.ts'
+import {correctableBlocks, originBlocks, reportBody} from './report-document.ts'
 import {sinceDecision} from './report-since.page.ts'
 
 export const reportSheet = memorandum({
@@ -21,6 +22,11 @@ export const reportSheet = memorandum({
   namesProposer: true,
   back: reportPath,
   draw: (db, id) => drawReport(db, id),
+  async requireProposer(db, caller, id, deps) {
+    const {unitId} = await requireEngagementAuthor(deps, db, caller, id, 'propose')
+    const [latest] = await reportsOf(db, id)
+    return {unitId, isDraft: latest?.state === 'draft'}
+  },
 })
 
 export const reportApproval: ApprovalKind = {
@@ -32,11 +38,13 @@ export const reportApproval: ApprovalKind = {
   async drifted(_deps, db, {subjectId, document}, on) {
     const engagement = await engagementById(db, subjectId)
     if (!engagement) return []
-    // advice, and a report that an earlier version sent up, begin without an origin
-    const origin = document.blocks[0]?.kind === 'labelled' ? await originBlocks(db, engagement) : []
+    // advice, and a report that an earlier version sent up, have no origin
+    const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
+    const origin = hasOrigin ? await originBlocks(db, engagement) : []
     return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
   },
   printed: reportSheet,
+  requireAuthor: reportSheet.requireAuthor,
   since: sinceDecision,
   stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
   propose: proposeReport,
@@ -58,13 +66,13 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
     title: `${about}: ${engagement.title}${more}`,
     amount: null,
     asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
-    document: report.document
-      ? (JSON.parse(report.document) as DocumentBody)
-      : await liveDocument(db, engagement, report),
+    ...(report.document
+      ? {document: JSON.parse(report.document) as DocumentBody}
+      : await liveBody(db, engagement, report)),
   }
 }
 
-async function liveDocument(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
+async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
   const file = await readEngagementFile(db, engagement, engagement.startedOn ?? engagement.recordedAt.slice(0, 10))
-  return reportDocument(db, file, {...report, disclosure: disclosureOf(file)}, null)
+  return reportBody(db, file, {...report, disclosure: disclosureOf(file)}, null)
 }

@@ -34,7 +34,7 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import {inspectedEngagement} from '../team/inspected.ts'
 import {coveringLetter, sendingToAgency} from './covering-letter.paper.ts'
 import {distributionPath} from './distribution.ts'
-import {draftReportLetter} from './draft-letter.page.ts'
+import {draftReportLetter, isDraftLetterOpen} from './draft-letter.page.ts'
 import {recordWrittenDay} from './order.actions.ts'
 import {dropRevision, proposeReport, putOrder, removeOrder, reviseReport, writeReport} from './report.actions.ts'
 import {orderFields, reportFields, writtenDayFields} from './report.fields.ts'
@@ -141,7 +141,12 @@ export function reportRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     load: (ctx) => withReport(ctx, deps, 'propose'),
-    ...auditProposal(reportApproval.routes, (_, t) => t('report.one')),
+    ...auditProposal(
+      reportApproval,
+      reportSheet.name,
+      (_: Reported, t) => t('report.one'),
+      ({report}) => report?.state === 'draft',
+    ),
     run: (tx, {id}, input) => proposeReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -229,9 +234,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await inspectedEngagement(ctx, deps)
+  const engagement = await inspectedEngagement(ctx, deps)
+  const {id} = engagement
   const since = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
-  await showIssued(ctx, deps, draftReportLetter, id, {since})
+  await showIssued(ctx, deps, draftReportLetter, id, {since, drafting: isDraftLetterOpen(engagement)})
 }
 
 async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,6 +1,7 @@
 // One page after the governor's decision: sending the report out, verifying and closing findings, and closing the audit.
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
+import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
@@ -20,6 +21,7 @@ import {engagementOfTeam} from '../engagement/engagement.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {isOpen, isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
+import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
 import {distribute} from '../report/distribution.actions.ts'
 import {namedRecipients} from '../report/distribution.routes.ts'
 import {usualRecipients} from '../report/distribution.ts'
@@ -29,6 +31,7 @@ import {compose, versionNow} from './compose.ts'
 import {findingSections, withResponses} from './finding-sections.ts'
 import {
   byRow,
+  draftLinks,
   futureDays,
   inSections,
   jointVersion,
@@ -59,6 +62,7 @@ const fields = {
   letter: field.omissible(distributionFields.letter),
   sentOn: field.omissible(distributionFields.sentOn),
   way: field.omissible(distributionFields.way),
+  ...originalFields,
   verdicts: numberedRows(verdictFields),
   onDay: field.omissible(field.actDay({label: 'stage.field.verifiedOn'})),
   close: field.checkbox({help: true}),
@@ -88,7 +92,7 @@ export function closingRoutes(router: Routes, deps: Deps): void {
     fields,
     adapt: ({findings, isSent}) => ({
       verdicts: numberedRows(verdictFields, findings),
-      ...(isSent && {others: null, letter: null, sentOn: null, way: null}),
+      ...(isSent && {others: null, letter: null, sentOn: null, way: null, scan: null, signerChanges: null}),
       ...(findings.length === 0 && {onDay: null}),
     }),
     widgets: ({findings, isSent, usual, leads}) => ({
@@ -114,6 +118,8 @@ export function closingRoutes(router: Routes, deps: Deps): void {
       ...futureDays({sentOn, onDay}, today()),
       ...verdicts.flatMap((verdict) => problemsOf(recordOf(findings, verdict.key), verdict)),
     ],
+    questions: ({engagement: {id}}, {letter, sentOn}) =>
+      duplicateNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
     run(tx, read, input, {version}) {
       requireState(read, 'follow-up')
       requireSeen(read, version)
@@ -135,14 +141,14 @@ function problemsOf({id, needsFile}: Finding, {outcome, words, returned, files}:
 
 /** @returns whether the engagement was closed */
 async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
-  const {recipients, others, letter, sentOn, way, verdicts, onDay} = input
+  const {letter, sentOn, way, verdicts, onDay} = input
   const {id} = await engagementOfTeam(tx, engagement.id, engagement.version)
   const closes = input.close && verdicts.every(({outcome}) => outcome === 'verified')
   if (isSent && !closes && verdicts.every(({outcome}) => outcome === 'later'))
     throw invalidField('', 'stage.problem.nothingToSave')
   await compose(async (attempt) => {
     if (letter && sentOn && way)
-      await attempt(() => distribute(tx, deps, id, 'report', {recipients, others, letter, sentOn, way}))
+      await attempt(() => distribute(tx, deps, id, 'report', {...input, letter, sentOn, way}))
     for (const verdict of verdicts)
       await attempt(
         () => judge(tx, recordOf(findings, verdict.key), verdict, onDay ?? tx.today),
@@ -178,10 +184,11 @@ async function sectionsOf(deps: Deps, {engagement, findings, leads}: Loaded, t: 
   return [
     {
       title: t('stage.section.sending'),
-      fields: Object.keys(distributionFields),
+      fields: Object.keys({...distributionFields, ...originalFields}),
       links: [
         {label: t('stage.link.report'), href: reportPath(engagement.id)},
-        {label: t('coveringLetter.print'), href: `${reportPath(engagement.id)}/letter`},
+        {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
+        ...draftLinks(t, coveringLetter.name, engagement.id),
       ],
     },
     ...(await findingSections(deps, noted, shown, t)),

@@ -1,5 +1,6 @@
 // The two ends of fieldwork: its start with the opening meeting, and its end with the closing meeting and the draft.
 import type {Deps, Translate} from '#core'
+import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {findingPath, findingsOfPath} from '../../follow-up/finding/finding.ts'
@@ -12,8 +13,19 @@ import {recordMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {meetingsOf} from '../meeting/audit-meeting.store.ts'
 import type {FileRead} from '../programme/programme-reading.ts'
+import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {compose, versionNow} from './compose.ts'
-import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
+import {
+  draftLinks,
+  futureDays,
+  inSections,
+  jointVersion,
+  loadStage,
+  originalProblems,
+  requireSeen,
+  requireState,
+  stageForms,
+} from './stage-form.ts'
 
 const {heldOn, place, attendees} = meetingFields
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
@@ -29,6 +41,7 @@ const wrapUpFields = {
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
   onDay: field.actDay({label: 'engagement.form.draftReport.day', ...forDraft}),
   responseDueOn: field.plannedDay({label: 'engagement.form.draftReport.due', ...forDraft}),
+  ...originalFields,
 }
 
 export function fieldworkRoutes(router: Routes, deps: Deps): void {
@@ -85,16 +98,19 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
     },
     ...inSections(wrapUpSections),
-    check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn}, {file}) => [
+    check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original}, {file}) => [
+      ...originalProblems(original, issue),
       ...futureDays({heldOn, endedOn, onDay}, today()),
       ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
         ([name, value]) => (issue && value === null ? problemAt(name, 'form.required') : []),
       ),
     ],
+    questions: ({engagement: {id}}, {issue, letter, onDay}) =>
+      duplicateNumberQuestions(deps.db, issue ? letter : null, onDay, {kind: draftReportLetter.name, subjectId: id}),
     async run(tx, read, input, submission) {
       requireSeen(read, submission.version)
       const {id, version} = read.engagement
-      const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn} = input
+      const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original} = input
       await compose(async (attempt) => {
         await attempt(
           () => endFieldwork(tx, id, {onDay: endedOn, version}),
@@ -104,7 +120,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
           await recordMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
         if (issue && letter && onDay && responseDueOn)
           await attempt(async () =>
-            issueDraft(tx, deps, id, {onDay, letter, responseDueOn, version: await versionNow(tx, id)}),
+            issueDraft(tx, deps, id, {...original, onDay, letter, responseDueOn, version: await versionNow(tx, id)}),
           )
       })
       return issue
@@ -127,6 +143,10 @@ function wrapUpSections({engagement, file}: FileRead, t: Translate) {
     },
     {title: t('programme.meeting.kind.closing'), fields: ['heldOn', 'place', 'attendees', 'minutes']},
     {title: t('engagement.form.fieldworkEnd.title'), fields: ['endedOn']},
-    {title: t('engagement.form.draftReport.title'), fields: ['issue', 'letter', 'onDay', 'responseDueOn']},
+    {
+      title: t('engagement.form.draftReport.title'),
+      fields: ['issue', 'letter', 'onDay', 'responseDueOn', ...Object.keys(originalFields)],
+      links: draftLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
+    },
   ]
 }

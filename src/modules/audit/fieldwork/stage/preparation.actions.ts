@@ -1,6 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {isGoneOn, lastDays} from '#modules/personnel'
+import {originalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
@@ -31,6 +32,7 @@ export const preparationFields = {
   notify: field.checkbox({help: true}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
   onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
+  ...originalFields,
 }
 type Preparation = Input<typeof preparationFields>
 
@@ -50,7 +52,7 @@ export const hasDaysFrom = ({slot}: EngagementFile['small'], officialId: string,
  */
 export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, input: Preparation): Promise<void> {
   const {id, version, personDays: planned} = file.engagement
-  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay} = input
+  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay, scan, signerChanges} = input
   const warnings: TeamWarning[] = []
   return compose(
     async (attempt) => {
@@ -72,7 +74,9 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
           )
       }
       if (!notify || !letter || !onDay) return
-      await attempt(async () => issueNotice(tx, deps, id, {onDay, letter, version: await versionNow(tx, id)}))
+      await attempt(async () =>
+        issueNotice(tx, deps, id, {onDay, letter, scan, signerChanges, version: await versionNow(tx, id)}),
+      )
       await approveWhereFree(tx, {id})
     },
     {warnings},

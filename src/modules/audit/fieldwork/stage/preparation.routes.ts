@@ -1,6 +1,7 @@
 // One page for the team, the audit days, the scope and the notice.
 
 import type {Deps, Translate} from '#core'
+import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
 import {checkPeriod} from '../../planning/auditor/auditor.fields.ts'
@@ -10,7 +11,7 @@ import {lengthOf} from '../../planning/schedule/working-time.ts'
 import {requireAuditors} from '../../set-up.ts'
 import {engagementPath, planLineageOf} from '../engagement/engagement.ts'
 import {lastScope} from '../engagement/last-audit.panel.ts'
-import {noticeQuestions} from '../engagement/notice.page.ts'
+import {noticeLetter, noticeQuestions} from '../engagement/notice.page.ts'
 import {auditorOptions} from '../team/team.routes.ts'
 import {teamPath} from '../team/team.ts'
 import {
@@ -20,7 +21,17 @@ import {
   presentMembers,
   type TeamWarning,
 } from './preparation.actions.ts'
-import {futureDays, inSections, jointVersion, loadStage, requireSeen, requireState, stageForms} from './stage-form.ts'
+import {
+  draftLinks,
+  futureDays,
+  inSections,
+  jointVersion,
+  loadStage,
+  originalProblems,
+  requireSeen,
+  requireState,
+  stageForms,
+} from './stage-form.ts'
 
 const longestSpan = 366
 
@@ -65,9 +76,21 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
     suggest: (read) => ({...firstTeam(read), ...read.lastScope, notify: true, onDay: deps.clock.today()}),
     version: (read) => read.version,
     ...inSections(sectionsOf),
-    check: (input, read) => [...problemsOf(input, read), ...futureDays({onDay: input.onDay}, deps.clock.today())],
-    questions: ({file}, {notify, onDay, fromDay}) =>
-      notify && onDay ? noticeQuestions([...file.small.slot, {fromDay}], onDay) : [],
+    check: (input, read) => [
+      ...problemsOf(input, read),
+      ...originalProblems(input, input.notify),
+      ...futureDays({onDay: input.onDay}, deps.clock.today()),
+    ],
+    async questions({engagement, file}, {notify, letter, onDay, fromDay}) {
+      if (!notify || !onDay) return []
+      return [
+        ...noticeQuestions([...file.small.slot, {fromDay}], onDay),
+        ...(await duplicateNumberQuestions(deps.db, letter, onDay, {
+          kind: noticeLetter.name,
+          subjectId: engagement.id,
+        })),
+      ]
+    },
     async run(tx, read, input, {version}) {
       requireState(read, 'planned')
       requireSeen(read, version)
@@ -140,6 +163,10 @@ function sectionsOf({engagement, file: {small}, members, plannedMonths, planYear
       fields: ['objective', 'scope', 'criteria', 'risks'],
       texts: small.objective.map(({words: text}) => ({label: t('engagement.objective.one'), text})),
     },
-    {title: t('stage.section.notice'), fields: ['notify', 'letter', 'onDay']},
+    {
+      title: t('stage.section.notice'),
+      fields: ['notify', 'letter', 'onDay', ...Object.keys(originalFields)],
+      links: draftLinks(t, noticeLetter.name, engagement.id, `${engagementPath(engagement.id)}/notice/print`),
+    },
   ]
 }

@@ -17,12 +17,13 @@ import {proposeReport, putOrder, removeOrder, writeReport} from '../report/repor
 import {orderFields, reportFields} from '../report/report.fields.ts'
 import {reportApproval} from '../report/report.paper.ts'
 import {ordersOf, reportsOf} from '../report/report.store.ts'
-import {draftedOrder, reportPath} from '../report/report.ts'
+import {draftedOrder, reportMatter, reportPath} from '../report/report.ts'
 import {compose} from './compose.ts'
 import {findingSections, withResponses} from './finding-sections.ts'
 import {blocksBeside} from './next-step.page.ts'
 import {
   byRow,
+  draftLinks,
   inSections,
   jointVersion,
   loadStage,
@@ -174,7 +175,8 @@ const write = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input
     }
   })
 
-async function sectionsOf(deps: Deps, {findings, stored, objectives, blocks, proposes}: Loaded, t: Translate) {
+async function sectionsOf(deps: Deps, read: Loaded, t: Translate) {
+  const {engagement, report, findings, stored, objectives, blocks, proposes} = read
   return [
     ...(await findingSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     {title: t('report.orders.proposed'), fields: stored.map(({id}) => id)},
@@ -183,7 +185,11 @@ async function sectionsOf(deps: Deps, {findings, stored, objectives, blocks, pro
       fields: [...objectives.map(({id}) => id), 'conclusion'],
       texts: objectives.map(({number, objective: text}) => ({label: t('stage.objective', {number}), text})),
     },
-    {title: t('report.one'), fields: ['summary', 'rating']},
+    {
+      title: t('report.one'),
+      fields: ['summary', 'rating'],
+      links: proposes && report ? draftLinks(t, reportMatter, engagement.id, `${reportPath(engagement.id)}/print`) : [],
+    },
     {
       title: t('engagement.go.final-report'),
       fields: ['propose', 'route', 'note'],

@@ -2,6 +2,7 @@
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idsOf} from '#lib'
+import {draftCallout, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -34,6 +35,14 @@ export function requireSeen(loaded: {version: number}, version: number): void {
 
 export const futureDays = (days: Record<string, Day | null | undefined>, today: Day) =>
   Object.entries(days).flatMap(([name, day]) => (day && day > today ? problemAt(name, 'audit.problem.notYet') : []))
+
+/** Refuses a signed original that would be lost because its letter is not recorded with it. */
+export const originalProblems = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
+  !recordsLetter && (scan || signerChanges) ? [problemAt('scan', 'stage.problem.scanWithoutLetter')] : []
+
+/** A section's links to the wording editor and to the printed draft of a document. */
+export const draftLinks = (t: Translate, name: string, id: string, printHref?: string) =>
+  draftCallout(t, name, id, printHref).items.map(({text, href}) => ({label: text, href}))
 
 /** The record of a row that was sent. Rows are read by the keys of the loaded records, so there is one. */
 export const recordOf = <R extends {id: string}>(records: readonly R[], key: string) =>

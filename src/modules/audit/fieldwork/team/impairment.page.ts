@@ -1,14 +1,10 @@
-// The impairments of each auditor, as far as the reader may know them, and the memorandum that discloses them to the
-// governor.
+// The impairments of each auditor, as far as the reader may know them.
 import {type Action, can} from '#core'
-import {memo} from '#services/approvals'
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import type {ImpairmentTable} from '../engagement/tables.ts'
 import {kinPath} from './auditor-kin.ts'
 import {type Impairment, keyOf, personal} from './impairment.ts'
-import {teamPath} from './team.ts'
 
 /** `open`: changes are still possible; `ownId`: the reader's own id as an official. */
 export type ImpairmentPlace = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
@@ -63,29 +59,3 @@ export const privateTieRow = (t: PageReader['t']) => ({
   state: {label: t('team.warns'), tone: 'info'},
   ...{safeguard: null, kin: null, end: null, disclose: null, mistake: null, print: null},
 })
-
-/** The memorandum to the governor; an official paper is Thai, whoever reads it. */
-export function disclosureSheet(
-  engagement: EngagementRow,
-  row: ImpairmentTable,
-  {name, post, from, to}: {name: string; post: string; from: string; to: string},
-) {
-  const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการตรวจสอบเรื่อง ${engagement.title}`
-  const document = {
-    opening: `ด้วยข้าพเจ้า ${name} ${post} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงานตรวจสอบเรื่อง ${engagement.title} ของ${engagement.agencyName} งานที่ ${engagement.number}/${engagement.fiscalYear} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้`,
-    blocks: [
-      {kind: 'heading' as const, text: 'เหตุที่อาจกระทบต่อความเที่ยงธรรม'},
-      ...row.what.split(/\n+/).map((text) => ({kind: 'text' as const, text: text.trim()})),
-      {kind: 'heading' as const, text: 'มาตรการที่ใช้รองรับ'},
-      ...(row.safeguard ?? '').split(/\n+/).map((text) => ({kind: 'text' as const, text: text.trim()})),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
-  const day = row.disclosedOn ?? ''
-  return {
-    ...memo({title, day, to, from, document, letter: row.disclosureLetter}),
-    signer: post,
-    signerName: null,
-    back: teamPath(engagement.id),
-  }
-}

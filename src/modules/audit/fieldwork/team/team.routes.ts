@@ -1,8 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {isGoneOn, lastDays} from '#modules/personnel'
-import {letterheadOf, officeNames, postOf} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {showIssued} from '#services/documents'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -23,7 +22,7 @@ import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
-import {disclosureSheet} from './impairment.page.ts'
+import {disclosureMemo} from './disclosure.paper.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
@@ -252,14 +251,5 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!row?.disclosedOn) throw notFound()
   if (!can(ability, 'read', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
-  const name = (await auditorNames(deps.db, [row.officialId], row.disclosedOn)).get(row.officialId) ?? ''
-  const names = await officeNames(deps, deps.db, engagement.unitId, row.disclosedOn)
-  const to = postOf('governor', names)
-  const from = await letterheadOf(deps, deps.db, engagement.unitId, row.disclosedOn)
-  await showDocument(
-    ctx,
-    deps,
-    'audit/print',
-    disclosureSheet(engagement, row, {name, post: postOf('unit-head', names), from, to}),
-  )
+  await showIssued(ctx, deps, disclosureMemo, row.id)
 }

@@ -1,11 +1,12 @@
 // The annual report as a paper, always in Thai.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, lines} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {tortBlocks, unreturnedBlocks} from '../finding/finding.paper.ts'
-import {auditLines, type Counted, type Figures, lawParts, reportsDue} from './annual-report.ts'
+import {annualReportMatter, auditLines, type Counted, type Figures, lawParts, reportsDue} from './annual-report.ts'
 
 const t = translator('th')
 
@@ -14,38 +15,55 @@ const hours = (minutes: number): string => (minutes / 60).toFixed(1)
 /** A sum over no entries is not a zero that somebody stated. */
 const recorded = (sum: number, format: (sum: number) => string): string => (sum > 0 ? format(sum) : 'ไม่มีบันทึก')
 
-export function annualReportDocument(row: AnnualAuditReportTable, figures: Figures): DocumentBody {
-  return {
-    opening: `ขอรายงานผลการดำเนินงานตรวจสอบภายใน และการบริหารความเสี่ยงและการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. ${row.fiscalYear} ข้อมูล ณ วันที่ ${formatDay(figures.asOf, 'th', 'long')} ดังนี้`,
-    blocks: [
-      ...(row.overview ? [heading(t('annualReport.part.overview')), ...lines(row.overview)] : []),
-      heading('ผลการดำเนินงาน'),
-      ...(figures.gap ? lines(t('engagement.gap')) : []),
-      {kind: 'facts', rows: workRows(figures)},
-      ...auditBlocks(figures),
-      ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
-      ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
-      ...counts(
-        'อายุของข้อตรวจพบที่ยังไม่ยุติ',
-        figures.ages.map(({label, count}) => ({label: t(`annualReport.age.${label}`), count})),
-      ),
-      heading('จำนวนเงินตามข้อตรวจพบที่แจ้งในปี (บาท)'),
-      {kind: 'facts', rows: moneyRows(figures)},
-      ...unreturnedBlocks(figures.unreturned ?? []),
-      ...tortBlocks(figures.tort),
-      heading('การพัฒนาผู้ตรวจสอบภายใน'),
-      {
-        kind: 'table',
-        head: [cell('ผู้ตรวจสอบภายใน'), figure('ชั่วโมงอบรม')],
-        rows: figures.training.map(({label, minutes}) => [cell(label), figure(recorded(minutes, hours))]),
-      },
-      heading('วิธีสอบทานงานตรวจสอบ'),
-      ...lines(reviewSentence(figures)),
-      ...lawParts.flatMap((part) => [heading(t(`annualReport.part.${part}`)), ...lines(row[part] ?? '-')]),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
-}
+const shipped = `
+  หน่วยตรวจสอบภายในขอรายงานผลการดำเนินงานตรวจสอบภายใน และการบริหารความเสี่ยงและการควบคุมภายใน ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ข้อมูล ณ วันที่ {วันที่ของข้อมูล} ดังนี้
+  {ภาพรวม}
+  # ผลการดำเนินงาน
+  {ผลการดำเนินงาน}
+  # วิธีสอบทานงานตรวจสอบ
+  {วิธีสอบทาน}
+  {ความเสี่ยงและการควบคุมภายใน}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+export const annualReportBody = (row: AnnualAuditReportTable, figures: Figures) =>
+  shippedBody({
+    kind: annualReportMatter,
+    unitId: row.unitId,
+    shipped,
+    required: {
+      ปีงบประมาณ: String(row.fiscalYear),
+      วันที่ของข้อมูล: formatDay(figures.asOf, 'th', 'long'),
+      ผลการดำเนินงาน: resultBlocks(figures),
+      วิธีสอบทาน: reviewSentence(figures),
+      ความเสี่ยงและการควบคุมภายใน: lawParts.flatMap((part) => [
+        heading(t(`annualReport.part.${part}`)),
+        ...lines(row[part] ?? '-'),
+      ]),
+    },
+    optional: {ภาพรวม: row.overview ? [heading(t('annualReport.part.overview')), ...lines(row.overview)] : []},
+  })
+
+const resultBlocks = (figures: Figures): DocumentBlock[] => [
+  ...(figures.gap ? lines(t('engagement.gap')) : []),
+  {kind: 'facts', rows: workRows(figures)},
+  ...auditBlocks(figures),
+  ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
+  ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
+  ...counts(
+    'อายุของข้อตรวจพบที่ยังไม่ยุติ',
+    figures.ages.map(({label, count}) => ({label: t(`annualReport.age.${label}`), count})),
+  ),
+  heading('จำนวนเงินตามข้อตรวจพบที่แจ้งในปี (บาท)'),
+  {kind: 'facts', rows: moneyRows(figures)},
+  ...unreturnedBlocks(figures.unreturned ?? []),
+  ...tortBlocks(figures.tort),
+  heading('การพัฒนาผู้ตรวจสอบภายใน'),
+  {
+    kind: 'table',
+    head: [cell('ผู้ตรวจสอบภายใน'), figure('ชั่วโมงอบรม')],
+    rows: figures.training.map(({label, minutes}) => [cell(label), figure(recorded(minutes, hours))]),
+  },
+]
 
 /** How the year's work was reviewed. Second looks are named as such. */
 const reviewSentence = ({colleagueReviews, peerReviews, secondLooks}: Figures): string =>

@@ -2,11 +2,12 @@ import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {decisionsOf, type Ended, propose} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
+import {inOfficeWording} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {AnnualReportText} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
 import {annualReportMatter, isFromPaper, missingOf} from './annual-report.ts'
-import {annualReportDocument} from './annual-report-document.ts'
+import {annualReportBody} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 /** @throws Refusal invalid at `year`: it has a report, or has not begun */
@@ -46,7 +47,7 @@ export async function proposeAnnualReport(
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),
-    document: JSON.stringify(annualReportDocument(row, figures)),
+    document: JSON.stringify(await inOfficeWording(tx.db, annualReportBody(row, figures), id)),
   })
   const decisionId = await propose(tx, deps, {matter: annualReportMatter, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})

@@ -8,9 +8,9 @@ import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {annualReportEnded, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
-import {annualReportById} from './annual-report.store.ts'
+import {annualReportById, annualReports} from './annual-report.store.ts'
 import {annualReportMatter, annualReportPath, type Figures, isFromPaper} from './annual-report.ts'
-import {annualReportDocument} from './annual-report-document.ts'
+import {annualReportBody} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
 export const annualReportSheet = memorandum({
@@ -20,7 +20,11 @@ export const annualReportSheet = memorandum({
   async draw(db, id, today, deps) {
     const row = await annualReportById(db, id)
     if (!row || isFromPaper(row)) return null
-    return {unitId: row.unitId, title: titleOf(row), document: await documentToday(deps, db, row, today)}
+    return {unitId: row.unitId, title: titleOf(row), ...(await bodyToday(deps, db, row, today))}
+  },
+  async requireProposer(db, {ability}, id) {
+    const {unitId, state} = await annualReports.require(db, ability, id, 'propose')
+    return {unitId, isDraft: state === 'draft'}
   },
 })
 
@@ -44,7 +48,7 @@ export const annualReportApproval: ApprovalKind = {
     for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
       if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
     for (const added of ['tort', 'ordered', 'openVerified'] as const) if (!(added in frozen)) delete now[added]
-    return changedLines(annualReportDocument(row, frozen), annualReportDocument(row, now))
+    return changedLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
   printed: annualReportSheet,
   propose: proposeAnnualReport,
@@ -66,7 +70,7 @@ const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
   `รายงานผลการตรวจสอบภายในประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** The report as it was proposed or, before that, as it would be today. */
-async function documentToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day): Promise<DocumentBody> {
-  if (row.document) return JSON.parse(row.document) as DocumentBody
-  return annualReportDocument(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
+async function bodyToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day) {
+  if (row.document) return {document: JSON.parse(row.document) as DocumentBody}
+  return annualReportBody(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
 }

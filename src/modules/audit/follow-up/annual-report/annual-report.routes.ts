@@ -101,7 +101,12 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     load: loadById(deps, annualReports, 'propose'),
-    ...auditProposal(annualReportApproval.routes, nameOf),
+    ...auditProposal<AnnualAuditReportTable>(
+      annualReportApproval,
+      annualReportSheet.name,
+      nameOf,
+      ({state}) => state === 'draft',
+    ),
     run: (tx, {id}, input) => proposeAnnualReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })

@@ -1,13 +1,14 @@
 // The charter as a paper for the governor.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, nameFreezer, whenAmended} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, nameFreezer, text, whenAmended} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {reopenCharter} from '../../from-paper/decision-withdrawal.actions.ts'
 import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {charterEnded, proposeCharter} from './audit-charter.actions.ts'
-import {charterById, chartersOf} from './audit-charter.store.ts'
+import {charterById, charters, chartersOf} from './audit-charter.store.ts'
 import {charterMatter, charterPath} from './audit-charter.ts'
 
 export const charterSheet = memorandum({
@@ -15,6 +16,10 @@ export const charterSheet = memorandum({
   subject: 'AuditCharter',
   back: charterPath,
   draw: (db, id) => drawCharter(db, id),
+  async requireProposer(db, {ability}, id) {
+    const {unitId, state} = await charters.require(db, ability, id, 'propose')
+    return {unitId, isDraft: state === 'draft'}
+  },
 })
 
 export const charterApproval: ApprovalKind = {
@@ -24,6 +29,7 @@ export const charterApproval: ApprovalKind = {
   href: charterPath,
   draw: drawCharter,
   printed: charterSheet,
+  requireAuthor: charterSheet.requireAuthor,
   async stake(typing, id) {
     const row = await charterById(typing.db, id)
     const all = row ? await chartersOf(typing.db, [row.unitId]) : []
@@ -35,6 +41,11 @@ export const charterApproval: ApprovalKind = {
   reopen: reopenCharter,
 }
 
+const shipped = `
+  {หน่วยตรวจสอบ}ขอเสนอกฎบัตรการตรวจสอบภายใน ฉบับที่ {ฉบับที่} ซึ่งกำหนดวัตถุประสงค์ อำนาจหน้าที่ และความรับผิดชอบของงานตรวจสอบภายใน เพื่อเผยแพร่ให้หน่วยรับตรวจทราบ ดังนี้
+  {ข้อความของกฎบัตร}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
+
 async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['names']): Promise<ApprovalRequest | null> {
   const row = await charterById(db, id)
   if (!row) return null
@@ -45,11 +56,13 @@ async function drawCharter(db: Reader, id: string, frozen?: ApprovalRequest['nam
     unitName,
     title: `ขออนุมัติกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition}`,
     amount: null,
-    document: {
-      opening: `${unitName}ขอเสนอกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition} ซึ่งกำหนดวัตถุประสงค์ อำนาจหน้าที่ และความรับผิดชอบของงานตรวจสอบภายใน เพื่อเผยแพร่ให้หน่วยรับตรวจทราบ ดังนี้`,
-      blocks: row.text.split(/\n+/).map((text) => ({kind: 'text', text: text.trim()})),
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
-    },
+    ...shippedBody({
+      kind: charterMatter,
+      unitId: row.unitId,
+      shipped,
+      required: {ข้อความของกฎบัตร: row.text.split(/\n+/).map((line) => text(line.trim()))},
+      optional: {หน่วยตรวจสอบ: unitName, ฉบับที่: String(row.edition)},
+    }),
     names: usedNames,
   }
 }

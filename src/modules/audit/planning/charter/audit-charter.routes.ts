@@ -210,7 +210,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     requireOpen: requireDraft,
-    ...auditProposal(charterApproval.routes, nameOf),
+    ...auditProposal<AuditCharterTable>(charterApproval, charterSheet.name, nameOf),
     view: 'audit/proposal',
     model: async ({id, state}, {page}, ctx) => ({
       ...(await page()),

@@ -8,14 +8,16 @@ import {
   type DocumentBlock,
   figure,
   nameFreezer,
+  text,
   whenAmended,
 } from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {reopenLongTermPlan} from '../../from-paper/decision-withdrawal.actions.ts'
 import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../auditor/auditor.store.ts'
 import {longTermPlanEnded, proposeLongTermPlan} from './long-term-audit-plan.actions.ts'
-import {editionsOf, longTermPlanById} from './long-term-audit-plan.store.ts'
+import {editionsOf, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
 import {itemYears, longTermMatter, longTermPlanPath, yearsOf} from './long-term-audit-plan.ts'
 import {itemsOf, type LongTermItem} from './long-term-item.store.ts'
 
@@ -24,6 +26,10 @@ export const longTermSheet = memorandum({
   subject: 'LongTermAuditPlan',
   back: longTermPlanPath,
   draw: (db, id) => drawLongTermPlan(db, id),
+  async requireProposer(db, {ability}, id) {
+    const {unitId, state} = await longTermPlans.require(db, ability, id, 'propose')
+    return {unitId, isDraft: state === 'draft'}
+  },
 })
 
 export const longTermApproval: ApprovalKind = {
@@ -33,6 +39,7 @@ export const longTermApproval: ApprovalKind = {
   href: longTermPlanPath,
   draw: drawLongTermPlan,
   printed: longTermSheet,
+  requireAuthor: longTermSheet.requireAuthor,
   async stake(typing, id) {
     const row = await longTermPlanById(typing.db, id)
     const all = row ? await editionsOf(typing.db, row) : []
@@ -43,6 +50,15 @@ export const longTermApproval: ApprovalKind = {
   ended: longTermPlanEnded,
   reopen: reopenLongTermPlan,
 }
+
+const shipped = `
+  {หน่วยตรวจสอบ}ขอเสนอ{ชื่อแผน} รวม {จำนวนปี} ปี จำนวน {จำนวนเรื่อง} เรื่อง เพื่อเป็นกรอบในการจัดทำแผนการตรวจสอบประจำปี ดังนี้
+  # ยุทธศาสตร์และแนวทางการตรวจสอบ
+  {ยุทธศาสตร์}
+  # เรื่องที่จะตรวจสอบ จำแนกตามปีงบประมาณ พ.ศ.
+  {ตารางเรื่องที่จะตรวจสอบ}
+  {เหตุผลที่บรรจุไว้ในแผน}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`
 
 async function drawLongTermPlan(
   db: Reader,
@@ -62,17 +78,22 @@ async function drawLongTermPlan(
     unitName,
     title: `ขออนุมัติ${which}`,
     amount: null,
-    document: {
-      opening: `${unitName}ขอเสนอ${which} รวม ${years.length} ปี จำนวน ${items.length} เรื่อง เพื่อเป็นกรอบในการจัดทำแผนการตรวจสอบประจำปี ดังนี้`,
-      blocks: [
-        {kind: 'heading', text: 'ยุทธศาสตร์และแนวทางการตรวจสอบ'},
-        ...row.strategy.split(/\n{2,}/).map((text): DocumentBlock => ({kind: 'text', text: text.trim()})),
-        {kind: 'heading', text: 'เรื่องที่จะตรวจสอบ จำแนกตามปีงบประมาณ พ.ศ.'},
-        tableOf(items, years),
-        ...reasonsOf(items),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
-    },
+    ...shippedBody({
+      kind: longTermMatter,
+      unitId: row.unitId,
+      shipped,
+      required: {
+        ชื่อแผน: which,
+        ยุทธศาสตร์: row.strategy.split(/\n{2,}/).map((paragraph) => text(paragraph.trim())),
+        ตารางเรื่องที่จะตรวจสอบ: [tableOf(items, years)],
+      },
+      optional: {
+        หน่วยตรวจสอบ: unitName,
+        จำนวนปี: String(years.length),
+        จำนวนเรื่อง: String(items.length),
+        เหตุผลที่บรรจุไว้ในแผน: reasonsOf(items),
+      },
+    }),
     names: usedNames,
   }
 }

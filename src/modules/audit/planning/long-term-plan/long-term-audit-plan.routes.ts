@@ -126,7 +126,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: loadById(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposal<LongTermAuditPlanTable>(longTermApproval.routes, longTermName),
+    ...auditProposal<LongTermAuditPlanTable>(longTermApproval, longTermSheet.name, longTermName),
     view: 'audit/proposal',
     async model({id, state}, shown, ctx) {
       const t = translatorFor(ctx)

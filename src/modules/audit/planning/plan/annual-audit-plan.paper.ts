@@ -15,6 +15,7 @@ import {
   text,
   whenAmended,
 } from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearStart, formatBaht, formatDay} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
@@ -26,7 +27,7 @@ import {auditorNames, auditUnitNames} from '../auditor/auditor.store.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import {formatRisk, notWhole} from '../risk/risk-assessment.ts'
 import {planEnded, proposePlan} from './annual-audit-plan.actions.ts'
-import {editionsOfPlans, planById} from './annual-audit-plan.store.ts'
+import {editionsOfPlans, planById, plans} from './annual-audit-plan.store.ts'
 import {capacityOf, planMatter, planPath} from './annual-audit-plan.ts'
 import {type DropRow, dropsOf, nameInPlan, type UnfinishedAudit, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, type LeftOut, leftOutOf, type PlanItemRow} from './plan-item.store.ts'
@@ -39,6 +40,11 @@ export const planSheet = memorandum({
   subject: 'AnnualAuditPlan',
   back: planPath,
   draw: (db, id) => drawPlan(db, id),
+  async requireProposer(db, {ability}, id) {
+    const {unitId} = await plans.require(db, ability, id, 'propose')
+    const [latest] = await editionsOfPlans(db, [id])
+    return {unitId, isDraft: latest?.state === 'draft'}
+  },
 })
 
 export const planApproval: ApprovalKind = {
@@ -48,6 +54,7 @@ export const planApproval: ApprovalKind = {
   href: planPath,
   draw: drawPlan,
   printed: planSheet,
+  requireAuthor: planSheet.requireAuthor,
   async stake(typing, id) {
     const [latest, ...earlier] = await editionsOfPlans(typing.db, [id])
     // this signature also confirms an earlier approval, of which there is neither name nor scan
@@ -107,6 +114,12 @@ function undecidedText(unfinished: UnfinishedAudit[]): string {
 
 const monthWord = (month: number): string => t(`audit.month.${month}`)
 
+const shipped = `
+  {หน่วยตรวจสอบ}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} {ฉบับแก้ไข} {ที่มาของแผน} มีสาระสำคัญดังนี้
+  {รายละเอียดของแผน}
+  {งานค้างของปีก่อน}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป`
+
 /** The edition that is being written or decided, which is always the latest. */
 async function drawPlan(
   db: Reader,
@@ -126,7 +139,7 @@ async function drawPlan(
   const year = plan.fiscalYear
   const more = edition.number > 1 ? ` ฉบับแก้ไขครั้งที่ ${edition.number - 1}` : ''
   const isUnassessed = frozen ? unassessedKey in frozen : !(await assessmentOf(db, plan.unitId, year))?.completedOn
-  const source = isUnassessed ? say(unassessedKey, '') : ' จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
+  const source = isUnassessed ? say(unassessedKey, '') : 'จากการประเมินความเสี่ยงของหน่วยรับตรวจ'
   const unfinished = frozen ? [] : await unfinishedOf(db, plan)
   say(contraryKey, idsOf(unfinished.filter(contraryStepOn)).join())
   const undecided = say(undecidedKey, isCopy || edition.earlierOn ? '' : undecidedText(unfinished))
@@ -135,18 +148,22 @@ async function drawPlan(
     unitName,
     title: `${edition.earlierOn ? 'ขอบันทึกการอนุมัติ' : 'ขออนุมัติ'}แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}`,
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
-    document: {
-      opening: `${unitName}ได้จัดทำแผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}${source} มีสาระสำคัญดังนี้`,
-      blocks: [
-        ...(await blocksOf(db, plan, await withHeadcount(db, plan, edition), items, {
+    ...shippedBody({
+      kind: planMatter,
+      unitId: plan.unitId,
+      shipped,
+      required: {
+        ปีงบประมาณ: String(year),
+        ฉบับแก้ไข: more.trim(),
+        รายละเอียดของแผน: await blocksOf(db, plan, await withHeadcount(db, plan, edition), items, {
           say,
           isCopy,
           tellsGap: !frozen || gapKey in frozen,
-        })),
-        ...(undecided ? [heading('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), text(undecided)] : []),
-      ],
-      closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ และให้แจ้งแผนแก่หน่วยรับตรวจต่อไป',
-    },
+        }),
+        งานค้างของปีก่อน: undecided ? [heading('งานของปีก่อนที่ยังไม่ได้ยกมาหรือยกเลิก'), text(undecided)] : [],
+      },
+      optional: {หน่วยตรวจสอบ: unitName, ที่มาของแผน: source},
+    }),
     names: usedNames,
   }
 }

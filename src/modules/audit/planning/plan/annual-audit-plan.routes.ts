@@ -185,7 +185,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: loadPlan(deps, 'propose'),
     requireOpen: requireDraft,
-    ...auditProposal(planApproval.routes, (plan: LoadedPlan, t) => t('audit.plan.ofYear', yearOfPlan(plan))),
+    ...auditProposal(planApproval, planSheet.name, (plan: LoadedPlan, t) => t('audit.plan.ofYear', yearOfPlan(plan))),
     view: 'audit/proposal',
     async model({edition, ...plan}, {page}, ctx) {
       const t = translatorFor(ctx)

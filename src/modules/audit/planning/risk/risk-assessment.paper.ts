@@ -1,48 +1,89 @@
 // The printed risk assessment of a year: the method and the ranking.
 
-import {type Reader, translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, text} from '#services/approvals'
+import {type Deps, type Reader, rowById, translator} from '#core'
+import {cell, type DocumentBlock, figure, heading, officeNames, text} from '#services/approvals'
+import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
-import {auditUnitNames} from '../auditor/auditor.store.ts'
+import {agencyNamesOn} from '../../agency.store.ts'
+import {memoToGovernor} from '../../memorandum.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {levelOf, type PlanningBasis} from '../plan/planning-basis.ts'
 import {type AuditableRow, rankedOfYear} from '../universe/auditable.store.ts'
-import {assessmentOf} from './risk-assessment.store.ts'
-import {formatRisk, notWhole} from './risk-assessment.ts'
+import {assessmentOf, riskAssessments} from './risk-assessment.store.ts'
+import {formatRisk, isConcluded, notWhole, riskOfYear, riskPath} from './risk-assessment.ts'
 
 /** Official papers are in Thai, whatever the reader's language. */
 const t = translator('th')
 
-export async function riskDocument(db: Reader, unit: {id: string}, year: number): Promise<DocumentBody> {
-  const basis = await basisOfYear(db, unit.id, year)
-  const assessment = await assessmentOf(db, unit.id, year)
-  const rows = await rankedOfYear(db, unit.id, year)
+export const riskMemo: DocumentTemplate = {
+  name: 'risk-assessment',
+  view: 'audit/print',
+  async draw(deps, db, id) {
+    const row = await rowById(db, 'riskAssessment', id)
+    return row ? drawRiskMemo(deps, db, row.unitId, row.fiscalYear) : null
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId, fiscalYear} = await riskAssessments.require(db, ability, id, 'conclude')
+    const record = {subject: 'RiskAssessment', subjectId: id, unitId}
+    return {record, href: `${riskPath}/print?year=${fiscalYear}`, stage: 'draft'}
+  },
+  isNeverArchived: true,
+  unkept: async () => [],
+}
+
+const shipped = `
+  {หน่วยตรวจสอบ}ได้ประเมินความเสี่ยงของกิจกรรมที่ตรวจสอบได้ จำนวน {จำนวนเรื่อง} เรื่อง เพื่อวางแผนการตรวจสอบปีงบประมาณ พ.ศ. {ปีงบประมาณ} มีผลดังนี้
+  # เกณฑ์การประเมิน
+  {เกณฑ์การประเมิน}
+  {สรุปผล}
+  # ลำดับความเสี่ยง
+  {ตารางลำดับความเสี่ยง}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+/** Draws the memorandum of a year. A concluded assessment bears the date and the names of the day of its conclusion. */
+export async function drawRiskMemo(deps: Deps, db: Reader, unitId: string, year: number) {
+  const basis = await basisOfYear(db, unitId, year)
+  const assessment = await assessmentOf(db, unitId, year)
+  const rows = await rankedOfYear(db, unitId, year)
   const gap = notWhole(assessment, t)
-  const unitName = (await auditUnitNames(db, [unit.id])).get(unit.id) ?? ''
-  return {
-    opening: `${unitName}ได้ประเมินความเสี่ยงของกิจกรรมที่ตรวจสอบได้ จำนวน ${rows.length} เรื่อง เพื่อวางแผนการตรวจสอบปีงบประมาณ พ.ศ. ${year} มีผลดังนี้`,
-    blocks: [
-      {kind: 'heading', text: 'เกณฑ์การประเมิน'},
-      basisFacts(basis, assessment?.completedOn ?? null),
-      ...(gap ? [text(`การประเมินนี้ยังไม่ครบ ${gap}`)] : []),
-      ...(assessment?.summary ? [heading('สรุปผล'), text(assessment.summary)] : []),
-      heading('ลำดับความเสี่ยง'),
-      {
-        kind: 'table',
-        head: [figure('ที่'), cell('เรื่อง'), cell('หน่วยรับตรวจ'), figure('คะแนน'), cell('ระดับ'), figure('ปีก่อน')],
-        rows: rows.map((row, at) => [
-          figure(String(at + 1)),
-          cell(row.name),
-          cell(row.agencyName),
-          figure(formatRisk(row.risk ?? 0)),
-          cell(t(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
-          figure(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
-        ]),
-      },
-      ...carriedBlocks(rows),
-    ],
-    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
+  const concludedOn = isConcluded(assessment) ? assessment?.completedOn : null
+  const agencyIds = rows.map(({agencyId}) => agencyId)
+  const agencyNames = concludedOn ? await agencyNamesOn(db, agencyIds, concludedOn) : null
+  const body = shippedBody({
+    kind: 'risk-assessment',
+    unitId,
+    shipped,
+    required: {
+      เกณฑ์การประเมิน: [
+        basisFacts(basis, assessment?.completedOn ?? null),
+        ...(gap ? [text(`การประเมินนี้ยังไม่ครบ ${gap}`)] : []),
+      ],
+      ตารางลำดับความเสี่ยง: [
+        {
+          kind: 'table',
+          head: [figure('ที่'), cell('เรื่อง'), cell('หน่วยรับตรวจ'), figure('คะแนน'), cell('ระดับ'), figure('ปีก่อน')],
+          rows: rows.map((row, at) => [
+            figure(String(at + 1)),
+            cell(row.name),
+            cell(agencyNames?.get(row.agencyId) ?? row.agencyName),
+            figure(formatRisk(row.risk ?? 0)),
+            cell(t(`audit.level.${levelOf(row.risk ?? 0, basis)}`)),
+            figure(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
+          ]),
+        },
+        ...carriedBlocks(rows),
+      ],
+    },
+    optional: {
+      หน่วยตรวจสอบ: (await officeNames(deps, db, unitId, concludedOn)).unit,
+      จำนวนเรื่อง: String(rows.length),
+      ปีงบประมาณ: String(year),
+      สรุปผล: assessment?.summary ? [heading('สรุปผล'), text(assessment.summary)] : [],
+    },
+  })
+  const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
+  const day = concludedOn ?? deps.clock.today()
+  return memoToGovernor(deps, db, {unitId, title, ...body}, {day, back: riskOfYear(year)})
 }
 
 function carriedBlocks(ranked: readonly AuditableRow[]): DocumentBlock[] {

@@ -1,12 +1,10 @@
 import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {auditYearOf, auditYears} from '../../audit-year.store.ts'
-import {chiefAuditorName} from '../../memorandum.ts'
 import {basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
 import {boundsOf, type FactorKey} from '../plan/planning-basis.ts'
 import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
@@ -25,7 +23,7 @@ import {
 } from './risk-assessment.actions.ts'
 import {basisFields, byFactor, checkBasis, opinionFields} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
-import {riskDocument} from './risk-assessment.paper.ts'
+import {drawRiskMemo, riskMemo} from './risk-assessment.paper.ts'
 import {assessmentOf, heatOf, opinionsOf} from './risk-assessment.store.ts'
 import {carryPath, formatRisk, isConcluded, notWhole, riskOfYear, riskPath, scoresOf} from './risk-assessment.ts'
 import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
@@ -197,16 +195,8 @@ async function loadRisk(ctx: Ctx, deps: Deps) {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {unit, year} = await requestedYear(ctx, deps)
-  const names = await officeNames(deps, deps.db, unit.id)
-  const to = postOf('governor', names)
-  const from = await letterheadOf(deps, deps.db, unit.id)
-  const document = await riskDocument(deps.db, unit, year)
-  const title = `รายงานผลการประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ ปีงบประมาณ พ.ศ. ${year}`
-  const sheet = memo({title, day: deps.clock.today(), to, from, document})
-  await showDocument(ctx, deps, 'audit/print', {
-    ...sheet,
-    signer: postOf('unit-head', names),
-    signerName: await chiefAuditorName(deps.db, deps.clock.today()),
-    back: riskOfYear(year),
-  })
+  const assessment = await assessmentOf(deps.db, unit.id, year)
+  if (assessment) return showIssued(ctx, deps, riskMemo, assessment.id)
+  // A year without subjects has no record that a wording could belong to.
+  await showDocument(ctx, deps, riskMemo.view, (await drawRiskMemo(deps, deps.db, unit.id, year)).model)
 }

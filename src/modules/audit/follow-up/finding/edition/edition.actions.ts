@@ -1,7 +1,7 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
-import {conflict, forbidden, invalid, notFound, Refusal} from '#lib'
+import {conflict, forbidden, invalid, invalidField, notFound, Refusal} from '#lib'
 import {type Ended, propose, withdrawReturned} from '#services/approvals'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {engagementFor, engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
@@ -12,13 +12,14 @@ import {requireUnimpaired} from '../../../fieldwork/team/unimpaired.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {editionOf, isConfirmed} from '../answer/answer.ts'
 import {findingById, findings, findingsOf} from '../finding.store.ts'
+import {findingRecord} from '../finding-authorship.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
 import {answers, responsesOf} from '../follow-up/follow-up.store.ts'
 import {repeatProblems} from '../repeat.store.ts'
 import {isSerious, severitiesOn} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import type {Amendment} from './edition.fields.ts'
-import {editionLetter} from './edition.letter.ts'
+import {editionLetter, editionLetterOn} from './edition.letter.ts'
 import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editions, editionsOf} from './edition.store.ts'
 import {
@@ -131,18 +132,24 @@ export async function issueEdition(
   await archiveIssued(tx, deps, editionLetter, id, {on: tx.today})
 }
 
+type Numbering = OriginalInput & {letter: string; signedOn?: Day | null; reason: string | null; version: number}
+
 /** Puts the number that the registry gave on the letter, or with a reason corrects it. @throws Refusal conflict */
 export async function numberLetter(
   tx: Tx,
   deps: Deps,
   id: string,
-  {letter, reason, version}: {letter: string; reason: string | null; version: number},
+  {letter, signedOn = null, reason, version, ...original}: Numbering,
 ) {
   const {finding, edition} = await lockEdition(tx, id, 'work')
   if (!(reason ? isInForce : lacksLetter)(edition, finding)) throw conflict('edition.problem.numbered')
   if (reason) assertUnchanged(edition, version)
+  if (signedOn && signedOn > tx.today) throw invalidField('signedOn', 'audit.problem.notYet')
+  if (signedOn && signedOn < edition.proposedOn)
+    throw invalidField('signedOn', 'engagement.problem.beforeLastStep', {day: edition.proposedOn})
   await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
-  await archiveIssued(tx, deps, editionLetter, id, {on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ'})
+  await archiveIssued(tx, deps, editionLetterOn(signedOn), id, {on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ'})
+  await attachOriginal(tx, deps, {kind: editionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
 }
 
 /** Gives the edition up. The agency never learns of it. */

@@ -1,14 +1,17 @@
 // The letter that tells the agency of an amendment or a withdrawal.
 import type {Reader} from '#core'
+import {orNotFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, lastModel, shippedBody, unarchivedIn} from '#services/documents'
+import type {Day} from '#thai'
 import {addresseeOf, partiesOf} from '../../../fieldwork/engagement/notice.page.ts'
 import {chiefAuditorName} from '../../../memorandum.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
+import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
 import {editionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
-import {contentOf, editionPath} from './edition.ts'
+import {contentOf, editionPath, lacksLetter} from './edition.ts'
 
 /** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
 export async function editionToWrite(db: Reader, id: string) {
@@ -20,7 +23,18 @@ export async function editionToWrite(db: Reader, id: string) {
   return {edition, finding, act, about}
 }
 
-export const editionLetter: DocumentTemplate = {
+const shippedAmendment = `
+  ตามที่{หน่วยตรวจสอบ}ได้แจ้ง{ข้อตรวจพบเดิม} เมื่อวันที่ {วันที่แจ้ง} นั้น บัดนี้{ผลการพิจารณา}{การแก้ไขหรือถอน} ดังนี้
+  {เหตุผลและรายละเอียด}
+  จึงเรียนมาเพื่อโปรดพิจารณาชี้แจงข้อตรวจพบฉบับที่ {ฉบับที่} นี้ ภายในวันที่ {กำหนดชี้แจง} จะขอบคุณยิ่ง`
+
+const shippedWithdrawal = `
+  ตามที่{หน่วยตรวจสอบ}ได้แจ้ง{ข้อตรวจพบเดิม} เมื่อวันที่ {วันที่แจ้ง} นั้น บัดนี้{ผลการพิจารณา}{การแก้ไขหรือถอน} ดังนี้
+  {เหตุผลและรายละเอียด}
+  จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก`
+
+/** Without `signedOn` the letter keeps its archived date, which at first is the day on which the edition was issued. */
+export const editionLetterOn = (signedOn: Day | null): DocumentTemplate => ({
   name: 'finding-edition',
   view: 'audit/letter',
   async draw(deps, db, id) {
@@ -30,20 +44,47 @@ export const editionLetter: DocumentTemplate = {
     const names = await officeNames(deps, db, finding.unitId)
     const from = await letterheadOf(deps, db, finding.unitId)
     const who = edition.way === 'governor' ? 'ผู้ว่าราชการจังหวัดได้อนุมัติให้' : 'ได้พิจารณาทบทวนแล้ว ขอ'
-    const document = {
-      opening: `ตามที่${names.unit}ได้แจ้ง${about} เมื่อวันที่ ${longDay(finding.issuedOn)} นั้น บัดนี้${who}${act} ดังนี้`,
-      blocks: editionBlocks(edition),
-      closing:
-        edition.kind === 'amendment'
-          ? `จึงเรียนมาเพื่อโปรดพิจารณาชี้แจงข้อตรวจพบฉบับที่ ${edition.edition} นี้ ภายในวันที่ ${longDay(finding.answerDueOn)} จะขอบคุณยิ่ง`
-          : 'จึงเรียนมาเพื่อโปรดทราบ ทั้งนี้ ไม่ต้องชี้แจงหรือดำเนินการตามข้อตรวจพบนี้อีก',
-    }
+    const isAmendment = edition.kind === 'amendment'
+    const {document, wording} = shippedBody({
+      kind: `finding-${edition.kind}-letter`,
+      unitId: finding.unitId,
+      shipped: isAmendment ? shippedAmendment : shippedWithdrawal,
+      required: {
+        การแก้ไขหรือถอน: act,
+        เหตุผลและรายละเอียด: editionBlocks(edition),
+        ...(isAmendment && {กำหนดชี้แจง: longDay(finding.answerDueOn)}),
+      },
+      optional: {
+        หน่วยตรวจสอบ: names.unit,
+        ข้อตรวจพบเดิม: about,
+        วันที่แจ้ง: longDay(finding.issuedOn),
+        ผลการพิจารณา: who,
+        ฉบับที่: String(edition.edition),
+      },
+    })
+    const archived = await lastModel<{signedOn?: Day}>(db, 'finding-edition', id)
+    const day = signedOn ?? archived?.signedOn ?? edition.endedOn ?? ''
     const title = `แจ้งการ${act} ${finding.engagementTitle}`
     const to = await addresseeOf(deps, db, finding)
-    const sheet = memo({title, to, letter: edition.letter, document, day: edition.endedOn ?? '', from})
-    const signerName = await chiefAuditorName(db, edition.endedOn ?? '')
-    const model = {...sheet, signerName, signer: postOf('unit-head', names), back: editionPath(id)}
-    return {model, named: await partiesOf(deps, db, finding)}
+    const sheet = memo({title, to, letter: edition.letter, document, day, from})
+    const signerName = await chiefAuditorName(db, day)
+    const model = {
+      ...sheet,
+      signerName,
+      signer: postOf('unit-head', names),
+      signedOn: day,
+      responsibleUnit: names.unit,
+      back: editionPath(id),
+    }
+    return {model, wording, named: await partiesOf(deps, db, finding)}
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const edition = orNotFound(await editionById(db, id))
+    const finding = await requireFindingAuthor(deps, db, caller, edition.findingId, 'work')
+    const stage = lacksLetter(edition, finding) ? 'unsigned' : 'frozen'
+    return {record: findingRecord(finding), href: `${editionPath(id)}/print`, stage}
   },
   unkept: unarchivedIn('finding-edition', 'findingEdition', 'endedOn', {state: 'issued'}),
-}
+})
+
+export const editionLetter = editionLetterOn(null)

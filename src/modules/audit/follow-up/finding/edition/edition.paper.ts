@@ -1,15 +1,20 @@
 // The paper that asks the governor to amend or withdraw a finding on which he has decided.
+
+import {orNotFound} from '#lib'
 import {type ApprovalKind, type DocumentBlock, heading, labelled, nameFreezer, ownDuty, text} from '#services/approvals'
+import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {throughDeputy, toGovernor} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {ordersGiven} from '../../auditee/notice.store.ts'
 import {longDay} from '../finding.paper.ts'
+import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
 import type {FindingEditionTable} from '../tables.ts'
-import {editionEnded, sendEditionUp} from './edition.actions.ts'
+import {editionEnded, numberLetter, sendEditionUp} from './edition.actions.ts'
 import {editionLetter, editionToWrite} from './edition.letter.ts'
+import {editionById} from './edition.store.ts'
 import {editionBlocks} from './edition.text.ts'
-import {contentOf, editionPath, editionSubject, wordingOf} from './edition.ts'
+import {contentOf, editionPath, editionSubject, isProposed, wordingOf} from './edition.ts'
 
 /** An order need not name its finding, so the governor is shown all that he gave this agency. */
 function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTable): DocumentBlock[] {
@@ -21,6 +26,21 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
     text(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
   ]
 }
+
+/** The letter as the archive knows it: a number that is entered with the signed original also goes into the edition. */
+export const archivedEditionLetter: DocumentTemplate = {
+  ...editionLetter,
+  // A version is compared only when a number is corrected.
+  recordNumber: (tx, deps, id, numbered) => numberLetter(tx, deps, id, {...numbered, reason: null, version: 0}),
+}
+
+const shipped = `
+  ตามที่ได้รายงาน{ข้อตรวจพบเดิม} ของ{หน่วยรับตรวจ} ซึ่งได้พิจารณาแล้วเมื่อวันที่ {วันที่พิจารณา} นั้น ขอ{การแก้ไขหรือถอน} ดังนี้
+  # ข้อตรวจพบตามที่แจ้งไว้
+  {ข้อความที่แจ้งไว้}
+  {เหตุผลและรายละเอียด}
+  {ผลต่อข้อสั่งการ}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้{การแก้ไขหรือถอน} และแจ้งหน่วยรับตรวจต่อไป`
 
 export const editionApproval: ApprovalKind = {
   label: 'edition.one',
@@ -45,18 +65,25 @@ export const editionApproval: ApprovalKind = {
       title: `ขอ${act}: ${finding.engagementTitle}`,
       amount: null,
       names: usedNames,
-      document: {
-        opening: `ตามที่ได้รายงาน${about} ของ${say(agencyId, agencyName)} ซึ่งได้พิจารณาแล้วเมื่อวันที่ ${longDay(decidedOn)} นั้น ขอ${act} ดังนี้`,
-        blocks: [
-          heading('ข้อตรวจพบตามที่แจ้งไว้'),
-          ...labelled('สภาพที่พบ', conditionFound),
-          ...labelled('ข้อเสนอแนะ', recommendation),
-          ...editionBlocks(edition),
-          ...orderBlocks(orders, edition),
-        ],
-        closing: `จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้${act} และแจ้งหน่วยรับตรวจต่อไป`,
-      },
+      ...shippedBody({
+        kind: 'finding-edition-request',
+        unitId,
+        shipped,
+        required: {
+          การแก้ไขหรือถอน: act,
+          ข้อความที่แจ้งไว้: [...labelled('สภาพที่พบ', conditionFound), ...labelled('ข้อเสนอแนะ', recommendation)],
+          เหตุผลและรายละเอียด: editionBlocks(edition),
+          ผลต่อข้อสั่งการ: orderBlocks(orders, edition),
+        },
+        optional: {ข้อตรวจพบเดิม: about, หน่วยรับตรวจ: say(agencyId, agencyName), วันที่พิจารณา: longDay(decidedOn)},
+      }),
     }
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const edition = orNotFound(await editionById(db, id))
+    const finding = await requireFindingAuthor(deps, db, caller, edition.findingId, 'propose')
+    const stage = isProposed(edition) ? 'draft' : 'frozen'
+    return {record: findingRecord(finding), href: editionPath(id), stage}
   },
   printed: editionLetter,
   propose: sendEditionUp,

@@ -1,6 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#lib'
-import {showIssued} from '#services/documents'
+import {requestDocumentName} from '#services/approvals'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Ctx, correctionReason, field, formGroup, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
@@ -22,6 +23,7 @@ import {requestedEditionReview} from './edition.review.ts'
 import {editionById, editionsOf} from './edition.store.ts'
 import {
   contentOf,
+  editionMatter,
   editionPath,
   editionSubject,
   isInForce,
@@ -61,7 +63,7 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   form('issue', {
     path: one,
     postTo: `${one}/issue`,
-    fields: {letter: field.text(120, {label: 'edition.letter', optional: true})},
+    fields: {letter: field.text(120, {label: 'edition.letter', help: 'edition.letterHelp', optional: true})},
     version: ({edition}) => edition.version,
     view: 'audit/finding/edition',
     async model(found, shown, ctx) {
@@ -91,18 +93,35 @@ export function editionRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${one}/proposal`,
     ...openTo('propose', isProposed),
-    ...auditProposal(editionApproval.routes, ({edition}: Found, t) => editionName(edition, t)),
+    ...auditProposal(editionApproval, requestDocumentName(editionMatter), ({edition}: Found, t) =>
+      editionName(edition, t),
+    ),
     run: (tx, {edition}, input) => act.sendEditionUp(tx, deps, edition.id, input),
     flash: 'edition.said.sentUp',
   })
   form('numbering', {
     path: `${one}/letter`,
     ...openTo('work', isInForce),
-    fields: {letter: field.text(120, {label: 'edition.letter'}), reason: field.omissible(correctionReason)},
+    fields: {
+      letter: field.text(120, {label: 'edition.letter'}),
+      signedOn: field.date({
+        label: 'original.field.signedOn',
+        help: 'edition.signedOnHelp',
+        optional: true,
+        usualWithin: 330,
+      }),
+      ...originalFields,
+      reason: field.omissible(correctionReason),
+    },
     adapt: ({edition}, ctx) => reasonIfNumbered(edition.letter, ctx),
     values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,
-    page: (_, t) => ({verb: t('edition.numbering.title')}),
+    page: ({id, edition}, t) => ({
+      verb: t('edition.numbering.title'),
+      callout: edition.letter ? null : draftCallout(t, editionLetter.name, id, `${editionPath(id)}/print`),
+    }),
+    questions: ({id, edition}, {letter, signedOn}) =>
+      duplicateNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {kind: editionLetter.name, subjectId: id}),
     run: (tx, {edition}, input, {version}) => act.numberLetter(tx, deps, edition.id, {...input, version}),
     flash: 'edition.said.numbered',
   })
@@ -160,7 +179,7 @@ async function editionOf(ctx: Ctx, {db}: Deps) {
   const finding = edition && (await inspectedFinding(db, ctx.state.caller.ability, edition.findingId))
   const engagement = finding && (await engagementById(db, finding.engagementId ?? ''))
   if (!edition || !finding || !engagement) throw notFound()
-  return {edition, finding, engagement}
+  return {id, edition, finding, engagement}
 }
 
 async function findingToRevise(ctx: Ctx, deps: Deps) {

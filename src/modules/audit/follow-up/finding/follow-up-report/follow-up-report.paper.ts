@@ -1,7 +1,8 @@
 // รายงานผลการติดตาม: a memorandum to the governor on the follow-up of findings. Always in Thai, as official papers are.
 
 import {translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, heading, labelled, text} from '#services/approvals'
+import {cell, type DocumentBlock, figure, heading, labelled, text} from '#services/approvals'
+import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {type TortTotals, unreturnedOf} from '../balance.ts'
 import {standingBadge} from '../board/board.page.ts'
@@ -18,7 +19,7 @@ const short = (day: Day | null) => (day === null ? '-' : formatDay(day, 'th', 's
 const isLate = (row: ReportedFinding, day: Day) => awaitsAgency(row) && row.dueOn !== null && row.dueOn < day
 
 /** `tort` is null for a reader to whom a case is closed. One engagement's report has none: the agency gets it. */
-type Of = {unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
+type Of = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
   | {engagement: string}
   | {from: Day; to: Day}
 )
@@ -26,14 +27,15 @@ type Of = {unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} 
 const aboutOf = (of: Of): string =>
   'engagement' in of ? `การตรวจสอบเรื่อง ${of.engagement}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
 
-export const followUpReportTitle = (of: Of): string => `รายงานผลการติดตามข้อตรวจพบ ${aboutOf(of)}`
+const shipped = `
+  {หน่วยตรวจสอบ}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ {เรื่องหรือช่วงเวลา} ข้อมูล ณ วันที่ {วันที่ของข้อมูล} มีสาระสำคัญดังนี้
+  # สรุปผลการติดตาม
+  {สรุปผล}
+  {ผลการติดตามรายข้อ}
+  จึงเรียนมาเพื่อโปรดทราบ {คำขอให้เร่งรัด}`
 
 /** The counts, the findings by agency with their progress, and the amounts. */
-export function followUpReport(
-  all: readonly ReportedFinding[],
-  withdrawn: readonly WithdrawnFinding[],
-  of: Of,
-): DocumentBody {
+export function followUpReport(all: readonly ReportedFinding[], withdrawn: readonly WithdrawnFinding[], of: Of) {
   const rows = all.filter(({closedOn}) => !('from' in of) || closedOn === null || closedOn >= of.from)
   const open = rows.filter(isFollowedUp)
   const late = open.filter((row) => isLate(row, of.day))
@@ -41,40 +43,52 @@ export function followUpReport(
     rows.reduce((total, row) => total + Number(row[column]), 0)
   const money = (label: string, satang: number) => ({label, value: `${formatBaht(satang)} บาท`})
   const count = (label: string, number: number) => ({label, value: `${number} ข้อ`})
-  return {
-    opening: `${of.unitName}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ ${aboutOf(of)} ข้อมูล ณ วันที่ ${long(of.day)} มีสาระสำคัญดังนี้`,
-    blocks: [
-      heading('สรุปผลการติดตาม'),
-      ...(of.gap ? [text(t('engagement.gap'))] : []),
-      {
-        kind: 'facts',
-        rows: [
-          count('ข้อตรวจพบทั้งหมด', rows.length),
-          count('ยุติการติดตามแล้ว โดยผู้ตรวจสอบยืนยันการแก้ไข', rows.filter(({closureVerified}) => closureVerified).length),
-          count('อยู่ระหว่างติดตาม', open.length),
-          count('ในจำนวนนี้เกินกำหนด', late.length),
-          count('ในจำนวนนี้รอยืนยันผล', open.filter(awaitsVerification).length),
-          count('ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', open.filter(({verifiedOn}) => verifiedOn).length),
-          count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
-          ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
-          ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
-          ...(sum('toReturn') + sum('recovered') > 0 ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))] : []),
-          ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
-        ],
-      },
-      ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
-      ...unreturnedBlocks(unreturnedOf(all)),
-      ...(of.tort === null ? [text('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
-      ...[...Map.groupBy(rows.slice(0, mostReported), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
-        heading(agency),
-        ...progressBlocks(own, of),
-      ]),
-      ...(rows.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
-      ...withdrawnBlocks(withdrawn),
-    ],
-    closing:
-      late.length > 0 ? 'จึงเรียนมาเพื่อโปรดทราบ และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : 'จึงเรียนมาเพื่อโปรดทราบ',
-  }
+  const body = shippedBody({
+    kind: 'follow-up-report',
+    unitId: of.unitId,
+    shipped,
+    required: {
+      วันที่ของข้อมูล: long(of.day),
+      สรุปผล: [
+        ...(of.gap ? [text(t('engagement.gap'))] : []),
+        {
+          kind: 'facts',
+          rows: [
+            count('ข้อตรวจพบทั้งหมด', rows.length),
+            count('ยุติการติดตามแล้ว โดยผู้ตรวจสอบยืนยันการแก้ไข', rows.filter(({closureVerified}) => closureVerified).length),
+            count('อยู่ระหว่างติดตาม', open.length),
+            count('ในจำนวนนี้เกินกำหนด', late.length),
+            count('ในจำนวนนี้รอยืนยันผล', open.filter(awaitsVerification).length),
+            count('ในจำนวนนี้ยืนยันผลแล้ว รอยุติ', open.filter(({verifiedOn}) => verifiedOn).length),
+            count('หน่วยรับตรวจยังไม่ได้ชี้แจง', open.filter(({state}) => state === 'issued').length),
+            ...(withdrawn.length > 0 ? [count('ถอนแล้ว ไม่นับรวมข้างต้น', withdrawn.length)] : []),
+            ...(sum('toReturn') > 0 ? [money('เงินที่ต้องเรียกคืน', sum('toReturn'))] : []),
+            ...(sum('toReturn') + sum('recovered') > 0
+              ? [money('เรียกคืนได้แล้ว', sum('returned') + sum('recovered'))]
+              : []),
+            ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
+          ],
+        },
+        ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
+        ...unreturnedBlocks(unreturnedOf(all)),
+        ...(of.tort === null ? [text('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),
+      ],
+      ผลการติดตามรายข้อ: [
+        ...[...Map.groupBy(rows.slice(0, mostReported), ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
+          heading(agency),
+          ...progressBlocks(own, of),
+        ]),
+        ...(rows.length > mostReported ? [text(`รายงานนี้แสดง ${mostReported} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)] : []),
+        ...withdrawnBlocks(withdrawn),
+      ],
+    },
+    optional: {
+      หน่วยตรวจสอบ: of.unitName,
+      เรื่องหรือช่วงเวลา: aboutOf(of),
+      คำขอให้เร่งรัด: late.length > 0 ? 'และโปรดสั่งการหน่วยรับตรวจที่เกินกำหนดให้เร่งดำเนินการต่อไป' : '',
+    },
+  })
+  return {unitId: of.unitId, title: `รายงานผลการติดตามข้อตรวจพบ ${aboutOf(of)}`, ...body}
 }
 
 function repaidBlocks(repaid: readonly ReportedFinding[]): DocumentBlock[] {

@@ -2,10 +2,13 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssued} from '#services/documents'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {engagementOfTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {findings, inspectedFinding} from '../finding.store.ts'
+import {findingRecord} from '../finding-authorship.ts'
 import {urgentLetter} from './urgent.paper.ts'
+
+type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?: string | null; version: number}
 
 /**
  * Records the letter that informed the governor or, with a reason, corrects its day and number.
@@ -15,7 +18,7 @@ export async function reportUrgently(
   tx: Tx,
   deps: Deps,
   id: string,
-  {reportedOn, letter, reason, version}: {reportedOn: string; letter: string; reason?: string | null; version: number},
+  {reportedOn, letter, reason, version, ...original}: UrgentReport,
 ): Promise<void> {
   const seen = await inspectedFinding(tx.db, tx.ability, id)
   if (!seen || seen.engagementId === null) throw notFound()
@@ -36,4 +39,5 @@ export async function reportUrgently(
   // drawn anew after an amendment, the letter would say what the governor was never told
   if (!reason || row.edition === null)
     await archiveIssued(tx, deps, urgentLetter, id, {on: reportedOn, reason: reason ?? null})
+  await attachOriginal(tx, deps, {kind: urgentLetter.name, subjectId: id, record: findingRecord(row)}, original)
 }

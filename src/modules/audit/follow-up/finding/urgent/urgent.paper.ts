@@ -1,20 +1,32 @@
-// The letter that tells the governor of a serious finding at once.
-import type {DocumentBody} from '#services/approvals'
-import {type DocumentTemplate, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {memoToGovernor} from '../../../memorandum.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
+import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
+
+export const urgentLetterPath = (id: string): string => `${findingPath(id)}/urgent-report/print`
+
+const shipped = `
+  {หน่วยตรวจสอบ}ได้ตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” ของ{หน่วยรับตรวจ} และเมื่อวันที่ {วันที่พบ} มีข้อตรวจพบระดับ{ระดับความสำคัญ} จึงขอรายงานให้ทราบ ดังนี้
+  {ข้อตรวจพบ}
+  จึงเรียนมาเพื่อโปรดทราบและพิจารณาสั่งการ`
 
 /** รายงานด่วน: informs the governor of what is known so far, before the audit is finished. */
-const urgentMemo = (row: FindingRow, unitName: string): {title: string; document: DocumentBody} => ({
+const urgentMemo = (row: FindingRow, unitName: string) => ({
   title: `รายงานด่วนข้อตรวจพบที่อาจก่อให้เกิดความเสียหายต่อทางราชการ: ${row.title}`,
-  document: {
-    opening: `${unitName}ได้ตรวจสอบ${row.engagementTitle ? `เรื่อง “${row.engagementTitle}”` : ''} ${row.agencyName} และเมื่อวันที่ ${longDay(row.seriousNotedOn)} พบข้อตรวจพบระดับ${row.severity} จึงขอรายงานให้ทราบ ดังนี้`,
-    blocks: [...partBlocks(row), ...moneyBlocks(row)],
-    closing: 'จึงเรียนมาเพื่อโปรดทราบและพิจารณาสั่งการ',
-  },
+  ...shippedBody({
+    kind: 'serious-finding',
+    unitId: row.unitId,
+    shipped,
+    required: {
+      หน่วยรับตรวจ: row.agencyName,
+      วันที่พบ: longDay(row.seriousNotedOn),
+      ข้อตรวจพบ: [...partBlocks(row), ...moneyBlocks(row)],
+    },
+    optional: {หน่วยตรวจสอบ: unitName, เรื่องที่ตรวจสอบ: row.engagementTitle ?? row.title, ระดับความสำคัญ: row.severity},
+  }),
 })
 
 export const urgentLetter: DocumentTemplate = {
@@ -31,6 +43,11 @@ export const urgentLetter: DocumentTemplate = {
       {...urgentMemo(row, unitName), unitId: row.unitId},
       {day, back: findingPath(id), letter: row.seriousLetter},
     )
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const finding = await requireFindingAuthor(deps, db, caller, id, 'work')
+    const stage = finding.seriousReportedOn === null ? 'draft' : 'frozen'
+    return {record: findingRecord(finding), href: urgentLetterPath(id), stage}
   },
   unkept: unarchivedIn('serious-finding', 'finding', 'seriousReportedOn'),
 }

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, type Routes, readerOf, translatorFor} from '#web'
 import {unitsInspected} from '../board/board.store.ts'
@@ -13,7 +13,7 @@ import {aboutFinding, findingForms, reasonIfNumbered} from '../finding-forms.ts'
 import {severitiesOn} from '../severity.ts'
 import {reportUrgently} from './urgent.actions.ts'
 import {urgentPage} from './urgent.page.ts'
-import {urgentLetter} from './urgent.paper.ts'
+import {urgentLetter, urgentLetterPath} from './urgent.paper.ts'
 import {urgentClock, urgentPath} from './urgent.ts'
 
 const report = `${findingsPath}/:id/urgent-report`
@@ -33,11 +33,18 @@ export function urgentRoutes(router: Routes, deps: Deps): void {
     fields: {
       reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
+      ...originalFields,
       reason: field.omissible(correctionReason),
     },
     adapt: ({seriousLetter}, ctx) => reasonIfNumbered(seriousLetter, ctx),
     values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),
     ...aboutFinding,
+    page: (row, t) => ({
+      ...aboutFinding.page(row, t),
+      callout: row.seriousReportedOn ? null : draftCallout(t, urgentLetter.name, row.id, urgentLetterPath(row.id)),
+    }),
+    questions: ({id}, {letter, reportedOn}) =>
+      duplicateNumberQuestions(deps.db, letter, reportedOn, {kind: urgentLetter.name, subjectId: id}),
     run: (tx, {id}, input, {version}) => reportUrgently(tx, deps, id, {...input, version}),
     flash: 'finding.said.told',
   })

@@ -1,0 +1,37 @@
+// The registry's numbers of the memoranda that the audit unit laid before the governor.
+import type {Deps} from '#core'
+import {attachOriginal} from '#services/documents'
+import {as} from '../acting.ts'
+
+const matters = [
+  'audit-charter',
+  'long-term-audit-plan',
+  'annual-audit-plan',
+  'engagement-report',
+  'annual-audit-report',
+  'quality-assessment',
+]
+
+/** The letters of the example have lower numbers. */
+const firstNumber = 2001
+
+/** Numbers the last edition of each archived memorandum, and dates it on the day of its proposal. */
+export const numberMemoranda = (deps: Deps): Promise<void> =>
+  as(deps, 'chief-auditor', async (tx) => {
+    const requests = await tx.db
+      .selectFrom('decision')
+      .select(['matter', 'subject', 'subjectId', 'unitId', 'proposedOn'])
+      .where('matter', 'in', matters)
+      .where('state', 'in', ['approved', 'noted', 'ordered'])
+      .where('subjectId', 'in', tx.db.selectFrom('issuedPaper').select('subjectId').where('kind', 'in', matters))
+      .orderBy('proposedOn')
+      .orderBy('id')
+      .execute()
+    const latest = requests.filter(
+      (request) => request === requests.findLast(({subjectId}) => subjectId === request.subjectId),
+    )
+    for (const [at, {matter, proposedOn, ...record}] of latest.entries()) {
+      const numbered = {letter: `มห 0017.6/${firstNumber + at}`, signedOn: proposedOn}
+      await attachOriginal(tx, deps, {kind: matter, subjectId: record.subjectId, record}, {numbered})
+    }
+  })

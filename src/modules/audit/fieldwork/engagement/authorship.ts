@@ -1,0 +1,30 @@
+// Who writes the letters and memoranda of an engagement.
+import {type Action, type Caller, can, type Deps, type Reader} from '#core'
+import {forbidden, orNotFound} from '#lib'
+import {isMember} from '../team/team.store.ts'
+import {visibleEngagement} from './engagement.store.ts'
+
+/** Names the engagement as the record whose history shows changes to one of its documents. */
+export const engagementRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+  subject: 'Engagement',
+  subjectId: id,
+  unitId,
+})
+
+/**
+ * Returns the engagement if the caller may take this action on it, and heads the audit unit or is on the team.
+ * @throws Refusal not-found, forbidden
+ */
+export async function requireEngagementAuthor(
+  {clock}: Deps,
+  db: Reader,
+  {ability, actor}: Caller,
+  id: string,
+  action: Action<'Engagement'>,
+) {
+  const engagement = orNotFound(await visibleEngagement(db, ability, id))
+  if (!can(ability, action, 'Engagement', engagement)) throw forbidden()
+  const leads = can(ability, 'lead', 'Engagement', engagement)
+  if (!leads && !(await isMember(db, id, actor.officialId, clock.today()))) throw forbidden()
+  return engagement
+}

@@ -1,0 +1,69 @@
+// The memorandum in which the head of the audit unit discloses an impairment to the governor.
+import {can, type Reader, rowById} from '#core'
+import {notFound} from '#lib'
+import {lines, officeNames, postOf} from '#services/approvals'
+import {type DocumentTemplate, shippedBody} from '#services/documents'
+import {withAgencyNameOn} from '../../agency.store.ts'
+import {memoToGovernor} from '../../memorandum.ts'
+import {auditorNames} from '../../planning/auditor/auditor.store.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
+import {isOver} from '../engagement/engagement.ts'
+import {teamPath} from './team.ts'
+
+const shipped = `
+  ด้วยข้าพเจ้า {ชื่อ} {ตำแหน่ง} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงานตรวจสอบเรื่อง {เรื่องที่ตรวจสอบ} ของ{หน่วยรับตรวจ} งานที่ {เลขที่งาน} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้
+  # เหตุที่อาจกระทบต่อความเที่ยงธรรม
+  {เหตุ}
+  # มาตรการที่ใช้รองรับ
+  {มาตรการ}
+  จึงเรียนมาเพื่อโปรดทราบ`
+
+async function readDisclosure(db: Reader, id: string) {
+  const row = await rowById(db, 'impairment', id)
+  if (!row?.disclosedOn || row.withdrawnReason !== null) return null
+  const engagement = await engagementById(db, row.engagementId)
+  return engagement ? {row, engagement, day: row.disclosedOn} : null
+}
+
+export const disclosureMemo: DocumentTemplate = {
+  name: 'impairment-disclosure',
+  view: 'audit/print',
+  async draw(deps, db, id) {
+    const read = await readDisclosure(db, id)
+    if (!read) return null
+    const {row, day} = read
+    const engagement = await withAgencyNameOn(db, read.engagement, day)
+    const {unitId} = engagement
+    const signerName = (await auditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
+    const body = shippedBody({
+      kind: 'impairment-disclosure',
+      unitId,
+      shipped,
+      required: {เหตุ: lines(row.what), มาตรการ: lines(row.safeguard)},
+      optional: {
+        ชื่อ: signerName,
+        ตำแหน่ง: postOf('unit-head', await officeNames(deps, db, unitId, day)),
+        เรื่องที่ตรวจสอบ: engagement.title,
+        หน่วยรับตรวจ: engagement.agencyName,
+        เลขที่งาน: `${engagement.number}/${engagement.fiscalYear}`,
+      },
+    })
+    const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการตรวจสอบเรื่อง ${engagement.title}`
+    const details = {day, back: teamPath(engagement.id), letter: row.disclosureLetter, signerName}
+    return memoToGovernor(deps, db, {unitId, title, ...body}, details)
+  },
+  async requireAuthor(_, db, {ability}, id) {
+    const read = await readDisclosure(db, id)
+    if (!read) throw notFound()
+    const {row, engagement} = read
+    const {unitId} = engagement
+    if (!can(ability, 'disclose', 'Impairment', {officialId: row.officialId, unitId})) throw notFound()
+    return {
+      record: {subject: 'Impairment', subjectId: id, unitId},
+      href: `${teamPath(engagement.id)}/impairments/${id}/print`,
+      stage: isOver(engagement) ? 'frozen' : 'draft',
+    }
+  },
+  isNeverArchived: true,
+  unkept: async () => [],
+}

@@ -1,0 +1,29 @@
+import {type Action, type Caller, can, type Deps, type Reader} from '#core'
+import {forbidden, notFound} from '#lib'
+import {requireEngagementAuthor} from '../../fieldwork/engagement/authorship.ts'
+import {inspectedFinding} from './finding.store.ts'
+
+/** Names the finding as the record whose history shows changes to one of its documents. */
+export const findingRecord = ({id, unitId}: {id: string; unitId: string}) => ({
+  subject: 'Finding',
+  subjectId: id,
+  unitId,
+})
+
+/**
+ * Returns the finding if the caller may draft it and may take this action on its engagement.
+ * @throws Refusal not-found, forbidden
+ */
+export async function requireFindingAuthor(
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  id: string,
+  action: Action<'Engagement'>,
+) {
+  const finding = await inspectedFinding(db, caller.ability, id)
+  if (!finding?.engagementId) throw notFound()
+  if (!can(caller.ability, 'draft', 'Finding', finding)) throw forbidden()
+  await requireEngagementAuthor(deps, db, caller, finding.engagementId, action)
+  return finding
+}

@@ -1,0 +1,69 @@
+// The follow-up reports as memoranda to the governor. They show how things stand, and are not archived.
+import {type Ability, can, type Reader} from '#core'
+import {notFound} from '#lib'
+import type {DocumentTemplate} from '#services/documents'
+import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {hasGap} from '../../../disposal/gap.store.ts'
+import {isReportedOnPaper} from '../../../fieldwork/engagement/at-report.ts'
+import {engagementRecord, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
+import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
+import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
+import {memoToGovernor} from '../../../memorandum.ts'
+import {ownAuditUnits} from '../../../own-unit.ts'
+import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
+import {tortTotals} from '../../tort/tort-totals.store.ts'
+import {findingsPath} from '../finding.ts'
+import {followUpReport} from './follow-up-report.paper.ts'
+import {findingsReported, findingsWithdrawn} from './follow-up-report.store.ts'
+
+const unitNameOf = async (db: Reader, id: string) => (await auditUnitNames(db, [id])).get(id) ?? ''
+
+export const engagementFollowUpMemo: DocumentTemplate = {
+  name: 'follow-up-report',
+  view: 'audit/print',
+  async draw(deps, db, id) {
+    const row = await engagementById(db, id)
+    // An audit that was reported on paper has no findings tied to it, so the memorandum would say that it had none.
+    if (!row || isReportedOnPaper(row)) return null
+    const day = deps.clock.today()
+    const found = await findingsReported(db, {engagementId: id}, day)
+    const withdrawn = await findingsWithdrawn(db, {engagementId: id})
+    const of = {unitId: row.unitId, unitName: await unitNameOf(db, row.unitId), day, engagement: row.title}
+    return memoToGovernor(deps, db, followUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
+  },
+  async requireAuthor(deps, db, caller, id) {
+    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
+    return {record: engagementRecord(engagement), href: `${engagementPath(id)}/follow-up/print`, stage: 'draft'}
+  },
+  isNeverArchived: true,
+  unkept: async () => [],
+}
+
+/**
+ * The report of a period belongs to the audit unit, so all periods share one wording. Without a request, as in the wording
+ * editor, the report covers the current fiscal year and leaves out the totals of tort cases.
+ */
+export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
+  name: 'follow-up-period-report',
+  view: 'audit/print',
+  async draw(deps, db, unitId) {
+    const today = deps.clock.today()
+    const period = request?.period ?? {from: fiscalYearStart(fiscalYearOf(today)), to: today}
+    const day = period.to < today ? period.to : today
+    const found = await findingsReported(db, {unitId, ...period}, day)
+    const readsTorts =
+      request && found.every(({id}) => can(request.ability, 'read', 'TortCase', {unitId, findingId: id}))
+    const tort = readsTorts ? await tortTotals(db, unitId, day, found) : null
+    const withdrawn = await findingsWithdrawn(db, {unitId, ...period})
+    const gap = await hasGap(db, {unitId, from: period.from})
+    const of = {unitId, unitName: await unitNameOf(db, unitId), day, gap, tort, ...period}
+    return memoToGovernor(deps, db, followUpReport(found, withdrawn, of), {day: today, back: findingsPath})
+  },
+  async requireAuthor(_, db, {ability}, unitId) {
+    const units = await ownAuditUnits(db, ability, 'issue', 'Finding')
+    if (!units.some(({id}) => id === unitId)) throw notFound()
+    return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href: `${findingsPath}/report`, stage: 'draft'}
+  },
+  isNeverArchived: true,
+  unkept: async () => [],
+})

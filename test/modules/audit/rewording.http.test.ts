@@ -1,0 +1,158 @@
+import test, {type ExecutionContext} from 'ava'
+import {originalPath} from '#services/documents'
+import {hearing} from '../../support/answers.ts'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, planned, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {engagementOffice, fill, stages, today} from '../../support/audit/engagement-walk.ts'
+import {editorLinkedFrom, rewordAs} from '../../support/audit/rewording.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
+import {printedText, reword} from '../../support/services/wording.ts'
+
+const route = {route: 'governor', note: ''}
+
+/** Sends a form with a scan, and asserts that the document's print page then serves the scan. */
+async function sendWithScan(t: ExecutionContext, who: Staff, path: string, fields: object, print: string) {
+  const {action, form} = await read(who, path)
+  const input = {...fields, version: String(form.version ?? 0)}
+  const sent = await who.client.upload(action, input, pdfNamed('signed.pdf', 'scan'))
+  t.is(sent.status, 303, `${path}: ${problemsOf(sent.text)}`)
+  t.regex((await who.client.get(`${print}?as=scan`)).text, /^%PDF/, print)
+}
+
+type People = Record<'chief' | 'auditor' | 'governor', Staff>
+
+/** Rewords a record's memorandum, has the governor sign it, and records its number, date and scan. */
+async function issueMemorandum(
+  t: ExecutionContext,
+  {chief, auditor, governor}: People,
+  page: string,
+  outcome = approval,
+) {
+  const print = `${page}/print`
+  const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/proposal`, print})
+  const request = await send(t, chief, `${page}/proposal`, route)
+  await send(t, governor, `${request}/signature`, outcome)
+  await assertIssued()
+
+  const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
+  t.is((await auditor.client.get(form)).status, 403)
+  t.is((await read(chief, print)).letter, null)
+  await sendWithScan(t, chief, form, {letter: 'มห 0017.6/4321', signedOn: '14/1/2570'}, print)
+  t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
+  t.is((await read(governor, print)).letter, 'มห 0017.6/4321')
+  const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
+  t.regex((await documentOf(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
+}
+
+test('the memoranda of planning and of the year are reworded, and get their number after the decision', async (t) => {
+  const office = await planned(t)
+  const {auditor, chief, agency, plan} = office
+  await rewordAs(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
+  await send(t, auditor, `${plan}/items`, item(office))
+  const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
+  const longTerm = await send(t, auditor, '/audit/long-term-plans', years)
+  const road = {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571'], why: '', version: '0'}
+  await send(t, auditor, `${longTerm}/items`, road)
+  const charter = await send(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
+  for (const page of [plan, longTerm, charter]) await issueMemorandum(t, office, page)
+
+  const report = await send(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const parts = ['overview', 'significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
+  await fill(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
+  await issueMemorandum(t, office, report, takenNote)
+})
+
+test('the report and the letters about its findings are reworded, and take their scans', async (t) => {
+  const office = await hearing(t)
+  const {auditor, chief, governor, report, address} = office
+  const id = await office.issued({severity: 'ร้ายแรง', seriousNotedOn: today})
+  const urgent = `/audit/findings/${id}/urgent-report`
+  const assertUrgent = await rewordAs(t, auditor, governor, {from: urgent, print: `${urgent}/print`})
+  await sendWithScan(t, auditor, urgent, {reportedOn: today, letter: 'มห 1'}, `${urgent}/print`)
+  await assertUrgent()
+  await office.answers(id)
+  await issueMemorandum(t, office, report, takenNote)
+
+  const assertCovering = await rewordAs(t, auditor, governor, {from: `${address}/closing`, print: `${report}/letter`})
+  const sending = {others: 'สำนักงานคลังจังหวัดมุกดาหาร', letter: 'มห 2', sentOn: today, way: 'letter'}
+  const copy = {...sending, others: 'กรมบัญชีกลาง', signerChanges: 'ตัดย่อหน้า'}
+  t.is((await auditor.client.post(`${address}/distribution/report`, copy)).status, 422)
+  await sendWithScan(t, auditor, `${address}/distribution/report/new`, sending, `${report}/letter`)
+  await assertCovering()
+  for (const print of [`${address}/follow-up/print`, `/audit/findings/report?from=1/10/2569&to=${today}`])
+    await rewordAs(t, chief, auditor, {print})
+
+  const edition = await office.withdraws(id)
+  const editor = await editorLinkedFrom(chief, `${edition}/proposal`)
+  t.is((await auditor.client.get(editor)).status, 403)
+  await reword(chief.client, editor, (text) => `${text} โดยด่วน`)
+  const request = await send(t, chief, `${edition}/proposal`, route)
+  await send(t, governor, `${request}/signature`, approval)
+  t.regex(await printedText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
+  const print = `${edition}/print`
+  const assertEdition = await rewordAs(t, auditor, governor, {from: `${edition}/letter`, print})
+  const original = originalPath('finding-edition', idIn(edition), 2)
+  await sendWithScan(t, auditor, original, {letter: 'มห 3', signedOn: today}, print)
+  await assertEdition()
+  t.is((await read(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
+})
+
+test('the draft report is printed before it has a number, and signed papers keep the names of their day', async (t) => {
+  const office = await engagementOffice(t)
+  const {deps, chief, auditor, engagement, agency, people} = office
+  t.is((await read(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
+  for (const {come} of stages.slice(0, 5)) await come(t, office)
+  const from = `${engagement}/draft-report`
+  const print = `${engagement}/report/draft-letter`
+  const assertIssued = await rewordAs(t, chief, auditor, {from, print})
+  t.like(await read(chief, print), {letter: null, date: null})
+  t.regex(await printedText(chief.client, print), /มีข้อตรวจพบ 1 ข้อ.*เบิกค่าเดินทาง/s)
+  await sendWithScan(t, chief, from, {onDay: today, letter: 'มห 3', responseDueOn: '14/2/2570'}, print)
+  await assertIssued()
+  t.notRegex(await printedText(chief.client, print), /\.{4}/)
+  for (const letter of [print, `${engagement}/notice/print`])
+    t.regex((await read(chief, letter)).responsibleUnit, /ตรวจสอบภายใน/)
+
+  await deps.db.updateTable('signOff').set({signedOn: '2027-01-05'}).execute()
+  await deps.db.updateTable('workingPaper').set({preparedOn: '2027-01-05'}).execute()
+  const naming = {manner: 'change', since: today, version: '1', ministry: 'กระทรวงการคลัง'}
+  await send(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
+  await send(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
+    ...{formerTitle: 'นาย', formerFirstName: 'สอง', formerSurname: 'ใจดี', nameCause: 'choice'},
+    ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '10/1/2570'},
+  })
+  t.regex((await read(chief, engagement)).lead, /ชื่อใหม่/)
+  t.regex((await chief.client.get(`${engagement}/team`)).text, /สกุลใหม่/)
+  const paper = (await read(chief, `${engagement}/papers`)).items[0].href
+  for (const page of [`${engagement}/plan`, `${engagement}/programme`, paper])
+    t.notRegex(await printedText(chief.client, `${page}/print`), /ชื่อใหม่|สกุลใหม่/, page)
+})
+
+test('a quality report and its letter are reworded, and bear the caveat until the office confirms the levels', async (t) => {
+  const office = await auditOffice(t)
+  const {chief, auditor} = office
+  const page = await send(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  await score(t, auditor, page, '4')
+  await conclude(t, chief, page)
+  await issueMemorandum(t, office, page, takenNote)
+  const print = `${page}/letter`
+  const assertIssued = await rewordAs(t, chief, auditor, {from: `${page}/sending`, print})
+
+  const caveats = () =>
+    Array.fromAsync([page, `${page}/print`, print], async (path) =>
+      (await chief.client.get(path)).text.includes('ยังไม่ได้เทียบกับแบบของผู้ประเมิน'),
+    )
+  t.deepEqual(await caveats(), [true, true, true])
+  const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
+  await send(t, administrator, '/settings/audit.qualityLevelsChecked', {value: 'on', reason: 'เทียบแล้ว'})
+  t.deepEqual(await caveats(), [false, false, false])
+
+  await sendWithScan(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: today}, print)
+  await assertIssued()
+  // The added sentence is no change of the findings, so an amendment can still be given up.
+  await resend(t, chief, `${page}/revision`)
+  await resend(t, chief, `${page}/revision/removal`)
+})

@@ -1,0 +1,34 @@
+import type {ExecutionContext} from 'ava'
+import {printedText, reword} from '../services/wording.ts'
+import type {Staff} from './audit-office.ts'
+
+/** Returns the address of the wording editor to which a page links. */
+export async function editorLinkedFrom({client}: Staff, page: string): Promise<string> {
+  const {status, text} = await client.get(page)
+  const [editor] = /\/documents\/[\w-]+\/\w+\/wording/.exec(text) ?? []
+  if (!editor) throw new Error(`${page} answered ${status} without a link to the wording editor`)
+  return editor
+}
+
+/**
+ * Adds a sentence in the editor to which `from` links. Asserts that `other` is refused and that the draft has the sentence.
+ * @returns a function which asserts that the issued document has the sentence and can no longer be reworded
+ */
+export async function rewordAs(
+  t: ExecutionContext,
+  author: Staff,
+  other: Staff,
+  {print, from = print}: {print: string; from?: string},
+) {
+  const editor = await editorLinkedFrom(author, from)
+  const sentence = `ข้อความเพิ่มเติมของ ${editor.split('/')[2]} เท่านั้น`
+  const assertPrinted = async () => t.true((await printedText(author.client, print)).includes(sentence), print)
+  t.true([403, 404].includes((await other.client.get(editor)).status), editor)
+  t.is((await reword(author.client, editor, (text) => text.replace('\n', `\n${sentence}\n`))).status, 303, editor)
+  await assertPrinted()
+  return async () => {
+    await assertPrinted()
+    t.regex((await author.client.get(print)).text, /\/originals\/\d/, `${print} is archived`)
+    t.true([404, 409].includes((await author.client.get(editor)).status), editor)
+  }
+}
