@@ -12,8 +12,8 @@ const matters = [
   'quality-assessment',
 ]
 
-/** The letters of the example have lower numbers. */
-const firstNumber = 2001
+/** The numbers begin above those of the audit unit’s other letters. */
+const firstNumber = 5001
 
 /** Numbers the last edition of each archived memorandum, and dates it on the day of its proposal. */
 export const numberMemoranda = (deps: Deps): Promise<void> =>

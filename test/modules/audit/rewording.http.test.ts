@@ -116,13 +116,12 @@ test('the draft report is printed before it has a number, and signed papers keep
   for (const letter of [print, `${engagement}/notice/print`])
     t.regex((await read(chief, letter)).responsibleUnit, /ตรวจสอบภายใน/)
 
-  await deps.db.updateTable('signOff').set({signedOn: '2027-01-05'}).execute()
-  await deps.db.updateTable('workingPaper').set({preparedOn: '2027-01-05'}).execute()
-  const naming = {manner: 'change', since: today, version: '1', ministry: 'กระทรวงการคลัง'}
+  deps.clock.today = () => '2027-01-20'
+  const naming = {manner: 'change', since: '18/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}
   await send(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
   await send(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
     ...{formerTitle: 'นาย', formerFirstName: 'สอง', formerSurname: 'ใจดี', nameCause: 'choice'},
-    ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '10/1/2570'},
+    ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '18/1/2570'},
   })
   t.regex((await read(chief, engagement)).lead, /ชื่อใหม่/)
   t.regex((await chief.client.get(`${engagement}/team`)).text, /สกุลใหม่/)
