@@ -2,7 +2,7 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
-import type {Drawn, Note} from '#services/documents'
+import {type Drawn, type Note, signerNote} from '#services/documents'
 import {isSourceConfirmed} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
@@ -25,7 +25,8 @@ type Signing = {name?: string | null; signature: string | null; on: Day | null; 
 /** Warns that the wording of the ปค. forms is unchecked, until the office confirms it. The warning is printed with an unsigned form. */
 export async function uncheckedFormNotes(db: Reader, t: Translate, isUnsigned: boolean): Promise<Note[]> {
   if (await isSourceConfirmed(db, 'control.formsChecked')) return []
-  return [{text: t('control.recalled'), href: null, ...(isUnsigned && {forSigner: true as const})}]
+  const key = 'control.recalled'
+  return [isUnsigned ? signerNote(t, {key}) : {text: t(key), href: null}]
 }
 
 export const longDay = (day: Day): string => formatDay(day, 'th', 'long')

@@ -77,12 +77,10 @@ const load = async (tx: Tx, id: string) => {
   return orNotFound(await visibleAccount(tx.db, tx.ability, id))
 }
 
-/** Changes the displayed name of an account. `version` is the one the person saw. @throws Refusal invalid */
+/** Changes the displayed name of an account. `version` is the one the person saw. */
 export async function renameAccount(tx: Tx, id: string, {name, version}: {name: string; version: number}) {
   const account = await load(tx, id)
   tx.require('change', 'Account', account)
-  if (account.officialId !== null && name !== (await nameInFile(tx.db, account.officialId)))
-    throw invalidField('name', 'identity.account.nameFromFile')
   if (!(await changeAccount(tx.db, {id, version}, {name})))
     throw conflict('refusal.changed', {theirs: {name: account.name, version: account.version}})
   const was = {before: {name: account.name}, after: {name}}

@@ -150,7 +150,6 @@ export const accounts: Module = {
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   panels: undonePanels,
   listeners: [{hears: ['Official'], listen: renameWithOfficials}],
-  start: renameOutdatedAccounts,
-  jobs: {'identity.forget': (deps) => forgetOld(deps)},
+  jobs: {'identity.forget': (deps) => forgetOld(deps), 'identity.update-names': renameOutdatedAccounts},
   records,
 }

@@ -1,6 +1,7 @@
 // An account that is tied to a personnel file bears the name in that file. A signature stores the name of its own day.
-import {type Deps, historyOf, type Recorded, system, type Tx, transact} from '#core'
+import {historyOf, type Recorded, type Tx, transact} from '#core'
 import {conflict} from '#lib'
+import type {JobRunner} from '#services/jobs'
 import {changeAccount} from './account.store.ts'
 import {accountsNamedOtherwise} from './person.store.ts'
 
@@ -40,11 +41,10 @@ export async function renameWithOfficials(tx: Tx, events: readonly Recorded[]): 
   await tx.flush()
 }
 
-/** Corrects the names that differed from the register under an earlier release. After a failure, the next start retries. */
-export async function renameOutdatedAccounts(deps: Deps): Promise<void> {
-  if ((await accountsNamedOtherwise(deps.db)).length === 0) return
-  const caller = {actor: system, ability: await deps.abilityOf(system), address: null, requestId: null}
-  await transact(deps, caller, async (tx) => {
-    for (const account of await accountsNamedOtherwise(tx.db)) await renameAsInFile(tx, account)
-  }).catch((err) => deps.log.warn({err}, 'the names of accounts were not updated'))
-}
+/** Corrects the names that differed from the register under an earlier release. */
+export const renameOutdatedAccounts: JobRunner = (deps, {caller}) =>
+  transact(deps, caller, async (tx) => {
+    const outdated = await accountsNamedOtherwise(tx.db)
+    for (const account of outdated) await renameAsInFile(tx, account)
+    return {renamed: outdated.length}
+  })

@@ -31,6 +31,7 @@ export {
 export {sealImprint} from './imprint.ts'
 export {editionOf, editionsOf, unarchivedIn} from './issued.store.ts'
 export {archiveIssued, showIssued} from './issued.ts'
+export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
 export {attachOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'

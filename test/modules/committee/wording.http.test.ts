@@ -41,7 +41,10 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${item}/opening`)
   const unfilled = 'มีมติให้ … ออกจากราชการ'
-  t.is((await secretary.post(`${item}/resolution`, {way: 'assent', text: unfilled})).status, 422)
+  t.regex(
+    (await secretary.post(`${item}/resolution`, {way: 'assent', text: unfilled, confirmed: 'none'})).text,
+    /จะพิมพ์ว่า/,
+  )
   await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const input = {addressee: 'คลังจังหวัด', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}

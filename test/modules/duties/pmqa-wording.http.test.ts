@@ -14,5 +14,5 @@ test('the PMQA memorandum is approved in the office’s wording, and the doubt a
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex(await printedText(hr, `/decisions/${id}/print`), addedSentence)
   t.is((await hr.get(editor)).status, 409)
-  t.like(doubtNotes(await dutyById(deps.db, year.id), translator('th')), [{forSigner: true}])
+  t.regex(doubtNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
 })

@@ -1,6 +1,7 @@
 import test from 'ava'
-import {accountById, accounts} from '#services/accounts'
+import {accountById} from '#services/accounts'
 import {holderName} from '#services/approvals'
+import {planJob, runJobs} from '#services/jobs'
 import {lastLines, sign} from '../../support/services/paper-office.ts'
 import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -39,16 +40,16 @@ test('a renamed official signs with the new name, and earlier signatures keep th
   t.deepEqual(names, ['(นายวิชัย ใจดี)', '(นายวิชัย ใจดี)', '(นายวิชัย รักไทย)'])
 })
 
-test('an account takes the name of its file at a start and when it is tied, and cannot be given another', async (t) => {
+test('an account takes the name of its file after the upgrade and when it is tied', async (t) => {
   const {deps, staff, clerk, governorId, chiefId} = await penOffice(t)
   const {client: admin} = await staff('administrator', 'ผู้ดูแล', {unitId: null})
   const outdated = await staff(null, 'ชื่อเดิม', {officialId: governorId})
   const nameOf = async ({accountId}: typeof clerk) => (await accountById(deps.db, accountId))?.name
-  await accounts.start?.(deps)
+  await planJob(deps.db, {kind: 'identity.update-names', runAt: deps.clock.now()})
+  await runJobs(deps)
   t.deepEqual([await nameOf(outdated), await nameOf(clerk)], ['นายวิชัย ใจดี', 'เสมียนตรา'])
   const account = `/accounts/${clerk.accountId}`
   t.is((await admin.post(account, {name: 'ชื่ออื่น', version: '1'})).status, 303)
   await admin.post(`${account}/person`, {officialId: chiefId})
-  t.deepEqual(wrongIn(await admin.post(account, {name: 'ชื่ออื่น', version: '3'})), ['name'])
   t.is(await nameOf(clerk), 'นายสมศรี ใจดี')
 })

@@ -72,7 +72,7 @@ test('a template with a draft mark of its own gets no second mark, and its clean
 
 test('notes for the signer are printed in Thai, and on their own page after a letter or an archived document', async (t) => {
   const notes = [
-    {text: 'Unverified', thaiText: 'ยังไม่ได้ตรวจสอบ', href: null, forSigner: true},
+    {text: 'Unverified', href: null, forSigner: 'ยังไม่ได้ตรวจสอบ'},
     {text: 'Screen only', href: null},
   ]
   const inMemo = write(withSignerNotes(laidOut(memo), notes))

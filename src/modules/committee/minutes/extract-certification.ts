@@ -1,6 +1,6 @@
 // An extract of the minutes can be certified only if it names its case and its resolution has no blank.
 import {can, type Reader} from '#core'
-import type {Note} from '#services/documents'
+import {type Note, signerNote} from '#services/documents'
 import {isSameName} from '#thai'
 import {type PageReader, withQuery} from '#web'
 import {partiesOf} from '../agenda/agenda-item.store.ts'
@@ -23,11 +23,11 @@ export async function certificationOf(db: Reader, extract: Extract, {ability, to
   const candidates = decidesPenalty(item) && can(ability, 'edit', itemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [
-    ...(resolution.some(hasBlank) ? [t('resolution.hasBlank')] : []),
-    ...(decidesPenalty(item) && !accused ? [t('minutes.caseUnnamed')] : []),
+    ...(resolution.some(hasBlank) ? ['resolution.hasBlank'] : []),
+    ...(decidesPenalty(item) && !accused ? ['minutes.caseUnnamed'] : []),
   ]
   const notes: Note[] = [
-    ...obstacles.map((text) => ({text, href: itemPath(item), forSigner: true as const})),
+    ...obstacles.map((key) => signerNote(t, {key}, itemPath(item))),
     ...candidates
       .filter((party) => party !== accused)
       .map(({id, name}) => ({text: t('minutes.extractFor', {name}), href: withQuery(extractPath(item), {party: id})})),

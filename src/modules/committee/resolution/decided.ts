@@ -31,11 +31,9 @@ const refusal =
  */
 export const hasBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
 
-/** @throws Refusal invalid: a blank is left, or the decision stands in place of its lost motion and would print as its opposite */
+/** @throws Refusal invalid: the decision stands in place of its lost motion, and would print as its opposite */
 export function checkedWording(wording: Wording, item: AgendaItemTable, penalty: PenaltyChoice | null = null): Wording {
   const {text, carried, instead} = wording
-  if (hasBlank(text)) throw invalidField('text', 'resolution.problem.blank')
-  if (hasBlank(instead ?? '')) throw invalidField('instead', 'resolution.problem.blank')
   if (carried === 1 && instead !== null) throw invalidField('instead', 'resolution.problem.notLost')
   const isDecision = instead === null ? refusal.test(text) && !sameText(text, item.proposal) : sameText(text, instead)
   if (carried === 0 && isDecision) throw invalidField('text', 'resolution.problem.notTheMotion')

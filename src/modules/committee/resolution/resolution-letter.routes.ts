@@ -2,7 +2,7 @@ import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {unitNamed} from '#modules/personnel'
 import {officeNames, postOf} from '#services/approvals'
-import {draftCallout, duplicateNumberQuestions, showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, showIssued, signerNote} from '#services/documents'
 import {type Ctx, formGroup, idParam, loadEntry, queryOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {secretTitleOf} from '../agenda/download-name.ts'
 import {groupHeads} from '../assignment/owner.ts'
@@ -75,14 +75,11 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     const t = translatorFor(ctx)
     const drafting = letter.sentOn === null
     const warnings = [
-      ...((await isOutdated(deps.db, letter.id)) ? [t('resolutionLetter.outdated')] : []),
-      ...(hasBlank(resolution.text) ? [t('resolution.hasBlank')] : []),
+      ...((await isOutdated(deps.db, letter.id)) ? ['resolutionLetter.outdated'] : []),
+      ...(hasBlank(resolution.text) ? ['resolution.hasBlank'] : []),
     ]
-    const since = warnings.map((text) => ({
-      text,
-      href: itemOf(resolution),
-      ...(drafting && {forSigner: true as const}),
-    }))
+    const href = itemOf(resolution)
+    const since = warnings.map((key) => (drafting ? signerNote(t, {key}, href) : {text: t(key), href}))
     const mark = resolution.secrecy === 'open' ? null : translator('th')(`agenda.secrecy.${resolution.secrecy}`)
     const secretTitle = secretTitleOf(`แจ้งมติ ${letter.letter ?? 'ร่าง'}`, mark, resolution)
     await showIssued(ctx, deps, resolutionLetter, letter.id, {drafting, since, secretTitle})

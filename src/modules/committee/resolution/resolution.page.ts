@@ -11,7 +11,7 @@ import {sharedCorrectionPath, taskPath} from '../register/register.ts'
 import {presiderOf, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedIn, decidedLines, hasBlank, minorityOf} from './decided.ts'
-import {decidesPenalty} from './penalty.ts'
+import {decidesPenalty, withPenalty} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import type {BallotTable} from './tables.ts'
 import {choicesIn, tallyOf, type VoteMethod, voteMethods} from './vote.ts'
@@ -24,8 +24,8 @@ export function draftOf({proposal, kind, sourceSubject, sourceId, title}: Agenda
   return sourceSubject === meetingSubject ? title : ''
 }
 
-/** Shows a lost motion as it will print, and asks about dots that saving neither fills in nor refuses. */
-export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly Seat[]) {
+/** Shows a lost motion as it will print, and asks about blanks left in a model resolution. */
+export function voteQuestions(vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>, voters: readonly Seat[]) {
   const ids = voters.map(({id}) => id)
   const counted = tallyOf({...vote, choices: choicesIn(vote)}, ids)
   if ('problems' in counted) return []
@@ -33,8 +33,9 @@ export function voteQuestions(vote: Omit<VoteInput, 'penalty'>, voters: readonly
   const thai = translator('th')
   const carried = tally.carried ? 1 : 0
   const count = carried ? [] : [countIn({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
-  const text = decidedLines({text: vote.text ?? '', instead: vote.instead, carried}, count, thai).join('\n')
-  return carried === 0 || (text.includes('…') && !hasBlank(text)) ? [{key: 'resolution.willPrint', values: {text}}] : []
+  const motion = withPenalty(vote.text ?? '', vote.penalty ?? null)
+  const text = decidedLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
+  return carried === 0 || text.includes('…') || hasBlank(text) ? [{key: 'resolution.willPrint', values: {text}}] : []
 }
 
 type Voting = {

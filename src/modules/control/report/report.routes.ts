@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound} from '#lib'
 import {approvalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued} from '#services/documents'
+import {draftCallout, showIssued, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
@@ -121,7 +121,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     const drafting = sheet === reportSheets[6] ? state === 'draft' : report.signedOn === null
     if (await showScannedForm(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
     const since = [
-      ...(state === 'void' ? [{text: t('control.voided'), href: null, forSigner: true as const}] : []),
+      ...(state === 'void' ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await uncheckedFormNotes(db, t, drafting)),
     ]
     await showIssued(ctx, deps, sheet, report.id, {drafting, since})

@@ -127,6 +127,7 @@ export const letterForm: DocumentTemplate = {
   },
   requireAuthor: requireLinkAuthor,
   hasPrivateScan: true,
+  isNumberedOnApproval: true,
   unkept: async () => [],
 }
 

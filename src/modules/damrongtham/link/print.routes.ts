@@ -1,7 +1,15 @@
 // The print pages of a Service Link letter and of its reminders.
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {type DocumentTemplate, filledIn, modelReadBy, type Note, showDocument, showIssued} from '#services/documents'
+import {
+  type DocumentTemplate,
+  filledIn,
+  modelReadBy,
+  type Note,
+  showDocument,
+  showIssued,
+  signerNote,
+} from '#services/documents'
 import {type Ctx, queryOf, translatorFor} from '#web'
 import {petitionerOf} from '../matter/matter.store.ts'
 import {identityOf} from '../matter/petitioner.ts'
@@ -43,7 +51,7 @@ export async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
   const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
   if (isDraft(link) && (await linkSignature(deps, deps.db, link)).lacksDelegation)
-    since.push({text: t('link.noDelegation'), href: null, forSigner: true})
+    since.push(signerNote(t, {key: 'link.noDelegation'}))
   const fill = {...informant, ...letterFill(link)}
   await showUnlessHidden(ctx, deps, link, {template: letterForm, id: link.id, fill, since})
 }

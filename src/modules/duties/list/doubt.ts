@@ -1,6 +1,6 @@
 // A list that is an earlier year's, or was not read in its source, says so wherever somebody judges by it.
 
-import type {Translate} from '#core'
+import {type Translate, translator} from '#core'
 import type {Note} from '#services/documents'
 import {callout} from '#web'
 import type {DutyTable} from '../duty.ts'
@@ -32,6 +32,10 @@ export const doubted = <Page extends {refused: object | null}>(page: Page, duty:
 
 /** The doubt as a note that is printed with a document, until the office names the source of its list. */
 export function doubtNotes(duty: DutyTable, t: Translate): Note[] {
-  const doubt = doubtOf(duty, t)
-  return doubt ? [{text: `${doubt.title} · ${doubt.text}`, href: null, forSigner: true}] : []
+  const textIn = (language: Translate) => {
+    const doubt = doubtOf(duty, language)
+    return doubt ? `${doubt.title} · ${doubt.text}` : ''
+  }
+  const text = textIn(t)
+  return text ? [{text, href: null, forSigner: textIn(translator('th'))}] : []
 }

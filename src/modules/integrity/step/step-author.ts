@@ -93,8 +93,7 @@ export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => 
     record: docketRecord(docket),
     href: isProposed ? docketPath(docket.id) : `${stepPath(docket.id, id)}/paper`,
     stage: await stageOf(db, caller.actor, dossier, row),
-    checkText: (wording) =>
-      leavesDocket ? unnamedProblems(dossier, {wording}, true).map(({message}) => message) : [],
+    checkText: (wording) => (leavesDocket ? unnamedProblems(dossier, {wording}, true).map(({message}) => message) : []),
     ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
     secretCase: {
       privateValues: (text) => privateValues(dossier, text),

@@ -38,7 +38,10 @@ export const roundApproval: ApprovalKind = {
   href: roundPath,
   draw: drawRound,
   requireAuthor: requireRoundAuthor,
-  doubt: async (db, id, t) => sourceDoubt(db, orNotFound(await roundById(db, id)), t),
+  async doubt(db, id, t) {
+    const doubt = await sourceDoubt(db, orNotFound(await roundById(db, id)))
+    return doubt && t(doubt.key, doubt.values)
+  },
   propose: proposeRound,
   ended: roundEnded,
   reopen: reopenRound,

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {approvalFields, decisionPath, proposalFor, stateBadge} from '#services/approvals'
 import {showDestroyed} from '#services/disposal'
-import {draftCallout, originalFields, showIssued} from '#services/documents'
+import {draftCallout, originalFields, showIssued, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -219,7 +219,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await roundOf(ctx, deps)
   const drafting = round.announcedOn === null
-  const doubt = drafting && (await sourceDoubt(deps.db, round, translatorFor(ctx)))
-  const since = doubt ? [{text: doubt, href: null, forSigner: true as const}] : []
+  const doubt = drafting && (await sourceDoubt(deps.db, round))
+  const since = doubt ? [signerNote(translatorFor(ctx), doubt)] : []
   await showIssued(ctx, deps, announcement, round.id, {drafting, since})
 }

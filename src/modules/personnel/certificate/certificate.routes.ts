@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
-import {draftCallout, lastEdition, showDocument, showIssued} from '#services/documents'
+import {draftCallout, lastEdition, showDocument, showIssued, signerNote} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {certificateRegister, numberGapQuestions} from '#services/registers'
 import {fullName} from '#thai'
@@ -134,11 +134,7 @@ async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}:
     throw notFound()
   const {official} = await toIssue(ctx, deps)
   const t = translatorFor(ctx)
-  const warnings = retirementWarnings(deps, official).map(({key, values}) => ({
-    text: t(key, values),
-    href: null,
-    forSigner: true,
-  }))
+  const warnings = retirementWarnings(deps, official).map((warning) => signerNote(t, warning))
   const copies = (await certificateSigners(deps, deps.db, official)).map((signer) => ({
     text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
     href: withQuery(certificatePrint(id), {signer: signer.id}),

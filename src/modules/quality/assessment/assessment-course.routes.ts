@@ -180,6 +180,6 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
   const row = await assessmentOf(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
   const text = await scaleCaveat(deps.db, row.id, translator('th'))
-  const since = text ? [{text, href: null, forSigner: true as const}] : []
+  const since = text ? [{text, href: null, forSigner: text}] : []
   await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
 }

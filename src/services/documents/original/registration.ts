@@ -2,8 +2,8 @@
 import type {Deps, Reader, Tx} from '#core'
 import {elementsIn, hasClass} from '../elements.ts'
 import {editionOf, editionsOf} from '../issued.store.ts'
-import {readSheet} from '../sheet-html.ts'
 import {emptyLayout} from '../layout/stationery.ts'
+import {readSheet} from '../sheet-html.ts'
 import type {Authorship, DocumentTemplate} from '../template.ts'
 import {saveOriginal} from './original.actions.ts'
 import {originalOf} from './original.store.ts'
@@ -11,7 +11,7 @@ import {hasBlankNumber} from './original.ts'
 
 /** Whether a document that is not archived yet has a blank for a number which the archive will store. */
 export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
-  const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
+  const drawn = template.recordNumber || template.isNumberedOnApproval ? null : await template.draw(deps, db, subjectId)
   return drawn !== null && hasBlankNumber(readSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
 }
 
