@@ -1,7 +1,7 @@
 // Shows tests every statement that this thread runs on the embedded database.
 import {StatementSync} from 'node:sqlite'
 
-type Listener = (sql: string, isRefused: boolean) => void
+type Listener = (sql: string, isRefused: boolean, values: readonly unknown[]) => void
 
 /** While an intruder's request is under way, the statements are not the test's own. */
 export const replayState = {isUnderWay: false}
@@ -19,7 +19,7 @@ for (const name of ['all', 'run', 'iterate'] as const) {
       isRefused = false
       return result
     } finally {
-      for (const listener of listeners) listener(textOf(this), isRefused)
+      for (const listener of listeners) listener(textOf(this), isRefused, values)
     }
   }
 }

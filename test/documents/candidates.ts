@@ -1,0 +1,124 @@
+// Finds, by direct queries, the records of an office that may serve as samples.
+import {sql} from 'kysely'
+import type {Deps} from '#core'
+import {isDiscipline} from '#modules/personnel/order/order.ts'
+import type {Who} from '../support/addresses.ts'
+import {recordsFor, variants} from './addresses.ts'
+
+/** A request that may answer with a document. Candidates of one `name` are alternatives for the same sample. */
+export type Candidate = {
+  name: string
+  /** The pattern of its route. */
+  pattern: string
+  address: string
+  reader: Who
+  /** The kinds that follow from its record. Views and templates are observed when it is shown. */
+  kinds?: string[]
+  /** The fields to send, for a document that is shown only once as the answer to a form. */
+  form?: Record<string, string>
+}
+
+type Db = Deps['db']
+
+export const findCandidates = async (db: Db, patterns: readonly string[]): Promise<Candidate[]> => [
+  ...(await Promise.all(patterns.map((pattern) => atAddress(db, pattern)))).flat(),
+  ...(await requests(db)),
+  ...(await orders(db)),
+  ...(await docketSteps(db)),
+]
+
+const maxRecords = 20
+
+async function atAddress(db: Db, pattern: string): Promise<Candidate[]> {
+  const [reader, query] = recordsFor(pattern)
+  const rows = query ? (await sql.raw<object>(`${query} limit ${maxRecords}`).execute(db)).rows : [{}]
+  const paths = variants[pattern]?.map((variant) => pattern.replace(/[^/]+$/, variant)) ?? [pattern]
+  return paths.flatMap((path) =>
+    rows.flatMap((row) => {
+      const columns = Object.entries(row).map(([name, value]): [string, string] => [name, String(value)])
+      const filled = path.replace(/:\w+/g, (parameter) => columns.shift()?.[1] ?? parameter)
+      if (filled.includes(':')) return []
+      const address = columns.length > 0 ? `${filled}?${new URLSearchParams(columns)}` : filled
+      return {name: sampleName(path), pattern, address, reader}
+    }),
+  )
+}
+
+/** `/audit/plans/:id/print` gives `audit-plans-one`, which differs from the name of a printed list of plans. */
+const sampleName = (path: string) =>
+  path
+    .replace(/:\w+\/print$/, 'one')
+    .replace(/\/(:\w+|print)/g, '')
+    .slice(1)
+    .replace(/[/?=]/g, '-')
+
+/** An open request has the paper to sign behind it, so it is a sample beside the decided one. */
+async function requests(db: Db): Promise<Candidate[]> {
+  const rows = await db
+    .selectFrom('decision')
+    .select(['id', 'matter', 'state'])
+    .where('state', 'in', ['open', 'approved', 'noted', 'ordered'])
+    .orderBy('id')
+    .execute()
+  return rows.flatMap(({id, matter, state}) =>
+    (['governor', 'head-of-office', 'hr-head'] as const).map((reader) => ({
+      name: `request-${matter}${state === 'open' ? '-open' : ''}`,
+      pattern: '/decisions/:id/print',
+      address: `/decisions/${id}/print`,
+      reader,
+      kinds: [`request ${matter}`],
+    })),
+  )
+}
+
+async function orders(db: Db): Promise<Candidate[]> {
+  const rows = await db
+    .selectFrom('personnelOrder')
+    .select(['id', 'kind', 'salaryRoundId', 'number'])
+    .where('origin', '=', 'own')
+    .orderBy('id')
+    .execute()
+  const found: Candidate[] = []
+  for (const {id, kind, salaryRoundId, number} of rows.filter(({kind}) => !isDiscipline(kind))) {
+    const lines = await db
+      .selectFrom('personnelOrderLine')
+      .select('details')
+      .where('orderId', '=', id)
+      .limit(2)
+      .execute()
+    const features = [
+      ...(lines.length > 1 && !salaryRoundId ? ['with-annex'] : []),
+      ...(lines.some(({details}) => details && JSON.parse(details).limit) ? ['with-limits'] : []),
+    ]
+    found.push({
+      name: number ? ['order', kind, ...features, ...(salaryRoundId ? ['of-round'] : [])].join('-') : 'order-draft',
+      pattern: '/personnel/orders/:id/print',
+      address: `/personnel/orders/${id}/print`,
+      reader: 'hr-head',
+      kinds: number ? [kind, ...features].map((name) => `order ${name}`) : [],
+    })
+  }
+  return found
+}
+
+/** A disciplinary order is printed as the paper of the step that made it. */
+async function docketSteps(db: Db): Promise<Candidate[]> {
+  const allOrders = await db.selectFrom('personnelOrder').select(['id', 'kind']).execute()
+  const steps = await db
+    .selectFrom('docketStep')
+    .select(['id', 'docketId', 'kind', 'details'])
+    .where('paper', 'is not', null)
+    .where('state', '=', 'done')
+    .orderBy('id')
+    .execute()
+  return steps.map(({id, docketId, kind, details}) => {
+    const made = allOrders.filter((order) => details.includes(order.id)).map((order) => order.kind)
+    return {
+      name: ['step', kind, ...made].join('-'),
+      pattern: '/integrity/dockets/:id/steps/:step/paper',
+      address: `/integrity/dockets/${docketId}/steps/${id}/paper`,
+      reader: 'hr-head',
+      kinds: [`step ${kind}`, ...made.map((name) => `order ${name}`)],
+    }
+  })
+}

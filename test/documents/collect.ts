@@ -1,0 +1,82 @@
+// Collects a sample of every kind of document: from the example province first, then from small offices.
+import assert from 'node:assert/strict'
+import type {ExecutionContext} from 'ava'
+import {type Candidate, findCandidates} from './candidates.ts'
+import {documentKinds, printAddresses} from './kinds.ts'
+import {docketOffices} from './offices/dockets.ts'
+import {exampleAdditions, exampleOffice} from './offices/example.ts'
+import type {Office} from './offices/office.ts'
+import {ordersOffice} from './offices/orders.ts'
+import {otherOffices} from './offices/others.ts'
+import {openSample, type Sample} from './sample.ts'
+
+export type Collection = {
+  samples: Sample[]
+  example: Office
+  kinds: string[]
+  /** What could not be made or shown. One failure does not prevent the other samples. */
+  failures: string[]
+  /** Stops the servers and closes the databases, which the samples need for their Word files. */
+  close(): Promise<void>
+}
+
+export const kindsWithoutSample = ({kinds, samples}: Pick<Collection, 'kinds' | 'samples'>): string[] =>
+  kinds.filter((kind) => !samples.some((sample) => sample.kinds.includes(kind)))
+
+export async function collectSamples(): Promise<Collection> {
+  const {t, close} = standaloneContext()
+  const failures: string[] = []
+  const recordFailure = (name: string) => (error: Error) => void failures.push(`${name}: ${error.message}`)
+  const example = await exampleOffice(t)
+  for (const add of exampleAdditions) await add(example).catch(recordFailure(add.name))
+  const patterns = await printAddresses(example.deps)
+  const samples = new Map<string, Sample>()
+
+  async function addSamplesOf(office: Office) {
+    const candidates = [...(await findCandidates(office.deps.db, patterns)), ...(office.extras ?? [])]
+    for (const [name, alternatives] of Map.groupBy(candidates, ({name}) => name)) {
+      if (samples.has(name)) continue
+      const sample = await bestSample(office, alternatives).catch(recordFailure(name))
+      if (sample) samples.set(name, sample)
+    }
+  }
+
+  await addSamplesOf(example)
+  for (const open of [ordersOffice, ...docketOffices, ...otherOffices])
+    await open(t).then(addSamplesOf).catch(recordFailure(open.name))
+  const sorted = [...samples.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  return {samples: sorted, example, kinds: await documentKinds(example.deps), failures, close}
+}
+
+/** Takes the first candidate that shows a document, but prefers an issued document to a template's draft. */
+async function bestSample(office: Office, candidates: readonly Candidate[]): Promise<Sample | null> {
+  let draft: Sample | null = null
+  for (const candidate of candidates) {
+    const sample = await openSample(office, candidate)
+    if (sample && (sample.isArchived || !sample.kinds.some((kind) => kind.startsWith('template ')))) return sample
+    draft ??= sample
+  }
+  return draft
+}
+
+/** What the offices of `test/support` use of AVA's context, for use outside a test. */
+function standaloneContext() {
+  const teardowns: (() => unknown)[] = []
+  const t = {
+    teardown: (run: () => unknown) => teardowns.push(run),
+    is: assert.equal,
+    not: assert.notEqual,
+    deepEqual: assert.deepEqual,
+    like: assert.partialDeepStrictEqual,
+    true: assert.ok,
+    truthy: assert.ok,
+    false: (value: unknown, message = 'Expected false') => assert.equal(value, false, message),
+    regex: assert.match,
+    notRegex: assert.doesNotMatch,
+    fail: assert.fail,
+  } as unknown as ExecutionContext
+  async function close() {
+    for (const run of teardowns.toReversed()) await run()
+  }
+  return {t, close}
+}

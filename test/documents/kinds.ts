@@ -1,0 +1,33 @@
+// Reads from the program which kinds of document there are. A kind is written as its group and name: `order promote`.
+import type {Deps} from '#core'
+import {kinds as stepKinds} from '#modules/integrity/kinds.ts'
+import {disciplineKinds, kindsOfAction, orderKinds} from '#modules/personnel/order/order.ts'
+import {approvalKinds} from '#services/approvals/decision.ts'
+import {documentTemplates} from '#services/documents/template.ts'
+import {routesOf} from '#web'
+import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
+import {otherAddresses} from './addresses.ts'
+
+/** The patterns of all addresses that show a document. */
+export async function printAddresses(deps: Deps): Promise<string[]> {
+  const pages = (await routesOf(deps)).stack.filter(({methods}) => methods.includes('GET'))
+  const printed = pages.map(({path}) => String(path)).filter((path) => /\/print(\/|$)/.test(path))
+  return [...new Set([...printed, ...otherAddresses])].sort()
+}
+
+/** These are actions of a line within an order of another kind. */
+const lineActions = ['put-out', 'reinstate']
+
+/** Every kind of document that needs a sample. */
+export async function documentKinds(deps: Deps): Promise<string[]> {
+  const orders = new Set([...orderKinds, ...disciplineKinds, ...Object.keys(kindsOfAction)])
+  const groups = {
+    address: await printAddresses(deps),
+    view: [...readViews(viewsFolder)].filter(([, source]) => source.includes('layouts/sheet')).map(([name]) => name),
+    template: (await documentTemplates(deps)).map(({name}) => name),
+    request: [...(await approvalKinds(deps.modules)).keys()],
+    order: [...[...orders].filter((kind) => !lineActions.includes(kind)), 'with-annex', 'with-limits'],
+    step: stepKinds.filter(({paper}) => paper).map(({kind}) => kind),
+  }
+  return Object.entries(groups).flatMap(([group, names]) => names.map((name) => `${group} ${name}`))
+}

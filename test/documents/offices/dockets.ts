@@ -1,0 +1,90 @@
+// Cases that take the steps whose papers the example province lacks.
+import type {ExecutionContext} from 'ava'
+import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
+import {cut, decidingOffice, suspension} from '../../support/services/decided.ts'
+import {type Office, smallOffice} from './office.ts'
+
+async function inquiries(t: ExecutionContext): Promise<Office> {
+  const {deps, head, caseOf, order, lawyer, colleague, turnTo} = await inquiryOffice(t)
+  const office = smallOffice(deps, head)
+
+  const resumed = await caseOf()
+  await resumed.appoint()
+  await resumed.inquire()
+  await resumed.take('inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'})
+  await resumed.take('inquiry-resumed', {words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
+
+  const {appoint, take, meeting, keysOf, latest} = await caseOf()
+  await appoint()
+  await take('meeting', await meeting('first'))
+  const [member = ''] = await keysOf(lawyer)
+  await take('objection', {member, ground: 'quarrel', words: 'กรรมการเคยฟ้องร้องผู้ถูกกล่าวหาเป็นคดีแพ่ง'})
+  await take('objection-decided', {
+    objection: (await latest('objection')).id,
+    outcome: 'upheld',
+    words: 'ตรวจสอบแล้วพบว่าเคยมีคดีต่อกันจริง',
+  })
+  const successor = await colleague('วิชัย ธรรมรักษ์', [], {positionTitle: 'นิติกร'})
+  await take('members-changed', {...order, members: successor.name, words: 'ผู้ถูกกล่าวหาคัดค้านกรรมการและคำคัดค้านฟังขึ้น'})
+  await take('extended', {of: 'inquiry', days: '60', words: 'ยังรอเอกสารจากธนาคาร'})
+  turnTo('2027-08-04')
+  await take('delay-reported', {to: 'ประธาน อ.ก.พ. กระทรวงการคลัง', words: 'พยานสำคัญอยู่ต่างประเทศ'})
+  return office
+}
+
+async function decisions(t: ExecutionContext): Promise<Office> {
+  const {deps, head, begun, minor, colleague} = await decidingOffice(t)
+  const office = smallOffice(deps, head)
+
+  const suspended = await begun('serious', await colleague('สมพร ดงหลวง'))
+  await suspended.take('suspended', suspension)
+  await suspended.take('brought-back', {words: 'ศาลมีคำพิพากษาถึงที่สุดให้ยกฟ้อง'})
+  const removed = await begun('serious', await colleague('สุชาติ หว้านใหญ่'))
+  await removed.take('suspended', {...suspension, how: 'removed'})
+  const discharged = await minor(await colleague('อนันต์ หนองสูง'))
+  await discharged.take('discharged', {way: 'no-guilt', words: 'พยานหลักฐานฟังไม่ได้ว่ามีการรับเงิน'})
+
+  const amended = await minor()
+  await amended.take('penalty-ordered', {...cut, words: 'มาปฏิบัติราชการสาย 9 ครั้ง'})
+  await amended.take('amended', {
+    step: (await amended.page()).steps[0].id,
+    was: '9 ครั้ง',
+    reads: '6 ครั้ง',
+    words: 'คำสั่งดังกล่าวพิมพ์จำนวนครั้งคลาดเคลื่อน',
+  })
+  const revoked = await minor(await colleague('บุญมี คำสร้อย'))
+  await revoked.take('penalty-ordered', cut)
+  await revoked.take('revoked', {step: (await revoked.page()).steps[0].id, words: 'คำสั่งดังกล่าวกำหนดอัตราโทษไม่ถูกต้อง'})
+  return office
+}
+
+async function referralsAndGrievances(t: ExecutionContext): Promise<Office> {
+  const {deps, head, docket} = await decidingOffice(t)
+  const office = smallOffice(deps, head)
+
+  const {put, take, page} = await docket()
+  await put('screened', {end: 'anti-corruption', proposedOn: '2026-10-02'}, '2026-10-02')
+  await take('sent-on', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.', letter: 'มห 0017.5/3'})
+  await take('hand-over-received', {sent: (await page()).steps[0].id, receipt: 'ปช 88/2570'})
+  await take('finding-received', {
+    finder: 'nacc',
+    offence: 'corruption',
+    letter: 'ปช 0026/1',
+    words: 'เรียกรับเงินจากผู้รับจ้าง',
+  })
+  await take('review-asked', {letter: 'มห 0017.5/4', words: 'มีหลักฐานใหม่ว่าเงินดังกล่าวเป็นเงินกู้ยืม'})
+
+  async function grievance() {
+    const filed = await docket(
+      {kind: 'grievance', title: 'ร้องทุกข์เรื่องการมอบหมายงาน', what: 'ได้รับมอบหมายงานไม่ตรงกับตำแหน่ง'},
+      [],
+    )
+    await filed.put('grievance-filed', {causeKnownOn: '2026-09-20'}, '2026-10-01')
+    return filed
+  }
+  await (await grievance()).take('grievance-sent', {to: 'ปลัดกระทรวงมหาดไทย', letter: 'มห 0017.5/5'})
+  await (await grievance()).take('grievance-decided', {outcome: 'dismissed', words: 'งานที่มอบหมายอยู่ในหน้าที่ของตำแหน่ง'})
+  return office
+}
+
+export const docketOffices = [inquiries, decisions, referralsAndGrievances]

@@ -1,0 +1,132 @@
+// A copy of the example province, in which its people write the documents that the example lacks.
+import type {ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {demoPeople} from '#example/people.ts'
+import {type Client, serve, testDay} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {withoutReplay} from '../../support/replay.ts'
+import type {Candidate} from '../candidates.ts'
+import {type Office, submit} from './office.ts'
+
+export async function exampleOffice(t: ExecutionContext): Promise<Office> {
+  const deps = await seeded(t, exampleProvince)
+  withoutReplay(deps)
+  const nobody = await serve(t, deps)
+  const clients = new Map<string, Client>()
+  for (const {account} of demoPeople) clients.set(account, await signedIn(deps, nobody, account))
+  return {deps, clientFor: (reader) => clients.get(reader) ?? nobody, extras: await formsWithCodes(deps)}
+}
+
+/** Receipts and slips bear a code that is shown only once. */
+async function formsWithCodes({db}: Deps): Promise<Candidate[]> {
+  const matters = await db.selectFrom('matter').select(['id', 'version']).orderBy('id', 'desc').limit(10).execute()
+  const complainants = await db.selectFrom('complainant').select(['id', 'docketId']).orderBy('id').execute()
+  const treasury = await db
+    .selectFrom('unit')
+    .select('id')
+    .where('name', '=', 'สำนักงานคลังจังหวัดมุกดาหาร')
+    .executeTakeFirstOrThrow()
+  return [
+    ...matters.map(
+      ({id, version}): Candidate => ({
+        name: 'damrongtham-receipt',
+        pattern: '/damrongtham/matters/:id/code',
+        address: `/damrongtham/matters/${id}/code`,
+        reader: 'centre-head',
+        form: {reason: 'ผู้ร้องทำใบรับเรื่องสูญหาย', version: String(version)},
+      }),
+    ),
+    ...complainants.map(
+      ({id, docketId}): Candidate => ({
+        name: 'integrity-receipt',
+        pattern: '/integrity/dockets/:id/complainant/:complainant/receipt',
+        address: `/integrity/dockets/${docketId}/complainant/${id}/receipt`,
+        reader: 'hr-head',
+        form: {},
+      }),
+    ),
+    {
+      name: 'accounts-invitation-slips',
+      pattern: '/accounts/from-register',
+      address: '/accounts/from-register',
+      reader: 'hr-head',
+      form: {[`take-${treasury.id}`]: 'yes', delivery: 'slips'},
+    },
+  ]
+}
+
+async function sendQualityReport({deps: {db}, clientFor}: Office) {
+  const {id} = await db
+    .selectFrom('qualityAssessment')
+    .select('id')
+    .where('reportedOn', 'is not', null)
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  await submit(clientFor('chief-auditor'), `/audit/quality/assessments/${id}/sending`, {
+    sentOn: testDay,
+    sentLetter: 'มห 0017.6/901',
+  })
+}
+
+async function discloseImpairment({deps: {db}, clientFor}: Office) {
+  const chief = clientFor('chief-auditor')
+  const {id} = await db.selectFrom('engagement').select('id').where('state', '=', 'planned').executeTakeFirstOrThrow()
+  const team = `/audit/engagements/${id}/team`
+  await submit(chief, `${team}/impairments/new`, {what: 'เคยเป็นที่ปรึกษาของโครงการที่จะตรวจสอบ'})
+  const impairment = await db.selectFrom('impairment').select('id').executeTakeFirstOrThrow()
+  await submit(chief, `${team}/impairments/${impairment.id}/disclosure`, {
+    safeguard: 'มอบหมายให้ผู้ตรวจสอบภายในคนอื่นตรวจสอบและสอบทานโครงการดังกล่าว',
+    disclosureLetter: 'มห 0017.6/902',
+  })
+}
+
+async function sendResolutionLetter({deps: {db}, clientFor}: Office) {
+  const {resolutionId} = await db
+    .selectFrom('resolutionTask')
+    .select('resolutionId')
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  await submit(clientFor('secretary'), `/resolutions/${resolutionId}/letters/new`, {
+    addressee: 'คลังจังหวัดมุกดาหาร',
+    letter: 'มห 0017.5/903',
+    sentOn: testDay,
+  })
+}
+
+async function handOutSecretCopy({deps: {db}, clientFor}: Office) {
+  const secretary = clientFor('secretary')
+  const {id, meetingId} = await db
+    .selectFrom('agendaItem')
+    .select(['id', 'meetingId'])
+    .where('secrecy', '<>', 'open')
+    .where('state', '=', 'waiting')
+    .executeTakeFirstOrThrow()
+  const path = `/meetings/${meetingId}/items/${id}/copies`
+  const [member] = (await secretary.getJson(path)).json().form.fields.memberIds.options
+  await submit(secretary, path, {memberIds: member.value})
+}
+
+async function sendCentreReport({clientFor}: Office) {
+  await submit(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
+}
+
+/** The copy for the post bears the petitioner's name, so it opens only after a reason is given. */
+async function revealPetitioner({deps: {db}, clientFor}: Office) {
+  const {id, matterId} = await db
+    .selectFrom('telling')
+    .select(['id', 'matterId'])
+    .where('id', 'in', db.selectFrom('issuedPaper').select('subjectId'))
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  await submit(clientFor('centre-head'), `/damrongtham/matters/${matterId}/telling/${id}/copy`)
+}
+
+export const exampleAdditions = [
+  sendQualityReport,
+  discloseImpairment,
+  sendResolutionLetter,
+  handOutSecretCopy,
+  sendCentreReport,
+  revealPetitioner,
+]

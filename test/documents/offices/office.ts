@@ -1,0 +1,39 @@
+// A running program that holds documents, and the way in which its people fill in forms.
+import type {Deps} from '#core'
+import type {Who} from '../../support/addresses.ts'
+import type {Client} from '../../support/app.ts'
+import {problemsIn} from '../../support/committee/meetings.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
+import {withoutReplay} from '../../support/replay.ts'
+import type {Candidate} from '../candidates.ts'
+
+export type Office = {
+  deps: Deps
+  clientFor(reader: Who): Client
+  /** Documents that no query finds, such as those shown only as the answer to a form. */
+  extras?: Candidate[]
+}
+
+export type Fields = Record<string, string | string[]>
+
+/** An office of `test/support` in which one person reads every document. Permissions have their own tests. */
+export function smallOffice(deps: Deps, reader: Client): Office {
+  withoutReplay(deps)
+  return {deps, clientFor: () => reader}
+}
+
+/** Sends fields to a form. @returns the path of the next page @throws Error if the form is refused */
+export async function post(client: Client, path: string, fields: Fields): Promise<string> {
+  const {status, location, text} = await client.post(path, fields)
+  if (status !== 303 || !location) throw new Error(`${path} answers ${status}: ${problemsIn(text)}`)
+  return location.replace(/[?#].*/, '')
+}
+
+/** Opens a form and sends it as it is shown, with some fields typed over. */
+export async function submit(client: Client, path: string, typed: Fields = {}): Promise<string> {
+  const page = await client.getJson(path)
+  if (page.status !== 200) throw new Error(`${path} answers ${page.status}: ${page.text}`)
+  const {action, form, hidden} = page.json()
+  const unseen = (hidden ?? []).map(({name, value}: {name: string; value: string}) => [name, value])
+  return post(client, action ?? path, {...asShown(form), ...Object.fromEntries(unseen), ...typed})
+}

@@ -1,0 +1,147 @@
+// A province that issues every kind of personnel order itself. Most orders of the example come from ministries.
+import type {ExecutionContext} from 'ava'
+import type {OrderKind} from '#modules/personnel/order/order.ts'
+import {runJobs} from '#services/jobs'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {type Fields, type Office, post, smallOffice, submit} from './office.ts'
+
+const civilServiceAct = (sections: string) => `มาตรา ${sections} แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551`
+const administrationAct = 'พระราชบัญญัติระเบียบบริหารราชการแผ่นดิน พ.ศ. 2534'
+const appointment = civilServiceAct('57 และมาตรา 63')
+const probation = civilServiceAct('57 และมาตรา 59')
+
+const firstNames = ['กิตติ', 'ชาญชัย', 'ณรงค์', 'ธีระ', 'ประวิทย์']
+const surnames = ['แสงโขง', 'ภูผา', 'คำชะอี', 'ศรีมุกดา', 'ดอนตาล']
+
+export async function ordersOffice(t: ExecutionContext): Promise<Office> {
+  const {deps, as, named, province, treasury, official, inForce} = await hrDesk(t)
+  const hr = await as({roles: ['hr-head'], name: 'นางสาวศิริพร ศรีลาไพร'})
+  const governor = await as({roles: ['governor'], name: 'นายเกรียง เมืองมั่น'})
+  const office = smallOffice(deps, hr)
+  const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
+  let count = 1
+
+  /** A line about a new official with an account. `file` replaces values of the personnel file. */
+  async function line(fields: Fields = {}, file: Record<string, string> = {}): Promise<Fields> {
+    count += 1
+    const name = {firstName: firstNames[count % 5] ?? '', surname: surnames[Math.floor(count / 5) % 5] ?? ''}
+    const {id: officialId} = await officialIn(deps, count, treasury, {...name, ...file})
+    await as({officialId, name: `นาย${name.firstName} ${name.surname}`})
+    return {officialId, ...fields}
+  }
+
+  async function propose(heading: Fields, ...lines: Fields[]) {
+    const order = await post(hr, '/personnel/orders', {effectiveOn: '15/1/2570', ...heading})
+    for (const fields of lines) await post(hr, `${order}/lines`, fields)
+    return {order, request: await submit(hr, `${order}/proposal`, {route: 'governor'})}
+  }
+
+  /** Drafts, proposes, signs and numbers an order. @returns its id */
+  async function issue(kind: OrderKind, subject: string, heading: Fields, ...lines: Fields[]): Promise<string> {
+    try {
+      const {order, request} = await propose({kind, subject, ...heading}, ...lines)
+      await post(governor, `${request}/signature`, {outcome: 'approve', version: '1'})
+      await submit(hr, `${order}/issue`)
+      await runJobs(deps)
+      return order.slice(order.lastIndexOf('/') + 1)
+    } catch (cause) {
+      throw new Error(`order ${kind}: ${(cause as Error).message}`, {cause})
+    }
+  }
+
+  const newPost = (toPositionNumber: string) => ({
+    toUnitId,
+    toPositionNumber,
+    toPositionTitle: 'นักจัดการงานทั่วไป',
+    toPositionType: 'วิชาการ',
+    toPositionLevel: 'ชำนาญการ',
+  })
+  const appoints = {cites: appointment}
+  await issue('relocate', 'ย้ายข้าราชการ', appoints, await line(newPost('201')))
+  await issue('relocate', 'ย้ายข้าราชการ', appoints, await line(newPost('202')), await line(newPost('203')))
+  const ministry = 'สำนักงานปลัดกระทรวงมหาดไทย'
+  await issue(
+    'transfer',
+    'รับโอนข้าราชการ',
+    appoints,
+    await line({...newPost('204'), toDepartment: ministry, toRegisterKeeper: ministry, toPayer: ministry}),
+  )
+  const moving = await line({otherOffice: 'สำนักงานคลังจังหวัดนครพนม'})
+  await issue('move-out', 'ย้ายข้าราชการ', appoints, moving)
+  await issue('move-in', 'ย้ายข้าราชการ', {...appoints, effectiveOn: '1/4/2570'}, {...moving, ...newPost('205')})
+  await issue('promote', 'เลื่อนข้าราชการ', appoints, await line(newPost('206'), {positionLevel: 'ปฏิบัติการ'}))
+  await issue(
+    'second',
+    'ให้ข้าราชการไปช่วยราชการ',
+    {preamble: 'เพื่อประโยชน์ของทางราชการ'},
+    await line({toUnitId, untilOn: '30/6/2570'}),
+  )
+
+  const newcomer = {
+    positionLevel: 'ปฏิบัติการ',
+    enteredOn: '1/7/2569',
+    positionSince: '1/7/2569',
+    onProbationSince: '1/7/2569',
+    probationEvaluations: '2',
+  }
+  await issue('probation-passed', 'ให้ข้าราชการรับราชการต่อไป', {cites: probation}, await line({}, newcomer))
+  await issue('probation-failed', 'ให้ข้าราชการออกจากราชการ', {cites: probation}, await line({}, newcomer))
+  await issue(
+    'resign',
+    'อนุญาตให้ข้าราชการลาออกจากราชการ',
+    {cites: civilServiceAct('57 และมาตรา 109')},
+    await line({submittedOn: '1/12/2569'}),
+  )
+  await issue(
+    'retire',
+    'ข้าราชการพ้นจากราชการเพราะเกษียณอายุ',
+    {effectiveOn: '1/10/2570'},
+    await line({}, {birthDate: '5/3/2510'}),
+  )
+
+  const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''}
+  await issue(
+    'renew',
+    'ต่อสัญญาจ้างพนักงานราชการ',
+    {},
+    await line({untilOn: '30/9/2571', contractNumber: '12/2570'}, employee),
+  )
+  await issue('end-contract', 'เลิกจ้างพนักงานราชการ', {}, await line({}, employee))
+
+  const salary = (fields: Fields) => issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
+  await salary(await line({toSalary: '26,100'}))
+  const mistyped = await line({toSalary: '26,020'})
+  await issue(
+    'correct',
+    'แก้ไขคำสั่ง',
+    {correctsOrderId: await salary(mistyped), preamble: 'เนื่องจากคำสั่งเดิมระบุอัตราเงินเดือนคลาดเคลื่อน'},
+    {...mistyped, toSalary: '26,200'},
+  )
+  await issue('cancel', 'ยกเลิกคำสั่ง', {correctsOrderId: await salary(await line({toSalary: '26,300'}))})
+
+  // These powers begin later, so that the governor signs every order of this office.
+  const power = {cites: administrationAct, effectiveOn: '1/2/2570'}
+  const acting = {position: 'นักวิชาการเงินและบัญชีชำนาญการ', untilOn: '28/2/2570'}
+  await issue(
+    'act-in',
+    'ให้ข้าราชการรักษาการในตำแหน่ง',
+    {...power, preamble: 'ด้วยตำแหน่งคลังจังหวัดว่างลง', cites: civilServiceAct('68')},
+    await line({...acting, office: 'unit-head', toUnitId: treasury}),
+  )
+  await issue('act-for', 'แต่งตั้งผู้รักษาราชการแทน', power, await line({...acting, office: 'head-of-office', toUnitId}))
+  const limits = {matters: 'personnel-order', agencies: treasury, limit: '500,000'}
+  await issue(
+    'delegate',
+    'มอบอำนาจให้ปฏิบัติราชการแทน',
+    power,
+    await line({office: 'governor', toUnitId: province, position: 'คลังจังหวัดมุกดาหาร', untilOn: '30/9/2570', ...limits}),
+  )
+
+  // While this request waits, the department orders a higher salary, of which the signer must be warned.
+  const overtaken = {officialId: official.id, toSalary: '26,000'}
+  const {request} = await propose({kind: 'salary', subject: 'ให้ข้าราชการได้รับเงินเดือน'}, overtaken)
+  await inForce({effectiveOn: '10/1/2570'}, {toSalary: '27,000'})
+  const name = 'request-personnel-order-with-warning-open'
+  return {...office, extras: [{name, pattern: '/decisions/:id/print', address: `${request}/print`, reader: 'hr-head'}]}
+}

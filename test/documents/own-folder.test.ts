@@ -1,0 +1,28 @@
+import {readdirSync, readFileSync, writeFileSync} from 'node:fs'
+import {join} from 'node:path'
+import test from 'ava'
+import {tempFolder} from '../support/folder.ts'
+import {replaceOwnFiles} from './own-folder.ts'
+
+const write = (folder: string, files: Record<string, string>) => replaceOwnFiles(folder, new Map(Object.entries(files)))
+
+function contents(folder: string) {
+  const names = readdirSync(folder).filter((name) => !name.startsWith('.'))
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]))
+}
+
+test('a second run replaces the files of the first and leaves other files alone', (t) => {
+  const folder = tempFolder(t)
+  writeFileSync(join(folder, 'notes.txt'), 'mine')
+  write(folder, {'a.txt': 'first', 'b.txt': 'first'})
+  t.deepEqual(write(folder, {'a.txt': 'second'}), [])
+  t.deepEqual(contents(folder), {'a.txt': 'second', 'notes.txt': 'mine'})
+})
+
+test('nothing is written if an edited or foreign file is in the way', (t) => {
+  const folder = tempFolder(t)
+  write(folder, {'a.txt': 'first', 'b.txt': 'first'})
+  for (const name of ['b.txt', 'index.html']) writeFileSync(join(folder, name), 'mine')
+  t.deepEqual(write(folder, {'a.txt': 'second', 'b.txt': 'second', 'index.html': 'second'}), ['b.txt', 'index.html'])
+  t.deepEqual(contents(folder), {'a.txt': 'first', 'b.txt': 'mine', 'index.html': 'mine'})
+})

@@ -1,0 +1,51 @@
+// `npm run documents`: see docs/developing/tests.md.
+import '../../src/lib/polyfills.ts'
+import {mkdirSync} from 'node:fs'
+import {join, resolve} from 'node:path'
+import {parseArgs} from 'node:util'
+import {installed} from '../support/installed.ts'
+import {replaceOwnFiles} from './own-folder.ts'
+
+const tell = (line: string) => void process.stderr.write(`${line}\n`)
+
+function readOptions() {
+  try {
+    const {values, positionals} = parseArgs({options: {pdf: {type: 'boolean'}}, allowPositionals: true})
+    const [name] = positionals
+    if (!name || positionals.length > 1) throw new Error('Name exactly one folder.')
+    const soffice = values.pdf ? installed('soffice') : undefined
+    if (values.pdf && !soffice) throw new Error('--pdf needs LibreOffice, and soffice is not on the path.')
+    // npm runs scripts in the project's folder, and INIT_CWD is where the command was typed.
+    const folder = resolve(process.env.INIT_CWD ?? '', name)
+    mkdirSync(folder, {recursive: true})
+    return {folder, soffice}
+  } catch (error) {
+    tell(`${(error as Error).message}\nnpm run documents -- FOLDER [--pdf]`)
+    return process.exit(2)
+  }
+}
+
+const {folder, soffice} = readOptions()
+
+// The samples need several databases at once, which only the embedded database gives a test process.
+process.env.TEST_DATABASE_SERVER = ''
+const {collectSamples, kindsWithoutSample} = await import('./collect.ts')
+const {sampleFiles} = await import('./files.ts')
+
+tell('Making the samples. The first run also builds the example province.')
+const collection = await collectSamples()
+try {
+  const {samples, failures} = collection
+  const problems = [...failures, ...kindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`)]
+  for (const problem of problems) tell(problem)
+  const inTheWay = replaceOwnFiles(folder, await sampleFiles(samples, soffice))
+  if (inTheWay.length > 0) {
+    tell(`Nothing was written, because these files were edited or made by somebody else: ${inTheWay.join(', ')}`)
+    process.exitCode = 2
+  } else {
+    tell(`Wrote ${samples.length} documents. Open ${join(folder, 'index.html')}`)
+    process.exitCode = problems.length > 0 ? 1 : 0
+  }
+} finally {
+  await collection.close()
+}

@@ -1,0 +1,88 @@
+// Opens one document and observes which views and templates the program uses for it.
+import {once} from '#lib'
+import {readSheet, wordFile, wordType} from '#services/documents'
+import {documentTemplates} from '#services/documents/template.ts'
+import type {Client} from '../support/app.ts'
+import {meant} from '../support/html.ts'
+import {watchStatements} from '../support/watch-statements.ts'
+import type {Candidate} from './candidates.ts'
+import type {Office} from './offices/office.ts'
+
+export type Sample = Candidate & {
+  kinds: string[]
+  office: Office
+  client: Client
+  title: string
+  html: string
+  /** Whether the page shows the archived copy. */
+  isArchived: boolean
+  /** Null for a page that cannot be made into a Word file. */
+  word: (() => Promise<Uint8Array>) | null
+}
+
+export const withParameter = (address: string, parameter: string): string =>
+  `${address}${address.includes('?') ? '&' : '?'}${parameter}`
+
+export async function downloadWord({url, cookie}: Client, address: string): Promise<Uint8Array> {
+  const response = await fetch(url + withParameter(address, 'as=word'), {headers: {cookie: cookie ?? ''}})
+  if (response.headers.get('content-type') !== wordType) throw new Error(`${address} gives no Word file`)
+  return new Uint8Array(await response.arrayBuffer())
+}
+
+/** Returns null if the address shows this reader no document. @throws Error if the program fails */
+export async function openSample(office: Office, candidate: Candidate): Promise<Sample | null> {
+  const {address, pattern, reader, form, kinds = []} = candidate
+  const {deps} = office
+  const client = office.clientFor(reader)
+  const {answer, views, lookedUp} = await observe(office, () =>
+    form ? client.post(address, form) : client.get(address),
+  )
+  const {status, text: html} = answer
+  if (status >= 500) throw new Error(`${address} answers ${status}`)
+  if (!html.includes('class="sheet-page')) return null
+  const isArchived = views.size === 1 && views.has('issued')
+  // A page may also look up a document that it only cites. The document that it shows is read last.
+  const all = await documentTemplates(deps)
+  const named = lookedUp.flatMap((value) => all.filter(({name}) => name === value))
+  const templates = isArchived ? named.slice(-1) : named.filter(({view}) => views.has(view))
+  const shown = [
+    `address ${pattern}`,
+    ...[...views].map((view) => `view ${view}`),
+    ...templates.flatMap(({name, view}) => [`template ${name}`, `view ${view}`]),
+  ]
+  const title = meant(/<h1[^>]*>([^<]*)/.exec(html)?.[1] ?? '')
+  // Sending a form again would make another document, with another code.
+  const word = once<Promise<Uint8Array>>(() =>
+    form ? wordFile(deps, readSheet(html), title) : downloadWord(client, address),
+  )
+  return {
+    ...candidate,
+    kinds: [...new Set([...kinds, ...shown])],
+    office,
+    client,
+    title,
+    html,
+    isArchived,
+    word: views.has('accounts/invitation/slips') ? null : word,
+  }
+}
+
+/** `lookedUp` holds the values that the archive was searched for, which include the name of every template shown. */
+async function observe<T>({deps}: Office, request: () => Promise<T>) {
+  const views = new Set<string>()
+  const lookedUp: unknown[] = []
+  const {render} = deps
+  deps.render = (view, model, lang) => {
+    views.add(view)
+    return render(view, model, lang)
+  }
+  const stopWatching = watchStatements((statement, _, values) => {
+    if (statement.includes('issued_paper')) lookedUp.push(...values)
+  })
+  try {
+    return {answer: await request(), views, lookedUp}
+  } finally {
+    stopWatching()
+    deps.render = render
+  }
+}

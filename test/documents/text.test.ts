@@ -1,0 +1,28 @@
+import test from 'ava'
+import {dottedLines, hasSignature, officialDocuments, plainText, unfilledPlaceholders} from './text.ts'
+
+const signature = '<div class="sign-line"><p>ลงชื่อ ..........</p><p>(นายเกรียง เมืองมั่น)</p></div>'
+const memo = '<header class="memo"><p>ที่ ..........</p><p>เรื่อง ขออนุมัติ</p></header>'
+const order = '<div class="garuda-room"></div><h2 class="slip-name">คำสั่งจังหวัด</h2><p>เรื่อง ย้าย</p>'
+
+test('plain text keeps paragraphs, list numbers and empty cells', (t) => {
+  const sheet = '<p>ก &amp; ข</p><ol><li>ค</li></ol><table><tr><td>1</td><td></td><td>3</td></tr></table>'
+  t.is(plainText(sheet), 'ก & ข\n1. ค\n1\t\t3')
+})
+
+test('placeholders, missing values and message keys are found, but addresses are not', (t) => {
+  for (const fault of ['{ชื่อ}', 'undefined', 'null', 'NaN', 'order.kind.move-in'])
+    t.deepEqual(unfilledPlaceholders(`<p>ให้${fault}ไป</p>`), [fault])
+  t.deepEqual(unfilledPlaceholders('<p>พ.ศ. 2570 https://order.example.org order.desk@example.org</p>'), [])
+})
+
+test('dots are found in the body, but not in the head or the signature', (t) => {
+  t.deepEqual(dottedLines(`${memo}<p>มีมติ ..........</p>${signature}`), ['มีมติ ..........'])
+})
+
+test('each document of a sheet needs a signature of its own, apart from the routing slip', (t) => {
+  const signed = (sheet: string) => officialDocuments(sheet).map(hasSignature)
+  t.deepEqual(signed(memo + signature + order), [true, false])
+  t.deepEqual(signed(`${memo}<section class="slip">${signature}</section>${order}${signature}`), [false, true])
+  t.deepEqual(signed('<h2 class="slip-name">บัญชีเรื่องร้องเรียน</h2>'), [])
+})

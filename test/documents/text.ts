@@ -1,0 +1,55 @@
+// Reads a print page as a person does, and finds what a registry clerk would return.
+import {readAreas} from '#core/i18n/translator.ts'
+import {meant} from '../support/html.ts'
+
+/** The document within a print page, without the title that only screen readers announce. */
+export const sheetOf = (html: string): string => /<main.*<\/main>/s.exec(html)?.[0].replace(/<h1 .*?<\/h1>/s, '') ?? ''
+
+/** A browser numbers the items of a list itself. */
+const numbered = (html: string) =>
+  html.replace(/<ol>.*?<\/ol>/gs, (list) => {
+    let count = 0
+    return list.replace(/<li>/g, () => `${++count}. `)
+  })
+
+/** Gives one line for each paragraph or row, with tabs between cells. */
+export function plainText(sheet: string): string {
+  const text = numbered(sheet)
+    .replace(/[ \n]+/g, ' ')
+    .replace(/<\/(td|th|dt)>|<\/span> ?(?=<span)/g, '\t')
+    .replace(/<\/(p|h\d|tr|li|dd)>|<br>/g, '\n')
+    .replace(/<[^>]*>/g, '')
+  return meant(text)
+    .replace(/^ +|[ \t]+$/gm, '')
+    .trim()
+}
+
+const messageKey = String.raw`(?<![\w./@-])(?:${Object.keys(readAreas('th')).join('|')})(?:\.[A-Za-z][\w-]*)+(?![\w.-]*@)`
+const leftover = new RegExp(
+  String.raw`\{[^{}\n]*\}|\b(?:undefined|null|NaN|Invalid Date)\b|\[object |${messageKey}`,
+  'g',
+)
+
+/** Finds placeholders, message keys and missing values, which belong in no document. */
+export const unfilledPlaceholders = (sheet: string): string[] => plainText(sheet).match(leftover) ?? []
+
+const signatureBlock = /<div class="sign-line(?: [^"]*)?">.*?<\/div>/gs
+
+/** Finds lines of the body with dots to write on. The number at the head and the signatures are filled in by hand. */
+export const dottedLines = (sheet: string): string[] =>
+  plainText(sheet.replace(signatureBlock, '').replace(/<header class="(memo|letter).*?<\/header>/gs, ''))
+    .split('\n')
+    .filter((line) => /\.{4}|…{2}/.test(line))
+
+/** Splits a sheet at the head of each order, letter, announcement and memorandum, and drops what precedes the first. */
+export function officialDocuments(sheet: string): string[] {
+  const head = /<header class="(?:memo|letter)[ "]|<h2 class="slip-name">(?:คำสั่ง|ประกาศ)|<div class="garuda-room/g
+  const starts = [...sheet.matchAll(head)].map(({index}) => index)
+  const parts = starts.map((start, at) => sheet.slice(start, starts[at + 1]))
+  // An emblem or a mark that stands before a head is no document of its own.
+  return parts.filter((part) => plainText(part).includes('เรื่อง'))
+}
+
+/** Whether a document has a signature block with a bracketed name. The blocks of a routing slip do not count. */
+export const hasSignature = (document: string): boolean =>
+  (document.replace(/<section class="slip">.*/s, '').match(signatureBlock) ?? []).some((block) => /\(.+\)/s.test(block))
