@@ -122,6 +122,10 @@ const records: Record<string, Records> = {
   '/personnel/leave/:id': ['hr-head', ids('official_leave')],
   '/personnel/officials/:id': ['hr-head', `select official_id from account where account_name = 'hr-officer'`],
   '/personnel/salary-rounds/:id': ['hr-head', ids('salary_round')],
+  '/personnel/salary-rounds/:id/letters': [
+    'hr-head',
+    `select round_id, pool_id as pool from salary_line where state = 'ordered' group by 1, 2 order by count(*)`,
+  ],
   '/personnel/salary-rounds/results/:id': ['hr-head', ids(`salary_line where state = 'ordered'`)],
   '/recorded-later': ['chief-auditor'],
   '/resolutions/:id/letters/:letter': ['secretary', 'select resolution_id, id from resolution_letter'],

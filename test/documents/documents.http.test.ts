@@ -56,8 +56,15 @@ once('no document has an unfilled placeholder, a missing value or a message key'
   t.deepEqual(faultsIn(collection.samples, unfilledPlaceholders), [])
 })
 
-/** Drafts, and forms that are printed to be filled in with a pen. */
-const filledInByHand: RegExp[] = [/-(draft|open)$/, /^decisions-folder$/]
+/** Drafts, and papers that are printed to be completed with a pen. */
+const filledInByHand = [
+  /-(draft|draft-supplement|open)$/,
+  /^decisions-folder$/,
+  /^integrity-dockets-order-receipt$/,
+  /^meetings-attendance$/,
+  /^personnel-leave-one$/,
+  /^personnel-officials-retirements-notice$/,
+]
 
 once('no issued document has dots to write on in its body', (t) => {
   const issued = collection.samples.filter(({name}) => !filledInByHand.some((pattern) => pattern.test(name)))
