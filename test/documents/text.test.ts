@@ -2,7 +2,7 @@ import test from 'ava'
 import {dottedLines, hasSignature, officialDocuments, plainText, unfilledPlaceholders} from './text.ts'
 
 const signature = '<div class="sign-line"><p>ลงชื่อ ..........</p><p>(นายเกรียง เมืองมั่น)</p></div>'
-const memo = '<header class="memo"><p>ที่ ..........</p><p>เรื่อง ขออนุมัติ</p></header>'
+const memo = '<header class="memo"><p>บันทึกข้อความ</p><p>ที่ ..........</p><p>เรื่อง ขออนุมัติ</p></header>'
 const order = '<div class="garuda-room"></div><h2 class="slip-name">คำสั่งจังหวัด</h2><p>เรื่อง ย้าย</p>'
 
 test('plain text keeps paragraphs, list numbers and empty cells', (t) => {

@@ -43,7 +43,7 @@ export const dottedLines = (sheet: string): string[] =>
 
 /** Splits a sheet at the head of each order, letter, announcement and memorandum, and drops what precedes the first. */
 export function officialDocuments(sheet: string): string[] {
-  const head = /<header class="(?:memo|letter)[ "]|<h2 class="slip-name">(?:คำสั่ง|ประกาศ)|<div class="garuda-room/g
+  const head = /<header class="letter|>บันทึกข้อความ<|<h2 class="slip-name">(?:คำสั่ง|ประกาศ)|<div class="garuda-room/g
   const starts = [...sheet.matchAll(head)].map(({index}) => index)
   const parts = starts.map((start, at) => sheet.slice(start, starts[at + 1]))
   // An emblem or a mark that stands before a head is no document of its own.

@@ -9,25 +9,25 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
   const office = smallOffice(deps, head)
 
   const resumed = await caseOf()
-  await resumed.appoint({letter: '101/2570'})
+  await resumed.appoint({letter: 'ลับ 101/2570'})
   await resumed.inquire()
   await resumed.take('inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'})
-  await resumed.take('inquiry-resumed', {letter: '103/2570', words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
+  await resumed.take('inquiry-resumed', {letter: 'ลับ 103/2570', words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
 
   const {appoint, take, meeting, keysOf, latest} = await caseOf()
-  await appoint({letter: '102/2570'})
+  await appoint({letter: 'ลับ 102/2570'})
   await take('meeting', await meeting('first'))
   const [member = ''] = await keysOf(lawyer)
   await take('objection', {member, ground: 'quarrel', words: 'กรรมการเคยฟ้องร้องผู้ถูกกล่าวหาเป็นคดีแพ่ง'})
   await take('objection-decided', {
-    letter: '104/2570',
+    letter: 'ลับ 104/2570',
     objection: (await latest('objection')).id,
     outcome: 'upheld',
     words: 'ตรวจสอบแล้วพบว่าเคยมีคดีต่อกันจริง',
   })
   const successor = await colleague('วิชัย ธรรมรักษ์', [], {positionTitle: 'นิติกร'})
   await take('members-changed', {
-    letter: '105/2570',
+    letter: 'ลับ 105/2570',
     ...order,
     members: successor.name,
     words: 'ผู้ถูกกล่าวหาคัดค้านกรรมการและคำคัดค้านฟังขึ้น',
@@ -48,12 +48,12 @@ async function decisions(t: ExecutionContext): Promise<Office> {
   const removed = await begun('serious', await colleague('สุชาติ หว้านใหญ่'))
   await removed.take('suspended', {...suspension, how: 'removed'})
   const discharged = await minor(await colleague('อนันต์ หนองสูง'))
-  await discharged.take('discharged', {letter: '106/2570', way: 'no-guilt', words: 'พยานหลักฐานฟังไม่ได้ว่ามีการรับเงิน'})
+  await discharged.take('discharged', {letter: 'ลับ 106/2570', way: 'no-guilt', words: 'พยานหลักฐานฟังไม่ได้ว่ามีการรับเงิน'})
 
   const amended = await minor()
   await amended.take('penalty-ordered', {...cut, words: 'มาปฏิบัติราชการสาย 9 ครั้ง'})
   await amended.take('amended', {
-    letter: '107/2570',
+    letter: 'ลับ 107/2570',
     step: (await amended.page()).steps[0].id,
     was: '9 ครั้ง',
     reads: '6 ครั้ง',
@@ -62,7 +62,7 @@ async function decisions(t: ExecutionContext): Promise<Office> {
   const revoked = await minor(await colleague('บุญมี คำสร้อย'))
   await revoked.take('penalty-ordered', cut)
   await revoked.take('revoked', {
-    letter: '108/2570',
+    letter: 'ลับ 108/2570',
     step: (await revoked.page()).steps[0].id,
     words: 'คำสั่งดังกล่าวกำหนดอัตราโทษไม่ถูกต้อง',
   })

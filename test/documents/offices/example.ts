@@ -7,7 +7,7 @@ import {exampleProvince, seeded} from '../../support/example.ts'
 import {signedIn} from '../../support/people.ts'
 import {withoutReplay} from '../../support/replay.ts'
 import type {Candidate} from '../candidates.ts'
-import {type Office, submit} from './office.ts'
+import {type Office, post, submit} from './office.ts'
 
 export async function exampleOffice(t: ExecutionContext): Promise<Office> {
   const deps = await seeded(t, exampleProvince)
@@ -107,6 +107,20 @@ async function handOutSecretCopy({deps: {db}, clientFor}: Office) {
   await submit(secretary, path, {memberIds: member.value})
 }
 
+async function writePersonalNote({deps: {db}, clientFor}: Office) {
+  const called = db.selectFrom('meeting').select('id').where('state', '=', 'called')
+  const {id, meetingId} = await db
+    .selectFrom('agendaItem')
+    .select(['id', 'meetingId'])
+    .where('meetingId', 'in', called)
+    .orderBy('id')
+    .executeTakeFirstOrThrow()
+  await post(clientFor('secretary'), `/meetings/${meetingId}/items/${id}/note`, {
+    text: 'เตรียมเอกสารประกอบเพิ่มเติม',
+    was: '',
+  })
+}
+
 async function sendCentreReport({clientFor}: Office) {
   await submit(clientFor('centre-head'), '/damrongtham/reports/sending?month=2026-12', {reason: 'ส่งรายงานฉบับสมบูรณ์'})
 }
@@ -127,6 +141,7 @@ export const exampleAdditions = [
   discloseImpairment,
   sendResolutionLetter,
   handOutSecretCopy,
+  writePersonalNote,
   sendCentreReport,
   revealPetitioner,
 ]
