@@ -1,14 +1,12 @@
 // The result levels of a standard may not have been checked against the assessors' form. Signers are told so.
 import type {Reader, Translate} from '#core'
-import {readSetting} from '#services/settings'
+import {isSourceConfirmed} from '#services/settings'
 import {edition} from '../standard/standard.ts'
 import {assessmentById} from './assessment.store.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
 
-/** The office's confirmation also holds for earlier assessments, so the setting's latest value is read. */
-export const isScaleChecked = async (db: Reader): Promise<boolean> =>
-  (await readSetting(db, 'audit.qualityLevelsChecked', '9999-12-31')) === 'on'
+export const isScaleChecked = (db: Reader): Promise<boolean> => isSourceConfirmed(db, 'audit.qualityLevelsChecked')
 
 /** Returns the caveat for an assessment whose result was calculated with levels that nobody has confirmed. */
 export async function scaleCaveat(db: Reader, id: string, t: Translate): Promise<string | undefined> {
