@@ -238,7 +238,7 @@ export const proposedLetter: ApprovalKind = {
       unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
       title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,
       amount: null,
-      names: letterWording === undefined ? {} : {letterWording},
+      ...(letterWording !== undefined && {names: {letterWording}}),
     }
   },
   requireAuthor: requireLinkAuthor,

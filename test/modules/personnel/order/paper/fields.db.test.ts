@@ -75,7 +75,7 @@ test('changing any field of an order or line changes the printed text, for every
     if (action === 'renew') return oneByOne({officialId, untilOn, details: '{"contractNumber":"5/2570"}'})
     const widgets: Record<string, unknown> = lineWidgets(action, [])
     if (!givesPower(action))
-      return Object.entries(lineChanges).flatMap(([name, value]) => (widgets[name] === null ? [] : {[name]: value}))
+      return Object.entries(lineChanges).flatMap(([name, value]) => (widgets[name] === null ? [] : [{[name]: value}]))
     const limits = {
       office: 'head-of-office',
       position: 'ปลัดจังหวัด',
