@@ -1,7 +1,6 @@
 // An account that is tied to a personnel file bears the name in that file. A signature stores the name of its own day.
-import {historyOf, type Recorded, type Tx, transact} from '#core'
+import {type Caller, type Deps, historyOf, type Recorded, type Tx, transact} from '#core'
 import {conflict} from '#lib'
-import type {JobRunner} from '#services/jobs'
 import {changeAccount} from './account.store.ts'
 import {accountsNamedOtherwise} from './person.store.ts'
 
@@ -42,7 +41,7 @@ export async function renameWithOfficials(tx: Tx, events: readonly Recorded[]): 
 }
 
 /** Corrects the names that differed from the register under an earlier release. */
-export const renameOutdatedAccounts: JobRunner = (deps, {caller}) =>
+export const renameOutdatedAccounts = (deps: Deps, {caller}: {caller: Caller}) =>
   transact(deps, caller, async (tx) => {
     const outdated = await accountsNamedOtherwise(tx.db)
     for (const account of outdated) await renameAsInFile(tx, account)

@@ -6,7 +6,7 @@ import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {blankStationery, printableSheet, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {originalOf} from './original/original.store.ts'
-import {withRegistryNumber} from './original/original.ts'
+import {withOriginalFacts} from './original/original.ts'
 import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, wordFile} from './show-document.ts'
 import {type Fill, filled, readBy} from './withheld.ts'
@@ -38,7 +38,7 @@ export async function issuedEnclosure(
   const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
   const {title} = JSON.parse(row.model) as DocumentPage
   const sheet = readSheet(readBy(filled(row.sheet, fill, written), may))
-  const main = withRegistryNumber(sheet, await originalOf(deps.db, row.id))
+  const main = withOriginalFacts(sheet, await originalOf(deps.db, row.id))
   const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
   return {title: readBy(filled(title, fill), may), main, imprint, issuedOn: row.issuedOn}
 }

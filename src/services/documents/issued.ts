@@ -13,7 +13,7 @@ import {withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet} from './layout/stationery.ts'
 import {originalNotes, sendScan} from './original/original.page.ts'
 import {originalOf} from './original/original.store.ts'
-import {isRewordable, mayOpenScan, withRegistryNumber} from './original/original.ts'
+import {isRewordable, mayOpenScan, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
 import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet} from './show-document.ts'
@@ -134,7 +134,7 @@ export async function showIssued(
     ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
     ...(author && mayOpenScan(form, row, author) ? [recordOriginal] : []),
   ]
-  const main = withRegistryNumber(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
+  const main = withOriginalFacts(readSheet(readBy(filled(row.sheet, fill, written), may)), original)
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await imprintOf(deps, row, main, {site, withSeal})
   const {issuedOn} = row

@@ -83,7 +83,8 @@ onceOf(test)('a peer opens no other address of the house, and changes nothing bu
   ]
   const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
   // everything else that belongs to the engagement can be read
-  const beside = /^GET \/audit\/engagements\/:id\/(plan\/print|matrix|matrix\/print|meetings|hours|referrals)$/
+  const beside =
+    /^GET \/audit\/engagements\/:id\/(plan\/print|notice\/print|matrix|matrix\/print|meetings|hours|referrals)$/
   const found: string[] = []
   let openToChief = 0
   for (const [address, may] of Object.entries(addresses)) {

@@ -12,6 +12,20 @@ export const pictures: Pictures = {
     mark: '[name=day]',
   },
   export: {as, path: '/personnel/officials', mark: 'details:has(a[href*="export.xlsx"])'},
+  wording: {
+    as,
+    path: record('/documents/order/:id/wording', ({db}) =>
+      db.selectFrom('personnelOrder').select('id').where('state', '=', 'draft').where('origin', '=', 'own'),
+    ),
+    mark: '[name=wording]',
+  },
+  original: {
+    as: 'chief-auditor',
+    path: record('/documents/annual-audit-plan/:id/originals/1', ({db}) =>
+      db.selectFrom('issuedPaper').select('subjectId as id').where('kind', '=', 'annual-audit-plan'),
+    ),
+    mark: '[name=letter]',
+  },
   trail: {as, path: '/trail?subject=Official', mark: 'main summary'},
   account: {as, path: '/account', mark: 'a[href="/account/password"]'},
   comparisons: {as, path: '/recorded-later/comparisons'},

@@ -69,6 +69,7 @@ onBoth(test)('the scan is shown as the original with the changes of its signer, 
   const {deps, client, people, id, print, issue} = await draftNotice(t)
   await issue('ตัดย่อหน้าสุดท้าย')
   t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
+  t.regex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
   t.regex((await people.auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
   t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
 
@@ -82,6 +83,7 @@ onBoth(test)('the scan is shown as the original with the changes of its signer, 
   t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
   t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
   t.is((await client.get(`${print}?as=scan`)).status, 404)
+  t.notRegex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
 })
 
 test('destroying a record deletes its wording and its scan, and keeps our wording', async (t) => {

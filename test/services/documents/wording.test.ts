@@ -1,9 +1,9 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {WordingTable} from '#services/documents/tables.ts'
-import {withheld} from '#services/documents/withheld.ts'
+import {readBy, withheld} from '#services/documents/withheld.ts'
 import {chooseWording} from '#services/documents/wording/current-wording.ts'
-import {typedCaseValues, typedWithheldValues} from '#services/documents/wording/typed-facts.ts'
+import {typedCaseValues, typedWithheldValues, withholdTypedAmounts} from '#services/documents/wording/typed-facts.ts'
 import {fillWording, shippedBody, validateWording, type Wording} from '#services/documents/wording/wording.ts'
 
 const row = {kind: 'text', text: 'ตั้งแต่ 1 ตุลาคม พ.ศ. 2569'} as const
@@ -73,4 +73,16 @@ test('a document keeps the wording that it had when it was proposed or first iss
   t.is(chooseWording(all, wording, {requestId: '1'}).text, wording.shipped)
   t.is(chooseWording(defaults, wording, {firstEditionId: '3'}).text[0], '2')
   t.like(chooseWording(all, {...wording, required: {...wording.required, ใหม่: 'ก'}}, {}), {isOutdated: true})
+})
+
+test('an amount that was typed before it was recorded as pay is withheld like the recorded amount', (t) => {
+  const text = withholdTypedAmounts('32,000 ๓๒๐๐๐.๐๐ 132,000 2570', wording)
+  t.is(
+    readBy(text, () => false),
+    'ไม่แสดง ไม่แสดง 132,000 2570',
+  )
+  t.is(
+    readBy(text, () => true),
+    '32,000 ๓๒๐๐๐.๐๐ 132,000 2570',
+  )
 })

@@ -13,6 +13,7 @@ const writesDocuments: May = [
   'control-secretary',
   'privacy-officer',
   'unit-head',
+  'head-of-office',
 ]
 
 export const documentAddresses: Record<string, May> = {

@@ -35,7 +35,16 @@ export function disposalsIn(t: ExecutionContext, deps: Deps, {chief, governor}: 
       order,
       fates,
       async approve() {
-        t.deepEqual([await sign(chief, {outcome: 'agree'}), await sign(governor, {outcome: 'approve'})], [200, 200])
+        // In the years when the example's records run out, its Chief has retired, so the request skips that opinion.
+        const {office} = await deps.db
+          .selectFrom('decisionStep')
+          .innerJoin('decision', 'decision.id', 'decisionId')
+          .select('office')
+          .where('subjectId', '=', (await page()).id)
+          .where('decisionStep.state', '=', 'current')
+          .executeTakeFirstOrThrow()
+        if (office !== 'governor') t.is(await sign(chief, {outcome: 'agree'}), 200)
+        t.is(await sign(governor, {outcome: 'approve'}), 200)
       },
       async destroy() {
         t.is(await order(), 200)

@@ -82,7 +82,9 @@ export function answerRoutes(router: Routes, deps: Deps): void {
   })
   router.get(pmqaItemPath(':id', 'print'), async (ctx) => {
     const {standing, criterion, duty, t} = await opened(ctx, deps, 'read')
-    await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), doubtNotes(duty, t))
+    // Nobody signs a single item, and it must fit on two pages. The whole report prints the doubt.
+    const notes = doubtNotes(duty, t).map(({text, href}) => ({text, href}))
+    await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), notes)
   })
 }
 

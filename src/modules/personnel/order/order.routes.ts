@@ -2,7 +2,7 @@ import {type Deps, recordSeen, type Translate} from '#core'
 import {type Message, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {proposalFor, requestDocumentName} from '#services/approvals'
-import {draftCallout, originalFields, showIssued, wordingPath} from '#services/documents'
+import {draftCallout, type OriginalInput, originalFields, showIssued, wordingPath} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {nextOrderNumber, numberGapQuestions, orderRegister, registerYear, writtenNumber} from '#services/registers'
 import {type Ctx, field, queryOf, type Routes, type ShownForm, translatorFor} from '#web'
@@ -120,13 +120,14 @@ function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
 async function issueQuestions(
   deps: Deps,
   order: OrderTable,
-  {manner, number, orderedOn}: Omit<Issue, 'version'>,
+  {manner, number, orderedOn, signerChanges}: Omit<Issue, 'version'> & OriginalInput,
 ): Promise<Message[]> {
   const {salaryRoundId, unitId} = order
   const register = {provinceId: unitId, code: orderRegister}
   return [
     ...(salaryRoundId && !amends(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
     ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
+    ...(signerChanges ? [{key: 'order.issue.appliedAsRecorded'}] : []),
     ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),
   ]
 }

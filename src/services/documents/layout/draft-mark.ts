@@ -13,10 +13,11 @@ const hasOwnMark = (node: DocumentElement): boolean =>
 
 export const hasSignature = (main: DocumentElement): boolean => holdsClass(main, 'sign-line')
 
+export const withDraftMark = (main: DocumentElement): DocumentElement =>
+  hasOwnMark(main) ? main : withMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
+
 /** Marks the first page, and every further letter of the same document. */
-export function withDraftMark(main: DocumentElement): DocumentElement {
-  if (hasOwnMark(main)) return main
-  const mark = newElement('p', 'draft-mark', '(ร่าง)')
+export function withMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
   const first = elementsIn(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
   const children = elementsIn(main).flatMap((part) => {
     if (part !== first && !hasClass(part, 'garuda-room')) return [part]

@@ -4,7 +4,7 @@ import {field, formGroup, type Routes} from '#web'
 import {originalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEdition, recordOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {duplicateNumberQuestions} from './original.ts'
+import {duplicateNumberQuestions, printedDayOf} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
@@ -30,7 +30,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...(!original && {reason: null}),
     }),
     widgets: ({original}) => (original?.fileId ? {} : {removeScan: null}),
-    values: ({original, row}) => ({...original, signedOn: original?.signedOn ?? row.issuedOn}),
+    values: ({original, row}) => ({...original, signedOn: original?.signedOn ?? printedDayOf(row)}),
     version: ({original}) => original?.version ?? 0,
     check: ({letter, signedOn, scan, signerChanges}, {original, checkText}) => [
       ...(checkText?.(signerChanges ?? '') ?? []).map((message) => ({field: 'signerChanges', message})),

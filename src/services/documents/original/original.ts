@@ -1,9 +1,19 @@
 // The signed original of an archived document: the number and date that the registry gave it, and its scan.
+
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {arabicDigits, type Day, formatDay} from '#thai'
-import {type DocumentElement, type DocumentNode, elementsIn, hasClass, isMarked, textOf} from '../elements.ts'
+import {arabicDigits, type Day, formatDay, readThaiDate} from '#thai'
+import {
+  type DocumentElement,
+  type DocumentNode,
+  elementsIn,
+  hasClass,
+  isMarked,
+  newElement,
+  textOf,
+} from '../elements.ts'
 import {issuedById} from '../issued.store.ts'
+import {withMark} from '../layout/draft-mark.ts'
 import {headDate} from '../layout/head.ts'
 import {readSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
@@ -26,7 +36,7 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
  * Writes the registry's number and date into the first head that was archived with a blank. The archived sheet itself
  * stays as it is, so the QR code on the signed paper remains valid. Without a date, the archived date is shown.
  */
-export function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
+function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
   if (!letter) return main
   const date = signedOn && headDate(formatDay(signedOn, 'th', 'long'))
@@ -41,6 +51,19 @@ export function withRegistryNumber(main: DocumentElement, original: SignedOrigin
   }
   const head = elementsIn(main).find(hasBlankNumber)
   return {...main, children: main.children.map((node) => (node === head ? fill(node) : node))}
+}
+
+/** Shows an archived sheet with the registry's number. Every copy says so if the signer changed the wording by hand. */
+export function withOriginalFacts(sheet: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
+  const main = withRegistryNumber(sheet, original)
+  const remark = newElement('p', 'sign-sample', '(ผู้ลงนามได้แก้ไขถ้อยคำในต้นฉบับ สำเนานี้ไม่มีการแก้ไขนั้น ให้ถือตามต้นฉบับ)')
+  return original?.signerChanges ? withMark(main, remark) : main
+}
+
+/** Returns the date in an edition's head. A memorandum is dated when it is proposed, and archived when it is decided. */
+export function printedDayOf({model, issuedOn}: IssuedDocumentTable): Day {
+  const printed = readThaiDate(String(JSON.parse(model).date ?? ''))
+  return printed.ok ? printed.day : issuedOn
 }
 
 /** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */

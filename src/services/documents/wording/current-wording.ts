@@ -1,7 +1,9 @@
 // Chooses a document's wording: its own, or else the default of its unit, or else the shipped wording.
+
 import type {Reader} from '#core'
 import type {DocumentBody} from '../body.ts'
 import type {WordingTable} from '../tables.ts'
+import {withholdTypedAmounts} from './typed-facts.ts'
 import {wordingVersions} from './wording.store.ts'
 import {fillWording, normaliseWording, validateWording, type Wording} from './wording.ts'
 
@@ -33,5 +35,6 @@ export async function rewordedBody(
   moment: WordingMoment = {},
 ): Promise<DocumentBody | null> {
   const {text, saved, urgency} = chooseWording(await wordingVersions(db, wording, subjectId), wording, moment)
-  return saved === null && urgency === null ? null : {...fillWording(text, wording), ...(urgency && {urgency})}
+  if (saved === null && urgency === null) return null
+  return {...fillWording(withholdTypedAmounts(text, wording), wording), ...(urgency && {urgency})}
 }

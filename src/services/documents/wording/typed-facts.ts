@@ -1,7 +1,7 @@
 // Finds the facts of a case that somebody has typed into a wording in place of their placeholders.
 import {arabicDigits} from '#thai'
 import {linesOfBlock} from '../body.ts'
-import {type Fill, passagesIn, readBy} from '../withheld.ts'
+import {type Fill, passagesIn, readBy, withheld} from '../withheld.ts'
 import {factsOf, type Wording} from './wording.ts'
 
 type MayRead = (passage: string) => boolean
@@ -34,6 +34,16 @@ export function typedWithheldValues(text: string, wording: Wording, may: MayRead
   const passages = textsOf(wording).flatMap(passagesIn)
   const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
   return typedAmong(readable, text, wording)
+}
+
+/** Withholds the amounts that were typed into a text before they were recorded, so that saving could not refuse them. */
+export function withholdTypedAmounts(text: string, wording: Wording): string {
+  const passages = textsOf(wording).flatMap(passagesIn)
+  const names = new Map(passages.map(({name, text: value}) => [comparable(value), name]))
+  return text.replace(/[\d๐-๙][\d๐-๙,]{2,}[\d๐-๙](\.[\d๐-๙]+)?/g, (amount) => {
+    const name = names.get(comparable(amount).replace(/\.0+$/, ''))
+    return name === undefined ? amount : withheld(name, amount)
+  })
 }
 
 const datesAndFigures = /\d{1,2} [ก-๎]+ (?:พ\.ศ\. )?\d{4}|\d{1,3}(?:,\d{3})+|\d+\/\d+/g

@@ -150,7 +150,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
   const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
-  await showIssued(ctx, deps, noticeLetter, row.id, {since, drafting: row.state === 'planned'})
+  await showIssued(ctx, deps, noticeLetter, row.id, {since, drafting: row.state === 'planned' && !row.notifiedOn})
 }
 
 async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
