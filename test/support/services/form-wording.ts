@@ -3,7 +3,7 @@ import type {Client} from '../client.ts'
 import {reword} from './wording.ts'
 
 export const addedSentence = /ทั้งนี้ ตามที่ได้หารือกันแล้ว/
-export const addSentence = (text: string): string => `${text}\n${addedSentence.source}`
+const addSentence = (text: string): string => `${text}\n${addedSentence.source}`
 
 /** Follows a page's link to the wording editor, checks that the outsider is refused, and adds a sentence. Returns the editor. */
 export async function rewordFrom(t: ExecutionContext, page: string, author: Client, outsider: Client): Promise<string> {

@@ -43,7 +43,7 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
   return requireAuthor ? [{name, requireAuthor, draft, template}] : []
 }
 
-export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
   const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
   return [...(await documentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
 }
