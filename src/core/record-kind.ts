@@ -31,6 +31,8 @@ export interface RecordKind {
   letterheads?(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>>
   /** For a unit of this name: the title of its head, where it is known. */
   headTitle?(db: Reader, id: string, name: string): Promise<string | null>
+  /** For an official: the post and the unit in the personnel file. */
+  posting?(db: Reader, id: string): Promise<{post: string; unitId: string} | undefined>
   /** Their names on a day, for those that were renamed afterwards. */
   formerNames?(db: Reader, ids: string[], on: Day): Promise<Map<string, string>>
   /** Since when records have had their present names, for those that had another. */

@@ -54,6 +54,11 @@ once('a kind is reported when its only sample is left out', (t) => {
 
 once('no document has an unfilled placeholder, a missing value or a message key', (t) => {
   t.deepEqual(faultsIn(collection.samples, unfilledPlaceholders), [])
+  const letters = collection.samples.filter(({name}) => name === 'personnel-salary-rounds-letters')
+  t.deepEqual(
+    letters.map(({html}) => sheetOf(html).includes('ยังไม่ได้บันทึก')),
+    [false],
+  )
 })
 
 /** Drafts, and papers that are printed to be completed with a pen. */

@@ -75,6 +75,10 @@ const subjects: Partial<Record<OrderKind, string>> = {
   correct: 'แก้ไขคำสั่ง',
 }
 
+const act = 'แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
+export const powerToInstate = `มาตรา 53 มาตรา 57 และมาตรา 59 ${act}`
+export const powerToMove = `มาตรา 57 และมาตรา 63 ${act}`
+
 export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
   kind,
   subject: subjects[kind] ?? kind,

@@ -13,7 +13,7 @@ import type {PositionLevel, PositionType} from '#modules/personnel/position/posi
 import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {type House, headOf, issued, recorded, recordedOrderOf} from './order-house.ts'
+import {type House, headOf, issued, powerToInstate, recorded, recordedOrderOf} from './order-house.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
   await newcomers(house)
@@ -69,7 +69,7 @@ async function newcomers(house: House): Promise<void> {
   const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
   const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
   const order = await acting(deps, 'hr-head', addDays(begins, -9), async (tx) => {
-    const input = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้'})
+    const input = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้', cites: powerToInstate})
     const id = await draftOrder(tx, province.id, province.name, input)
     await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id

@@ -14,7 +14,7 @@ import {actorNamed} from '#services/accounts'
 import {confirmMandate} from '#services/mandates'
 import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
 import {historyDemo, rounds} from './order-history.ts'
-import {type House, headOf, houseOf, recorded, recordedOrderOf} from './order-house.ts'
+import {type House, headOf, houseOf, powerToMove, recorded, recordedOrderOf} from './order-house.ts'
 import {ordersOfOtherKinds} from './order-kinds.ts'
 
 export async function ordersDemo(deps: Deps): Promise<void> {
@@ -106,11 +106,16 @@ async function ordersUnderWay(house: House): Promise<void> {
     return {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
   }
   await transact(deps, caller, async (tx) => {
-    const drafted = await draftOrder(tx, province.id, province.name, headOf('relocate', addDays(today, 30)))
+    const drafted = await draftOrder(
+      tx,
+      province.id,
+      province.name,
+      headOf('relocate', addDays(today, 30), {cites: powerToMove}),
+    )
     for (const line of [move(), move(), move()]) await addLine(tx, drafted, line)
   })
   await transact(deps, caller, async (tx) => {
-    const input = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ'})
+    const input = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ', cites: powerToMove})
     const proposed = await draftOrder(tx, province.id, province.name, input)
     for (const line of [move(), move()]) await addLine(tx, proposed, line)
     await proposeOrder(tx, deps, proposed, {route: 'governor', note: null})

@@ -4,8 +4,9 @@
 import {can, canSome, type RecordKind} from '#core'
 import {documentsField} from './abilities.ts'
 import {formerOfficialNames, officialsNamedSince} from './official/moment/moment.names.ts'
-import {fileSubject, officialPath} from './official/official.ts'
+import {fileSubject, officialPath, postName} from './official/official.ts'
 import {officialNames, visibleOfficialIds} from './official/official-records.store.ts'
+import {officialsByIds} from './order/order.store.ts'
 import {headTitleOf} from './position/position.store.ts'
 import {unitIds, unitNames, unitsNamedSince} from './unit/unit.store.ts'
 import {unitsPath} from './unit/unit.ts'
@@ -42,6 +43,10 @@ const official: RecordKind = {
     (field) =>
       can(ability, 'read', 'Official', {id: subjectId, unitId}, fieldAliases[field] ?? field),
   names: officialNames,
+  async posting(db, id) {
+    const row = (await officialsByIds(db, [id])).get(id)
+    return row && {post: postName(row), unitId: row.unitId}
+  },
   formerNames: formerOfficialNames,
   namedSince: officialsNamedSince,
 }

@@ -17,7 +17,7 @@ import {approvalKind, currentRound, currentStep, decisionPath, hashOf} from './d
 import {assertNoDifferences, differencesOf} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
-import {headNames, namesOn, officeNames} from './office-names.ts'
+import {headNames, namesOn, officeNames, proposerNames} from './office-names.ts'
 import {drawRequest} from './request-wording.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
@@ -51,6 +51,9 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
   const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))
   const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
+  const head = await headNames(deps, tx.db, drawn.unitId, earlier?.doneOn)
+  // The person who records an earlier approval need not have written its memorandum.
+  const cover = earlier ? {} : {...(await proposerNames(tx, deps, kind, head)), covers: kind.covers}
   const decision: DecisionTable = {
     id: newId(),
     matter,
@@ -61,7 +64,7 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     amount: drawn.amount,
     content: JSON.stringify(drawn.document),
     contentHash: hashOf(drawn),
-    names: JSON.stringify({...drawn.names, ...(await headNames(deps, tx.db, drawn.unitId, earlier?.doneOn))}),
+    names: JSON.stringify({...drawn.names, ...head, ...cover}),
     note,
     proposedBy: tx.actor.accountId,
     proposedByName: tx.actor.name,

@@ -25,7 +25,7 @@ export {approvalKinds, contentOf, decisionPath, decisionsPath, hashOf, isIssuedS
 export {assertNoDifferences, changedLines, differencesNotice, differencesOf, missingLines} from './differences.ts'
 export {type HoldersSought, type OfficeHolder, penHolders} from './holders.ts'
 export {requestsToSign} from './inbox.briefing.ts'
-export {delegatedSignature, letterSignature} from './letter-signature.ts'
+export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {recordOnPaper} from './on-paper.actions.ts'
 export {isAuthor, isRequestFor} from './own-requests.store.ts'

@@ -1,7 +1,7 @@
 // Who signs a letter of the province: the Chief of the Provincial Office under a recorded delegation, or else the governor.
 import type {Deps, Office, Reader} from '#core'
 import {actorAsOf} from '#services/accounts'
-import type {Day} from '#thai'
+import {type Day, isSameName} from '#thai'
 import {penHolders} from './holders.ts'
 import {asNamedOn, officeNames} from './office-names.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
@@ -10,7 +10,9 @@ import {likelySigner} from './signers.ts'
 /** `unitId` is the province. A letter without a `matter` is covered only by a delegation of all matters. */
 type Letter = {unitId: string; day: Day; matter?: string}
 
-const holdersOf = (deps: Deps, db: Reader, office: Office, {unitId, day}: Letter) =>
+type SignerDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
+
+const holdersOf = (deps: SignerDeps, db: Reader, office: Office, {unitId, day}: Letter) =>
   penHolders(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
 
 /** Returns the name and signature of an office's holder to whom the governor has delegated the letter, or null. */
@@ -37,4 +39,16 @@ export async function letterSignature(deps: Deps, db: Reader, letter: Letter) {
   if (!signer) return {signerName: null, signature: [withoutName, postOf('governor', names)]}
   const {name} = await asNamedOn(deps, db, signer, letter.day)
   return {signerName: name, signature: signatureLines(name, 'governor', signer.mandate, names)}
+}
+
+/** Returns the post of a signer of whom only the name was stored. It is empty if the signer held none of the offices. */
+export async function signerPostLines(deps: SignerDeps, db: Reader, name: string, offices: Office[], letter: Letter) {
+  for (const office of new Set(offices))
+    for (const holder of await holdersOf(deps, db, office, letter)) {
+      if (!isSameName(holder.name, name) && !isSameName((await asNamedOn(deps, db, holder, letter.day)).name, name))
+        continue
+      const names = await officeNames(deps, db, letter.unitId, letter.day)
+      return signatureLines(name, office, holder.mandate, names).slice(1)
+    }
+  return []
 }

@@ -1,8 +1,9 @@
 // The names of the office and of units on documents.
-import {type Deps, type Reader, recordKinds} from '#core'
+import {type Deps, type Reader, recordKinds, type Tx} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import type {Names} from './signature.ts'
+import type {ApprovalKind} from './paper.ts'
+import {type Names, postOf} from './signature.ts'
 
 export async function officeNames(
   {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
@@ -33,6 +34,18 @@ export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reade
   ...(await officeNames(deps, db, unitId, on)),
   letterhead: await letterheadOf(deps, db, unitId, on),
 })
+
+/** Returns the proposer's post and unit as far as they are known, to be frozen with the names of a request. */
+export async function proposerNames(
+  {db, actor}: Tx,
+  deps: Pick<Deps, 'modules'>,
+  kind: ApprovalKind,
+  names: Names,
+): Promise<Record<string, string>> {
+  if (kind.isFromUnitHead) return {proposerPost: postOf('unit-head', names)}
+  const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
+  return posting ? {proposerPost: posting.post, proposerUnit: await letterheadOf(deps, db, posting.unitId)} : {}
+}
 
 /** The names of people and units, by id, as they were on a day. */
 export async function namesOn({modules}: Pick<Deps, 'modules'>, db: Reader, names: Record<string, string>, day: Day) {

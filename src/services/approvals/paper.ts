@@ -113,6 +113,10 @@ export type ApprovalKind = {
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** Lets whoever may propose the record reword the request. An open request is always frozen. */
   requireAuthor?: RequireAuthor
+  /** The head of the request's unit proposes it. Any other request comes from the proposer's own post and unit. */
+  isFromUnitHead?: boolean
+  /** What the text is, if it proposes nothing by itself: 'ร่างประกาศ'. It is printed between covering sentences. */
+  covers?: string
   /** The mark at the top and bottom of each page that is printed of it: ลับ. */
   secrecy?: string
   /** Where only some of its records are secret: whether this one is. */

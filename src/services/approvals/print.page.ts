@@ -2,7 +2,7 @@
 // the record.
 import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
-import {contentOf, currentRound, decisionPath} from './decision.ts'
+import {contentOf, currentRound, decisionPath, namesOf} from './decision.ts'
 import type {PenHolder} from './holders.ts'
 import {type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
 import {type Names, postOf, signatureLines, withoutName} from './signature.ts'
@@ -43,18 +43,21 @@ type PrintPageData = {
 export function printPage({decision, steps, signers, names, from, origin, letter, warnings}: PrintPageData) {
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
+  const frozen = namesOf(decision)
   return {
     ...memo({
       title: decision.title,
       day: decision.proposedOn,
       to: last ? postOf(last.office, names) : '',
-      from,
+      from: frozen?.proposerUnit || from,
       letter,
       document: withNote(contentOf(decision), decision.note),
     }),
     attached: shownBlocks(contentOf(decision).attached ?? []),
     back: decisionPath(decision.id),
     signer: decision.proposedByName,
+    signerPost: frozen?.proposerPost || 'ผู้เสนอ',
+    covers: frozen?.covers ?? null,
     warnings,
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {

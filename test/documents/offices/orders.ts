@@ -63,7 +63,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   const ministry = 'สำนักงานปลัดกระทรวงมหาดไทย'
   await issue(
     'transfer',
-    'รับโอนข้าราชการ',
+    'โอนข้าราชการ',
     appoints,
     await line({...newPost('204'), toDepartment: ministry, toRegisterKeeper: ministry, toPayer: ministry}),
   )
@@ -120,13 +120,14 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   )
   await issue('cancel', 'ยกเลิกคำสั่ง', {correctsOrderId: await salary(await line({toSalary: '26,300'}))})
 
+  await officialIn(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   // These powers begin later, so that the governor signs every order of this office.
   const power = {cites: administrationAct, effectiveOn: '1/2/2570'}
   const acting = {position: 'นักวิชาการเงินและบัญชีชำนาญการ', untilOn: '28/2/2570'}
   await issue(
     'act-in',
     'ให้ข้าราชการรักษาการในตำแหน่ง',
-    {...power, preamble: 'ด้วยตำแหน่งคลังจังหวัดว่างลง', cites: civilServiceAct('68')},
+    {...power, preamble: 'ด้วยคลังจังหวัดไม่อาจปฏิบัติราชการได้', cites: civilServiceAct('68')},
     await line({...acting, office: 'unit-head', toUnitId: treasury}),
   )
   await issue('act-for', 'แต่งตั้งผู้รักษาราชการแทน', power, await line({...acting, office: 'head-of-office', toUnitId}))
@@ -140,7 +141,10 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
 
   // While this request waits, the department orders a higher salary, of which the signer must be warned.
   const overtaken = {officialId: official.id, toSalary: '26,000'}
-  const {request} = await propose({kind: 'salary', subject: 'ให้ข้าราชการได้รับเงินเดือน'}, overtaken)
+  const {request} = await propose(
+    {kind: 'salary', subject: 'ให้ข้าราชการได้รับเงินเดือน', cites: civilServiceAct('57')},
+    overtaken,
+  )
   await inForce({effectiveOn: '10/1/2570'}, {toSalary: '27,000'})
   const name = 'request-personnel-order-with-warning-open'
   return {...office, extras: [{name, pattern: '/decisions/:id/print', address: `${request}/print`, reader: 'hr-head'}]}

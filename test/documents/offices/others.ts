@@ -8,6 +8,7 @@ import {send, takenNote} from '../../support/audit/audit-plans.ts'
 import {fill} from '../../support/audit/engagement-walk.ts'
 import {toPlace} from '../../support/audit/schedule.ts'
 import {lateOffice} from '../../support/late-papers.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
 import {type Office, post, smallOffice} from './office.ts'
 
 async function ruleChangeRequest(t: ExecutionContext): Promise<Office> {
@@ -34,8 +35,9 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<Office> {
 }
 
 async function newAuditDaysLetter(t: ExecutionContext): Promise<Office> {
-  const {deps, chief, head, place, engagement} = await toPlace(t)
+  const {deps, chief, head, place, engagement, id: unitId} = await toPlace(t)
   const office = smallOffice(deps, chief.client)
+  await officialIn(deps, unitId('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   await fill(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ พ.ศ. 2570'})
   await fill(t, chief, `${engagement}/notice`, {onDay: testDay, letter: 'มห 0017.6/1'})

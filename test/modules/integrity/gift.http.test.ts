@@ -64,7 +64,10 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})
   t.like(await page(), {state: 'closed', amount: 300_001, main: null})
   t.like(await results(), [{outcome: 'met'}])
-  t.regex((await official.get(`${path}/print`)).text, /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*ส่งคืนผู้ให้แล้ว/s)
+  t.regex(
+    (await official.get(`${path}/print`)).text,
+    /นายซื่อ ตรงดี.*บัตร &lt;b&gt;.*3,000\.01.*นายเกรียง.*<p>ผู้ว่าราชการ.*ส่งคืนผู้ให้แล้ว/s,
+  )
   t.is((await official.get(`${path}/print?as=word`)).headers.get('content-type'), wordType)
 })
 

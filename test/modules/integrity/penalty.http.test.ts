@@ -2,6 +2,7 @@ import test from 'ava'
 import {clockOn} from '#lib'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {caseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
+import {proposedStep} from '#modules/integrity/step/proposal.ts'
 import {officialPath} from '#modules/personnel'
 import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
@@ -238,4 +239,25 @@ test('a penalty after more than a year of suspension stops its clock', async (t)
   await take('penalty-ordered', cut)
   const dossier = await bySystem((tx) => lockDocket(tx, id))
   t.like(caseFacts(dossier, {...dossier, who: dossier.accused[0] ?? null}, '2028-02-01'), {backAtWorkOn: '2028-02-01'})
+})
+
+test('a suspension and a return name the official before the verb, and earlier proposals do not differ', async (t) => {
+  const {deps, begun} = await decidingOffice(t)
+  const {send, sign, paper} = await begun('serious')
+  for (const [kind, fields, sentence, earlier] of [
+    ['suspended', suspension, /จึงให้ \S+ วินัยจริง พักราชการ/, 'จึงให้พักราชการ'],
+    ['brought-back', {words: 'หมดเหตุ'}, /สั่งให้ (.*?) พักราชการ นั้น/, 'สั่งให้พักราชการแก่ $1 นั้น'],
+  ] as const) {
+    await send(kind, fields)
+    const step = await deps.db.selectFrom('docketStep').selectAll().where('kind', '=', kind).executeTakeFirstOrThrow()
+    const store = (paper: string | null) =>
+      deps.db.updateTable('docketStep').set({paper}).where('id', '=', step.id).execute()
+    const document = {...JSON.parse(step.paper ?? ''), wording: undefined}
+    await store(JSON.stringify(document).replace(sentence, earlier))
+    const request = {subjectId: step.id, proposedOn: step.onDay, document, names: {}}
+    t.deepEqual(await proposedStep.drifted?.(deps, deps.db, request, step.onDay), [])
+    await store(step.paper)
+    await sign()
+    t.regex(await paper(), sentence)
+  }
 })

@@ -34,6 +34,7 @@ test('the governor reads what was proposed and approves it; the charter is appro
   t.is((await read(governor, '/decisions')).total, 0)
   t.is((await read(governor, '/decisions/signed')).total, 1)
   const print = await chief.client.get(`${paper}/print`)
+  t.true(print.text.includes('<p>หัวหน้าหน่วยงานตรวจสอบภายใน</p>'))
   t.is(print.status, 200)
   t.regex(print.text, /\(ผู้ว่า\)/)
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {paperOffice} from '../../support/services/paper-office.ts'
+import {paperOffice, read} from '../../support/services/paper-office.ts'
 
 test("a memorandum bears the name of the unit whose it is, a group's with its office and another agency's alone", async (t) => {
   const office = await paperOffice(t)
@@ -17,4 +17,11 @@ test("a memorandum bears the name of the unit whose it is, a group's with its of
     t.is(/<strong class="memo-label">ส่วนราชการ<\/strong> ([^<]*)</.exec(text)?.[1], head)
     t.regex(text, /<strong>เรียน<\/strong> ผู้ว่าราชการจังหวัดมุกดาหาร/)
   }
+  const print = `${await proposed({by: office.auditor})}/print`
+  await office.deps.db.updateTable('official').set({positionTitle: 'นิติกร'}).execute()
+  t.like(
+    await read(office.auditor, print),
+    {from: heads.หน่วยงานตรวจสอบภายใน, signerPost: 'นักวิชาการเงินและบัญชีชำนาญการ'},
+    'a proposer with a personnel file writes from the post and unit of that day',
+  )
 })

@@ -81,7 +81,7 @@ export const editableGiftReport: EditableDocument = {
 /** The report in the order of the regulation's own form, with the decision under it. */
 export function giftSheet(
   gift: GiftTable,
-  {office, governor}: {office: string; governor: string},
+  {office, governor, deciderPost}: {office: string; governor: string; deciderPost: string[]},
   law: GiftLaw,
   decider: string | null,
   document: DocumentBody,
@@ -98,7 +98,9 @@ export function giftSheet(
       : rulingsOf(gift, law)
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
-    decider: gift.decidedOn ? [`(${gift.decidedByName})`, long(gift.decidedOn)] : [nameLine(decider), to],
+    decider: gift.decidedOn
+      ? [`(${gift.decidedByName})`, ...deciderPost, long(gift.decidedOn)]
+      : [nameLine(decider), to],
     outcome:
       outcome &&
       settledOn &&

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {holderName, officeNames, postOf} from '#services/approvals'
+import {holderName, officeNames, postOf, signerPostLines} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {filesFor} from '#services/files'
@@ -307,11 +307,22 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await loadById(deps, gifts, 'read')(ctx)
   const names = await officeNames(deps, deps.db, gift.unitId)
   const decider = gift.ofGovernor ? null : await holderName(deps, deps.db, 'governor', gift.unitId)
+  const {decidedByName, decidedOn: day, unitId} = gift
+  const deciderPost =
+    decidedByName && day
+      ? await signerPostLines(deps, deps.db, decidedByName, ['governor', 'deputy-governor'], {unitId, day})
+      : []
   const body = await giftReportBody(deps.db, gift)
   await showDocument(
     ctx,
     deps,
     'integrity/gift/print',
-    giftSheet(gift, {...names, governor: postOf('governor', names)}, await giftLaw(deps, deps.db), decider, body),
+    giftSheet(
+      gift,
+      {...names, governor: postOf('governor', names), deciderPost},
+      await giftLaw(deps, deps.db),
+      decider,
+      body,
+    ),
   )
 }

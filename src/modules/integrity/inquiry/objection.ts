@@ -6,6 +6,7 @@ import {regulation} from '../acts.ts'
 import type {Member} from '../docket/details.ts'
 import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
+import {letterSigners} from '../step/letter-signers.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
@@ -84,7 +85,7 @@ export const objection = stepKind({
         },
         optional: {ผู้สั่งแต่งตั้ง: (await provinceOf(at)).governor},
       }),
-      signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
+      signers: [...(await letterSigners(at)), [`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },
   done: (tx, at) => followMembers(tx, at),

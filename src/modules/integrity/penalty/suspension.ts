@@ -4,7 +4,7 @@ import {isSerious, leftOn} from '../branch/basis.ts'
 import {ever, isUndecided, stateOf, type Whose} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {possible, stepKind} from '../step/step.ts'
+import {type At, possible, stepKind} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 import {isAfter, suspensionOf} from './course.ts'
 import * as filing from './filing.ts'
@@ -14,7 +14,8 @@ import * as say from './wording.ts'
 const own = {area: 'penalty', about: 'accused', by: 'edit', own: ['words']} as const
 
 const isRunning = (now: Whose) => isUndecided(stateOf(now))
-const titleOf = (removed: boolean | undefined) => (removed ? 'ให้ออกจากราชการไว้ก่อน' : 'ให้พักราชการ')
+const verbOf = (removed: boolean | undefined) => (removed ? 'ออกจากราชการไว้ก่อน' : 'พักราชการ')
+const titleOf = (removed: boolean | undefined) => `ให้${verbOf(removed)}`
 const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
   ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
@@ -41,6 +42,7 @@ export const suspended = stepKind({
   async paper(at, {details: {removed, effect}, words: text}, {cause, ground, otherGround}) {
     const why = ground === 'other' ? otherGround : thai(`penalty.ground.${ground}`)
     const {grievance} = await numbersOn(at, at.today)
+    const wasNameless = at.proposedText?.includes(`จึง${titleOf(removed)}เพื่อรอฟังผล`)
     return {
       form: 'order',
       title: titleOf(removed),
@@ -56,7 +58,7 @@ export const suspended = stepKind({
           กรณี: thai(`penalty.cause.${cause}`),
           ข้อเท็จจริง: say.paragraphs(text),
           เหตุที่สั่ง: why ?? '',
-          ข้อสั่งการ: titleOf(removed),
+          ข้อสั่งการ: wasNameless ? titleOf(removed) : `ให้ ${at.who?.name} ${verbOf(removed)}`,
           วันที่มีผล: effect ? filing.effectiveFromText(effect) : '',
           สิทธิร้องทุกข์: `ผู้ถูกสั่งมีสิทธิร้องทุกข์ได้ภายใน ${grievance} วัน นับแต่วันทราบคำสั่ง ตามมาตรา 122 แห่ง${act}`,
         },
@@ -88,6 +90,11 @@ export const suspensionReviewed = stepKind({
   details: (_at, {need}) => ({stillNeeded: need === 'still'}),
 })
 
+const suspensionClause = (at: At) =>
+  at.proposedText?.includes(`"opening":"ตามที่ได้สั่ง${titleOf(suspensionOf(at)?.details.removed)}แก่ `)
+    ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
+    : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
+
 export const broughtBack = stepKind({
   ...own,
   kind: 'brought-back',
@@ -107,11 +114,11 @@ export const broughtBack = stepKind({
     title: effect ? filing.describeReturn(effect).subject : '',
     ...stepBody(at, 'brought-back', {
       shipped: `
-          ตามที่ได้สั่ง{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง} นั้น บัดนี้
+          ตามที่ได้สั่งให้${suspensionClause(at)} นั้น บัดนี้
           {เหตุผล}
           ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
       required: {ผู้ถูกสั่ง: say.named(at), เหตุผล: say.paragraphs(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},
-      optional: {ข้อสั่งการเดิม: titleOf(suspensionOf(at)?.details.removed)},
+      optional: {ข้อสั่งการเดิม: verbOf(suspensionOf(at)?.details.removed)},
     }),
   }),
   revert: filing.revert,

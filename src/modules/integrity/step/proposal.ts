@@ -108,11 +108,12 @@ async function changedFacts(now: At, kind: StepKind, row: StepTable): Promise<Me
   if (!row.typed || !row.paper) return []
   const proposed = now.proposed.filter(({id}) => id !== row.id)
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
+  const stored = inShippedWording(row.paper)
   // its own number is taken by now
   const body = {...JSON.parse(row.typed), ...(kind.isOrder && {letter: ''})}
   try {
-    const {paper} = (await readStep(kind, at, body, [])).step
-    return paper ? changedLines(inShippedWording(row.paper), paper) : []
+    const {paper} = (await readStep(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
+    return paper ? changedLines(stored, paper) : []
   } catch (error) {
     // such as a typed name whose bearer was renamed, which holds nothing up
     if (error instanceof Refusal) return []

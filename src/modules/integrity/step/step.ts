@@ -14,7 +14,15 @@ import type {Answers, Asks} from './ask.ts'
 /** A docket on a day, for one accused or as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
 /** `today` is the true day of a step that is recorded later. `fromPaper`: it was signed outside the program. */
-export type At = Now & {deps: Deps; db: Reader; ability: Ability; fromPaper?: boolean; isCorrection?: boolean}
+export type At = Now & {
+  deps: Deps
+  db: Reader
+  ability: Ability
+  fromPaper?: boolean
+  isCorrection?: boolean
+  /** The stored paper of a proposed step that is compared with the records. Its earlier sentences must be kept. */
+  proposedText?: string
+}
 
 /** A step that is being taken. The day of one that needs a signature is today until it is signed. */
 export type Draft<K extends StepName = StepName> = Pick<Step<K>, 'kind' | 'onDay' | 'letter' | 'words' | 'details'>

@@ -34,6 +34,7 @@ export const agreementApproval: ApprovalKind = {
   routes: signingRoutes,
   href: agreementPath,
   draw: drawAgreement,
+  covers: 'ร่างคำรับรองการปฏิบัติราชการ',
   async requireAuthor(deps, db, caller, id) {
     const {record, stage} = await requireAgreementAuthor(deps, db, caller, id)
     const isChanging = (await openChange(db, id))?.state === 'draft'

@@ -37,6 +37,7 @@ export const roundApproval: ApprovalKind = {
   ],
   href: roundPath,
   draw: drawRound,
+  covers: 'ร่างประกาศ',
   requireAuthor: requireRoundAuthor,
   async doubt(db, id, t) {
     const doubt = await sourceDoubt(db, orNotFound(await roundById(db, id)))

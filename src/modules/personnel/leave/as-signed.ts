@@ -1,7 +1,7 @@
 // The parts of a leave form that follow from other records. They are frozen when it is decided.
 
 import type {Deps, Reader} from '#core'
-import {likelySigner, officeNames, penHolders, signatureLines} from '#services/approvals'
+import {likelySigner, officeNames, penHolders, signatureLines, signerPostLines} from '#services/approvals'
 import {type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {approverTitle, officeOver} from './approver.ts'
@@ -58,14 +58,28 @@ async function actingSigner(deps: FormDeps, person: Person, {approver, decidedOn
   return {name: signer.name, lines}
 }
 
+/** The post of a decider who did not act for somebody else. */
+async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn: day, decidedByName}: Form) {
+  const directory = await directoryOn(deps.db)
+  const unit = directory.get(approvingUnit({approver, unitId}, directory) ?? '')
+  if (!unit || !day || !decidedByName) return []
+  return signerPostLines(deps, deps.db, decidedByName, [officeOver(unit), 'deputy-governor', 'governor'], {
+    unitId: unit.id,
+    day,
+  })
+}
+
 async function contentOf(deps: FormDeps, person: Person, form: Form) {
   const law = await leaveLaw(deps, deps.db)
   const unitId = unitAtDecision(person, form.decidedOn)
+  const acting = await actingSigner(deps, person, form)
   return {
     /** Missing in forms that earlier releases froze. */
     addressee: await approverTitle(deps, deps.db, {...form, unitId}, await directoryOn(deps.db)),
     statistics: statisticsOf(person, form, law),
-    acting: await actingSigner(deps, person, form),
+    acting,
+    /** Also missing in those forms. */
+    deciderPost: acting ? [] : await deciderPost(deps, unitId, form),
     span: spanOnPaper(form, law.calendar),
     days: daysCounted(form, law.calendar, fiscalPeriod(fiscalYearOf(form.fromDay))),
   }

@@ -165,7 +165,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const asOf = row.decidedOn ?? today
   const names = (await nameEntriesOf(deps.db, [person.id])).get(person.id) ?? []
   const own = isIllness(row.kind) ? 'sick' : row.kind
-  const {addressee, statistics, acting, span, days} = await printedForm(deps, person, row)
+  const {addressee, statistics, acting, deciderPost = [], span, days} = await printedForm(deps, person, row)
   const {fresh, carried, last, rows} = statistics
   const over = directory.get(approvingUnit(row, directory) ?? '')
   const holder = over && (await holderOn(deps, deps.db, officeOver(over), over.id, asOf))
@@ -181,6 +181,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     kind,
     to: addressee ?? approver,
     approverName: row.decidedByName ?? acting?.name ?? holder?.name ?? null,
+    deciderPost,
     actingLines: acting?.lines ?? [],
     name: fullName(nameShown(names, {asOf, knownOn: null}, today, row)),
     post: postName(postingOn(person, asOf) ?? {}),

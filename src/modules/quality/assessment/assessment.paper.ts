@@ -23,6 +23,7 @@ export const assessmentSheet = memorandum({
 })
 
 export const assessmentApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'assessment.report.one',
   subject: assessmentSubject,
   routes: [toGovernor, throughDeputy],

@@ -44,7 +44,9 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
   const table: DocumentBlock = {
     kind: 'table',
     head: [cell('รายการ'), figure('ผล'), cell('ที่มา')],
-    rows: steps.map(({label, value, note}) => [cell(label), figure(String(value ?? '')), cell(note ?? '')]),
+    rows: steps
+      .filter(({value}) => value !== t('salaryLine.notRecorded'))
+      .map(({label, value, note}) => [cell(label), figure(String(value ?? '')), cell(note ?? '')]),
   }
   return shippedBody({
     kind: 'salary-letter',

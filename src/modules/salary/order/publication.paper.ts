@@ -4,13 +4,13 @@ import {publishedGrades} from '#modules/performance'
 import {directoryOn} from '#modules/personnel'
 import {cell, type DocumentBlock, figure, holderOn, text} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, shownDocument, unarchivedIn} from '#services/documents'
-import {fullName} from '#thai'
+import {formatDay, fullName} from '#thai'
 import {hundredthsText} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {recordedOf} from '../line/line.ts'
 import {termsOf} from '../pool/pool.ts'
 import {poolsOf, roundById, rounds} from '../round/round.store.ts'
-import {gradesOf, publicationPath, roundName} from '../round/round.ts'
+import {gradesOf, isOfEmployees, publicationPath} from '../round/round.ts'
 
 /** Those of the top levels whom no appraisal round can publish, because their scores are only here (SR-10). */
 async function topNames(db: Reader, roundId: string) {
@@ -60,7 +60,9 @@ export const publication: DocumentTemplate = {
           .map((it) => (it === undefined ? '-' : hundredthsText(it))),
       })),
     )
-    const title = t('salaryRound.paper.publication', {round: roundName(round, t)})
+    const pay = isOfEmployees(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
+    const roundName = `การเลื่อน${pay} ณ วันที่ ${formatDay(round.effectiveOn, 'th', 'long')}`
+    const title = t('salaryRound.paper.publication', {round: roundName})
     const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
@@ -75,7 +77,7 @@ export const publication: DocumentTemplate = {
       unitId: round.unitId,
       shipped,
       required: {ตารางร้อยละ: [table], รายชื่อผู้มีผลดีเด่นและดีมาก: names.length > 0 ? namesBlocks(names) : []},
-      optional: {จังหวัด: province, รอบ: roundName(round, t)},
+      optional: {จังหวัด: province, รอบ: roundName},
     })
     const whole = {...model, names, document: shownDocument(document)}
     return {model: whole, wording, named: [{kind: 'Unit', id: round.unitId, name: province}]}

@@ -104,6 +104,9 @@ test('the memorandum says บรรจุกลับ of those who return, unles
   t.deepEqual(kindsIn(await memo({warnings: '', undone: ''})), ['บรรจุและแต่งตั้ง', 'บรรจุและแต่งตั้ง'])
   t.is((await hr.post(`${order}/lines`, {officialId: official.id, toUnitId: treasury})).status, 303)
   t.deepEqual(kindsIn(await memo()), ['บรรจุและแต่งตั้ง', 'บรรจุกลับ', 'บรรจุและแต่งตั้ง'])
+  const dashesIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/"text":"-"/g)
+  t.is(dashesIn(await memo())?.length, 1, 'only the recruit has no former post')
+  t.is(dashesIn(await memo({warnings: '', undone: ''})), null)
 })
 
 test('a workbook warns of a namesake in the register or in itself, and of a return without an order', async (t) => {

@@ -184,6 +184,7 @@ test('a form prints as it was signed after a transfer, and the former head may h
   const {deps, id, hr, named, paper} = await office(t)
   const {location} = await paper('vacation', '1/12/2569', '2/12/2569')
   const before = await model(hr, `${location}/print`)
+  t.deepEqual(before.deciderPost, [before.to])
   await moved(deps, id, named('กลุ่มงานปกครอง').id, '2027-01-04')
   t.deepEqual(await model(hr, `${location}/print`), before)
   t.is((await paper('sick', '28/10/2569', '29/10/2569')).status, 303)

@@ -30,6 +30,7 @@ export const reportSheet = memorandum({
 })
 
 export const reportApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'report.one',
   subject: 'Engagement',
   routes: [toGovernor, throughDeputy],

@@ -29,6 +29,7 @@ export const annualReportSheet = memorandum({
 })
 
 export const annualReportApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'annualReport.one',
   subject: 'AnnualAuditReport',
   routes: [toGovernor, throughDeputy],

@@ -23,6 +23,7 @@ export const charterSheet = memorandum({
 })
 
 export const charterApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'audit.charter.one',
   subject: 'AuditCharter',
   routes: [toGovernor, throughDeputy],

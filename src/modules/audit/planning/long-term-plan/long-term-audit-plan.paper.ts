@@ -33,6 +33,7 @@ export const longTermSheet = memorandum({
 })
 
 export const longTermApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
   routes: [toGovernor, throughDeputy],

@@ -48,6 +48,7 @@ export const planSheet = memorandum({
 })
 
 export const planApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'audit.plan.one',
   subject: 'AnnualAuditPlan',
   routes: [toGovernor, throughDeputy],

@@ -138,17 +138,19 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
   const actionOf = (line: OrderLineTable) =>
     notRaised && isNotRaised(line) ? notRaised : kindText(line.action, reinstatements.includes(line.id), t)
+  // A recruit's file already holds the new post. Earlier requests printed that post as the former one.
+  const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.includes(line.id)
+  const formerPost = (line: OrderLineTable) =>
+    isRecruit(line) && (frozen === undefined || 'noFormerPost' in frozen)
+      ? say('noFormerPost', '-')
+      : joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line))
   const table: DocumentBlock = {
     kind: 'table',
     head: [figure('ที่'), cell('ชื่อ'), cell('เดิม'), cell('ใหม่')],
     rows: lines.map((line) => [
       figure(String(line.place)),
       cell(nameOf(line.officialId)),
-      cell(
-        line.action === 'move-in'
-          ? (line.otherOffice ?? '')
-          : joined(placeText(oldOf(line), unitOf(oldOf(line).unitId ?? null)), oldPay(line)),
-      ),
+      cell(line.action === 'move-in' ? (line.otherOffice ?? '') : formerPost(line)),
       cell(
         joined(
           isMove ? moveText([line]) : actionOf(line),

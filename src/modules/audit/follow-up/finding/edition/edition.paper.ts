@@ -43,6 +43,7 @@ const shipped = `
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้{การแก้ไขหรือถอน} และแจ้งหน่วยรับตรวจต่อไป`
 
 export const editionApproval: ApprovalKind = {
+  isFromUnitHead: true,
   label: 'edition.one',
   subject: editionSubject,
   routes: [toGovernor, throughDeputy],
