@@ -93,13 +93,13 @@ test('what concerns the governor is not decided on paper either', async (t) => {
 })
 
 test('an objection that was decided in time on paper puts no member out', async (t) => {
-  const {caseOf, order, lawyer, night} = await inquiryOffice(t)
+  const {officer, caseOf, order, lawyer, night} = await inquiryOffice(t)
   const {fromPaper, accusedIds, take, keysOf, latest, opens, possible} = await caseOf()
   await fromPaper('inquiry-ordered', {...order, ...dated, accused: accusedIds})
   await take('order-served', {way: 'hand', onDay: '6/11/2569'})
   const [member = ''] = await keysOf(lawyer)
   await take('objection', {onDay: '9/11/2569', member, ground: 'quarrel', words: 'เคยวิวาท'})
-  t.regex(JSON.stringify(await latest('objection')), /signers.*ผู้ว่าราชการ.*ผู้ถูกคัดค้าน รับทราบ/)
+  t.regex((await officer.get((await latest('objection')).paper)).text, /วันที่ได้รับแจ้ง.*ผู้ว่าราชการ.*ผู้ถูกคัดค้าน รับทราบ/s)
   t.true((await possible()).includes('objection-decided'))
   const decision = {objection: (await latest('objection')).id, outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '2200/2569'}
   t.is((await fromPaper('objection-decided', {...decision, onDay: '30/11/2569'})).status, 409)

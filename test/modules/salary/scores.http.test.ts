@@ -108,7 +108,7 @@ test('without an appraisal round, the top names are published with the percentag
   await save(`${round}/publication`, {publishedOn: '20/5/2570'})
   const {text} = await hr.get(`${round}/publication/print`)
   t.regex(text, /เอก ทดสอบ.*โท ทดสอบ/s)
-  t.regex(text, /ข้าราชการ ณ วันที่ 1 เมษายน พ.ศ. 2570/)
+  t.regex(text, /ข้าราชการ ณ วันที่ 1 ตุลาคม พ.ศ. 2569/)
   t.notRegex(text, /ตรี ทดสอบ/)
 })
 
