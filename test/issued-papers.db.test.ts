@@ -74,7 +74,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
     [
       ...['audit-new-days', 'impairment-disclosure', 'risk-assessment', 'follow-up-report', 'follow-up-period-report'],
       ...Object.keys(places),
-      ...['breach-notice', 'breach-telling', 'data-request-answer'],
+      ...['breach-notice', 'breach-supplement', 'breach-telling', 'data-request-answer'],
       ...['centre-report-letter', 'centre-report-memo', 'centre-report-print', 'link-reminder', 'agreement-report'],
       'certificate',
       'docket-paper',

@@ -60,6 +60,8 @@ type IssuedQuery = {
   fill?: Fill
   /** The record is being changed for a further edition, which is shown unless an earlier one is asked for. */
   drafting?: boolean
+  /** The document is proposed and is signed as it stands, so it bears no draft mark. */
+  isProposed?: boolean
   /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
   since?: Note[]
   /** Where this reader came from, if not from the page of its record. */
@@ -85,6 +87,7 @@ export async function showIssued(
     may = () => true,
     fill = {},
     drafting = false,
+    isProposed = false,
     since = [],
     back,
     latestOnly,
@@ -115,7 +118,7 @@ export async function showIssued(
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
       notes: since,
       actions,
-      isDraft: !form.isNeverArchived,
+      isDraft: !form.isNeverArchived && !isProposed,
     })
   }
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)

@@ -98,7 +98,7 @@ const sheet = (which: Which): DocumentTemplate => ({
       on,
       post: `ผู้ว่าราชการ${plan.province}`,
       name: await holderName(deps, db, 'governor', plan.unitId, on ?? undefined),
-      isUp: plan.state === forms[which].up,
+      isUp: isProposedPlan(which, plan),
     }
     return sheetOf(title, planPath(id), [leaf], signing)
   },
@@ -129,6 +129,8 @@ const shippedRequests = {
   plan: `${requestOpening}\nจึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ`,
   results: `${requestOpening}\nจึงเรียนมาเพื่อโปรดทราบ`,
 }
+
+export const isProposedPlan = (which: Which, {state}: PlanTable): boolean => state === forms[which].up
 
 /** Whether the plan is in the state from which this request is proposed. */
 export const isDraftRequest = (which: Which, {state}: PlanTable): boolean =>

@@ -20,7 +20,7 @@ import {controlForms, editableProvince, proposal} from '../forms.ts'
 import {badgeOf, type Entry, factsOf, showRecord, stepLink, type View} from '../page.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
-import {isAhead, isDraftRequest, levelText, planSheets} from './plan.paper.ts'
+import {isAhead, isDraftRequest, isProposedPlan, levelText, planSheets} from './plan.paper.ts'
 import {plans, risksOf} from './plan.store.ts'
 import {checkRisk, hasBegun, resultFields, riskFields} from './plan.ts'
 
@@ -130,7 +130,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     router.get(`${one}/${print}`, async (ctx) => {
       const plan = await readable(ctx)
       const drafting = isAhead(which, plan, await risksOf(deps.db, plan.id))
-      await showIssued(ctx, deps, planSheets[which], plan.id, {drafting})
+      await showIssued(ctx, deps, planSheets[which], plan.id, {drafting, isProposed: isProposedPlan(which, plan)})
     })
     form(name, {
       path: `${one}/${path}`,

@@ -124,7 +124,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
       ...(state === 'void' ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await uncheckedFormNotes(db, t, drafting)),
     ]
-    await showIssued(ctx, deps, sheet, report.id, {drafting, since})
+    await showIssued(ctx, deps, sheet, report.id, {drafting, since, isProposed: report.state === 'proposed'})
   })
   form('changeCall', {
     path: `${one}/call`,
