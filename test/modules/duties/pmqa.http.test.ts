@@ -280,7 +280,11 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   const [first, second, whole] = pagesOf([...files, await word(year.address)])
   t.deepEqual([first?.length, second?.length], [2, 2])
   const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
-  t.deepEqual([pageOf('2.3') - pageOf('2.2'), (whole?.length ?? 0) - pageOf('7.6')], [2, 2])
+  // The caveat for the signer follows the last item, and may need a further page.
+  const [items = '', caveat] = whole?.join('\f').split('ข้อควรทราบ') ?? []
+  t.truthy(caveat)
+  const itemPages = items.split('\f').filter((page) => /[ก-ฮ]/.test(page))
+  t.deepEqual([pageOf('2.3') - pageOf('2.2'), itemPages.length - pageOf('7.6')], [2, 2])
 })
 
 test('a review is refused if the assessment has changed since its form was opened', async (t) => {
