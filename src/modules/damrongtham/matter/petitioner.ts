@@ -52,7 +52,7 @@ export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTab
   }
 }
 
-/** After a reveal the copy of a letter can be printed, and sealed files and scans fetched, for so long. */
+/** The minutes after a reveal of the petitioner in which addressed letters, sealed files and scans can be opened. */
 export const revealMinutes = 15
 
 export const revealedSince = (now: string): string => new Date(Date.parse(now) - revealMinutes * 60_000).toISOString()

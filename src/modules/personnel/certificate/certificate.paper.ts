@@ -34,8 +34,8 @@ export async function certificateContent(db: Reader, row: OfficialRow, request: 
   const {status} = await datedRowsOf(db, row.id)
   const breaks = breaksInFile(row.enteredOn, status)
   const movedOn = lastingBreak(breaksInFile(row.enteredOn, status, servesElsewhere))?.from ?? null
-  const asked = {purpose: request.purpose, withSalary: request.withSalary === 1}
-  const {document, wording} = certificateBody(await provinceOfUnit(db, row.unitId), {row, unit, breaks, movedOn}, asked)
+  const terms = {purpose: request.purpose, withSalary: request.withSalary === 1}
+  const {document, wording} = certificateBody(await provinceOfUnit(db, row.unitId), {row, unit, breaks, movedOn}, terms)
   return {text: paragraphsOf((await rewordedBody(db, wording, request.id)) ?? document), wording}
 }
 

@@ -5,7 +5,7 @@ import {type DocumentElement, elementsIn, hasClass, holdsClass, newElement, text
 const isOwnMark = (node: DocumentElement): boolean =>
   ['p', 'h2'].includes(node.tag) && /^(\(ร่าง( .*)?\)|ฉบับร่าง( .*)?)$/.test(textOf(node).trim())
 
-/** The body is not searched for marks, because people type it. */
+/** Whether an element can hold a draft mark. The body is excluded, because typed text could look like that mark. */
 const mayHoldMark = (node: DocumentElement): boolean => node.tag === 'header' || hasClass(node, 'sheet-wide')
 
 const hasOwnMark = (node: DocumentElement): boolean =>
