@@ -48,6 +48,7 @@ export {
   wordFile,
   wordType,
 } from './show-document.ts'
+export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 export {
   type Authorship,
   applyWording,

@@ -13,10 +13,11 @@ import {withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet} from './layout/stationery.ts'
 import {originalNotes, sendScan} from './original/original.page.ts'
 import {originalOf} from './original/original.store.ts'
-import {isRewordable, mayOpenScan, withOriginalFacts} from './original/original.ts'
+import {isRewordable, mayOpenScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
 import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet} from './show-document.ts'
+import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
@@ -113,18 +114,24 @@ export async function showIssued(
       subjectId,
       orNotFound(await form.draw(deps, deps.db, subjectId)),
     )
+    if (form.isNeverArchived)
+      return showWithSignedCopies(ctx, deps, form, subjectId, {
+        view: form.view,
+        model: shown(drawn.model),
+        notes: since,
+      })
     if (isForProgram) return show(ctx, deps, form.view, shown(drawn.model))
     const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
       notes: since,
       actions,
-      isDraft: !form.isNeverArchived && !isProposed,
+      isDraft: !isProposed,
     })
   }
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
   const original = await originalOf(deps.db, row.id)
-  const model = shown({...JSON.parse(row.model), ...(original?.letter && {letter: original.letter})})
+  const model = shown(modelWithRegistryNumber(JSON.parse(row.model), original))
   if (isForProgram) return show(ctx, deps, form.view, model)
   const notes = [
     ...(await originalNotes(ctx, deps, {template: form, row, author}, editions)),

@@ -4,4 +4,7 @@ export const wordingPath = (name: string, subjectId: string): string => `/docume
 export const originalPath = (name: string, subjectId: string, edition: number | string): string =>
   `/documents/${name}/${subjectId}/originals/${edition}`
 
+export const signedCopiesPath = (name: string, subjectId: string): string =>
+  `/documents/${name}/${subjectId}/signed-copies`
+
 export const emblemPath = '/documents/emblem'

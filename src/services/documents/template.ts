@@ -65,7 +65,7 @@ export type DocumentTemplate = {
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<Drawn | null>
   /** Those that were issued but not archived, in order of id after `after`. */
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
-  /** The document is only ever shown from its record, so it is no draft and bears no draft mark. */
+  /** The document is always drawn from today's records. It bears no draft mark, and its signed copies are listed beside it. */
   isNeverArchived?: boolean
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor

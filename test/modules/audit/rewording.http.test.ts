@@ -8,6 +8,7 @@ import {engagementOffice, fill, stages, today} from '../../support/audit/engagem
 import {editorLinkedFrom, rewordAs} from '../../support/audit/rewording.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
+import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
@@ -42,7 +43,7 @@ async function issueMemorandum(
   t.is((await read(chief, print)).letter, null)
   await sendWithScan(t, chief, form, {letter: 'มห 0017.6/4321', signedOn: '14/1/2570'}, print)
   t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
-  t.is((await read(governor, print)).letter, 'มห 0017.6/4321')
+  t.like(await read(governor, print), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
   const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
   t.regex((await documentOf(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }
@@ -51,6 +52,7 @@ test('the memoranda of planning and of the year are reworded, and get their numb
   const office = await planned(t)
   const {auditor, chief, agency, plan} = office
   await rewordAs(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
+  await recordSignedCopy(t, chief.client, auditor.client, '/audit/risk/print?year=2571')
   await send(t, auditor, `${plan}/items`, item(office))
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
   const longTerm = await send(t, auditor, '/audit/long-term-plans', years)
@@ -82,8 +84,10 @@ test('the report and the letters about its findings are reworded, and take their
   t.is((await auditor.client.post(`${address}/distribution/report`, copy)).status, 422)
   await sendWithScan(t, auditor, `${address}/distribution/report/new`, sending, `${report}/letter`)
   await assertCovering()
-  for (const print of [`${address}/follow-up/print`, `/audit/findings/report?from=1/10/2569&to=${today}`])
+  for (const print of [`${address}/follow-up/print`, `/audit/findings/report?from=1/10/2569&to=${today}`]) {
     await rewordAs(t, chief, auditor, {print})
+    await recordSignedCopy(t, chief.client, auditor.client, print)
+  }
 
   const edition = await office.withdraws(id)
   const editor = await editorLinkedFrom(chief, `${edition}/proposal`)

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
 import {fitting, model, salaryOffice} from '../../support/salary/salary.ts'
+import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 test('HR rewords the order, memorandum, announcement and letters of a round until each has gone out', async (t) => {
@@ -20,4 +21,5 @@ test('HR rewords the order, memorandum, announcement and letters of a round unti
   for (const [at, path] of [order, request, `${round}/publication`, `${round}/letters`].entries())
     t.true((await printedText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
   for (const editor of editors) t.is((await hr.get(editor)).status, 409)
+  await recordSignedCopy(t, hr, people.เอก.client, `${round}/letters/print`)
 })

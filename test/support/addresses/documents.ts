@@ -21,6 +21,11 @@ export const documentAddresses: Record<string, May> = {
   'POST /documents/emblem': ['admin'],
   'GET /documents/:kind/:id/wording': writesDocuments,
   'POST /documents/:kind/:id/wording': writesDocuments,
+  'GET /documents/:kind/:id/signed-copies': writesDocuments,
+  'POST /documents/:kind/:id/signed-copies': writesDocuments,
+  'GET /documents/:kind/:id/signed-copies/:edition': writesDocuments,
+  'POST /documents/:kind/:id/signed-copies/:edition': writesDocuments,
+  'GET /documents/:kind/:id/signed-copies/:edition/scan': writesDocuments,
   'GET /documents/:kind/:id/originals/:edition': writesDocuments,
   'POST /documents/:kind/:id/originals/:edition': writesDocuments,
 }

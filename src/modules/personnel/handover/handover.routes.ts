@@ -1,6 +1,6 @@
 import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {draftCallout, showDocument} from '#services/documents'
+import {showWithSignedCopies} from '#services/documents'
 import type {Lang} from '#thai'
 import {type Ctx, callerOf, type DefinePages, formGroup, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
@@ -74,8 +74,7 @@ export const handoverRoutes: DefinePages = (router, deps) => {
   router.get(`${handoverPath(':id')}/print`, async (ctx) => {
     const view = await load(ctx, 'th')
     if (!view.seesWhole) throw notFound()
-    const {items} = draftCallout(translatorFor(ctx), editableHandover.name, view.handover.from.officialId)
-    const links = mayArrange(view.handover, view.person) ? items : []
-    await showDocument(ctx, deps, 'personnel/handover/print', await handoverPaper(deps, view), links)
+    const sheet = {view: 'personnel/handover/print', model: await handoverPaper(deps, view)}
+    await showWithSignedCopies(ctx, deps, editableHandover, view.handover.from.officialId, sheet)
   })
 }

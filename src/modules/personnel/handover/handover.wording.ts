@@ -24,6 +24,7 @@ export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {or
 /** The listed work depends on who reads the memorandum, so the editor shows none of it. */
 export const editableHandover: EditableDocument = {
   name: 'work-handover',
+  isNeverArchived: true,
   async requireAuthor(_, db, {ability}, id) {
     const {unitId} = orNotFound(await holderOf(db, id))
     if (!can(ability, 'handOver', 'Official', {id, unitId})) throw notFound()

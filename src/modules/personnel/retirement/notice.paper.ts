@@ -37,6 +37,7 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
 /** The announcement has no record, so its wording belongs to the province and serves every year. */
 export const editableNotice: EditableDocument = {
   name: 'retirement-notice',
+  isNeverArchived: true,
   async requireAuthor(_, db, {ability}, unitId) {
     if ((await directoryOn(db)).get(unitId)?.parentId !== null || !can(ability, 'draft', 'Order', {unitId}))
       throw notFound()

@@ -1,8 +1,8 @@
-import {can, canSome, type Deps, translator} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
-import {draftCallout, showDocument} from '#services/documents'
+import {showDocument, showWithSignedCopies} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
 import {formatDay, fullName} from '#thai'
 import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
@@ -159,10 +159,8 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
   const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
   const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
-  const links = can(ability, 'draft', 'Order', {unitId})
-    ? draftCallout(translatorFor(ctx), editableNotice.name, unitId).items
-    : []
-  await showDocument(ctx, deps, 'personnel/official/retirement-notice', notice, links)
+  const sheet = {view: 'personnel/official/retirement-notice', model: notice}
+  await showWithSignedCopies(ctx, deps, editableNotice, unitId, sheet)
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

@@ -62,12 +62,13 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
   })
 }
 
-export const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
+const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
   (await allEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
 
 /** All letters of a round have one wording, so the editor shows nobody's result. */
 export const editableLetters: EditableDocument = {
   name: 'salary-letter',
+  isNeverArchived: true,
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, orderedOn} = await rounds.require(db, ability, id, 'edit')
     return {

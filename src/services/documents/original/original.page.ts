@@ -24,6 +24,11 @@ type ShownEdition = {template: DocumentTemplate; row: IssuedDocumentTable; autho
 export async function sendScan(ctx: Ctx, deps: Deps, {template, row, author}: ShownEdition): Promise<void> {
   const fileId = (await originalOf(deps.db, row.id))?.fileId
   if (!fileId || author?.scanRefusal || !mayOpenScan(template, row, author)) throw notFound()
+  await sendScanFile(ctx, deps, fileId)
+}
+
+/** Sends a scan under a name that reveals nothing of its document. The caller has checked the permission. */
+export async function sendScanFile(ctx: Ctx, deps: Deps, fileId: string): Promise<void> {
   const file = orNotFound(await fileById(deps.db, fileId))
   await sendFile(ctx, deps, file, true, {name: `ต้นฉบับ${extname(fileName(deps, file))}`})
 }

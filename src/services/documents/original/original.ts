@@ -53,6 +53,16 @@ function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable
   return {...main, children: main.children.map((node) => (node === head ? fill(node) : node))}
 }
 
+/** Gives programs the same number and date that the print page shows. */
+export function modelWithRegistryNumber<Model extends object>(
+  model: Model,
+  original: SignedOriginalTable | undefined,
+): Model {
+  const {letter, signedOn} = original ?? {}
+  if (!letter) return model
+  return {...model, letter, ...(signedOn && 'date' in model && {date: formatDay(signedOn, 'th', 'long')})}
+}
+
 /** Shows an archived sheet with the registry's number. Every copy says so if the signer changed the wording by hand. */
 export function withOriginalFacts(sheet: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const main = withRegistryNumber(sheet, original)

@@ -22,6 +22,8 @@ export type EditableDocument = {
   requireAuthor: RequireAuthor
   draft(deps: Deps, db: Reader, subjectId: string): Promise<Draft | null>
   template?: DocumentTemplate
+  /** The document is always drawn from today's records. Its authors record each signed copy by number, date and scan. */
+  isNeverArchived?: boolean
 }
 
 declare module '#core' {
@@ -32,7 +34,7 @@ declare module '#core' {
 }
 
 function fromTemplate(template: DocumentTemplate): EditableDocument[] {
-  const {name, requireAuthor} = template
+  const {name, requireAuthor, isNeverArchived = false} = template
   const draft: EditableDocument['draft'] = async (deps, db, subjectId) => {
     const drawn = await template.draw(deps, db, subjectId)
     if (!drawn) return null
@@ -40,10 +42,10 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
     const takesUrgency = 'to' in model && Boolean(model.to)
     return {title: model.title, wording, names: named.map((each) => each.name), takesUrgency}
   }
-  return requireAuthor ? [{name, requireAuthor, draft, template}] : []
+  return requireAuthor ? [{name, requireAuthor, draft, template, isNeverArchived}] : []
 }
 
-async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
+export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {
   const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
   return [...(await documentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
 }

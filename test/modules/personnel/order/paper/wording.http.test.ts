@@ -6,6 +6,7 @@ import {wordingPath} from '#services/documents'
 import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
 import {asShown, type Fields} from '../../../../support/personnel/official-form.ts'
 import {samples} from '../../../../support/services/files.ts'
+import {recordSignedCopy} from '../../../../support/services/signed-copies.ts'
 import {printedText, reword} from '../../../../support/services/wording.ts'
 
 const sentence = 'ข้อความที่สำนักงานเพิ่มเอง'
@@ -145,6 +146,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
     t.is((await auditor.get(editor)).status, 404)
     t.is((await reword(hr, editor, extended)).status, 303)
     t.true((await printedText(hr, print)).includes(sentence))
+    if (print !== certificate) await recordSignedCopy(t, hr, auditor, print)
   }
   t.is((await withScan(issue, {number: '45', issuedOn: '16/1/2570'})).status, 422)
   t.is((await withScan(issue, {number: '45', issuedOn: '14/1/2570'})).status, 303)

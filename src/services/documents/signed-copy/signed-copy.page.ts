@@ -1,0 +1,37 @@
+// The print page of a document that is always drawn from today's records.
+import type {Deps, Translate} from '#core'
+import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
+import {signedCopiesPath, wordingPath} from '../paths.ts'
+import {type Note, type Sheet, sendDocument} from '../show-document.ts'
+import {nullIfRefused, type RequireAuthor} from '../template.ts'
+import {type SignedCopy, signedCopiesOf} from './signed-copy.store.ts'
+
+export const signedCopyLabel = ({letter, signedOn: day}: SignedCopy, t: Translate): string =>
+  letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})
+
+/**
+ * Shows the document with a list of its signed copies. Its authors get links to the scans, to the wording editor and to the
+ * form for a further copy. Other readers get no scan, because an author's print may show more than theirs.
+ */
+export async function showWithSignedCopies(
+  ctx: Ctx,
+  deps: Deps,
+  {name, requireAuthor}: {name: string; requireAuthor?: RequireAuthor},
+  subjectId: string,
+  {view, model, notes = []}: Sheet & {notes?: Note[]},
+): Promise<void> {
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
+  const t = translatorFor(ctx)
+  const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
+  const copiesPath = signedCopiesPath(name, subjectId)
+  const copies = (await signedCopiesOf(deps.db, name, subjectId)).map((copy) => ({
+    text: signedCopyLabel(copy, t),
+    href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null,
+  }))
+  const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
+  const actions = [
+    ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, subjectId)}] : []),
+    ...(author ? [{label: t('original.form.addCopy.title'), href: copiesPath}] : []),
+  ]
+  await sendDocument(ctx, deps, view, model, {notes: [...notes, ...caveat, ...copies], actions})
+}

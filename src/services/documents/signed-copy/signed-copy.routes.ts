@@ -1,0 +1,65 @@
+import type {Deps} from '#core'
+import {orNotFound, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {type Ctx, field, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {originalFields} from '../original/original.fields.ts'
+import {sendScanFile} from '../original/original.page.ts'
+import {duplicateNumberQuestions} from '../original/original.ts'
+import {signedCopiesPath} from '../paths.ts'
+import {addSignedCopy, correctSignedCopy, loadSignedCopies, loadSignedCopy} from './signed-copy.actions.ts'
+import {signedCopyLabel} from './signed-copy.page.ts'
+
+const copyFields = {
+  letter: field.text(120, {optional: true, help: true}),
+  signedOn: field.date({usualWithin: 330}),
+  scan: originalFields.scan,
+}
+
+const addressOf = ({params: {kind = '', id = '', edition}}: Ctx) => ({
+  name: kind,
+  subjectId: id,
+  edition: Number(edition),
+})
+
+export function signedCopyRoutes(router: Routes, deps: Deps): void {
+  const path = signedCopiesPath(':kind', ':id')
+  const loadCopy = (ctx: Ctx) => loadSignedCopy(deps, deps.db, ctx.state.caller, addressOf(ctx))
+  const dateProblems = (signedOn: Day | undefined): Problem[] =>
+    signedOn && signedOn > deps.clock.today() ? [problemAt('signedOn', 'original.problem.future')] : []
+  const form = formGroup<Awaited<ReturnType<typeof loadSignedCopies>>>(router, deps, {
+    messages: 'original',
+    load: (ctx) => loadSignedCopies(deps, deps.db, ctx.state.caller, addressOf(ctx)),
+    above: ({href}, t) => [{label: t('original.document'), href}],
+  })
+  form('addCopy', {
+    path,
+    fields: copyFields,
+    page({name, subjectId, copies}, t) {
+      const items = copies.map((copy) => ({
+        text: signedCopyLabel(copy, t),
+        href: `${signedCopiesPath(name, subjectId)}/${copy.edition}`,
+      }))
+      const title = t('original.form.correctCopy.title')
+      return {callout: items.length > 0 ? {tone: 'info', title, text: null, items} : null}
+    },
+    check: ({letter, signedOn, scan}) => [
+      ...dateProblems(signedOn),
+      ...(letter === null && !scan ? [problemAt('scan', 'original.problem.emptyCopy')] : []),
+    ],
+    questions: (_, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn),
+    run: (tx, document, input) => addSignedCopy(tx, deps, document, input),
+  })
+  form('correctCopy', {
+    path: `${path}/:edition`,
+    load: loadCopy,
+    fields: {...copyFields, withdraw: field.checkbox(), reason: field.text(500)},
+    values: ({letter, signedOn}) => ({letter, signedOn}),
+    version: ({version}) => version,
+    check: ({signedOn}) => dateProblems(signedOn),
+    questions: (copy, {letter, signedOn}) =>
+      letter === copy.letter ? [] : duplicateNumberQuestions(deps.db, letter, signedOn),
+    run: (tx, copy, input, {version}) => correctSignedCopy(tx, deps, copy, {...input, version}),
+  })
+  router.get(`${path}/:edition/scan`, async (ctx) => sendScanFile(ctx, deps, orNotFound((await loadCopy(ctx)).fileId)))
+}

@@ -1,0 +1,50 @@
+// The signed copies of a document that is always drawn from today's records, such as a follow-up report. Its text may have
+// changed between printing and recording, so the archive stores a copy's number, date and scan, and no text.
+import {hash} from 'node:crypto'
+import type {Reader, Tx} from '#core'
+import {newId} from '#lib'
+import type {Day} from '#thai'
+import {editionsOf, insertIssued} from '../issued.store.ts'
+
+/** The copies have a kind of their own in the archive, so that they do not count as editions of the document. */
+const archiveKind = (name: string): string => `signed-${name}`
+
+const emptySheet = '<main></main>'
+
+export type SignedCopy = Awaited<ReturnType<typeof signedCopiesOf>>[number]
+
+/** Returns the copies that have not been withdrawn, the latest first. A withdrawn copy has no date. */
+export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
+  db
+    .selectFrom('issuedPaper')
+    .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
+    .select(['issuedPaper.id', 'edition', 'letter', 'signedOn', 'fileId', 'version'])
+    .where('subjectId', '=', subjectId)
+    .where('kind', '=', archiveKind(name))
+    .where('signedOn', 'is not', null)
+    .$narrowType<{signedOn: Day}>()
+    .orderBy('signedOn', 'desc')
+    .orderBy('edition', 'desc')
+    .execute()
+
+/** Adds the archive's entry for a further copy, and returns its id. */
+export async function insertSignedCopy(tx: Tx, name: string, subjectId: string, signedOn: Day): Promise<string> {
+  const id = newId()
+  const kind = archiveKind(name)
+  await insertIssued(tx.db, {
+    id,
+    kind,
+    subjectId,
+    edition: (await editionsOf(tx.db, kind, subjectId)).length + 1,
+    issuedOn: signedOn,
+    reason: null,
+    afterwards: 0,
+    model: '{}',
+    sheet: emptySheet,
+    hash: hash('sha256', emptySheet),
+    named: '[]',
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  })
+  return id
+}
