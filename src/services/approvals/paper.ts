@@ -156,7 +156,8 @@ export const lines = (typed: string | null): DocumentBlock[] =>
 export function labelled(label: string, typed: string | null): DocumentBlock[] {
   const [first, ...rest] = typedBlocks(typed)
   if (!first) return []
-  return first.kind === 'text'
+  // A label would push the first of several tabbed lines out of its columns.
+  return first.kind === 'text' && !first.text.includes('\t')
     ? [{kind: 'labelled', label, text: first.text}, ...rest]
     : [{kind: 'labelled', label, text: ''}, first, ...rest]
 }
