@@ -19,7 +19,10 @@ export function typedBlocks(typed: string | null): TypedBlock[] {
     const aligned = alignedRows(rows)
     const end = at + Math.max(1, rows.length)
     if (aligned.length > 0) blocks.push(tableOf(aligned))
-    for (const cells of lines.slice(at + aligned.length, end)) addLine(blocks, filled(cells).join(' '))
+    for (const cells of lines.slice(at + aligned.length, end)) {
+      if (keepsTabs(cells, rows.length > 1)) blocks.push({kind: 'text', text: cells.join('\t').trimEnd()})
+      else addLine(blocks, filled(cells).join(' '))
+    }
     at = end
   }
   return blocks
@@ -95,12 +98,29 @@ function isRow(cells: readonly string[]): boolean {
   return cells.length <= mostColumns && rest.length > (markerOf(`${first} `) === first ? 1 : 0)
 }
 
-/** Under a row, any line with as many cells is a row too. */
+function hasFigureAfterTab(cells: readonly string[]): boolean {
+  const [first, ...rest] = filled(cells)
+  // The number of an indented item is no figure, and neither is the only text of an item.
+  if (rest.length > 0)
+    return rest.some((text) => figure.test(text)) && (rest.length > 1 || markerOf(`${first} `) !== first)
+  return cells[0] === '' && figure.test(first ?? '')
+}
+
+/** Whether the tabs of a line outside a table can show a column. Other tabs only indent a paragraph or an item. */
+function keepsTabs(cells: readonly string[], isAmongRows: boolean): boolean {
+  const texts = filled(cells)
+  if (isAmongRows) return texts.length > 0
+  return hasFigureAfterTab(cells) || (texts.length > 1 && markerOf(texts.join(' ')) === undefined)
+}
+
+/** Under a row, any line with as many cells is a row too, and so is a figure without a label. */
 function rowsFrom(lines: readonly string[][], start: number): string[][] {
   const first = lines[start] ?? []
   if (!isRow(first)) return []
   const continues = (cells: readonly string[] = []) =>
-    isRow(cells) || (cells.length === first.length && !bullet.test(cells[0] ?? ''))
+    isRow(cells) ||
+    (cells.length <= mostColumns && hasFigureAfterTab(cells)) ||
+    (cells.length === first.length && !bullet.test(cells[0] ?? ''))
   let end = start + 1
   while (continues(lines[end])) end += 1
   return lines.slice(start, end)
@@ -131,7 +151,26 @@ function alignedRows(rows: readonly string[][]): string[][] {
   const fillsEveryHeading = (cells: readonly string[]) =>
     filled(cells).length === filled(first).length && Boolean(cells[0]) === Boolean(first[0])
   if (rows.length > 1 && isHead(first) && rows.every(fillsEveryHeading)) return rows.map(filled)
-  return isGrid ? even : []
+  if (isLedger(rows)) return [...rows]
+  // A figure on a line below a table would be cut off from its heading. A total often has merged cells.
+  const needsHeadings = (cells: readonly string[]) => hasFigureAfterTab(cells) && !cells[0]?.startsWith('รวม')
+  return isGrid && !rows.slice(even.length).some(needsHeadings) ? even : []
+}
+
+/**
+ * Whether the writer counted tabs and only left out those at the end of a row: the headings are evenly spaced, every
+ * value follows as many tabs as a heading does, and some row skips a column to reach a later one.
+ */
+function isLedger([head = [], ...body]: readonly string[][]): boolean {
+  const columns = usedColumns([head]).filter((at) => at > 0)
+  const [step = 1] = columns
+  return (
+    isHead(head) &&
+    columns.every((at, index) => at === (index + 1) * step) &&
+    usedColumns(body).every((at) => at === 0 || columns.includes(at)) &&
+    body.every((cells) => cells.at(-1) !== '') &&
+    body.some((cells) => columns.some((at) => cells[at] === ''))
+  )
 }
 
 function tableOf(lines: readonly string[][]): TypedBlock {

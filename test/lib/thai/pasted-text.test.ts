@@ -2,6 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {readsTheSame} from '#services/approvals/decision.ts'
 import {missingLines} from '#services/approvals/differences.ts'
+import {labelled} from '#services/approvals/paper.ts'
 import type {DocumentBlock} from '#services/documents'
 import {cleanLines, cleanProse, cleanText, printableText, searchText, typedBlocks, writingsOf} from '#thai'
 
@@ -87,7 +88,7 @@ test('the empty cells of a copied table keep their columns', (t) => {
 
 test('a row whose columns are uncertain stays a line', (t) => {
   t.deepEqual(rowsOf('รายการ\t\tรับ\tจ่าย\nค่าอาหาร\t\t700'), [])
-  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
+  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม\t2'}])
 })
 
 test('a request that was frozen with misaligned columns differs only if its text has changed', (t) => {
@@ -100,6 +101,29 @@ test('a request that was frozen with misaligned columns differs only if its text
   t.deepEqual(missingLines(frozen.document, typedBlocks(aligned)), [])
   t.is(missingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
   t.true(readsTheSame(frozen, typed(aligned)))
+  t.true(readsTheSame(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
+  t.false(readsTheSame(typed('ก\t5'), typed('ก\t\t5')))
   t.false(readsTheSame(frozen, typed(aligned.replace('45', '46'))))
   t.false(readsTheSame(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
+})
+
+test('a ledger without tabs at the ends of its rows keeps each figure under its heading', (t) => {
+  for (const tabs of ['\t', '\t\t', '\t\t\t']) {
+    const rows = rowsOf('รายการ|รับ|จ่าย\nก|100\nข||50\n|7'.replaceAll('|', tabs))
+    t.deepEqual(
+      rows.map((row) => row.join('|')),
+      ['รายการ|รับ|จ่าย', 'ก|100|', 'ข||50', '|7|'],
+    )
+  }
+})
+
+test('rows with uncertain columns keep every tab, and so do their headings', (t) => {
+  for (const typed of [
+    'รายการ\t\tรับ\tจ่าย\n1. ค่าวิทยากร\t100\nข\t\t\t\t50\n\t\t\t7',
+    'รายการ\tรับ\tจ่าย\nก\t\t100\nข\t\t\t50',
+    'รายการ\tรับ\tจ่าย\nมกราคม\nข\t\t50',
+  ]) {
+    const lines = typed.split('\n').map((text) => ({kind: 'text', text}))
+    t.deepEqual(labelled('บัญชี', typed), [{kind: 'labelled', label: 'บัญชี', text: ''}, ...lines])
+  }
 })
