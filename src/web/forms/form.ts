@@ -44,7 +44,7 @@ export type FieldDefinition = {
   accept?: string
   multiple?: boolean
   /** For a file that is no attachment: its own limits in MB, which its help says. `binaryMb` is for .xls and .xlsb. */
-  limits?: {mb: number; binaryMb: number}
+  limits?: {mb: number; binaryMb?: number}
   /** For a text field: suggestions, beside which anything else may be typed. */
   suggestions?: readonly string[]
   /** What it holds while the form has no value for it. */
@@ -111,10 +111,10 @@ function limitOf({kind, limits}: FieldDefinition, t: Translate) {
   return {
     isAttachment: !limits,
     mostBytes: megabytes * 1024 * 1024,
-    binaryBytes: limits ? limits.binaryMb * 1024 * 1024 : null,
+    binaryBytes: limits?.binaryMb ? limits.binaryMb * 1024 * 1024 : null,
     mostFiles,
     tooLarge: t('refusal.tooLarge', {megabytes}),
-    binaryTooLarge: limits ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
+    binaryTooLarge: limits?.binaryMb ? t('sheet.binaryTooLarge', {mb: limits.binaryMb}) : null,
   }
 }
 

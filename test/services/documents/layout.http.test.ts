@@ -48,7 +48,10 @@ test('the administrator uploads an emblem, which an issued letter keeps when the
     t.is((await admin.upload(emblemPath, {}, picture(bytes))).status, 422)
   t.is((await admin.upload(emblemPath, {}, picture(samples.png))).status, 303)
   t.true(await hasEmblem())
-  t.regex((await admin.get(emblemPath)).text, /<img class="emblem"/)
+  const form = (await admin.get(emblemPath)).text
+  t.regex(form, /<img class="emblem"/)
+  t.regex(form, /300 กิโลไบต์/)
+  t.notRegex(form, /data-megabytes/)
   t.is((await admin.post(emblemPath, {keepGap: 'on'})).status, 303)
   t.false(await hasEmblem())
 

@@ -17,7 +17,10 @@ export function emblemRoutes(router: Routes, deps: Deps): void {
   })
   form('change', {
     path: emblemPath,
-    fields: {picture: field.file({accept: acceptedFiles(emblemKinds), optional: true}), keepGap: field.checkbox()},
+    fields: {
+      picture: field.file({accept: acceptedFiles(emblemKinds), optional: true, limits: {mb: maxKilobytes / 1000}}),
+      keepGap: field.checkbox(),
+    },
     widgets: ({emblemId}) => (emblemId ? {} : {keepGap: null}),
     lead: () => ({maxKilobytes}),
     view: 'documents/emblem',
