@@ -20,13 +20,14 @@ export async function showCheck(ctx: Ctx, deps: Deps): Promise<void> {
   const genuine = row && codeAndHash(deps.keys, row)
   if (!genuine || !timingSafeEqual(Buffer.from(genuine.code), Buffer.from(code)))
     throw new Refusal('not-found', {key: 'print.check.unknown'})
+  const original = await originalOf(deps.db, row.id)
   show(ctx, deps, 'verify', {
     title: translatorFor(ctx)('print.check.title'),
     crumbs: [],
-    number:
-      numbersIn(readSheet(readBy(row.sheet, () => false)))[0] ?? (await originalOf(deps.db, row.id))?.letter ?? null,
+    number: numbersIn(readSheet(readBy(row.sheet, () => false)))[0] ?? original?.letter ?? null,
     issuedOn: row.issuedOn,
     hash: genuine.hash,
     superseded: (await lastEdition(deps.db, row.kind, row.subjectId)) > row.edition,
+    changedBySigner: Boolean(original?.signerChanges),
   })
 }

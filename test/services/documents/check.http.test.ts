@@ -21,6 +21,7 @@ test('the code on a paper tells anybody its number, day and hash, and nothing of
     number: 'มห 0017/9',
     issuedOn: '2027-01-12',
     superseded: false,
+    changedBySigner: false,
   })
   t.regex(hash, /^([\da-f]{8} ?){4}$/)
   t.false(row.hash.includes(hash.slice(0, 8)), 'the plain hash would give withheld passages away')
@@ -80,6 +81,17 @@ test('an edition that was replaced says so, without the reason', async (t) => {
   t.regex(text, /มีฉบับแก้ไขออกแทน/)
   t.notRegex(text, /สะกดผิด/)
   t.false((await client.getJson(second.check)).json().superseded)
+})
+
+test('the page says that the signed original prevails if the signer changed it, without the changes', async (t) => {
+  const {deps, client, issue} = await archive(t)
+  const {row, check} = await issue(letter)
+  t.notRegex((await client.get(check)).text, /ให้ถือตามต้นฉบับ/)
+  const original = {id: row.id, letter: null, signedOn: null, signerChanges: 'ตัดข้อสอง', fileId: null, version: 1}
+  await deps.db.insertInto('signedOriginal').values(original).execute()
+  const {text} = await client.get(check)
+  t.regex(text, /ให้ถือตามต้นฉบับ/)
+  t.notRegex(text + (await client.getJson(check)).text, /ตัดข้อสอง/)
 })
 
 test('no code is on a secret paper, on one rebuilt later, or where the office wants none', async (t) => {
