@@ -1,25 +1,23 @@
 // Turns samples into files that can be read without the program.
-import {convertToPdf} from '#lib/pdf/convert.ts'
 import {written} from '#services/documents/sheet-html.ts'
 import type {Client} from '../support/app.ts'
 import type {Files} from './own-folder.ts'
 import type {Sample} from './sample.ts'
 import {plainText, sheetOf} from './text.ts'
 
-/** @param soffice the LibreOffice command, if PDFs are wanted */
-export async function sampleFiles(samples: readonly Sample[], soffice?: string): Promise<Files> {
+/** @param convert makes the PDFs, if they are wanted */
+export async function sampleFiles(
+  samples: readonly Sample[],
+  convert?: (files: Files) => Promise<Files>,
+): Promise<Files> {
   const files: Files = new Map()
   for (const sample of samples) {
     const {name, html, word} = sample
     files.set(`${name}.html`, await standalonePage(sample))
     files.set(`${name}.txt`, `${plainText(sheetOf(html))}\n`)
-    if (!word) continue
-    files.set(`${name}.docx`, await word())
-    if (!soffice) continue
-    const pdf = await convertToPdf(soffice, await word(), 'docx')
-    if (typeof pdf === 'string') throw new Error(`LibreOffice did not convert ${name}.docx: ${pdf}`)
-    files.set(`${name}.pdf`, pdf)
+    if (word) files.set(`${name}.docx`, await word())
   }
+  for (const [name, pdf] of (await convert?.(files)) ?? []) files.set(name, pdf)
   return files.set('index.html', indexPage(samples, files))
 }
 

@@ -4,7 +4,7 @@ import {mkdirSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import {parseArgs} from 'node:util'
 import {installed} from '../support/installed.ts'
-import {replaceOwnFiles} from './own-folder.ts'
+import {type Files, replaceOwnFiles} from './own-folder.ts'
 
 const tell = (line: string) => void process.stderr.write(`${line}\n`)
 
@@ -31,6 +31,7 @@ const {folder, soffice} = readOptions()
 process.env.TEST_DATABASE_SERVER = ''
 const {collectSamples, kindsWithoutSample} = await import('./collect.ts')
 const {sampleFiles} = await import('./files.ts')
+const {pdfFiles} = await import('./pdf.ts')
 
 tell('Making the samples. The first run also builds the example province.')
 const collection = await collectSamples()
@@ -38,7 +39,15 @@ try {
   const {samples, failures} = collection
   const problems = [...failures, ...kindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`)]
   for (const problem of problems) tell(problem)
-  const inTheWay = replaceOwnFiles(folder, await sampleFiles(samples, soffice))
+  async function convert(files: Files): Promise<Files> {
+    if (!soffice) return new Map()
+    tell('Converting the Word files with LibreOffice.')
+    return pdfFiles(soffice, files, (problem) => {
+      problems.push(problem)
+      tell(problem)
+    })
+  }
+  const inTheWay = replaceOwnFiles(folder, await sampleFiles(samples, convert))
   if (inTheWay.length > 0) {
     tell(`Nothing was written, because these files were edited or made by somebody else: ${inTheWay.join(', ')}`)
     process.exitCode = 2
