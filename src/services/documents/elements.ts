@@ -16,6 +16,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
     'slip-route',
     'slip-reference',
     'page-break',
+    'even-document',
     'garuda-room',
   ],
   h2: ['paper-heading', 'slip-name'],
@@ -23,6 +24,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   p: [
     'paper-text',
     'paper-label',
+    'paper-tabs',
     'memo-name',
     'memo-line',
     'letter-line',

@@ -6,6 +6,7 @@ import {type Ctx, layoutModel, type Page, queryOf, show, translatorFor, wantsJso
 import {type DocumentElement, type DocumentNode, elementsIn, isMarked, pageBreak} from './elements.ts'
 import type {Imprint} from './imprint.ts'
 import {hasSignature, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
+import {withOwnPageNumbers} from './layout/page-numbers.ts'
 import {type Note, withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, printableSheet, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {withSheet} from './sheet-html.ts'
@@ -136,7 +137,7 @@ export async function sendSheet(
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
-    ctx.body = withSheet(page, withLabels(printable))
+    ctx.body = withSheet(page, withLabels(withOwnPageNumbers(printable)))
     return
   }
   const file = await wordFile(deps, printable, title, imprint)

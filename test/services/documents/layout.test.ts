@@ -80,7 +80,7 @@ test('notes for the signer are printed in Thai, and on their own page after a le
   t.notRegex(inMemo, /page-break|Unverified|Screen only/)
   t.regex(write(withSignerNotes(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
   const archived = withSignerNotes(sheet('<p>รายงาน</p>'), notes, true)
-  t.regex(await documentOf(await wordFile(archived, 'รายงาน')), /pageBreakBefore.*ยังไม่ได้ตรวจสอบ/s)
+  t.regex(await documentOf(await wordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
 })
 
 test('the size of a JPEG is read from its frame', (t) => {
@@ -93,4 +93,53 @@ test('rows of signatures make one table in Word, so that the last row cannot beg
   const row = `<div class="sign-lines">${'<div class="sign-line"><p>พยาน</p></div>'.repeat(2)}</div>`
   const xml = await documentOf(await wordFile(sheet(`<p>ข้อความ</p>${row}${row}`), 'บันทึก'))
   t.deepEqual([xml.match(/<w:tbl>/g)?.length, xml.match(/พยาน/g)?.length], [1, 4])
+})
+
+const wordXml = async (inside: string) => documentOf(await wordFile(sheet(inside), 'หนังสือ'))
+
+test('a further letter restarts the page numbers in Word, and an annex continues them', async (t) => {
+  const first = '<div class="garuda-room"></div><p>ก</p>'
+  const starts = async (next: string) =>
+    (await wordXml(`${first}<div class="page-break"></div>${next}`)).match(/w:start="1"/g)?.length
+  t.is(await starts(first), 2)
+  t.is(await starts('<section class="signer-notes"><p>ข</p></section>'), 2)
+  t.is(await starts('<h2 class="slip-name">บัญชีแนบท้าย</h2>'), 1)
+})
+
+test('a line keeps its tabs on the page and in Word', async (t) => {
+  const html = render('partials/paper/prose', {text: '\tข\t\t50'}, 'th')
+  t.regex(html, /paper-tabs">\tข\t\t50</)
+  t.is(
+    (await wordXml(html))
+      .replaceAll('<w:tab/>', '|')
+      .replace(/<[^>]*>/g, '')
+      .trim(),
+    '|ข||50',
+  )
+})
+
+test('the last row of a table takes the row before it to a new page', async (t) => {
+  const xml = await wordXml(`<table><tbody>${'<tr><td>1</td></tr>'.repeat(3)}</tbody></table>`)
+  t.deepEqual(
+    xml.match(/<w:tr>.*?<\/w:tr>/g)?.map((row) => row.includes('<w:keepNext/>')),
+    [false, true, true],
+  )
+})
+
+test('two line breaks above a name leave two empty lines in Word, as in a browser', async (t) => {
+  t.is((await wordXml('<div class="sign-line"><p><br><br></p><p>(สมชาย)</p></div>')).match(/<w:p>/g)?.length, 3)
+})
+
+test('a letter cites dates without the era and has office, unit and telephone on separate lines', (t) => {
+  const text = '<p>ระเบียบ พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน พ.ศ. 2569</p>'
+  const earlier = `<p class="letter-date"></p>${text}<p class="sign-foot">สำนักงาน กลุ่มงาน ก · โทร. 1</p>`
+  const rendered = (inside: string) => renderSheet({render: () => `<main>${inside}</main>`}, '', {}, stationery)
+  t.regex(write(rendered(earlier)), /พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน 2569.*สำนักงาน<br>กลุ่มงาน ก<br>โทร. 1/)
+  t.true(hasSameContent(sheet(earlier), rendered(earlier)))
+  t.true(write(rendered(text)).includes(text), 'an order keeps the era')
+})
+
+test('the notes for the signer of a memorandum come before its annex', (t) => {
+  const annexed = sheet('<div class="sign-line"></div><div class="sheet-wide"><p>ตาราง</p></div>')
+  t.regex(write(withSignerNotes(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])), /คำเตือน.*sheet-wide/)
 })

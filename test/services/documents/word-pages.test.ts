@@ -20,3 +20,28 @@ inLibreOffice(test)('no page of a Word file is blank or bears only a signature, 
   for (const [at, each] of numbered.entries())
     t.deepEqual(numbersIn(printed[at]?.join('\n') ?? ''), numbersIn(write(each).replace(/<[^>]*>/g, ' ')))
 })
+
+inLibreOffice(test)(
+  'each letter counts its own pages and keeps its mark, and no total begins a page alone',
+  async (t) => {
+    t.timeout(240_000)
+    const pageBreak = '<div class="page-break"></div>'
+    const letter = `<div class="garuda-room"></div><p>letter</p>${pageBreak}<p>annex</p>`
+    const table = (rows: number) =>
+      `<table><tbody>${'<tr><td>item</td></tr>'.repeat(rows)}<tr><td>total</td></tr></tbody></table><p>end</p>`
+    const insides = [
+      `<p class="secrecy">SECRET</p>${[letter, letter, letter].join(pageBreak)}`,
+      Array.from({length: 25}, (_, at) => table(at + 20)).join(pageBreak),
+    ]
+    const [letters = [], tables = []] = pagesOf(
+      await Promise.all(insides.map((each) => wordFile(sheet(each), 'หนังสือ'))),
+    )
+    t.deepEqual(
+      letters.map((page) => page.replace(/\D/g, '')),
+      ['', '2', '', '2', '', '2'],
+    )
+    for (const page of letters) t.is(page.match(/SECRET/g)?.length, 2)
+    const withTotal = tables.filter((page) => page.includes('total'))
+    t.is(Math.min(...withTotal.map((page) => page.split('item').length - 1)), 1)
+  },
+)

@@ -2,12 +2,13 @@
 import {cleanText} from '#thai'
 import {type DocumentElement, type DocumentNode, elementsIn, hasClass} from '../elements.ts'
 import {headDate, isHeadDate} from './head.ts'
+import {withShortCitedDates} from './letter.ts'
 
 /** The lines that say how the office is reached count as stationery. */
 const stationery = ['sign-foot', 'memo-phone']
 
 function contentOf(node: DocumentNode): string {
-  if (typeof node === 'string') return node
+  if (typeof node === 'string') return withShortCitedDates(node)
   if (stationery.some((name) => hasClass(node, name))) return ''
   if (node.tag === 'ol' || (node.tag === 'ul' && !hasClass(node, 'paper-list')))
     return elementsIn(node)

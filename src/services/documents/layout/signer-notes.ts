@@ -19,8 +19,17 @@ export const signerNote = (t: Translate, {key, values}: Message, href: string | 
   forSigner: translator('th')(key, values),
 })
 
+/** Leaves out the pages that follow the last signature, where a signer would not look for a warning. */
+function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
+  const signed = parts.findLastIndex((part) => holdsClass(part, 'sign-line'))
+  const annex = parts.findIndex(
+    (part, at) => at > signed && (hasClass(part, 'sheet-wide') || hasClass(part, 'page-break')),
+  )
+  return signed < 0 || annex < 0 ? parts : parts.slice(0, annex)
+}
+
 /**
- * Adds the signer's notes at the end of a document. A letter, an order or an announcement leaves the office, and an
+ * Adds the signer's notes below the signature. A letter, an order or an announcement leaves the office, and an
  * archived document must not change, so their notes get a page that can be taken off.
  */
 export function withSignerNotes(main: DocumentElement, notes: readonly Note[], isArchived = false): DocumentElement {
@@ -34,7 +43,8 @@ export function withSignerNotes(main: DocumentElement, notes: readonly Note[], i
     ...(hasOwnPage ? [newElement('p', 'sign-sample', 'ใบนี้ไม่ใช่ส่วนหนึ่งของเอกสาร โปรดแยกออกก่อนส่งหรือเผยแพร่')] : []),
     ...[...texts].map((text) => newElement('p', 'paper-text', text)),
   )
-  const last = elementsIn(main).findLast((part) => !hasClass(part, 'secrecy'))
+  const parts = elementsIn(main).filter((part) => !hasClass(part, 'secrecy'))
+  const last = (hasOwnPage ? parts : withoutAnnexes(parts)).at(-1)
   const children = elementsIn(main).flatMap((part) => {
     if (part !== last) return [part]
     if (!hasClass(part, 'sheet-wide')) return hasOwnPage ? [part, pageBreak, section] : [part, section]

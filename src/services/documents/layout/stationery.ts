@@ -8,6 +8,7 @@ import {type DocumentElement, elementsIn, hasClass, replaceElements} from '../el
 import {currentEmblemId, emblemSource} from '../emblem/emblem.store.ts'
 import {readSheet} from '../sheet-html.ts'
 import {completeHead} from './head.ts'
+import {completeLetter} from './letter.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
@@ -32,7 +33,7 @@ export const usesThaiDigits = async (db: Reader, day: Day): Promise<boolean> =>
 export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
   const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
   const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
-  return completeHead(readSheet(page), {...stationery, urgency})
+  return completeHead(completeLetter(readSheet(page)), {...stationery, urgency})
 }
 
 const emblemIdIn = (node: DocumentElement): string | undefined =>

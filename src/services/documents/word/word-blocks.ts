@@ -13,7 +13,7 @@ import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
 import {type Block, clinging, narrowGap} from './word-flow.ts'
-import {apart, emblemOf, linesOf, type Manner} from './word-runs.ts'
+import {apart, emblemOf, linesOf, type Manner, tabbedRuns} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
 /** The place of a block: its width, and how its text is set. */
@@ -107,7 +107,9 @@ const signatureInCell = (node: DocumentElement, width: number) =>
 
 /** A signature, centred in the right half of the page. A page break never splits it. */
 function signature(node: DocumentElement, {width}: Place, left = Math.round(width * 0.44)): Block[] {
-  const rows = elementsIn(node)
+  const rows = elementsIn(node).map(withoutLastBreak)
+  // Empty lines already leave room for the pen. Signatures beside each other keep the same space, to stay level.
+  const hasRoom = left > 0 && rows[0]?.children.length === 1 && textOf(rows[0]) === ''
   return rows.flatMap((each, at) =>
     paragraphs(
       each,
@@ -117,10 +119,16 @@ function signature(node: DocumentElement, {width}: Place, left = Math.round(widt
         indent: {left},
         keepLines: true,
         keepNext: at < rows.length - 1,
-        spacing: {before: at === 0 ? 480 : 0, after: hasClass(each, 'sign-off') ? 900 : 0},
+        spacing: {before: at === 0 && !hasRoom ? 480 : 0, after: hasClass(each, 'sign-off') ? 900 : 0},
       },
     ),
   )
+}
+
+/** A browser begins no line after a break at the end of a paragraph, but Word would. */
+function withoutLastBreak(node: DocumentElement): DocumentElement {
+  const last = node.children.at(-1)
+  return typeof last === 'object' && last.tag === 'br' ? {...node, children: node.children.slice(0, -1)} : node
 }
 
 /** A line across the page. */
@@ -157,7 +165,9 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'slip-choices':
       return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
     case 'paper-text':
-      return bodyText(node, manner)
+      return hasClass(node, 'paper-tabs')
+        ? [rowOf({children: tabbedRuns(textOf(node), manner), spacing: {after: gap / 2}})]
+        : bodyText(node, manner)
     case 'memo-name':
       return paragraphs(
         node,

@@ -70,8 +70,9 @@ export function flowOf(blocks: readonly Block[], keepWithNext = 0): (Paragraph |
     const keep = left > 0 && {keepNext: true}
     if ('paragraph' in block) made.push(new Paragraph({widowControl: true, ...block.paragraph, ...keep}))
     else {
-      // The last row stays with the gap paragraph, which alone would make a blank page.
-      const rows = block.clings ? block.grid.rows.length : Math.max(1, left)
+      // The last row stays with the gap paragraph, which alone would make a blank page. That row is often a
+      // total, so it also takes the row before it along.
+      const rows = block.clings ? block.grid.rows.length : Math.max(block.grid.lined ? 2 : 1, left)
       made.push(new Paragraph({...(made.length > 0 ? narrowGap : noGap), ...keep}), tableOf(block.grid, rows))
     }
     left = block.clings ? takenAlong : left - linesIn(block)

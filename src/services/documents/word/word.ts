@@ -17,6 +17,7 @@ import {
 } from 'docx'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import type {Imprint} from '../imprint.ts'
+import {splitDocuments} from '../layout/page-numbers.ts'
 import {a4, cm, lying, lyingWidth, size, size as sizes, upright, uprightWidth} from '../page-setup.ts'
 import {blocksOf} from './word-blocks.ts'
 import {flowOf, narrowGap} from './word-flow.ts'
@@ -75,7 +76,9 @@ function documentOf(main: DocumentElement, title: string, imprint: Imprint | nul
         {reference: 'ul', levels: [level(LevelFormat.BULLET, '-')]},
       ],
     },
-    sections: sectionsOf(main).map((section, at, {length}) => sectionOf(section, at === 0, at === length - 1, margins)),
+    sections: splitDocuments(main)
+      .flatMap(sectionsOf)
+      .map((section, at, all) => sectionOf(section, all[at - 1], at === all.length - 1, margins)),
   })
 }
 
@@ -114,21 +117,30 @@ const isMark = (part: DocumentElement) => hasClass(part, 'secrecy')
 
 type Margins = {thai: boolean; secrecy: string | undefined; numbered: boolean; imprint: Imprint | null}
 
-type Section = {wide: boolean; parts: DocumentElement[]}
+/** `first`: the section begins a document, so its first page is page 1 and shows no number. */
+type Section = {wide: boolean; first: boolean; parts: DocumentElement[]}
 
 /** Splits the document into sections: landscape parts get pages of their own. */
-function sectionsOf(main: DocumentElement): Section[] {
+function sectionsOf(document: readonly DocumentElement[]): Section[] {
+  const parts = document.filter((each) => each.tag !== 'h1' && !isMark(each))
+  // The next section begins a page by itself.
+  if (hasClass(parts.at(-1) ?? '', 'page-break')) parts.pop()
   const sections: Section[] = []
-  for (const part of elementsIn(main).filter((each) => each.tag !== 'h1' && !isMark(each))) {
+  for (const part of parts) {
     const wide = hasClass(part, 'sheet-wide')
     const last = sections.at(-1)
     if (last?.wide === wide) last.parts.push(part)
-    else sections.push({wide, parts: [part]})
+    else sections.push({wide, first: !last, parts: [part]})
   }
   return sections
 }
 
-function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margins: Margins): ISectionOptions {
+function sectionOf(
+  {wide, first, parts}: Section,
+  previous: Section | undefined,
+  last: boolean,
+  margins: Margins,
+): ISectionOptions {
   const {thai, secrecy, numbered} = margins
   const marked = () => (secrecy ? stamped(secrecy) : [])
   // Landscape pages have no margin to spare: an annex goes without, and a document that begins with one makes room.
@@ -138,6 +150,8 @@ function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margin
     return new Footer({children: children.length > 0 ? children : [new Paragraph(narrowGap)]})
   }
   const number = new TextRun({...run(), children: ['- ', PageNumber.CURRENT, ' -']})
+  // A section inherits the headers and footers before it, which keeps a file of hundreds of letters small.
+  const inherits = previous?.first && !previous.wide && !wide
   return {
     properties: {
       titlePage: first,
@@ -146,16 +160,18 @@ function sectionOf({wide, parts}: Section, first: boolean, last: boolean, margin
         margin: wide
           ? {...lying, ...(imprint && {bottom: cm(2.7)})}
           : {...upright, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
-        pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL},
+        pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL, ...(first && {start: 1})},
       },
     },
-    headers: {
-      default: new Header({
-        children: [...marked(), new Paragraph({alignment: AlignmentType.CENTER, children: numbered ? [number] : []})],
-      }),
-      first: new Header({children: secrecy ? marked() : [new Paragraph({})]}),
-    },
-    ...((secrecy || margins.imprint) && {footers: {default: footer(), first: footer()}}),
+    ...(!inherits && {
+      headers: {
+        default: new Header({
+          children: [...marked(), new Paragraph({alignment: AlignmentType.CENTER, children: numbered ? [number] : []})],
+        }),
+        first: new Header({children: secrecy ? marked() : [new Paragraph({})]}),
+      },
+    }),
+    ...(!inherits && (secrecy || margins.imprint) && {footers: {default: footer(), first: footer()}}),
     // an empty paragraph ends every section but the last, and alone would make a blank page
     children: flowOf(
       blocksOf(parts, {width: wide ? lyingWidth : uprightWidth, manner: {size: sizes.text}}),

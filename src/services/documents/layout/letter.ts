@@ -1,0 +1,26 @@
+// Writes the foot and the cited dates of a freshly rendered letter as the regulation on correspondence does.
+import {type DocumentElement, type DocumentNode, hasClass, holdsClass, replaceElements} from '../elements.ts'
+
+/** A letter cites another document without the era: ลงวันที่ 15 มกราคม 2570. */
+export const withShortCitedDates = (text: string): string =>
+  text.replace(/(ลงวันที่ [\d๐-๙]{1,2} [ก-์]+ )พ\.ศ\. ?(?=[\d๐-๙])/g, '$1')
+
+const lineBreak: DocumentElement = {tag: 'br', classes: [], attributes: {}, children: []}
+
+/** The gap between an office and its unit, or before the telephone. */
+const footGap = /(?<=[^\s·]) (?:· )?(?=กลุ่มงาน|โทร\.)/
+
+const footLines = (text: string): DocumentNode[] =>
+  text.split(footGap).flatMap((line, at) => (at > 0 ? [lineBreak, line] : [line]))
+
+/** Gives office, unit and telephone a line each at a letter's foot, and shortens the dates that the letter cites. */
+export function completeLetter(main: DocumentElement): DocumentElement {
+  if (!holdsClass(main, 'letter-date')) return main
+  return replaceElements(main, (node) => {
+    const children = node.children.flatMap((child): DocumentNode[] => {
+      if (typeof child !== 'string') return [child]
+      return hasClass(node, 'sign-foot') ? footLines(child) : [withShortCitedDates(child)]
+    })
+    return [{...node, children}]
+  })
+}

@@ -1,0 +1,37 @@
+// One sheet can hold several letters and the signer's notes. Each of these documents counts its own pages.
+import {type DocumentElement, elementsIn, hasClass, newElement} from '../elements.ts'
+
+/** An annex has none of these parts, so it continues the page numbers of its document. */
+const partsOfOwnDocument = ['garuda-room', 'memo', 'sheet-head', 'sign-foot']
+
+const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
+  hasClass(parts[0] ?? '', 'signer-notes') ||
+  parts.some((part) => partsOfOwnDocument.some((name) => hasClass(part, name)))
+
+/** Returns the parts of each document in a sheet. A page break between two documents ends the first of them. */
+export function splitDocuments(main: DocumentElement): DocumentElement[][] {
+  // The pages of a folder are not numbered.
+  if (hasClass(main, 'together')) return [elementsIn(main)]
+  const pages: DocumentElement[][] = [[]]
+  for (const part of elementsIn(main)) {
+    pages.at(-1)?.push(part)
+    if (hasClass(part, 'page-break') || hasClass(part, 'sheet-wide')) pages.push([])
+  }
+  const documents: DocumentElement[][] = []
+  for (const parts of pages) {
+    const last = documents.at(-1)
+    if (last && !isOwnDocument(parts)) last.push(...parts)
+    else documents.push(parts)
+  }
+  return documents
+}
+
+/** Wraps every second document, which lets `sheet.css` restart the page numbers in a browser. */
+export function withOwnPageNumbers(main: DocumentElement): DocumentElement {
+  const documents = splitDocuments(main)
+  if (documents.length === 1) return main
+  const children = documents.flatMap((parts, at) =>
+    at % 2 === 0 ? parts : [newElement('div', 'even-document', ...parts)],
+  )
+  return {...main, children}
+}

@@ -1,0 +1,21 @@
+import test from 'ava'
+import {pagesIn} from '../support/formats/pdf.ts'
+import {archive} from '../support/services/issued.ts'
+import {browserOfAll} from './browser.ts'
+
+test.serial('each printed letter of a sheet counts its own pages, and its first page shows no number', async (t) => {
+  const {client, issue} = await archive(t)
+  const page = await (await browserOfAll()).newPage()
+  t.teardown(() => page.close())
+  const pageBreak = '<div class="page-break"></div>'
+  const letter = `<div class="garuda-room"></div><p>letter</p>${pageBreak}<p>annex</p>`
+  for (const mark of ['', '<p class="secrecy">ลับ</p>']) {
+    const {print} = await issue(mark + [letter, letter, letter].join(pageBreak) + mark, {afterwards: 1})
+    await page.goto(client.url + print)
+    const pages = await pagesIn(await page.pdf({preferCSSPageSize: true}))
+    t.deepEqual(
+      pages.map((text) => text.replace(/[^\d-]/g, '')),
+      ['', '-2-', '', '-2-', '', '-2-'],
+    )
+  }
+})
