@@ -58,6 +58,7 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
       return {...offered, wrongScans: scanChoice(files.filter(({id}) => scansOf(entry).includes(id)))}
     },
     values: ({entry: {doneOn, paperNumber, signer}}) => ({doneOn, paperNumber, signer}),
+    questions: ({act, entry}, facts) => act.questions?.(deps.db, entry, facts) ?? [],
     run: (tx, {entry}, input, {version}) => correctEntry(tx, deps, entry.id, {...input, version}),
   })
   form('withdrawal', {

@@ -1,5 +1,6 @@
 // An act that is recorded after its day: what a module declares of it, and what is stored.
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
+import type {Message} from '#lib'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
 import type {Power, Typing} from './signer.ts'
@@ -69,6 +70,8 @@ export type PaperAct = {
   readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
   /** Whether the reader keeps the record, and so may put this entry right. Without it, the module has its own forms. */
   mayKeep?(db: Reader, ability: Ability, entry: PaperRecordTable): Promise<boolean>
+  /** What a person is asked once before corrected facts are saved. */
+  questions?(db: Reader, entry: PaperRecordTable, facts: PaperFacts): Promise<Message[]>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
   correct?(tx: Tx, entry: PaperRecordTable, facts: PaperFacts, deps: Deps): Promise<void>
   /** Locks the record and returns it to its state before the act. @throws Refusal conflict, saying what to undo first */

@@ -5,6 +5,7 @@ import {approvalKinds, officeNames} from '#services/approvals'
 import {filesFor, storeFile} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
+import {orderRegister, typedNumberQuestions} from '#services/registers'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
 import {problemAt} from '#web/fields'
 import {confirmMandate, endMandate, mayRecord, recordMandate} from './mandate.actions.ts'
@@ -59,6 +60,10 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     values: ({units}) => ({unitId: units.find(({province}) => province)?.id}),
     page: (_, t) => ({title: t('mandate.new'), lead: t('mandate.newLead'), verb: t('mandate.record')}),
     check: async (input) => [...(await signerProblems(deps, input.accountId)), ...checkMandate(input)],
+    questions: (_, {office, unitId, orderNumber: text, orderedOn: on}) =>
+      office === 'governor'
+        ? typedNumberQuestions(deps.db, {provinceId: unitId, code: orderRegister}, {text, on, cited: true})
+        : [],
     async run(tx, _, {scan, ...input}) {
       const {meant} = await findAccount(tx.db, input.accountId)
       const id = await recordMandate(tx, deps, {...input, accountId: meant?.id ?? ''})

@@ -18,7 +18,7 @@ export {
   registerYear,
   writtenNumber,
 } from './register.ts'
-export {numberGapQuestions, recordTypedOrderNumber, typedNumberProblem} from './typed-number.ts'
+export {numberGapQuestions, recordTypedOrderNumber, typedNumberProblem, typedNumberQuestions} from './typed-number.ts'
 
 export const registers: Module = {
   name: 'registers',

@@ -24,7 +24,7 @@ export async function numberGapQuestions(db: Reader, which: Which, number: numbe
   return number > last + maxUsualGap ? [{key: 'register.farAhead', values: {number, last}}] : []
 }
 
-/** Null unless another document has the number, or the number is far beyond the register's last. It names no document. */
+/** Returns a problem if another document has the number. The message does not name that document. */
 export async function typedNumberProblem(db: Reader, which: Which, typed: TypedNumber): Promise<Message | null> {
   const running = runningNumber(typed)
   const register = running && (await registerOf(db, which, running.year))
@@ -34,11 +34,19 @@ export async function typedNumberProblem(db: Reader, which: Which, typed: TypedN
   const entry = await numberIn(db, register.id, running.number)
   const holder = entry?.state === 'taken' ? entry : (await outsideDocumentsIn(db, register)).get(running.number)
   const isSameDocument = typed.cited && !entry?.subject && holder?.takenOn === typed.on
-  const problem = (name: string) => ({key: `register.problem.${name}${typed.cited ? 'Cited' : 'Typed'}`, values})
-  if (holder) return isSameDocument ? null : problem('given')
-  // a register that has given no number yet does not know where the office's book stands
-  const isInUse = await hasNumbers(db, register.id)
-  return isInUse && running.number > register.lastNumber + maxUsualGap ? problem('ahead') : null
+  if (!holder || isSameDocument) return null
+  return {key: typed.cited ? 'register.problem.givenCited' : 'register.problem.givenTyped', values}
+}
+
+/** For a form's `questions`: asks back a typed number that is far beyond the last number of a register in use. */
+export async function typedNumberQuestions(db: Reader, which: Which, typed: TypedNumber): Promise<Message[]> {
+  const running = runningNumber(typed)
+  const register = running && (await registerOf(db, which, running.year))
+  if (!running || !register || running.number <= register.lastNumber + maxUsualGap) return []
+  // A register that has given no number yet does not know where the office's book stands.
+  if (!(await hasNumbers(db, register.id))) return []
+  const values = {number: running.number, last: register.lastNumber}
+  return [{key: typed.cited ? 'register.farAheadCited' : 'register.farAhead', values}]
 }
 
 /**

@@ -90,7 +90,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** A field that a second button sends. The form is then validated and shown again as typed, and nothing is saved. */
   previewIf?: keyof NoInfer<F>
   /** What a person is asked once before valid input is saved. */
-  questions?(record: R, input: Input<NoInfer<F>>): Awaitable<readonly Message[]>
+  questions?(record: R, input: Input<NoInfer<F>>, ctx: Ctx): Awaitable<readonly Message[]>
   /** What depends on the record. It is read before and after `run`, and what differs is shown before anything is saved. */
   follows?(db: Reader, record: R, t: Translate): Promise<readonly Consequence[]>
   /** Where saving leads, if not back. */

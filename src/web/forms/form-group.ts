@@ -153,7 +153,7 @@ export const formGroup =
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
       const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
-      const own = (isAsked && (await form.questions?.(record, input()))) || []
+      const own = (isAsked && (await form.questions?.(record, input(), ctx))) || []
       const questions = [...far, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result

@@ -183,13 +183,13 @@ test('a cut whose rate is raised from above runs from the month of the new order
   t.regex((await head.getJson(notesPath)).json().items[0].beside, /มิถุนายน 2570 ถึงเดือนสิงหาคม 2570/)
 })
 
-test('a typed number of an order is neither one that was given nor one far ahead', async (t) => {
+test('a typed number of an order is refused if the register has given it', async (t) => {
   const {minor, orders, officer, chief, governor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const second = await minor()
   const third = await minor()
   const fourth = await minor()
-  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1', '9000/2570'])
+  for (const letter of ['1/2570', 'ที่ ๑/๒๕๗๐', 'คำสั่งจังหวัดมุกดาหาร ที่ 1/2570', '1'])
     t.deepEqual(refusedAt(await second.send('discharged', {...innocent, letter})), ['letter'], letter)
   await second.send('discharged', {...innocent, letter: '2/2570'})
   await second.sign([chief, governor], {outcome: 'reject', words: 'แก้ถ้อยคำ'})
@@ -204,12 +204,13 @@ test('a typed number of an order is neither one that was given nor one far ahead
   t.is((await orders()).at(-1)?.number, '4')
 })
 
-test('a typed number may leave a gap in the register, unless it lies far ahead', async (t) => {
+test('a typed number may leave a gap in the register, and one far ahead is asked back', async (t) => {
   const {minor} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const {send, take} = await minor()
-  t.regex((await send('discharged', {...innocent, letter: '7000/2570'})).text, /ห่างจากเลขถัดไป/)
-  await take('discharged', {...innocent, letter: '7/2570'})
+  t.regex((await send('discharged', {...innocent, letter: '7000/2570', confirmed: 'none'})).text, /ห่างจากเลขล่าสุด/)
+  await take('discharged', {...innocent, letter: '7000/2570'})
+  await (await minor()).take('discharged', {...innocent, letter: '7100/2570', confirmed: 'none'})
 })
 
 test('a numbered paper is not numbered again', async (t) => {

@@ -9,6 +9,7 @@ import {docketRecord, stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
+import {orderNumberQuestions} from '../step/order-number.ts'
 import {stepTemplate} from '../step/paper.ts'
 import {mayNumber} from '../step/step.actions.ts'
 import {stepName} from '../step/step.page.ts'
@@ -42,6 +43,8 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     ...common('correction'),
     adapt: () => stepDays,
+    questions: (at, days, {state}) =>
+      orderNumberQuestions(at, kindOf(at.row.kind), {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
     values: ({row}) => ({onDay: row.onDay}),
     follows: consequences(deps),
     async model({row, ...now}, {page, state}, ctx) {
@@ -84,9 +87,9 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     adapt: ({row}) => (row.letter !== null && mayNumber(row) ? {} : {reason: null}),
     values: ({row}) => ({letter: row.letter, signedOn: row.onDay}),
     // The register of orders refuses a number that is taken.
-    questions: ({row}, {letter, signedOn}) =>
+    questions: ({row, ...at}, {letter, signedOn}) =>
       kindOf(row.kind)?.isOrder
-        ? []
+        ? orderNumberQuestions(at, kindOf(row.kind), {letter, onDay: signedOn ?? row.onDay})
         : duplicateNumberQuestions(deps.db, letter, signedOn ?? row.onDay, {
             kind: stepTemplate.name,
             subjectId: row.id,

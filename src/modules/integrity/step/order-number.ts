@@ -1,14 +1,16 @@
 // An order of a docket whose number is typed shares the province's register with all other orders.
 
 import type {Tx} from '#core'
-import type {Problem} from '#lib'
+import type {Message, Problem} from '#lib'
 import {
   orderRegister,
   readPaperNumber,
   recordTypedOrderNumber,
   registerYear,
   typedNumberProblem,
+  typedNumberQuestions,
 } from '#services/registers'
+import {isDay} from '#thai'
 import {stepSubject} from '../docket/docket.ts'
 import type {At, Draft, StepKind} from './step.ts'
 
@@ -25,6 +27,18 @@ export async function orderNumberProblems({db, docket, today, fromPaper}: Where,
     return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]
   const message = await typedNumberProblem(db, {provinceId: docket.unitId, code: orderRegister}, {text, on: today})
   return message ? [{field: 'letter', message}] : []
+}
+
+/** Asks back an order's number that is far beyond the register's last. `typed` is the form's input, not yet validated. */
+export async function orderNumberQuestions(
+  {db, docket, today}: Pick<At, 'db' | 'docket' | 'today'>,
+  kind: StepKind | null | undefined,
+  typed: {letter: unknown; onDay: unknown},
+): Promise<Message[]> {
+  // A kind without `letter` has a number only as an order that is recorded from paper.
+  if (!kind || (kind.letter && !kind.isOrder) || typeof typed.letter !== 'string') return []
+  const on = typeof typed.onDay === 'string' && isDay(typed.onDay) ? typed.onDay : today
+  return typedNumberQuestions(db, {provinceId: docket.unitId, code: orderRegister}, {text: typed.letter.trim(), on})
 }
 
 export function registerOrderNumber(tx: Tx, {deps, docket, today}: Where, stepId: string, text: string) {

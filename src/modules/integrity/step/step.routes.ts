@@ -11,6 +11,7 @@ import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
+import {orderNumberQuestions} from './order-number.ts'
 import {amendmentNotes, stepTemplate} from './paper.ts'
 import {openOn, takeStep, timesTaken, whenOf, whoOf} from './step.actions.ts'
 import {stepName} from './step.page.ts'
@@ -28,6 +29,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       if (!whenOf(at.kind, at)) throw conflict('docket.problem.notNow')
     },
     adapt: () => stepDays,
+    questions: (at, days, {state}) =>
+      orderNumberQuestions(at, at.kind, {letter: state.body.letter, onDay: Reflect.get(days, 'onDay')}),
     follows: async (db, at, t) => (at.kind.kind === 'revoked' ? consequences(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
       title: stepName(at, kind.kind, at.who?.id ?? null, t),

@@ -9,6 +9,7 @@ import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
 import {wholeWeight} from '../decimal.ts'
 import {announcement} from './announcement.paper.ts'
+import {announcementNumberQuestions} from './announcement-number.ts'
 import {type Competencies, positionTypes, usualCompetencies} from './competencies.ts'
 import type {Announcement, Publication} from './round.fields.ts'
 import {roundById, rounds, roundsOfUnit, unitsToAppraise} from './round.store.ts'
@@ -232,6 +233,7 @@ export const roundAnnounced: PaperAct = {
   subject: roundSubject,
   power: roundPower,
   mayKeep: keepsRound,
+  questions: (db, entry, {paperNumber, doneOn}) => announcementNumberQuestions(db, entry, paperNumber, doneOn),
   async correct(tx, entry, facts, deps) {
     const round = await editableRound(tx, entry.subjectId, 'announced', 'open', 'told')
     const {doneOn, paperNumber} = facts

@@ -30,6 +30,7 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
+import {announcementNumberQuestions} from './announcement-number.ts'
 import {sourceDoubt} from './announcement-source.ts'
 import {
   announceRound,
@@ -128,6 +129,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     fields: {...publicationFields, ...originalFields},
     values: () => ({announcedOn: deps.clock.today()}),
     version: (round) => round.version,
+    questions: (round, input) =>
+      announcementNumberQuestions(deps.db, round, input.announcementNumber, input.announcedOn),
     run: (tx, {id}, input, {version}) => announceRound(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',
   })
@@ -140,6 +143,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     },
     widgets: offerSigners(deps, 'appraisal-announced'),
     version: (round) => round.version,
+    questions: (round, {paperNumber, doneOn}) => announcementNumberQuestions(deps.db, round, paperNumber, doneOn),
     run: (tx, {id}, input, {version}) => recordAnnouncement(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',
   })

@@ -5,6 +5,7 @@ import {draftCallout, originalFields, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
+import {announcementNumberQuestions} from '../../round/announcement-number.ts'
 import {appraisalsCrumb, bandsOf, roundName, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound, noRoundPage, readingOf} from '../round-read.ts'
@@ -57,6 +58,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
       const callout = honours ? null : draftCallout(t, honoursList.name, round.id, honoursPrintPath(round.id))
       return {title, lead, verb: title, callout}
     },
+    questions: ({round}, {number, publishedOn}) => announcementNumberQuestions(deps.db, round, number, publishedOn),
     run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
     flash: 'calibration.said.honours',
   })
