@@ -48,6 +48,8 @@ type Trip = {
   scan: Upload | null
   registration?: Registration
   inFolder?: true
+  /** For a request that the same form creates: the record under which a second person compares the signature. */
+  about?: NonNullable<Stake['about']>
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
@@ -64,7 +66,7 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
   const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
   const signed = currentRound(steps).filter(({place}) => place >= first.place && trip.pens.has(place))
   if (signed.length === 0 || !signed.every((step) => mayRecord(tx.ability, decision, step))) throw forbidden()
-  const stake = await stakeIn(tx, deps, decision)
+  const stake = {...(await stakeIn(tx, deps, decision)), ...(trip.about && {about: trip.about})}
   const signatures = await checked(
     tx,
     deps,

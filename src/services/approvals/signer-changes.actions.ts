@@ -1,0 +1,84 @@
+// Moves an approval on paper to a new request, after the record was corrected to what the signer wrote by hand.
+import type {Deps, Tx} from '#core'
+import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {copyFiles, filesOfRecord, unlessUnreadable, uploadsFrom} from '#services/files'
+import {withdrawSignatures} from '#services/from-paper'
+import type {Day} from '#thai'
+import type {Upload} from '#web'
+import {lockKnownDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
+import {approvalKind, currentStep} from './decision.ts'
+import {penHolders} from './holders.ts'
+import {asNamedOn} from './office-names.ts'
+import {type Pen, recordTrip, typedSigner} from './on-paper.actions.ts'
+import {stakeIn} from './pen-signature.ts'
+import {isSecretRequest} from './secret-paper.ts'
+import {penApproval} from './signed-day.actions.ts'
+import {eventOf} from './steps.ts'
+import type {DecisionStepTable} from './tables.ts'
+
+/**
+ * Withdraws a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
+ * caller returns its record to a draft. @throws Refusal forbidden unless the actor may withdraw that signature
+ */
+export async function withdrawPaperApproval(tx: Tx, id: string, reason: string): Promise<void> {
+  const decision = await lockKnownDecision(tx, id)
+  const step = await penApproval(tx.db, tx.ability, decision)
+  if (!step || !decision.isOwn) throw forbidden()
+  await withdrawSignatures(tx, {subjectId: id, partId: step.id})
+  await updateDecision(tx.db, decision, {state: 'withdrawn', differences: null, toAmendSince: null})
+  tx.record({...eventOf('withdrawn', decision), reason})
+}
+
+/** Returns a stored approval as the input of the form that records signatures from paper. */
+async function recordedPen({db}: Tx, deps: Deps, step: DecisionStepTable, signedOn: Day): Promise<Pen> {
+  const {signedBy, signedByName, capacity, words} = step
+  const answer = {outcome: 'approve', words, returnTo: null, signedOn} as const
+  for (const holder of await penHolders(deps, db, step, signedOn)) {
+    const {name} = await asNamedOn(deps, db, holder, signedOn)
+    if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
+  }
+  // The second line of a delegate's signature is the delegate's post, followed by one word for the capacity.
+  const [, postLine = ''] = JSON.parse(step.signature ?? '[]') as string[]
+  const signerPost = postLine.replace(/ \S+$/, '')
+  return {...answer, signer: typedSigner, signerName: signedByName, signerCapacity: capacity, signerPost}
+}
+
+/** `scan` replaces the scans of the withdrawn request. */
+type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null}
+
+/**
+ * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes
+ * every guard of `recordTrip` again. @throws Refusal conflict; invalid
+ */
+export async function repeatPaperApproval(
+  tx: Tx,
+  deps: Deps,
+  {withdrawnId, requestId, scan}: Repetition,
+): Promise<void> {
+  const withdrawn = await lockKnownDecision(tx, withdrawnId)
+  const signed = (await stepsOf(tx.db, withdrawnId)).findLast(({outcome}) => outcome === 'approve')
+  if (withdrawn.state !== 'withdrawn' || !signed?.onPaper || !signed.signedOn)
+    throw conflict('decision.problem.movedOn')
+  const request = await lockKnownDecision(tx, requestId)
+  const {subject, subjectId, unitId, matter} = request
+  // A second person is shown only the files that are sent with the form.
+  if (!scan && (await stakeIn(tx, deps, request)).isOwnMatter) throw invalidField('scan', 'decision.problem.scan')
+  const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
+  await updateDecision(tx.db, request, {proposedOn: withdrawn.proposedOn})
+  await updateStep(tx.db, step.id, {sinceOn: signed.sinceOn})
+
+  const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)
+  // A scan from an earlier trip lacks the approval.
+  const scans = files.filter(({storedAt}) => storedAt >= (signed.recordedAt ?? ''))
+  const reading = {...deps, db: tx.db}
+  const stored = await Array.fromAsync(uploadsFrom(reading, scans.slice(0, 1))).catch(unlessUnreadable)
+  await recordTrip(tx, deps, requestId, {
+    version: request.version + 1,
+    pens: new Map([[step.place, await recordedPen(tx, deps, signed, signed.signedOn)]]),
+    scan: scan ?? stored?.[0] ?? null,
+    about: {subject, subjectId, href: (await approvalKind(deps.modules, matter)).href(subjectId)},
+    fieldOf: () => '',
+  })
+  const secret = await isSecretRequest(reading, request)
+  await copyFiles(tx, deps.keys, scans.slice(1), {subject: 'Decision', subjectId: requestId, unitId, secret})
+}
