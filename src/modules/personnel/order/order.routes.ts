@@ -17,6 +17,8 @@ import {differencesShown, orderShown} from './page/page.ts'
 import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, updateOrder} from './proposal.actions.ts'
+import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
+import {signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
 import type {OrderTable} from './tables.ts'
 
 const one = orderPath(':id')
@@ -76,6 +78,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },
+    page: async (order, t) => ({callout: await signerChangesOffer(deps.db, order, t)}),
     questions: (order, input) => issueQuestions(deps, order, input),
     async widgets(order, t, _, {refused, values}) {
       const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
@@ -101,6 +104,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => issueOrder(tx, deps, id, {...input, version}),
     flash: 'order.said.issued',
   })
+  signerChangesRoutes(router, deps)
   form('scanForm', {
     path: `${one}/scans/new`,
     postTo: `${one}/scans`,
@@ -127,7 +131,12 @@ async function issueQuestions(
   return [
     ...(salaryRoundId && !amends(order) ? await (await salaryRounds(deps)).questions(deps.db, salaryRoundId) : []),
     ...(manner === 'external' ? await numberGapQuestions(deps.db, register, Number(number), orderedOn) : []),
-    ...(signerChanges ? [{key: 'order.issue.appliedAsRecorded'}] : []),
+    ...(signerChanges
+      ? [
+          {key: 'order.issue.appliedAsRecorded'},
+          {key: (await signerChangesObstacle(deps.db, order)) ?? 'order.issue.correctFirst'},
+        ]
+      : []),
     ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),
   ]
 }

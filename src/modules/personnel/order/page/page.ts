@@ -27,6 +27,7 @@ import {
 } from '../order.ts'
 import {orderDifferences, requestOf, standsAsSigned} from '../proposal.actions.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
+import {signerChangesNotice} from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
@@ -257,7 +258,11 @@ export async function orderShown(
     panels: await panelsOf(deps, caller, {subject: 'Order', id: order.id}, lang),
     history: await timelineFor(deps, caller, 'Order', order.id, lang),
   }
-  return {...orderPage(read, caller, lang), differences: await differencesShown(deps, caller, order, lang)}
+  return {
+    ...orderPage(read, caller, lang),
+    differences: await differencesShown(deps, caller, order, lang),
+    signerChanges: await signerChangesNotice(db, order, translator(lang)),
+  }
 }
 
 /** For those who make orders. */

@@ -1,0 +1,29 @@
+import {type Deps, type Tx, translator} from '#core'
+import {conflict} from '#lib'
+import {repeatPaperApproval, withdrawPaperApproval} from '#services/approvals'
+import type {Upload} from '#web'
+import {draftOf} from '../order.actions.ts'
+import {orders} from '../order.store.ts'
+import {proposeOrder} from '../proposal.actions.ts'
+import {pendingApproval, signerChangesObstacle} from './signer-changes.ts'
+
+const t = translator('th')
+
+/** Returns an order that was signed on paper to a draft, so that the usual forms can correct it. @throws Refusal conflict */
+export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
+  const order = await orders.lockForUpdate(tx, id, 'draft', null)
+  const obstacle = await signerChangesObstacle(tx.db, order)
+  if (obstacle) throw conflict(obstacle)
+  const reason = t('order.signerChanges.reason')
+  await withdrawPaperApproval(tx, order.decisionId ?? '', reason)
+  await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}, reason})
+}
+
+/** Checks and freezes the corrected order as any proposal, and records its signature again. @throws Refusal conflict, invalid */
+export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan: Upload | null): Promise<void> {
+  const approval = await pendingApproval(tx.db, await draftOf(tx, id))
+  if (!approval) throw conflict('order.signerChanges.notBegun')
+  // Opinions were given on the earlier text, so they stay with the earlier request.
+  const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: t('order.signerChanges.reason')})
+  await repeatPaperApproval(tx, deps, {withdrawnId: approval.requestId, requestId, scan})
+}

@@ -1,0 +1,48 @@
+// The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
+import type {Reader, Translate} from '#core'
+import {decisionsOf} from '#services/approvals'
+import {approvingStep} from '../order.store.ts'
+import {orderPath} from '../order.ts'
+import type {OrderTable} from '../tables.ts'
+
+export const signerChangesPath = (id: string): string => `${orderPath(id)}/signer-changes`
+export const completionPath = (id: string): string => `${signerChangesPath(id)}/completion`
+
+/** Returns the key of the message that says why an order cannot take handwritten changes, or null if it can. */
+export async function signerChangesObstacle(db: Reader, order: OrderTable): Promise<string | null> {
+  if (order.state !== 'approved') return 'order.problem.notApproved'
+  if (order.salaryRoundId !== null) return 'order.signerChanges.ofSalaryRound'
+  return (await approvingStep(db, order.decisionId ?? ''))?.onPaper ? null : 'order.signerChanges.signedOnScreen'
+}
+
+/** Returns the withdrawn approval of a draft that is being corrected to the signed paper, or null for any other order. */
+export async function pendingApproval(db: Reader, {id, state, decisionId}: OrderTable) {
+  const [request] = state === 'draft' && decisionId ? await decisionsOf(db, 'Order', id) : []
+  const step = request?.state === 'withdrawn' ? await approvingStep(db, request.id) : undefined
+  if (!request || !step?.onPaper) return null
+  const [name = ''] = JSON.parse(step.signature ?? '[]') as string[]
+  return {requestId: request.id, name: name.slice(1, -1), day: step.signedOn ?? ''}
+}
+
+/** The notice on the numbering form that leads to the correction. */
+export async function signerChangesOffer(db: Reader, order: OrderTable, t: Translate) {
+  if (await signerChangesObstacle(db, order)) return null
+  const items = [{text: t('order.signerChanges.title'), href: signerChangesPath(order.id)}]
+  return {tone: 'info' as const, title: t('order.signerChanges.question'), text: null, items}
+}
+
+/** The notice and the main button on the page of an order that is being corrected. */
+export async function signerChangesNotice(db: Reader, order: OrderTable, t: Translate) {
+  if (!(await pendingApproval(db, order))) return null
+  const path = orderPath(order.id)
+  return {
+    tone: 'attention',
+    title: t('order.signerChanges.title'),
+    text: t('order.signerChanges.instructions'),
+    items: [
+      {text: t('order.signerChanges.changeHeading'), href: `${path}/heading`},
+      {text: t('order.signerChanges.proposeAgain'), href: `${path}/proposal`},
+    ],
+    completion: completionPath(order.id),
+  }
+}

@@ -1,0 +1,132 @@
+import test, {type ExecutionContext} from 'ava'
+import {decisionsOf, stepsOf} from '#services/approvals'
+import {filesOfRecord} from '#services/files'
+import {runJobs} from '#services/jobs'
+import {htmlProblems} from '../../../../support/html.ts'
+import {awaitsComparison} from '../../../../support/personnel/comparison.ts'
+import {hrDesk} from '../../../../support/personnel/hr-desk.ts'
+import {asShown, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
+import {samples} from '../../../../support/services/files.ts'
+import {printedText} from '../../../../support/services/wording.ts'
+
+const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: samples.pdf}
+
+/** An order for a salary of 26,000 baht, which was proposed on 11 January. Today is 15 January. */
+async function proposedOrder(t: ExecutionContext) {
+  const desk = await hrDesk(t)
+  const {deps, hr, official, page, send} = desk
+  const governor = await desk.as({roles: ['governor'], name: 'นายวิชัย ปกครองดี'})
+  const {location} = await hr.post('/personnel/orders', {
+    kind: 'salary',
+    subject: 'ปรับเงินเดือน',
+    effectiveOn: '1/2/2570',
+  })
+  const order = location?.split('?')[0] ?? ''
+  await hr.post(`${order}/lines`, {officialId: official.id, toSalary: '26000'})
+  const request = (await hr.post(`${order}/proposal`, {route: 'governor'})).location ?? ''
+  await deps.db.updateTable('decision').set({proposedOn: '2027-01-11'}).execute()
+  await deps.db.updateTable('decisionStep').set({sinceOn: '2027-01-11'}).execute()
+  const paper = `${request}/paper`
+  const signature = {...(asShown((await page(paper)).form) as Fields), outcome: 'approve', signedOn: '12/1/2570'}
+  return {
+    ...desk,
+    governor,
+    order,
+    request,
+    signature,
+    begin: `${order}/signer-changes`,
+    complete: `${order}/signer-changes/completion`,
+    requests: () => decisionsOf(deps.db, 'Order', order.slice(-26)),
+    signOnPaper: async (typed: Fields = {}) =>
+      t.is((await hr.upload(paper, {...signature, ...typed}, scan)).status, 303),
+    changeSalary: async (toSalary: string) =>
+      t.is((await send((await page(order)).lines[0].change, {officialId: official.id, toSalary})).status, 303),
+  }
+}
+
+test('an amount and a date that the signer changed are applied, with the date and scan of the signature', async (t) => {
+  const {deps, hr, order, request, begin, complete, send, page, file, requests, signOnPaper, changeSalary} =
+    await proposedOrder(t)
+  await signOnPaper()
+  t.true((await hr.get(`${order}/issue`)).text.includes(begin))
+  const asked = await send(`${order}/issue`, {signerChanges: 'แก้เงินเดือน', confirmed: 'none'})
+  t.is(asked.status, 409)
+  t.true(asked.text.includes(begin))
+  t.is((await send(begin, {})).status, 303)
+  for (const path of [order, complete]) {
+    const {text} = await hr.get(path)
+    t.true(text.includes(complete))
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  await changeSalary('25800')
+  t.is((await send(`${order}/heading`, {effectiveOn: '13/1/2570'})).status, 303)
+  t.is((await hr.post(complete, {})).location, `${order}/issue`)
+  t.is((await send(`${order}/issue`, {})).status, 303)
+  await runJobs(deps)
+
+  t.is((await file())?.salary, 2_580_000)
+  t.regex(await printedText(hr, `${order}/print`), /25,800.*ตั้งแต่วันที่ 13 มกราคม.*สั่ง ณ วันที่ 12 มกราคม.*นายวิชัย/s)
+  t.regex(await printedText(hr, request), /26,000/)
+  t.regex(JSON.stringify((await page(order)).history), /26,000.*25,800|25,800.*26,000/)
+  const [corrected, first] = await requests()
+  t.like([corrected, first], [{state: 'approved', closedOn: '2027-01-12'}, {state: 'withdrawn'}])
+  t.like(await filesOfRecord(deps.db, 'Decision', corrected?.id ?? ''), [{name: scan.name}])
+  for (const path of [begin, complete]) t.is((await hr.post(path, {})).status, 409)
+})
+
+test('a person can be replaced, and a signer whose name was typed keeps post and capacity', async (t) => {
+  const {deps, hr, order, treasury, begin, complete, page, requests, signOnPaper} = await proposedOrder(t)
+  await signOnPaper({
+    signer: 'typed',
+    signerName: 'นายอำนาจ มาแทน',
+    signerCapacity: 'acting-for',
+    signerPost: 'ปลัดจังหวัด',
+  })
+  await hr.post(begin, {})
+  await hr.post(`${order}/lines/${(await page(order)).lines[0].id}/removal`, {})
+  t.is((await hr.post(complete, {})).status, 409, 'an order needs a person')
+  const other = await officialIn(deps, 2, treasury, {firstName: 'สมปอง'})
+  await hr.post(`${order}/lines`, {officialId: other.id, toSalary: '26000'})
+  t.is((await hr.post(complete, {})).status, 303)
+  const [corrected] = await requests()
+  t.regex(corrected?.content ?? '', /สมปอง/)
+  t.regex((await stepsOf(deps.db, corrected?.id ?? ''))[0]?.signature ?? '', /อำนาจ มาแทน.*"ปลัดจังหวัด รักษาราชการแทน"/)
+})
+
+test('an order that is unsigned or was signed on screen takes no handwritten changes', async (t) => {
+  const {hr, governor, order, request, begin, complete, send} = await proposedOrder(t)
+  t.is((await hr.post(begin, {})).status, 409)
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  t.false((await hr.get(`${order}/issue`)).text.includes(begin))
+  for (const path of [begin, complete]) t.is((await hr.post(path, {})).status, 409)
+  t.is((await send(`${order}/issue`, {})).status, 303)
+})
+
+test('changes need a scan if the front office recorded the signature without one', async (t) => {
+  const {hr, as, request, signature, begin, complete} = await proposedOrder(t)
+  const frontOffice = await as({roles: ['front-office'], name: 'นางมาลี หน้าห้อง'})
+  t.is((await frontOffice.post(`${request}/paper`, signature)).status, 303)
+  await hr.post(begin, {})
+  t.is((await hr.post(complete, {})).status, 422)
+  t.is((await hr.upload(complete, {}, scan)).status, 303)
+})
+
+test('changes to an order that names the typist count only after a second person has compared them', async (t) => {
+  const {as, official, order, begin, complete, page, signOnPaper, changeSalary} = await proposedOrder(t)
+  const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
+  const auditor = await as({roles: ['chief-auditor'], name: 'นางปราณี ตรวจดี'})
+  await signOnPaper()
+  await typist.post(begin, {})
+  await changeSalary('26500')
+  t.is((await typist.post(complete, {})).status, 422)
+  const sent = await typist.upload(complete, {}, scan)
+  t.true(awaitsComparison(sent))
+  t.is((await page(order)).issue, null)
+  t.regex((await auditor.get(sent.location ?? '')).text, /26,500/)
+  const confirm = async () => (await auditor.post(sent.location ?? '', {outcome: 'confirmed'})).status
+  await changeSalary('27000')
+  t.is(await confirm(), 409)
+  await changeSalary('26500')
+  t.is(await confirm(), 303)
+  t.is((await page(order)).issue, `${order}/issue`)
+})
