@@ -76,7 +76,7 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
 /** Gives a record the own wording, if any, of the record that it replaces. The caller has checked the permission. */
 export async function copyWording(
   tx: Tx,
-  wording: Wording,
+  wording: Pick<Wording, 'kind' | 'unitId'>,
   fromId: string,
   toId: string,
   record: Authorship['record'],
