@@ -3,8 +3,11 @@
 import {type Deps, type Reader, translator} from '#core'
 import {approvalKinds, officeNames, postOf} from '#services/approvals'
 import {bahtText, formatBaht} from '#thai'
+import {postName} from '../official/official.ts'
+import type {PostingColumns} from '../tables.ts'
 import {unitLetterheads} from '../unit/unit-directory.ts'
 import {type Power, powerOf} from './acting/acting.ts'
+import {onEveOf} from './eve.store.ts'
 import {orderMatter} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 import {transfersOf} from './transfer/transfer.store.ts'
@@ -20,7 +23,10 @@ const phrases = (...parts: (string | null | undefined | false)[]): string => par
 const listed = (names: string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(' ')} และ${names.at(-1)}` : names.join('')
 
-async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable, power: Power) {
+/** Returns the matters, agencies and amount to which a line limits a power, in the words of the order. */
+export async function powerLimits(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable): Promise<string> {
+  const power = powerOf(line)
+  if (!power) return ''
   const {office, matters, limit} = power
   const unitId = line.toUnitId ?? order.unitId
   const isWholeOffice = power.agencies.length === 0 && (unitId === order.unitId || office === 'unit-head')
@@ -30,15 +36,24 @@ async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: Order
   const labels = matters.map((matter) =>
     matter === orderMatter ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
   )
-  return {
-    office: postOf(office, {...(await officeNames(deps, db, unitId)), office: `สำนักงาน${order.issuer}`}),
-    conditions: phrases(
-      matters.length > 0 ? `เฉพาะเรื่อง${listed(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
-      !isWholeOffice && `ในส่วนของ${listed(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
-      limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${bahtText(limit)}) ต่อเรื่อง`,
-      `โดยลงนามในตำแหน่ง${power.position}`,
-    ),
-  }
+  return phrases(
+    matters.length > 0 ? `เฉพาะเรื่อง${listed(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
+    !isWholeOffice && `ในส่วนของ${listed(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
+    limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${bahtText(limit)}) ต่อเรื่อง`,
+  )
+}
+
+async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: OrderLineTable, power: Power) {
+  const names = await officeNames(deps, db, line.toUnitId ?? order.unitId)
+  const office = postOf(power.office, {...names, office: `สำนักงาน${order.issuer}`})
+  const {postings} = await onEveOf(db, [line], order)
+  const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
+  // The command already names the person's own post and the office.
+  const isNamed = [postName(posting), posting.positionTitle, office].some(
+    (post) => post && [post, post.replace(/จังหวัด$/, order.issuer)].includes(power.position),
+  )
+  const limits = await powerLimits(deps, db, order, line)
+  return {office, conditions: phrases(limits, !isNamed && `โดยลงนามในตำแหน่ง${power.position}`)}
 }
 
 function belongingTerms(line: OrderLineTable, to: Belonging | undefined): LineTerms {

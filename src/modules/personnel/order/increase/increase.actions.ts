@@ -1,13 +1,15 @@
 import type {Tx} from '#core'
 import {conflict, newId} from '#lib'
 import {withdrawReturned} from '#services/approvals'
+import {copyWording} from '#services/documents'
 import {problemsOfLines} from '../effect/effect.ts'
 import {storedEve} from '../eve.store.ts'
 import {openLine, storedLine} from '../line/line.ts'
 import {insertLines, orders} from '../order.store.ts'
 import type {LineProblem} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import type {IncreaseFigures, IncreaseTerms} from './increase.ts'
+import {replacedOrder} from './increase.store.ts'
+import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, roundVariant} from './increase.ts'
 
 export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
   Partial<
@@ -26,9 +28,13 @@ export async function draftIncrease(
   {lines, terms, ...head}: IncreaseOrder,
 ): Promise<{id: string; problems: LineProblem[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
-  const row = {...draft, ...head, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
+  const officialIds = new Set(lines.map(({officialId}) => officialId))
+  const replaced = await replacedOrder(tx.db, {...head, poolId: terms.poolId}, officialIds)
+  const preamble = (replaced ?? head).preamble ?? null
+  const row = {...draft, ...head, preamble, terms: JSON.stringify(terms), recordedBy: tx.actor.accountId}
   const id = await orders.add(tx, 'draft', row, 'drafted')
   const order = await orders.locked(tx, id, null)
+  if (replaced) await inheritWording(tx, order, replaced.id)
   const rows = lines.map(
     ({officialId, eve, figures}, at): OrderLineTable => ({
       id: newId(),
@@ -48,6 +54,13 @@ export async function draftIncrease(
   await insertLines(tx.db, rows)
   orders.tell(tx, order, 'lines-added', {after: {lines: rows.length}})
   return {id, problems: await problemsOfLines(tx.db, order, rows)}
+}
+
+/** Copies the own wording of a replaced order and of its memorandum. */
+async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Promise<void> {
+  const {id, unitId} = order
+  for (const kind of [`order-${roundVariant(order)}`, folderMemoKind])
+    await copyWording(tx, {kind, unitId}, replacedId, id, {subject: 'Order', subjectId: id, unitId})
 }
 
 /** Gives up an order that binds nobody yet, or no longer. @throws Refusal conflict: it is with the governor, or issued */

@@ -8,7 +8,15 @@ import {officialNames} from '../../official/official-records.store.ts'
 import {linesOf} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 import {arrearsText, peopleText, totalsOf} from './increase.paper.ts'
-import {amends, figuresOf, type IncreaseFigures, type IncreaseTerms, sumOf, termsOf} from './increase.ts'
+import {
+  amends,
+  figuresOf,
+  folderMemoKind,
+  type IncreaseFigures,
+  type IncreaseTerms,
+  sumOf,
+  termsOf,
+} from './increase.ts'
 
 const baht = (satang: number) => `${formatBaht(satang)} บาท`
 const distinct = (texts: (string | null | undefined)[], between = ' ') =>
@@ -114,7 +122,7 @@ export async function folderMemo(db: Reader, folder: readonly OrderTable[], say:
   )
   // the order that was drafted last knows whether amounts have changed since the screening
   const body = shippedBody({
-    kind: 'salary-order-request',
+    kind: folderMemoKind,
     unitId: first.unitId,
     shipped,
     required: {

@@ -86,3 +86,10 @@ export const amends = (order: OrderTable): boolean =>
 export function assertTyped({salaryRoundId}: OrderTable): void {
   if (salaryRoundId !== null) throw conflict('order.problem.ofSalaryRound')
 }
+
+/** Names the wording of a round's order. Offices have saved their wording under these names. */
+export const roundVariant = ({kind, correctsOrderId}: OrderTable): string =>
+  `${correctsOrderId ? 'amend' : 'round'}-${kind}`
+
+/** Names the wording of the memorandum that proposes a round's orders. */
+export const folderMemoKind = 'salary-order-request'

@@ -28,6 +28,8 @@ export type LinesRead = {
   warnings: LineWarning[]
   /** By line, for those who go to another department. */
   belongings: ReadonlyMap<string, Belonging>
+  /** The limits of the power that a line gives, by line. */
+  limits: ReadonlyMap<string, string>
 }
 
 export const seesPayOf = (ability: Caller['ability'], row: OfficialRow): boolean =>
@@ -80,6 +82,7 @@ export function lineItem(line: OrderLineTable, row: OfficialRow | undefined, rea
       newPost(line, row ?? {}),
       line.toPositionNumber === null ? null : t('order.changeOf.post', {number: line.toPositionNumber}),
       powerText(line, unit(line.toUnitId) ?? '', t) ?? unit(line.toUnitId),
+      read.limits.get(line.id),
       line.action === 'move-out' && line.otherOffice,
       ...describeBelonging(read.belongings.get(line.id), t),
       renewalText(line, t),

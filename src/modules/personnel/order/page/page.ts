@@ -13,6 +13,7 @@ import {problemsBefore} from '../effect/effect.ts'
 import {printedEveOf} from '../eve.store.ts'
 import {hidesPay} from '../hidden-pay.ts'
 import {lineWarnings} from '../line/line.warnings.ts'
+import {powerLimits} from '../line-terms.ts'
 import {isAboutOneself, mayDraft} from '../order.actions.ts'
 import {actionOf, countLines, linesAfter, linesOf, officialsByIds, orders} from '../order.store.ts'
 import {
@@ -245,6 +246,9 @@ export async function orderShown(
     eve: await printedEveOf(db, lines, order),
     reinstatements: await reinstatementsIn(db, [order]),
     belongings: await belongingsAfter(db, order, lines),
+    limits: new Map(
+      await Array.fromAsync(lines, async (line) => [line.id, await powerLimits(deps, db, order, line)] as const),
+    ),
     listed: await isListed(db, order),
     directory: await unitDirectory(db),
     aboutReader: await isAboutOneself(db, caller.actor, order),

@@ -196,7 +196,7 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: Drawing = {}): 
   const common = {...figures, hasNationalIds: figures.increases.length > 0}
   if (request ? request.isLegacy : drawing.on !== undefined) {
     const {rows, ...sentences} = legacyText(order, content)
-    const frame = orderFrame(order, rows)
+    const frame = orderFrame(order, rows, {isLegacy: true})
     const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
     return {model, named}
   }

@@ -136,8 +136,12 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     `${[...new Set(some.map(moveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
   const kind = isMove ? moveText(lines) : kindText(order.kind, reinstatements.includes(id), t)
   const notRaised = (frozen ? 'notRaised' in frozen : lines.some(isNotRaised)) && say('notRaised', t('order.notRaised'))
-  const actionOf = (line: OrderLineTable) =>
-    notRaised && isNotRaised(line) ? notRaised : kindText(line.action, reinstatements.includes(line.id), t)
+  function actionOf(line: OrderLineTable): string {
+    if (notRaised && isNotRaised(line)) return notRaised
+    // The amount follows with the word for salary, which earlier requests printed twice.
+    if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
+    return kindText(line.action, reinstatements.includes(line.id), t)
+  }
   // A recruit's file already holds the new post. Earlier requests printed that post as the former one.
   const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.includes(line.id)
   const formerPost = (line: OrderLineTable) =>

@@ -24,9 +24,11 @@ export function newPost(line: OrderLineTable, {positionType = null, positionLeve
 
 type AnnexRow = {place: string; name: string; was: string; becomes: string}
 
-export function orderFrame(order: OrderTable, items: AnnexRow[]) {
+/** `isLegacy`: the order keeps the spaces that earlier versions printed around the slash of its number. */
+export function orderFrame(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
   const {issuer, number, numberYear, subject, orderedOn} = order
-  const written = `ที่ ${number ?? dots} / ${numberYear ?? dots}`
+  const slash = isLegacy || number === null ? ' / ' : '/'
+  const written = `ที่ ${number ?? dots}${slash}${numberYear ?? dots}`
   const hasAnnex = items.length > 1 || order.salaryRoundId !== null
   return {
     title: joined('คำสั่ง', issuer, 'เรื่อง', subject),

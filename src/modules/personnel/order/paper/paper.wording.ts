@@ -1,6 +1,7 @@
 // The shipped wording of each kind of order: reason, power, command and effective day.
 import {shippedBody} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {roundVariant} from '../increase/increase.ts'
 import {type orderActions, writtenOrder} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {commandFacts, type OrderedPerson} from './paper.people.ts'
@@ -60,7 +61,8 @@ const citation = (order: OrderTable): string =>
 export type Content = {people: OrderedPerson[]; original: OrderTable | undefined; roundResult: string | null}
 
 /** An amendment of a round replaces the results of its own people only. A correction replaces the whole earlier order. */
-function commandOf({kind}: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
+function commandOf(order: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
+  const {kind} = order
   if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
   if (roundResult === null) {
     const action = original?.kind ?? kind
@@ -74,10 +76,10 @@ function commandOf({kind}: OrderTable, {original, roundResult}: Content): {varia
   }
   return original
     ? {
-        variant: `amend-${kind}`,
+        variant: roundVariant(order),
         command: 'แก้ไข{คำสั่งเดิม}\nเฉพาะรายที่มีชื่อในคำสั่งนี้ {ผลการพิจารณา} นอกนั้นให้เป็นไปตามคำสั่งเดิมทุกประการ',
       }
-    : {variant: `round-${kind}`, command: '{ผลการพิจารณา}'}
+    : {variant: roundVariant(order), command: '{ผลการพิจารณา}'}
 }
 
 export function orderBody(order: OrderTable, content: Content) {

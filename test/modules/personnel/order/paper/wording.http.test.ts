@@ -41,11 +41,23 @@ test('a limited delegation prints its reason and limits in the draft, for the si
   const expected =
     /ด้วยมีงานเพิ่มขึ้น.*มอบอำนาจให้ นายสมชาย.*ปฏิบัติราชการแทนผู้ว่าราชการจังหวัดมุกดาหาร เฉพาะเรื่องคำสั่งด้านบุคลากร ในส่วนของสำนักงานคลัง.*500,000 บาท \(ห้าแสนบาทถ้วน\).*ถึงวันที่ 30 กันยายน/s
   t.regex(await printedText(hr, `${at}/print`), expected)
+  t.regex((await hr.getJson(at)).json().lines[0].after, /เฉพาะเรื่องคำสั่งด้านบุคลากร ในส่วนของสำนักงานคลัง.*500,000 บาท/)
   const request = await propose(at)
   for (const path of [request, `${request}/print`]) t.regex(await printedText(governor, path), expected)
   await approve(request)
   t.is((await send(`${at}/issue`, {})).status, 303)
   t.regex(await printedText(hr, `${at}/print`), expected)
+})
+
+test('an acting order prints the signing title only if its command does not name that post already', async (t) => {
+  const {hr, province, drafted} = await office(t)
+  async function printed(position: string) {
+    const {at} = await drafted('act-for', {office: 'governor', toUnitId: province, position})
+    return printedText(hr, `${at}/print`)
+  }
+  for (const position of ['นักวิชาการเงินและบัญชีชำนาญการ', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
+    t.notRegex(await printed(position), /โดยลงนาม/)
+  t.regex(await printed('ปลัดจังหวัด'), /โดยลงนามในตำแหน่งปลัดจังหวัด/)
 })
 
 test('a reworded order and opinion reach the signer, and one form records number, scan and changes', async (t) => {
@@ -67,11 +79,11 @@ test('a reworded order and opinion reach the signer, and one form records number
   for (const path of [request, `${request}/print`]) {
     const text = await printedText(governor, path)
     t.regex(text, new RegExp(`มีผลงานดี.*${sentence}`, 's'))
-    t.notRegex(text, /ไม่พบข้อขัดข้อง/)
+    t.notRegex(text, /ไม่พบข้อขัดข้อง|เงินเดือน เงินเดือน/)
   }
   await approve(request)
   t.is((await withScan(`${at}/issue`, {manner: 'external', number: '138', signerChanges: 'แก้คำสะกด'})).status, 303)
-  t.regex(await printedText(hr, `${at}/print`), new RegExp(`138 / 2570.*26,000.*${sentence}`, 's'))
+  t.regex(await printedText(hr, `${at}/print`), new RegExp(`138/2570.*26,000.*${sentence}`, 's'))
   const files = await deps.db.selectFrom('file').select('id').execute()
   t.is(files.length, 1)
   const deputy = await as({roles: ['deputy-governor']})
@@ -104,11 +116,11 @@ test('a number from e-saraban may leave a gap that stays usable; a duplicate is 
     const {status, text} = await send(`${at}/issue`, {manner, number, confirmed: 'none'})
     return status === 303 ? printedText(hr, `${at}/print`) : text
   }
-  t.regex(await issued('138'), /ที่ 138 \/ 2570/)
+  t.regex(await issued('138'), /ที่ 138\/2570/)
   t.regex(await issued('138'), /138\/2570 ใช้แล้ว/)
-  t.regex(await issued('20'), /ที่ 20 \/ 2570/)
+  t.regex(await issued('20'), /ที่ 20\/2570/)
   t.regex(await issued('1390'), /ห่างจากเลขล่าสุด.*name="confirmed"/s)
-  t.regex(await issued('', 'next'), /ที่ 139 \/ 2570/)
+  t.regex(await issued('', 'next'), /ที่ 139\/2570/)
 })
 
 test('an order that was proposed before wording could be edited is signed and archived in its earlier sentences', async (t) => {

@@ -1,0 +1,24 @@
+import type {Reader} from '#core'
+import {linesOf} from '../order.store.ts'
+import type {OrderTable} from '../tables.ts'
+import {termsOf} from './increase.ts'
+
+type Draft = Pick<OrderTable, 'kind' | 'effectiveOn' | 'correctsOrderId'> & {poolId: string; salaryRoundId: string}
+
+/** Finds the order that a round drafts again: the latest one about any of these people that was discarded or rejected. */
+export async function replacedOrder(db: Reader, draft: Draft, officialIds: ReadonlySet<string>) {
+  const earlier = await db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where('salaryRoundId', '=', draft.salaryRoundId)
+    .where('kind', '=', draft.kind)
+    .where('state', 'in', ['discarded', 'rejected'])
+    .where('effectiveOn', '=', draft.effectiveOn)
+    .orderBy('id', 'desc')
+    .execute()
+  for (const order of earlier) {
+    if (order.correctsOrderId !== draft.correctsOrderId || termsOf(order)?.poolId !== draft.poolId) continue
+    if ((await linesOf(db, order.id)).some(({officialId}) => officialIds.has(officialId))) return order
+  }
+  return undefined
+}
