@@ -77,6 +77,7 @@ const subjects: Partial<Record<OrderKind, string>> = {
 
 const act = 'แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
 export const powerToInstate = `มาตรา 53 มาตรา 57 และมาตรา 59 ${act}`
+export const powerToAct = `มาตรา 68 ${act}`
 export const powerToMove = `มาตรา 57 และมาตรา 63 ${act}`
 
 export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({

@@ -14,7 +14,7 @@ import {actorNamed} from '#services/accounts'
 import {confirmMandate} from '#services/mandates'
 import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
 import {historyDemo, rounds} from './order-history.ts'
-import {type House, headOf, houseOf, powerToMove, recorded, recordedOrderOf} from './order-house.ts'
+import {type House, headOf, houseOf, powerToAct, powerToMove, recorded, recordedOrderOf} from './order-house.ts'
 import {ordersOfOtherKinds} from './order-kinds.ts'
 
 export async function ordersDemo(deps: Deps): Promise<void> {
@@ -101,9 +101,16 @@ const ministryLevels: readonly string[] = ['เชี่ยวชาญ', 'ท�
  */
 async function ordersUnderWay(house: House): Promise<void> {
   const {deps, caller, province, today, next} = house
+  let positionNumber = 9200
   const move = () => {
     const row = next(isOrdered)
-    return {...openLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle}
+    positionNumber += 1
+    return {
+      ...openLine(row.id),
+      toUnitId: row.unitId,
+      toPositionNumber: String(positionNumber),
+      toPositionTitle: row.positionTitle,
+    }
   }
   await transact(deps, caller, async (tx) => {
     const drafted = await draftOrder(
@@ -122,7 +129,7 @@ async function ordersUnderWay(house: House): Promise<void> {
   })
   // promoting without a delegation from the department breaks a rule, so the page has something to warn of
   await transact(deps, caller, async (tx) => {
-    const input = headOf('promote', addDays(today, 40), {delegationCited: false})
+    const input = headOf('promote', addDays(today, 40), {cites: powerToMove, delegationCited: false})
     await addLine(tx, await draftOrder(tx, province.id, province.name, input), risen(next(canRise)))
   })
   const acts = await deps.db
@@ -133,7 +140,7 @@ async function ordersUnderWay(house: House): Promise<void> {
     .executeTakeFirstOrThrow()
   await actingDemo(deps, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
   await transact(deps, caller, async (tx) => {
-    const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด'})
+    const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด', cites: powerToAct})
     const drafted = await draftOrder(tx, province.id, province.name, heading)
     const input = await withinOffice(tx, deps, {
       officialId: acts.id,

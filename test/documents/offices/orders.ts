@@ -104,10 +104,15 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   await issue(
     'renew',
     'ต่อสัญญาจ้างพนักงานราชการ',
-    {},
+    {preamble: 'ด้วยสัญญาจ้างเดิมครบกำหนด และผลการประเมินการปฏิบัติงานผ่านเกณฑ์'},
     await line({untilOn: '30/9/2571', contractNumber: '12/2570'}, employee),
   )
-  await issue('end-contract', 'เลิกจ้างพนักงานราชการ', {}, await line({}, employee))
+  await issue(
+    'end-contract',
+    'เลิกจ้างพนักงานราชการ',
+    {preamble: 'ด้วยภารกิจตามสัญญาจ้างได้เสร็จสิ้นแล้ว'},
+    await line({}, employee),
+  )
 
   const salary = (fields: Fields) => issue('salary', 'ให้ข้าราชการได้รับเงินเดือน', {cites: civilServiceAct('57')}, fields)
   await salary(await line({toSalary: '26,100'}))
@@ -118,7 +123,10 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
     {correctsOrderId: await salary(mistyped), preamble: 'เนื่องจากคำสั่งเดิมระบุอัตราเงินเดือนคลาดเคลื่อน'},
     {...mistyped, toSalary: '26,200'},
   )
-  await issue('cancel', 'ยกเลิกคำสั่ง', {correctsOrderId: await salary(await line({toSalary: '26,300'}))})
+  await issue('cancel', 'ยกเลิกคำสั่ง', {
+    preamble: 'เนื่องจากคำสั่งเดิมซ้ำกับคำสั่งของกรมต้นสังกัด',
+    correctsOrderId: await salary(await line({toSalary: '26,300'})),
+  })
 
   await officialIn(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   // These powers begin later, so that the governor signs every order of this office.
@@ -130,13 +138,18 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
     {...power, preamble: 'ด้วยคลังจังหวัดไม่อาจปฏิบัติราชการได้', cites: civilServiceAct('68')},
     await line({...acting, office: 'unit-head', toUnitId: treasury}),
   )
-  await issue('act-for', 'แต่งตั้งผู้รักษาราชการแทน', power, await line({...acting, office: 'head-of-office', toUnitId}))
+  await issue(
+    'act-for',
+    'แต่งตั้งผู้รักษาราชการแทน',
+    {...power, preamble: 'ด้วยหัวหน้าสำนักงานจังหวัดไม่อาจปฏิบัติราชการได้'},
+    await line({...acting, office: 'head-of-office', toUnitId}),
+  )
   const limits = {matters: 'personnel-order', agencies: treasury, limit: '500,000'}
   await issue(
     'delegate',
     'มอบอำนาจให้ปฏิบัติราชการแทน',
-    power,
-    await line({office: 'governor', toUnitId: province, position: 'คลังจังหวัดมุกดาหาร', untilOn: '30/9/2570', ...limits}),
+    {...power, preamble: 'เพื่อให้การปฏิบัติราชการเป็นไปด้วยความรวดเร็ว'},
+    await line({office: 'governor', toUnitId: province, position: acting.position, untilOn: '30/9/2570', ...limits}),
   )
 
   // While this request waits, the department orders a higher salary, of which the signer must be warned.
