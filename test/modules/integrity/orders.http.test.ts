@@ -222,7 +222,7 @@ test('a numbered paper is not numbered again', async (t) => {
   t.is((await page()).steps[0].letter, '1/2570')
 })
 
-test('a mandate cites no number that the register gave to another order, or has still to give', async (t) => {
+test('a mandate cites no number that the register gave to another order, and one far ahead is asked back', async (t) => {
   const {minor, governor, chief, province} = await decidingOffice(t)
   await (await minor()).take('penalty-ordered', cut)
   const days = {orderedOn: '15/1/2570', fromDay: '15/1/2570'}
@@ -234,7 +234,9 @@ test('a mandate cites no number that the register gave to another order, or has 
     position: 'ปลัด',
   }
   const record = (orderNumber: string) => governor.postJson('/mandates', {...mandate, ...days, orderNumber})
-  for (const number of ['1/2570', '2000/2570']) t.deepEqual(refusedAt(await record(number)), ['orderNumber'])
+  t.deepEqual(refusedAt(await record('1/2570')), ['orderNumber'])
+  const asked = await governor.post('/mandates', {...mandate, ...days, orderNumber: '2000/2570', confirmed: 'none'})
+  t.regex(asked.text, /ห่างจากเลขล่าสุด.*name="confirmed"/s)
   t.is((await record('มท 2/2570')).status, 201)
 })
 

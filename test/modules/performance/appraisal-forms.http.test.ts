@@ -160,14 +160,11 @@ test('government employees have a round of their own for the whole year', async 
     .select('version')
     .where('id', '=', own.href.slice(-26))
     .executeTakeFirstOrThrow()
-  for (const announcementNumber of ['2/2570', '4000/2570']) {
-    const refused = await hr.postJson(`${own.href}/announcement`, {
-      announcedOn: '15/1/2570',
-      announcementNumber,
-      version,
-    })
-    t.deepEqual(Object.keys(refused.json().error.fields), ['announcementNumber'])
-  }
+  const publication = {announcedOn: '15/1/2570', version: String(version), confirmed: 'none'}
+  const refused = await hr.postJson(`${own.href}/announcement`, {...publication, announcementNumber: '2/2570'})
+  t.deepEqual(Object.keys(refused.json().error.fields), ['announcementNumber'])
+  const asked = await hr.post(`${own.href}/announcement`, {...publication, announcementNumber: '4000/2570'})
+  t.regex(asked.text, /ห่างจากเลขล่าสุด/)
   await sendNow(t, hr, `${own.href}/announcement`, {announcedOn: '15/1/2570', announcementNumber: '3/2570'})
   t.is((await hr.get(`${own.href}/edit`)).status, 409)
   await send(t, hr, `${own.href}/forms`)

@@ -205,7 +205,7 @@ test('progress opens on the round of the province, although an agency opened one
   t.is((await office.hr.getJson('/appraisal/progress')).json().tiles[0].value, '4')
 })
 
-test('the published names cite no number that the register gave to another paper, or has still to give', async (t) => {
+test('the published names cite no number that the register gave to another paper, and one far ahead is asked back', async (t) => {
   const office = await appraisalOffice(t)
   const {hr, official} = office
   const round = await openRound(t, office)
@@ -218,8 +218,9 @@ test('the published names cite no number that the register gave to another paper
     await send(t, hr, `${register.href}/entries`, {label: 'ประกาศ', takenOn})
   const published = {publishedOn: '5/4/2570', percent0: '3.5', percent1: '3', version: '0'}
   const publish = (number: string) => hr.postJson(`${round}/honours`, {...published, number})
-  for (const number of ['1/2570', '3000/2570'])
-    t.deepEqual(Object.keys((await publish(number)).json().error?.fields ?? {}), ['number'])
+  t.deepEqual(Object.keys((await publish('1/2570')).json().error?.fields ?? {}), ['number'])
+  const asked = await hr.post(`${round}/honours`, {...published, number: '3000/2570', confirmed: 'none'})
+  t.regex(asked.text, /ห่างจากเลขล่าสุด/)
   t.is((await publish('2/2570')).status, 200)
 })
 
