@@ -48,8 +48,8 @@ type Trip = {
   scan: Upload | null
   registration?: Registration
   inFolder?: true
-  /** For a request that the same form creates: the record under which a second person compares the signature. */
-  about?: NonNullable<Stake['about']>
+  /** For a request that the same form creates: the record under which a second person compares it, and what is shown. */
+  comparison?: Pick<Stake, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
@@ -66,7 +66,7 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
   const {decision, steps, step: first} = await openRequest(tx, id, trip.version)
   const signed = currentRound(steps).filter(({place}) => place >= first.place && trip.pens.has(place))
   if (signed.length === 0 || !signed.every((step) => mayRecord(tx.ability, decision, step))) throw forbidden()
-  const stake = {...(await stakeIn(tx, deps, decision)), ...(trip.about && {about: trip.about})}
+  const stake = {...(await stakeIn(tx, deps, decision)), ...trip.comparison}
   const signatures = await checked(
     tx,
     deps,

@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {copyFiles, filesOfRecord, unlessUnreadable, uploadsFrom} from '#services/files'
-import {withdrawSignatures} from '#services/from-paper'
+import {type Stake, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {lockKnownDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
@@ -17,7 +17,7 @@ import {eventOf} from './steps.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /**
- * Withdraws a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
+ * Recalls a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
  * caller returns its record to a draft. @throws Refusal forbidden unless the actor may withdraw that signature
  */
 export async function withdrawPaperApproval(tx: Tx, id: string, reason: string): Promise<void> {
@@ -25,8 +25,8 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
   const step = await penApproval(tx.db, tx.ability, decision)
   if (!step || !decision.isOwn) throw forbidden()
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  await updateDecision(tx.db, decision, {state: 'withdrawn', differences: null, toAmendSince: null})
-  tx.record({...eventOf('withdrawn', decision), reason})
+  await updateDecision(tx.db, decision, {state: 'recalled', differences: null, toAmendSince: null})
+  tx.record({...eventOf('recalled', decision), reason})
 }
 
 /** Returns a stored approval as the input of the form that records signatures from paper. */
@@ -43,8 +43,8 @@ async function recordedPen({db}: Tx, deps: Deps, step: DecisionStepTable, signed
   return {...answer, signer: typedSigner, signerName: signedByName, signerCapacity: capacity, signerPost}
 }
 
-/** `scan` replaces the scans of the withdrawn request. */
-type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null}
+/** `scan` replaces the scans of the withdrawn approval. `facts` are shown to a second person, who may not read the draft. */
+type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null; facts: NonNullable<Stake['facts']>}
 
 /**
  * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes
@@ -53,16 +53,16 @@ type Repetition = {withdrawnId: string; requestId: string; scan: Upload | null}
 export async function repeatPaperApproval(
   tx: Tx,
   deps: Deps,
-  {withdrawnId, requestId, scan}: Repetition,
+  {withdrawnId, requestId, scan, facts}: Repetition,
 ): Promise<void> {
   const withdrawn = await lockKnownDecision(tx, withdrawnId)
   const signed = (await stepsOf(tx.db, withdrawnId)).findLast(({outcome}) => outcome === 'approve')
-  if (withdrawn.state !== 'withdrawn' || !signed?.onPaper || !signed.signedOn)
-    throw conflict('decision.problem.movedOn')
+  if (withdrawn.state !== 'recalled' || !signed?.onPaper || !signed.signedOn) throw conflict('decision.problem.movedOn')
   const request = await lockKnownDecision(tx, requestId)
   const {subject, subjectId, unitId, matter} = request
+  const stake = await stakeIn(tx, deps, request)
   // A second person is shown only the files that are sent with the form.
-  if (!scan && (await stakeIn(tx, deps, request)).isOwnMatter) throw invalidField('scan', 'decision.problem.scan')
+  if (!scan && stake.isOwnMatter) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
   await updateDecision(tx.db, request, {proposedOn: withdrawn.proposedOn})
   await updateStep(tx.db, step.id, {sinceOn: signed.sinceOn})
@@ -76,7 +76,10 @@ export async function repeatPaperApproval(
     version: request.version + 1,
     pens: new Map([[step.place, await recordedPen(tx, deps, signed, signed.signedOn)]]),
     scan: scan ?? stored?.[0] ?? null,
-    about: {subject, subjectId, href: (await approvalKind(deps.modules, matter)).href(subjectId)},
+    comparison: {
+      facts: [...facts, ...(stake.facts ?? [])],
+      about: {subject, subjectId, href: (await approvalKind(deps.modules, matter)).href(subjectId)},
+    },
     fieldOf: () => '',
   })
   const secret = await isSecretRequest(reading, request)

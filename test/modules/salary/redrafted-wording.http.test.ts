@@ -4,12 +4,13 @@ import {lateOffice} from '../../support/late-papers.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 test('an order that its round drafts again keeps its own wording and that of its memorandum', async (t) => {
-  const {hr, people, draft, ordered, takeOver, save} = await lateOffice(t)
-  const {order, ofTreasury} = await draft('04')
+  const {hr, people, draft, ordered, takeOver, ordersOf, save} = await lateOffice(t)
+  const {round, order, ofTreasury} = await draft('04')
   for (const [name, sentence] of Object.entries({order: 'ข้อความของเรา', 'personnel-order-request': 'ความเห็นของเรา'}))
     t.is((await reword(hr, wordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`)).status, 303)
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})
-  const redrafted = await takeOver(order)
+  await takeOver(order)
+  const [, redrafted = ''] = await ordersOf(round)
   t.not(redrafted, order)
   t.regex(await printedText(hr, `${redrafted}/print`), /ข้อความของเรา/)
   t.notRegex(await printedText(hr, `${ofTreasury}/print`), /ข้อความของเรา/)

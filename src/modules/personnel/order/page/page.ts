@@ -28,7 +28,7 @@ import {
 } from '../order.ts'
 import {orderDifferences, requestOf, standsAsSigned} from '../proposal.actions.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
-import {signerChangesNotice} from '../signer-changes/signer-changes.ts'
+import {requestBeforeChanges, signerChangesNotice} from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
@@ -63,6 +63,8 @@ type OrderRead = LinesRead & {
   aboutReader: boolean
   signerNote: string | null
   requestId: string | null
+  /** The request with the text that the signer changed by hand. */
+  changedRequestId: string | null
   problems: LineProblem[]
   /** Why it was returned or rejected, for whoever may read its approval. */
   remarks: string | null
@@ -196,7 +198,7 @@ function payNoticeOf({order, lines, warnings, people}: OrderRead, ability: Calle
   }
 }
 
-function factsOf({order, original, signerNote, requestId}: OrderRead, lang: Lang, t: Translate) {
+function factsOf({order, original, signerNote, requestId, changedRequestId}: OrderRead, lang: Lang, t: Translate) {
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   return [
     fact(t('order.originTitle'), t(`order.origin.${order.origin}`)),
@@ -214,6 +216,9 @@ function factsOf({order, original, signerNote, requestId}: OrderRead, lang: Lang
       ? [fact(t('order.correctsOrderId'), writtenOrder(original) ?? original.subject, {href: orderPath(original.id)})]
       : []),
     ...(requestId ? [fact(t('order.decision'), t('order.decision'), {href: decisionPath(requestId)})] : []),
+    ...(changedRequestId
+      ? [fact(t('order.signerChanges.before'), t('order.decision'), {href: decisionPath(changedRequestId)})]
+      : []),
     fact(t('order.by'), order.recordedByName),
   ]
 }
@@ -256,6 +261,7 @@ export async function orderShown(
     problems,
     warnings,
     requestId: (await requestOf(db, order))?.id ?? order.decisionId,
+    changedRequestId: await requestBeforeChanges(db, order),
     remarks: await remarksOn(db, caller, order),
     original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
     files: await filesSeenBy(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),

@@ -21,9 +21,12 @@ export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
 
 /** Checks and freezes the corrected order as any proposal, and records its signature again. @throws Refusal conflict, invalid */
 export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan: Upload | null): Promise<void> {
-  const approval = await pendingApproval(tx.db, await draftOf(tx, id))
+  const order = await draftOf(tx, id)
+  const approval = await pendingApproval(tx.db, order)
   if (!approval) throw conflict('order.signerChanges.notBegun')
   // Opinions were given on the earlier text, so they stay with the earlier request.
   const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: t('order.signerChanges.reason')})
-  await repeatPaperApproval(tx, deps, {withdrawnId: approval.requestId, requestId, scan})
+  const effectiveOn = {key: 'paperComparison.day', values: {day: order.effectiveOn}}
+  const facts = [{label: 'order.effectiveOn', value: effectiveOn, isPublic: true}]
+  await repeatPaperApproval(tx, deps, {withdrawnId: approval.requestId, requestId, scan, facts})
 }

@@ -18,10 +18,17 @@ export async function signerChangesObstacle(db: Reader, order: OrderTable): Prom
 /** Returns the withdrawn approval of a draft that is being corrected to the signed paper, or null for any other order. */
 export async function pendingApproval(db: Reader, {id, state, decisionId}: OrderTable) {
   const [request] = state === 'draft' && decisionId ? await decisionsOf(db, 'Order', id) : []
-  const step = request?.state === 'withdrawn' ? await approvingStep(db, request.id) : undefined
+  const step = request?.state === 'recalled' ? await approvingStep(db, request.id) : undefined
   if (!request || !step?.onPaper) return null
   const [name = ''] = JSON.parse(step.signature ?? '[]') as string[]
   return {requestId: request.id, name: name.slice(1, -1), day: step.signedOn ?? ''}
+}
+
+/** Returns the id of the request with the text that the signer changed. The trail has no salaries, but this text has. */
+export async function requestBeforeChanges(db: Reader, {id, decisionId}: OrderTable): Promise<string | null> {
+  for (const request of decisionId ? (await decisionsOf(db, 'Order', id)).toReversed() : [])
+    if (request.state === 'recalled' && (await approvingStep(db, request.id))) return request.id
+  return null
 }
 
 /** The notice on the numbering form that leads to the correction. */
