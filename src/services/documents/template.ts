@@ -71,8 +71,8 @@ export type DocumentTemplate = {
   requireAuthor?: RequireAuthor
   /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */
   recordNumber?(tx: Tx, deps: Deps, subjectId: string, numbered: {letter: string; signedOn: Day}): Promise<void>
-  /** The document gets its number from a register of the program when it is approved, so nobody types one. */
-  isNumberedOnApproval?: boolean
+  /** Mukda numbers the document unless a number is typed. The registry's number can replace it through `recordNumber`. */
+  hasReplaceableNumber?: boolean
   /** The signed paper shows more than the archived copy, such as a sealed name, so only authors may open its scan. */
   hasPrivateScan?: boolean
 }

@@ -67,7 +67,8 @@ export async function loadEdition(deps: Deps, db: Reader, caller: Caller, addres
   const row = await editionOf(db, kind, subjectId, edition)
   if (!mayOpenScan(template, row, author)) throw notFound()
   const isLast = editions.at(-1)?.edition === edition
-  const takesNumber = hasBlankNumber(readSheet(row.sheet)) && (isLast || !template.recordNumber)
+  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(readSheet(row.sheet))
+  const takesNumber = isNumberOpen && (isLast || !template.recordNumber)
   return {...address, ...author, template, row, takesNumber, original: await originalOf(db, row.id)}
 }
 

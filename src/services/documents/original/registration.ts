@@ -9,9 +9,10 @@ import {saveOriginal} from './original.actions.ts'
 import {originalOf} from './original.store.ts'
 import {hasBlankNumber} from './original.ts'
 
-/** Whether a document that is not archived yet has a blank for a number which the archive will store. */
+/** Whether a document that is not archived yet can take the registry's number together with its signature. */
 export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
-  const drawn = template.recordNumber || template.isNumberedOnApproval ? null : await template.draw(deps, db, subjectId)
+  if (template.hasReplaceableNumber) return true
+  const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
   return drawn !== null && hasBlankNumber(readSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
 }
 
