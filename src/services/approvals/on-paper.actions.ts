@@ -20,7 +20,7 @@ import type {Upload} from '#web'
 import {openRequest} from './decision.actions.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
-import {currentRound, currentStep, isIssuedState} from './decision.ts'
+import {approvalKind, currentRound, currentStep, isIssuedState} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
@@ -77,9 +77,10 @@ export async function recordTrip(tx: Tx, deps: Deps, id: string, trip: Trip): Pr
       throw invalid([{field: trip.fieldOf('signedOn', step), message: {key: 'decision.problem.notReached'}}])
     const signature = {...pen, version: now.decision.version}
     await listSignature(tx, deps, decision, {...step, ...pen}, {signer, stake})
-    await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true})
+    const letter = trip.registration?.letter
+    await settle(tx, deps, {...now, step}, signature, {signer, signedOn: pen.signedOn, onPaper: true, letter})
   }
-  if (trip.scan) await storeScan(tx, deps, decision, trip.scan)
+  if (trip.scan) await storeScan(tx, deps, decision, trip.scan, trip.inFolder)
   if (trip.registration) await registerSigned(tx, deps, id, trip.registration)
   return decision
 }
@@ -170,8 +171,16 @@ export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: 
   await storeScan(tx, deps, decision, scan)
 }
 
-async function storeScan(tx: Tx, {modules, keys}: Deps, decision: DecisionTable, {name, bytes}: Upload) {
+async function storeScan(
+  tx: Tx,
+  {modules, keys}: Deps,
+  decision: DecisionTable,
+  {name, bytes}: Upload,
+  inFolder = false,
+) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
-  const isSecret = await isSecretRequest({db: tx.db, modules}, decision)
+  // The copies of a folder's scan are recognised by their hash, which encryption would change.
+  const mayShowSealedName = !inFolder && (await approvalKind(modules, decision.matter)).scanReaders !== undefined
+  const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
   await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})
 }

@@ -72,6 +72,8 @@ export type Ended = {
   words: string | null
   /** The lines under the last signature. */
   signature?: string[]
+  /** The registry's number, if one was typed together with a signature on paper. */
+  letter?: string | null | undefined
 }
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
@@ -123,10 +125,23 @@ export type ApprovalKind = {
   isSecret?(db: Reader, subjectId: string): Promise<boolean>
   /** The request's text without what this reader may not see of the record; null if its papers hide nothing from him. */
   redacted?(db: Reader, ability: Ability, subjectId: string, frozen: FrozenText): Promise<DocumentBody | null>
+  /**
+   * For a paper that may show a sealed name: returns the accounts that may open its scans at this moment, or 'all' if
+   * nobody with this ability needs to reveal the name first.
+   */
+  scanReaders?(deps: {db: Reader; clock: Deps['clock']}, ability: Ability, subjectId: string): Promise<string[] | 'all'>
+  /** Facts that are printed after the memorandum's opening but are not frozen, because they may be withheld later. */
+  particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
-  toSign?(db: Reader, subjectId: string, signature: string[], caller: Caller): Promise<Sheet | Sheet[] | null>
+  toSign?(
+    db: Reader,
+    subjectId: string,
+    signature: string[],
+    caller: Caller,
+    deps: Deps,
+  ): Promise<Sheet | Sheet[] | null>
   /** A note on how certain its legal basis is. It is shown beside the open request and on its routing slip. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */

@@ -4,7 +4,7 @@ import {qrPicture} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath, namesOf} from './decision.ts'
 import type {PenHolder} from './holders.ts'
-import {type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
+import {type DocumentBlock, type DocumentBody, lines, shownBlocks, shownDocument} from './paper.ts'
 import {type Names, postOf, signatureLines, withoutName} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -38,9 +38,21 @@ type PrintPageData = {
   origin: string
   letter: string | null
   warnings: string[]
+  particulars: DocumentBlock[]
 }
 
-export function printPage({decision, steps, signers, names, from, origin, letter, warnings}: PrintPageData) {
+export function printPage({
+  decision,
+  steps,
+  signers,
+  names,
+  from,
+  origin,
+  letter,
+  warnings,
+  particulars,
+}: PrintPageData) {
+  const content = contentOf(decision)
   const route = currentRound(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
   const last = route.at(-1)
   const frozen = namesOf(decision)
@@ -51,7 +63,7 @@ export function printPage({decision, steps, signers, names, from, origin, letter
       to: last ? postOf(last.office, names) : '',
       from: frozen?.proposerUnit || from,
       letter,
-      document: withNote(contentOf(decision), decision.note),
+      document: withNote({...content, blocks: [...particulars, ...content.blocks]}, decision.note),
     }),
     attached: shownBlocks(contentOf(decision).attached ?? []),
     back: decisionPath(decision.id),
@@ -61,6 +73,7 @@ export function printPage({decision, steps, signers, names, from, origin, letter
     warnings,
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
+      draftCode: frozen?.draftCode ?? null,
       hash: decision.contentHash.slice(0, 16),
       since: formatDay(decision.proposedOn, 'th', 'long'),
       qr: qrPicture(`${origin}${decisionPath(decision.id)}`),

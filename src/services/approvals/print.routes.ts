@@ -55,6 +55,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
     : []
   const model = printPage({
     warnings,
+    particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
     letter: await memorandumNumber(deps.db, kind, decision),
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
@@ -72,7 +73,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const signature = signer
     ? signatureLines(signer.name, last.office, signer.mandate, now)
     : [withoutName, postOf(last.office, now)]
-  const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller)
+  const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller, deps)
   if (!clean) return {sheets, outdated, others: []}
   memo.model.attached = []
   sheets.push(...[clean].flat())

@@ -1,9 +1,9 @@
-import {type Ability, can, type Module, type Reader} from '#core'
+import {type Ability, can, type Deps, type Module, type Reader} from '#core'
 import {decisionById, type Known, knownDecision, scannedWith, stepsOf} from './decision.store.ts'
 import {approvalKinds, contentOf, currentStep, namesOf} from './decision.ts'
 import type {DecisionTable} from './tables.ts'
 
-type Source = {db: Reader; modules: Module[]}
+type Source = {db: Reader; modules: Module[]; clock?: Deps['clock']}
 
 /** Whether a request is secret by its kind, or because its record is. */
 export async function isSecretRequest(
@@ -28,6 +28,18 @@ export async function requestSeenBy(deps: Source, ability: Ability, decision: Kn
   return decides ? decision : {...decision, content: JSON.stringify(document)}
 }
 
+/** Whether a request's scans may show a sealed name that this reader has not revealed. A reveal expires, so it needs a clock. */
+async function needsReveal({db, modules, clock}: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
+  const kind = (await approvalKinds(modules)).get(matter)
+  if (!kind?.scanReaders) return false
+  // Every account may record its own requests, and no token may.
+  const isPerson = can(ability, 'record', 'Decision', {isOwn: true})
+  if (!clock || !isPerson) return true
+  const readers = await kind.scanReaders({db, clock}, ability, subjectId)
+  const isOwnAccount = (accountId: string) => can(ability, 'author', 'Decision', {proposedBy: accountId})
+  return readers !== 'all' && !readers.some(isOwnAccount)
+}
+
 /** The one scan of a folder shows all its requests, so reading one of them does not open it. */
 export async function hidesScans(deps: Source, ability: Ability, id: string, fileId?: string): Promise<boolean> {
   const reads = async (requestId: string) => (await knownDecision(deps.db, ability, requestId))?.readable === true
@@ -36,6 +48,7 @@ export async function hidesScans(deps: Source, ability: Ability, id: string, fil
     const shown = await decisionById(deps.db, shownId)
     if (!shown) continue
     if (await redacted(deps, ability, shown)) return true
+    if (await needsReveal(deps, ability, shown)) return true
     if ((readsThis || (await isSecretRequest(deps, shown))) && !(await reads(shownId))) return true
   }
   return false

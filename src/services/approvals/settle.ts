@@ -23,7 +23,7 @@ export type Signing = Pick<Entitled, 'name' | 'capacity'> & {
   accountId: string | null
   mandate: (Pick<Mandate, 'kind' | 'position'> & {id: string | null}) | null
 }
-type Pen = {signer: Signing; signedOn: Day; onPaper: boolean}
+type Pen = {signer: Signing; signedOn: Day; onPaper: boolean; letter?: string | null | undefined}
 
 const endings: Partial<Record<Outcome, Ending>> = {
   approve: 'approved',
@@ -79,7 +79,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     return
   }
   const office = ended === 'returned' ? null : step.office
-  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
+  const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature, letter: pen.letter}
   if (isIssuedState(ended)) {
     if (onPaper) await acceptAsSigned(tx, deps, decision, signedOn)
     await supersedeEarlier(tx, decision)

@@ -1,7 +1,16 @@
 // Encrypts the files that a record had before it became secret.
 
 import {createHash} from 'node:crypto'
-import {type Ability, type Module, type Reader, recordKinds, type Tx, transact, yieldToEventLoop} from '#core'
+import {
+  type Ability,
+  type Deps,
+  type Module,
+  type Reader,
+  recordKinds,
+  type Tx,
+  transact,
+  yieldToEventLoop,
+} from '#core'
 import {type Keys, release, sealBytes} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {type NewFile, placeOf, sealedName, sealedTitle} from './file.actions.ts'
@@ -21,7 +30,12 @@ declare module '#core' {
     /** Downloads of its files are recorded in the trail. */
     confidential?: true
     /** Whether its files, or this one of them, show something that this reader may not see, even if he reads the record. */
-    hidesFiles?(deps: {db: Reader; modules: Module[]}, ability: Ability, id: string, fileId?: string): Promise<boolean>
+    hidesFiles?(
+      deps: {db: Reader; modules: Module[]; clock?: Deps['clock']},
+      ability: Ability,
+      id: string,
+      fileId?: string,
+    ): Promise<boolean>
     /** The name under which one of its files is downloaded, if that is not the file's own. */
     downloadName?(db: Reader, file: FileTable, name: string): Promise<string>
     /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
