@@ -12,7 +12,7 @@ import {visitSubject} from '../field/visit.ts'
 import {enclosureSubject, entrySubject, linkSubject} from '../link/link.ts'
 import {readNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
-import {matterNumber, matterSubject, noteSubject} from '../matter/matter.ts'
+import {matterNumber, matterPath, matterSubject, noteSubject} from '../matter/matter.ts'
 import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
 import {thai} from '../telling/telling.ts'
 
@@ -64,6 +64,22 @@ async function rowsOf(db: Reader, ids: string[]) {
   }
 }
 
+/**
+ * Returns the ids under which letters to the petitioners of handed-over matters are archived. A handover deletes the
+ * notifications, so only the link in a letter's model still names its matter.
+ */
+async function handedOverLetterIds(db: Reader, ids: string[]): Promise<string[]> {
+  const handovers = await db.selectFrom('handover').select('matterId').where('matterId', 'in', ids).execute()
+  if (handovers.length === 0) return []
+  const letters = await db
+    .selectFrom('issuedPaper')
+    .select('subjectId')
+    .where('kind', '=', 'petitioner-letter')
+    .where((eb) => eb.or(handovers.map(({matterId}) => eb('model', 'like', `%"back":"${matterPath(matterId)}"%`))))
+    .execute()
+  return letters.map(({subjectId}) => subjectId)
+}
+
 async function destroy(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const {ids} = (await groups(db))(id)
@@ -81,7 +97,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     [entrySubject]: idsOf(rows.entries),
     [disputeSubject]: ids,
     // these have papers of their own
-    Telling: idsOf(rows.tellings),
+    Telling: [...new Set([...idsOf(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
     Mediation: idsOf(rows.mediations),
   })
   for (const link of rows.links) {

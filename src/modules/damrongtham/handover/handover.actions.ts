@@ -1,7 +1,6 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, idsOf} from '#lib'
 import {categories, type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
-import {wipe} from '#services/disposal'
 import {filesOfRecord, filesOfRecords, removeFile, uploadsFrom} from '#services/files'
 import {formatDay} from '#thai'
 import {field, type Versioned} from '#web'
@@ -77,8 +76,7 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
     await emptyLetters(tx.db, await letterSubjectIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
-    // The notifications are deleted, so no later destruction would find their letters.
-    await wipe(tx, {Telling: idsOf(await tellingsOf(tx.db, [row.id]))})
+    // The letters of these notifications stay in the archive, where no page shows them, until the matter is destroyed.
     for (const telling of await tellingsOf(tx.db, [row.id])) await tellings.remove(tx, telling, 'emptied')
     for (const note of written) await notes.remove(tx, note, 'emptied')
     for (const visit of await visitsOf(tx.db, row.id)) await visits.remove(tx, visit, 'emptied')
