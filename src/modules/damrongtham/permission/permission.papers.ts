@@ -40,7 +40,9 @@ function note(request: RequestTable, manual: ManualTable): [Leaf] {
           ผู้ยื่นคำขอ: applicant,
           เรื่อง: manual.title,
           หน่วยงานผู้พิจารณา: manual.agency,
-          คู่มือสำหรับประชาชน: `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${longDay(manual.publishedOn)}`,
+          // A request that is entered late can be older than the edition, which its note then cannot cite.
+          คู่มือสำหรับประชาชน:
+            manual.publishedOn > receivedOn ? null : `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${longDay(manual.publishedOn)}`,
           ระยะเวลา: `${manual.days} วัน นับแต่เอกสารครบถ้วน`,
           ค่าธรรมเนียม: manual.fee === 0 ? 'ไม่มี' : `${formatBaht(manual.fee)} บาท`,
         }),

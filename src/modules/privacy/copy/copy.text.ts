@@ -113,6 +113,7 @@ function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
   if (typeof value === 'number' && hundredths.test(column)) return String(value / 100)
   if (flags.test(column)) return t(value ? 'layout.yes' : 'layout.no')
   const list = listIn(value)
+  if (Array.isArray(list) && typeof list[0] === 'number') return list.join(', ')
   if (Array.isArray(list) && typeof list[0] === 'object')
     return list
       .map((part) =>
@@ -129,7 +130,7 @@ function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
 
 function listIn(value: unknown): unknown {
   try {
-    return typeof value === 'string' && /^\[["{]/.test(value) ? JSON.parse(value) : value
+    return typeof value === 'string' && /^\[["{\d]/.test(value) ? JSON.parse(value) : value
   } catch {
     return value
   }
