@@ -98,7 +98,7 @@ const invited = (days: number): Scene => [
 const met = (days: number, result: string): Scene => [
   'record',
   days,
-  (heldOn) => ({heldOn, present: 'ผู้บริโภค ผู้จัดการร้าน และนิติกรของศูนย์', result}),
+  (heldOn) => ({heldOn, present: 'ผู้บริโภค ผู้แทนผู้ประกอบธุรกิจ และนิติกรของศูนย์', result}),
 ]
 const terms = 'ผู้ประกอบธุรกิจคืนเงินให้ผู้บริโภคเต็มจำนวนภายใน 15 วัน\nผู้บริโภคไม่ติดใจเรียกร้องอื่นใดอีก'
 const unsettled = [invited(7), met(7, 'again'), invited(14), met(14, 'failed')]
@@ -117,6 +117,13 @@ const stories: Scene[][] = [
 ]
 
 const firms = ['ร้านโขงเจริญพาณิชย์', 'ห้างหุ้นส่วนจำกัดตัวอย่างการค้า', 'บริษัท ริมโขงตัวอย่าง จำกัด']
+
+/** What was bought in each story, by the story's title. */
+const purchases: Record<string, Record<string, string>> = {
+  สั่งซื้อเครื่องตัดหญ้าแล้วไม่ได้รับของ: {goods: 'เครื่องตัดหญ้า', price: '4900', damage: 'ชำระเงินแล้วแต่ไม่ได้รับสินค้า'},
+  รถไถมือสองเสียในสัปดาห์แรก: {goods: 'รถไถเดินตามมือสอง', price: '38000', damage: 'เกียร์เสียหลังใช้งานห้าวัน และร้านไม่ซ่อมให้'},
+  หอพักไม่คืนเงินประกัน: {firmName: 'หอพักโขงเจริญ', goods: 'การเช่าห้องพัก', price: '6000', damage: 'ไม่ได้รับเงินประกันคืนเมื่อย้ายออก'},
+}
 
 /** Takes consumers' matters that are `ours` along, each by another story and as far as the days since allow. */
 export async function consumerDemo(
@@ -137,11 +144,14 @@ export async function consumerDemo(
       evidenceComplete: 'yes',
       notices: [...notices],
       mayName: 'yes',
+      ...purchases[title],
     })
     for (const [step, days, form] of stories[at % stories.length] ?? []) {
       const on: Day = addDays(receivedOn, days)
       if (on > tx.today && step !== 'invitation') break
-      await takeDisputeStep(tx, deps, id, step, form(on))
+      const invitedOn = addDays(on, -6)
+      const today = step === 'invitation' && invitedOn < tx.today ? invitedOn : tx.today
+      await takeDisputeStep({...tx, today}, deps, id, step, form(on))
     }
   }
 }

@@ -10,9 +10,11 @@ import {periodOf} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
 import {end} from '#modules/damrongtham/telling/closing.actions.ts'
 import {unitNamed} from '#modules/personnel'
+import {accountIdOf} from '#services/accounts'
+import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {callerNamed, callerOf} from '../acting.ts'
+import {actingOn, callerNamed, callerOf} from '../acting.ts'
 import {type Example, takeAlong} from './courses.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
@@ -74,6 +76,31 @@ async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): 
   })
 }
 
+/** The governor delegated last fiscal year's referrals to the Chief. This year's are letters of the Provincial Office. */
+async function delegateLetters(deps: Deps, unitId: string): Promise<void> {
+  const year = fiscalYearOf(deps.clock.today())
+  const fromDay = fiscalYearStart(year - 1)
+  const accountId = (await accountIdOf(deps.db, 'head-of-office')) ?? ''
+  const act = actingOn(deps, fromDay)
+  const id = await act('front-office', (tx, then) =>
+    recordMandate(tx, then, {
+      kind: 'delegated',
+      office: 'governor',
+      unitId,
+      accountId,
+      position: 'หัวหน้าสำนักงานจังหวัดมุกดาหาร',
+      matters: ['service-link'],
+      limit: null,
+      agencies: [],
+      orderNumber: `คำสั่งจังหวัดมุกดาหาร ที่ มห 2210/${year - 2}`,
+      orderedOn: fromDay,
+      fromDay,
+      toDay: addDays(fiscalYearStart(year), -1),
+    }),
+  )
+  await act('governor', (tx) => confirmMandate(tx, id, {version: 1}))
+}
+
 export async function demo(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const unitId = (await unitNamed(deps.db, 'จ.มห'))?.id ?? ''
@@ -90,6 +117,7 @@ export async function demo(deps: Deps): Promise<void> {
         examples.push({matter, story, at: examples.length})
       }
     })
+  await delegateLetters(deps, unitId)
   await takeAlong(deps, head, examples)
   await transact(deps, head, (tx) => permissionDemo(tx, deps))
   await fieldDemo(deps, officer, unitId)

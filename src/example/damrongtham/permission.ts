@@ -12,7 +12,10 @@ const steps = 'ยื่นคำขอและตรวจเอกสาร�
 export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
   const ago = (days: number) => addDays(tx.today, -days)
   const manual = (title: string, agency: string, days: string, fee: string) =>
-    publishManual(tx, parseFields(manualFields, {title, agency, steps, papers: documents.join('\n'), days, fee}))
+    publishManual(
+      {...tx, today: ago(90)},
+      parseFields(manualFields, {title, agency, steps, papers: documents.join('\n'), days, fee}),
+    )
   const trade = await manual('ขออนุญาตค้าของเก่า (ตัวอย่าง)', 'ที่ทำการปกครองจังหวัด', '15', '5000')
   const well = await manual('ขออนุญาตเจาะน้ำบาดาล (ตัวอย่าง)', 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัด', '30', '100')
   const request = (manualId: string, applicant: string, days: number, brought = documents) =>
