@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
+import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import {proposedLetter} from '#modules/damrongtham/link/letter.paper.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
 import {categories} from '#modules/integrity'
@@ -63,7 +64,9 @@ test('the Chief signs for the governor only the letters that a recorded delegati
     const pages = [`${(await matter.sent()).address}/print`, await notify(matter)]
     return Promise.all(pages.map(async (page) => (await printedText(officer, page)).includes('ปฏิบัติราชการแทน')))
   }
+  const newLetter = async () => printedText(officer, `${(await (await sorted()).sent()).address}/print`)
   t.deepEqual(await signedForGovernor(), [false, false])
+  t.regex(await newLetter(), /\(ศดธ\.\)\/\d+\s*สำนักงานจังหวัด/)
   const chief = await db
     .selectFrom('roleGrant')
     .select('accountId')
@@ -77,12 +80,13 @@ test('the Chief signs for the governor only the letters that a recorded delegati
     .values({id: newId(), kind: 'delegated', office: 'governor', ...chief, ...order, ...recorded, ...scope})
     .execute()
   t.deepEqual(await signedForGovernor(), [true, false])
+  t.regex(await newLetter(), /\(ศดธ\.\)\/\d+\s*ศาลากลางจังหวัด/)
   await db.updateTable('mandate').set({matters: null}).execute()
   t.deepEqual(await signedForGovernor(), [true, true])
 })
 
-test('the scan of a letter to a petitioner opens only after a reveal, and leaves with a handover', async (t) => {
-  const {deps, sorted, notify, rewordAndNumber, take, as, officer, head, governor} = await centre(t)
+test('the scan of a letter to a petitioner opens only after a reveal; a handover moves the scan and keeps the letter', async (t) => {
+  const {deps, sorted, notify, rewordAndNumber, take, as, bySystem, officer, head, governor} = await centre(t)
   const matter = await sorted()
   const print = await notify(matter)
   await rewordAndNumber(print)
@@ -98,17 +102,20 @@ test('the scan of a letter to a petitioner opens only after a reveal, and leaves
 
   await as('hr-head')
   await take(matter, 'handover', {against: 'เจ้าหน้าที่', category: categories[0]})
-  t.deepEqual(await tablesWith(deps, added), [])
+  t.deepEqual(await tablesWith(deps, added), ['issued_paper'])
+  for (const who of [officer, head, governor]) t.is((await who.get(print)).status, 404)
   const files = await deps.db.selectFrom('file').select('subject').execute()
   t.deepEqual(
     files.map(({subject}) => subject === 'IssuedPaper'),
     [false],
   )
+  await bySystem((tx) => disposableMatters.destroy(tx, matter.id))
+  t.deepEqual(await tablesWith(deps, added), [])
   t.deepEqual((await verifyTrail(deps)).problems, [])
 })
 
 test('each letter of a dispute and of a request for a permission is reworded and then numbered', async (t) => {
-  const {sorted, send, rewordAndNumber} = await centre(t)
+  const {sorted, send, rewordAndNumber, officer} = await centre(t)
   const day = '15/1/2570'
   const dispute = `${(await sorted({nature: 'consumer'})).address}/consumer`
   await send(`${dispute}/sheet`, {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'})
@@ -123,6 +130,9 @@ test('each letter of a dispute and of a request for a permission is reworded and
   const manual = {title: 'ค้าของเก่า', agency: 'ปกครองจังหวัด', steps: 'ยื่น', papers: 'คำขอ', days: '5', fee: '0'}
   const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ'], receivedOn: '4/1/2570'}
   const request = await send(`${await send(`${manualsPath}/new`, manual)}/request`, applicant)
+  const current = await send(`${await send(`${manualsPath}/new`, manual)}/request`, {...applicant, receivedOn: day})
+  t.regex(await printedText(officer, `${current}/papers/note`), /ประกาศเมื่อ 15 มกราคม/)
+  t.notRegex(await printedText(officer, `${request}/papers/note`), /ประกาศเมื่อ/, 'the manual is newer than the request')
   await send(`${request}/delay`, {why: 'รอตรวจสถานที่', explainedOn: day})
   await rewordAndNumber(`${request}/papers/delay?round=1`)
   await send(`${request}/decision`, {decision: 'granted', decidedOn: day})

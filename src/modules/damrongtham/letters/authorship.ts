@@ -1,14 +1,29 @@
 // Who may reword the letters of a matter and open their scans.
-import {type Caller, can, type Deps, type Reader} from '#core'
+import {type Ability, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden} from '#lib'
 import type {Authorship} from '#services/documents'
-import {matters} from '../matter/matter.store.ts'
+import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {revealedSince} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
 import {namingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
-import {hasRevealed} from '../telling/telling.store.ts'
+import {hasRevealed, revealersOf} from '../telling/telling.store.ts'
 import {hasHiddenText} from './letters.store.ts'
+
+const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTable): Promise<boolean> =>
+  !can(ability, 'settle', matterSubject, matter) && (await hasHiddenText(db, matter.joinedToId ?? matter.id))
+
+/** Applies the rule of `requireMatterAuthor` to the scans that are stored with an approval request. */
+export async function scanReadersOf(
+  {db, clock}: {db: Reader; clock: Deps['clock']},
+  ability: Ability,
+  matter: MatterTable,
+): Promise<string[] | 'all'> {
+  if (!can(ability, 'edit', matterSubject, matter) || (await isReservedForHead(db, ability, matter))) return []
+  if ((await petitionerOf(db, matter.id)).identitySealed === null) return 'all'
+  return revealersOf(db, matter.id, revealedSince(clock.now()))
+}
 
 /**
  * Returns what all letters of a matter have in common. A wording is stored unencrypted, so it may name no petitioner.
@@ -26,8 +41,7 @@ export async function requireMatterAuthor(
   const petitioners = await petitionersWith(db, keys, matter)
   const people = petitioners.filter(({petitionerKind}) => petitionerKind !== 'group' && petitionerKind !== 'agency')
   async function scanRefusal() {
-    const isHead = can(ability, 'settle', matterSubject, matter)
-    if (!isHead && (await hasHiddenText(db, matter.joinedToId ?? matterId))) return 'counter.scanForHead'
+    if (await isReservedForHead(db, ability, matter)) return 'counter.scanForHead'
     if (!petitioners.find((each) => each.matterId === matterId)?.identity) return null
     const isRevealed = await hasRevealed(db, matterId, actor.accountId, revealedSince(clock.now()))
     return isRevealed ? null : 'counter.scanAfterReveal'

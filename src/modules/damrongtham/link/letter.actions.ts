@@ -187,7 +187,7 @@ export async function passOn(tx: Tx, deps: Deps, id: string, version: number, in
   )
 }
 
-/** A letter gets its number when it is signed, so that none is lost to a draft. */
+/** A letter without a typed number gets the next number when it is signed, so that none is lost to a draft. */
 async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
   await lockProvince(tx.db, unitId)
   const year = yearOf(on) + buddhistOffset
@@ -196,12 +196,17 @@ async function numbered(tx: Tx, {unitId}: LinkTable, on: Day) {
 }
 
 /** What follows from the decision on a letter. */
-export async function letterEnded(tx: Tx, id: string, {state, on, signature}: Ended, deps: Deps): Promise<void> {
+export async function letterEnded(
+  tx: Tx,
+  id: string,
+  {state, on, signature, letter}: Ended,
+  deps: Deps,
+): Promise<void> {
   const {link} = await lockLink(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
   if (state !== 'approved') return links.change(tx, link, {state: 'returned'}, 'returned')
   const sent = asSent(on, await linkClock(deps, tx.db))
-  const signed = {...(await numbered(tx, link, on)), signature: JSON.stringify(signature)}
+  const signed = {...(letter ? {letter} : await numbered(tx, link, on)), signature: JSON.stringify(signature)}
   await links.change(tx, link, {...sent, ...signed}, 'sent')
   await restand(tx, link.matterId)
   await followAgencies(tx)

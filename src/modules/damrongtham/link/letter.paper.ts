@@ -19,6 +19,7 @@ import {
   applyWording,
   type DocumentTemplate,
   filledIn,
+  lastModel,
   modelReadBy,
   shownDocument,
   unarchivedIn,
@@ -26,10 +27,11 @@ import {
 } from '#services/documents'
 import {bangkokDay, bangkokMinute, type Day, formatDay} from '#thai'
 import {barsOf, concernedBy} from '../concern/concern.store.ts'
-import {requireMatterAuthor} from '../letters/authorship.ts'
+import {requireMatterAuthor, scanReadersOf} from '../letters/authorship.ts'
 import {lastWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {linkClock} from './clock.ts'
+import {hasRevealedInformant, informantFill, informantParts} from './informant.ts'
 import {letterEnded, resubmitLetter} from './letter.actions.ts'
 import {headOf} from './letter.ts'
 import {letterBody, letterKinds, reminderBody, requestBody} from './letter.wording.ts'
@@ -40,8 +42,6 @@ import type {LinkTable} from './tables.ts'
 
 const thai = translator('th')
 const longDay = (day: Day) => formatDay(day, 'th', 'long')
-
-export const informantParts = ['name', 'address', 'phone', 'email'] as const
 
 /** The signer signs for the governor only under a recorded delegation, and otherwise in the signer's own post. */
 export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
@@ -61,7 +61,7 @@ export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
 }
 
 /** @throws Refusal not-found, forbidden */
-async function requireLinkAuthor(deps: Deps, db: Reader, caller: Caller, id: string): Promise<Authorship> {
+export async function requireLinkAuthor(deps: Deps, db: Reader, caller: Caller, id: string): Promise<Authorship> {
   const link = await links.require(db, caller.ability, id, 'edit')
   return {
     ...(await requireMatterAuthor(deps, db, caller, link.originId)),
@@ -82,12 +82,44 @@ async function frameOf(deps: Deps, db: Reader, link: LinkTable, signature: strin
     back: linkPath(link.id),
     office: names.office,
     province: names.office.replace(/^สำนักงาน/, ''),
+    // Without a delegation the Chief can sign only a letter of the Provincial Office, and none of the province.
+    isOfficeLetter: signature.at(-1) === postOf('head-of-office', names),
     to: link.addressee,
     secrecy: isSecret ? 'ลับ' : null,
     asked: link.asked === 1 || concernsGovernor,
     answerTo: isSecret ? 'ศูนย์ดำรงธรรมจังหวัด' : 'จังหวัด',
     signature,
   }
+}
+
+async function drawLetter(deps: Deps, db: Reader, link: LinkTable) {
+  const origin = await originOf(db, link)
+  const [request] = link.state === 'returned' ? [] : await decisionsOf(db, linkSubject, link.id)
+  const wordingId = request ? namesOf(request)?.letterWording : await letterWordingId(db, link)
+  const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
+  const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
+  const frame = await frameOf(deps, db, link, (await linkSignature(deps, db, link)).lines)
+  const model = {
+    ...frame,
+    // A letter that an earlier release proposed keeps the head with which it went to its signer.
+    isOfficeLetter: frame.isOfficeLetter && (!request || namesOf(request)?.draftCode !== undefined),
+    title: withheld('title', ''),
+    letter: link.letter,
+    date: link.sentOn && longDay(link.sentOn),
+    enclosed: enclosedLine(link),
+    reference: matterNumber(origin),
+    received: longDay(origin.receivedOn) + hour,
+    spot: link.spot && withheld('spot', ''),
+    what: withheld('what', ''),
+    soFar: thai(`link.soFar.${link.soFar}`),
+    informant: namesInformant(link, origin)
+      ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
+      : null,
+    days: (await linkClock(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
+    draft: link.sentOn === null ? markOf(link, wordingId) : null,
+  }
+  const {document, wording} = letterBody(link.unitId, model)
+  return {model: {...model, document: shownDocument(document)}, wording, requestId: request?.id, named: []}
 }
 
 /**
@@ -99,35 +131,14 @@ export const letterForm: DocumentTemplate = {
   view: 'damrongtham/link/letter',
   async draw(deps, db, id) {
     const link = await linkById(db, id)
-    if (!link) return null
-    const origin = await originOf(db, link)
-    const [request] = link.state === 'returned' ? [] : await decisionsOf(db, linkSubject, id)
-    const wordingId = request ? namesOf(request)?.letterWording : await letterWordingId(db, link)
-    const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
-    const hour = isSameDay ? ` เวลา ${bangkokMinute(origin.recordedAt).slice(11).replace(':', '.')} น.` : ''
-    const model = {
-      ...(await frameOf(deps, db, link, (await linkSignature(deps, db, link)).lines)),
-      title: withheld('title', ''),
-      letter: link.letter,
-      date: link.sentOn && longDay(link.sentOn),
-      enclosed: enclosedLine(link),
-      reference: matterNumber(origin),
-      received: longDay(origin.receivedOn) + hour,
-      spot: link.spot && withheld('spot', ''),
-      what: withheld('what', ''),
-      soFar: thai(`link.soFar.${link.soFar}`),
-      informant: namesInformant(link, origin)
-        ? informantParts.map((at) => ({label: thai(`link.of.${at}`), value: withheld(at, '')}))
-        : null,
-      days: (await linkClock(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
-      draft: link.sentOn === null ? markOf(link, wordingId) : null,
-    }
-    const {document, wording} = letterBody(link.unitId, model)
-    return {model: {...model, document: shownDocument(document)}, wording, requestId: request?.id, named: []}
+    return link ? drawLetter(deps, db, link) : null
   },
   requireAuthor: requireLinkAuthor,
   hasPrivateScan: true,
-  isNumberedOnApproval: true,
+  hasReplaceableNumber: true,
+  // The actions archive this template, so they cannot be imported at the top.
+  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
+    (await import('./numbering.actions.ts')).numberLetter(tx, deps, id, numbered),
   unkept: async () => [],
 }
 
@@ -155,6 +166,7 @@ export const reminderForm: DocumentTemplate = {
       letter,
       date: entry ? longDay(onDay) : null,
       about: withheld('title', ''),
+      refersToOffice: (await lastModel<{isOfficeLetter?: boolean}>(db, linkMatter, link.id))?.isOfficeLetter ?? false,
       refers: `ที่ ${link.letter} ลงวันที่ ${longDay(link.sentOn)}`,
       due: longDay(dueOn ?? onDay),
     }
@@ -170,6 +182,9 @@ export const reminderForm: DocumentTemplate = {
     return {...author, href: `${author.href}/reminders/${entry?.nth ?? 'next'}`, stage: isNext ? 'draft' : 'frozen'}
   },
   hasPrivateScan: true,
+  hasReplaceableNumber: true,
+  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
+    (await import('./numbering.actions.ts')).numberReminder(tx, deps, id, numbered),
   unkept: unarchivedIn('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
@@ -216,8 +231,9 @@ const routeTo = (office: Office): RouteTemplate => ({
 })
 
 /**
- * A decision is kept for good and read by whoever took part, while a matter may be handed over. So the memorandum names
- * the letter by its mark alone, and the letter stands beside it.
+ * A decision is kept for good and read by whoever took part, while a matter may be handed over. So only the letter's draft
+ * code is frozen. Its subject, addressee and text are printed for those who can read the letter at that time, unless the
+ * letter is secret, because the memorandum bears no mark of secrecy.
  */
 export const proposedLetter: ApprovalKind = {
   label: 'link.one',
@@ -232,20 +248,50 @@ export const proposedLetter: ApprovalKind = {
     const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
     // A request from before letters could be reworded keeps its last sentence.
     const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
+    const mark = markOf(link, letterWording)
+    const draftCode = frozen ? frozen.draftCode : mark
     return {
-      ...requestBody(link.unitId, {reference, mark: markOf(link, letterWording), toSign: isSecret ? secret : ordinary}),
+      ...requestBody(link.unitId, {reference, mark, toSign: isSecret ? secret : ordinary}, draftCode === undefined),
       unitId: link.unitId,
       unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
       title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,
       amount: null,
-      ...(letterWording !== undefined && {names: {letterWording}}),
+      ...(letterWording !== undefined && {names: {letterWording, ...(draftCode !== undefined && {draftCode})}}),
     }
   },
   requireAuthor: requireLinkAuthor,
-  async drifted(deps, db, {proposedOn}, on) {
+  async particulars(db, ability, {id, subjectId}) {
+    const link = await links.one(db, ability, subjectId)
+    const [last] = await decisionsOf(db, linkSubject, subjectId)
+    if (!link || last?.id !== id || !namesOf(last)?.draftCode) return []
+    // After any other ending the letter may have been rewritten.
+    if (!['open', 'approved'].includes(last.state) || (await barsOf(db, link.matterId)).length > 0) return []
+    return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
+  },
+  async toSign(db, id, signature, caller, deps) {
+    const link = await links.one(db, caller.ability, id)
+    if (!link || (await barsOf(db, link.matterId)).length > 0) return null
+    const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
+    const {model} = await applyWording(db, linkMatter, id, drawn)
+    const informant = (await hasRevealedInformant(deps, caller, link)) ? await informantFill(deps, link) : {}
+    return {
+      view: letterForm.view,
+      model: modelReadBy(filledIn(model, {...informant, ...letterFill(link)}), () => false),
+    }
+  },
+  async scanReaders(deps, ability, id) {
+    const link = await links.one(deps.db, ability, id)
+    return link ? scanReadersOf(deps, ability, await originOf(deps.db, link)) : []
+  },
+  async drifted(deps, db, {subjectId, names, proposedOn}, on) {
+    const link = await linkById(db, subjectId)
+    const isChanged = link && names?.draftCode && names.draftCode !== markOf(link, names.letterWording)
     const {days} = await linkClock(deps, db)
     const values = {was: days(proposedOn), now: days(on)}
-    return values.was === values.now ? [] : [{key: 'link.problem.otherDays', values}]
+    return [
+      ...(isChanged ? [{key: 'link.changedSinceProposal'}] : []),
+      ...(values.was === values.now ? [] : [{key: 'link.problem.otherDays', values}]),
+    ]
   },
   propose: resubmitLetter,
   printed: letterForm,

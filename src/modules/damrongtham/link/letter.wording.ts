@@ -69,16 +69,23 @@ export const reminderBody = (unitId: string, reminder: Frame & {about: string; d
   })
 
 const requestText = `
+  ด้วยศูนย์ดำรงธรรมจังหวัดได้รับเรื่องที่ {เลขที่เรื่อง} และได้จัดทำร่างหนังสือส่งต่อให้หน่วยงานที่เกี่ยวข้องพิจารณาดำเนินการแล้ว
+  จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
+
+/** The text of requests that were proposed before the draft code moved to the foot. */
+const earlierRequestText = `
   ศูนย์ดำรงธรรมจังหวัดได้จัดทำหนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ {เลขที่เรื่อง} เพื่อส่งให้หน่วยงานที่เกี่ยวข้อง ตามร่างหนังสือที่เสนอมาพร้อมนี้ (รหัสร่าง {รหัสร่าง})
   จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามใน{หนังสือที่ขอให้ลงนาม}`
 
 export const requestBody = (
   unitId: string,
   {reference, mark, toSign}: Record<'reference' | 'mark' | 'toSign', string>,
+  isEarlier: boolean,
 ) =>
   shippedBody({
     kind: 'service-link-request',
     unitId,
-    shipped: requestText,
-    required: {เลขที่เรื่อง: reference, รหัสร่าง: mark, หนังสือที่ขอให้ลงนาม: toSign},
+    shipped: isEarlier ? earlierRequestText : requestText,
+    required: {เลขที่เรื่อง: reference, หนังสือที่ขอให้ลงนาม: toSign},
+    optional: {รหัสร่าง: mark},
   })

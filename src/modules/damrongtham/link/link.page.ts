@@ -7,7 +7,7 @@ import type {ActionLink, Section} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {actNames, acts, allowedCorrections, isOnPaper, mayEnter} from './entry.ts'
 import {rewordedLetter} from './letter.paper.ts'
-import {entriesOf, links, linksOf, originOf} from './link.store.ts'
+import {entriesOf, lastEndings, links, linksOf, originOf} from './link.store.ts'
 import {
   enclosureSubject,
   entrySubject,
@@ -21,6 +21,7 @@ import {
   linkSubject,
   namesInformant,
   newLinkPath,
+  wasSentBack,
 } from './link.ts'
 import {type PendingApproval, pendingApproval} from './signer.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
@@ -120,12 +121,20 @@ export function dayFacts(link: LinkTable, remindOn: Day | null, {lang, t}: Reade
   ]
 }
 
-/** What the reader should know first. `returned`: the words with which the letter came back. */
-export function noticeOf(link: LinkTable, entries: EntryTable[], returned: string | null, {t}: Reader) {
+/** What the reader should know first. `request` tells how the last approval request ended, and with which remarks. */
+export function noticeOf(
+  link: LinkTable,
+  entries: EntryTable[],
+  request: {ending: string | undefined; remarks: string | null},
+  {t}: Reader,
+) {
   const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   const last = entries.find((entry) => !isInner(entry) && entry.kind !== 'receipt')
   if (link.state === 'proposed') return notice('info', t('link.state.proposed'), t('link.notice.proposed'))
-  if (link.state === 'returned') return notice('attention', t('link.notice.returned'), returned)
+  if (link.state === 'returned')
+    return wasSentBack(request.ending)
+      ? notice('attention', t('link.notice.returned'), request.remarks)
+      : notice('info', t('link.notice.draft'), null)
   if (link.state === 'ended') return notice('neutral', t(`link.kind.${last?.kind ?? 'ended'}`), t('link.notice.ended'))
   if (link.state !== 'sent') return null
   if (last?.kind === 'reminder')
@@ -154,6 +163,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
   const answers = entries.filter(({kind}) => kind === 'answer')
   const answerIds = answers.map(({id}) => id)
   const files = await filesForMany(deps, entrySubject, answerIds, t)
+  const endings = await lastEndings(db, all)
   const rows = await Promise.all(
     all.map(async (link) => {
       const approvalRequest = link.state === 'proposed' ? await pendingApproval(db, link.id) : undefined
@@ -164,7 +174,7 @@ export const linkSection: Section = async ({deps, caller, matter, may, lang, t})
       const last = (isAnswered ? answers : entries).find(({linkId}) => linkId === link.id)
       const {id, state, letter, agencyName, sentOn} = link
       const days = {sentOn, dueOn: state === 'sent' ? link.dueOn : null}
-      const shown = {href: linkPath(id), badge: linkBadge(link, reader.today, t)}
+      const shown = {href: linkPath(id), badge: linkBadge(link, reader.today, t, endings.get(id))}
       return {
         id,
         state,

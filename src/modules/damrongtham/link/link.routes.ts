@@ -32,7 +32,8 @@ import {linkClock} from './clock.ts'
 import {linkConsequences} from './consequences.ts'
 import {enterAct, entryCorrection, entryWithdrawal, signedDayCorrection} from './entry.actions.ts'
 import {actNames, acts, allowedCorrections, isAct, isOnPaper, mayEnter} from './entry.ts'
-import {informantParts, reminderForm} from './letter.paper.ts'
+import {informantParts} from './informant.ts'
+import {reminderForm} from './letter.paper.ts'
 import {letterRoutes} from './letter.routes.ts'
 import {agenciesOf} from './letter.ts'
 import {agencyOptions, entryCorrectionFields, entryFields} from './link.fields.ts'
@@ -214,8 +215,8 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     title: link.letter === null ? t('link.draft') : t('link.title', {letter: link.letter}),
     crumbs: linkCrumbs(link, t).map((crumb, at) => (at === 0 ? crumb : {...crumb, href: null})),
     lead: link.title,
-    badge: linkBadge(link, reader.today, t),
-    notice: noticeOf(link, entries, returned, reader),
+    badge: linkBadge(link, reader.today, t, paper?.state),
+    notice: noticeOf(link, entries, {ending: paper?.state, remarks: returned}, reader),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
     line: isInside && link.state === 'sent' ? linePath('something', '/', link.dueOn) : null,

@@ -110,6 +110,26 @@ export const linksOf = (db: Reader, matterId: string) =>
 export const linksFrom = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
+/**
+ * Returns how the last approval request of each link in the state `returned` ended, by the link's id. That state also
+ * holds drafts; a draft that was never proposed is left out.
+ */
+export async function lastEndings(
+  db: Reader,
+  rows: readonly Pick<LinkTable, 'id' | 'state'>[],
+): Promise<Map<string, string>> {
+  const ids = rows.flatMap(({id, state}) => (state === 'returned' ? id : []))
+  if (ids.length === 0) return new Map()
+  const requests = await db
+    .selectFrom('decision')
+    .select(['subjectId', 'state'])
+    .where('subject', '=', linkSubject)
+    .where('subjectId', 'in', ids)
+    .orderBy('id')
+    .execute()
+  return new Map(requests.map(({subjectId, state}) => [subjectId, state]))
+}
+
 export const entryById = (db: Reader, id: string) => rowById(db, 'linkEntry', id)
 
 /** The latest first. */

@@ -62,8 +62,17 @@ export function standingOf(all: readonly LinkTable[]): {state: MatterState; agen
   return {state: some('checked') && !links.some(isLive) ? 'checked' : 'ours', agencyId}
 }
 
-export function linkBadge(link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>, today: Day, t: Translate) {
+/** Whether the signer sent a draft back. `ending` is the state of its last approval request, if it has one. */
+export const wasSentBack = (ending: string | undefined): boolean => ending === 'returned' || ending === 'rejected'
+
+export function linkBadge(
+  link: Pick<LinkTable, 'state' | 'dueOn' | 'receivedOn'>,
+  today: Day,
+  t: Translate,
+  ending: string | undefined,
+) {
   const {state, receivedOn} = link
+  if (state === 'returned' && wasSentBack(ending)) return {tone: 'attention', label: t('link.sentBack')}
   if (isOverdue(link, today)) return {tone: 'danger', label: t('link.overdue')}
   if (state === 'sent') return {tone: 'info', label: t(receivedOn ? 'link.atWork' : 'link.unconfirmed')}
   const tone = state === 'checked' ? 'good' : isLive(link) ? 'attention' : 'neutral'

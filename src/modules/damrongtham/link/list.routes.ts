@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {type Ctx, formModel, pageHead, pagerOf, queryOf, translatorFor, withQuery} from '#web'
 import {agencyKinds} from './letter.ts'
-import {type Bucket, buckets, linksOn} from './link.store.ts'
+import {type Bucket, buckets, lastEndings, linksOn} from './link.store.ts'
 import {linkBadge, linkPath, linkSubject, linksPath} from './link.ts'
 
 const perPage = 50
@@ -26,6 +26,7 @@ export async function loadList(ctx: Ctx, deps: Deps) {
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
   const params = {shelf: bucket, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
   const rows = await linksOn(deps.db, ability, params, today)
+  const endings = await lastEndings(deps.db, rows)
   const pathWith = (more = {}) => withQuery(linksPath, {show: bucket, agency: agency?.id, ...more})
   const options = agencies.map(({id, name}) => ({value: id, label: name}))
   const field = {
@@ -46,7 +47,9 @@ export async function loadList(ctx: Ctx, deps: Deps) {
       : null,
     chips: agency ? [{label: agency.name, href: clear}] : [],
     clear,
-    rows: rows.slice(0, perPage).map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t)})),
+    rows: rows
+      .slice(0, perPage)
+      .map((row) => ({...row, href: linkPath(row.id), badge: linkBadge(row, today, t, endings.get(row.id))})),
     pager: pagerOf(page > 1 ? pathWith() : null, rows.length > perPage ? pathWith({page: page + 1}) : null),
     empty: {why: t('link.list.none'), todo: isInside ? t('link.list.todo') : null, action: null},
   }

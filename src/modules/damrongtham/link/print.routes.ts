@@ -1,6 +1,7 @@
 // The print pages of a Service Link letter and of its reminders.
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
+import {decisionsOf} from '#services/approvals'
 import {
   type DocumentTemplate,
   filledIn,
@@ -10,12 +11,12 @@ import {
   showIssued,
   signerNote,
 } from '#services/documents'
+import {filesOfRecord} from '#services/files'
 import {type Ctx, queryOf, translatorFor} from '#web'
-import {petitionerOf} from '../matter/matter.store.ts'
-import {identityOf} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasHiddenWording} from './hidden.ts'
-import {drawReworded, informantParts, letterForm, linkSignature, reminderForm} from './letter.paper.ts'
+import {hasRevealedInformant, informantFill} from './informant.ts'
+import {drawReworded, letterForm, linkSignature, reminderForm, requireLinkAuthor} from './letter.paper.ts'
 import {enclosedFiles} from './link.page.ts'
 import {entriesOf, links, originOf} from './link.store.ts'
 import {isDraft, isEarlierLetter, isWithAgency, letterFill, linkSubject, namesInformant} from './link.ts'
@@ -34,26 +35,30 @@ export async function tellsAgency(ctx: Ctx, deps: Deps, link: LinkTable, origin:
 export async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await openLink(ctx, deps)
   if (isEarlierLetter(link)) throw notFound()
-  const {ability, actor} = ctx.state.caller
-  const [origin, entries] = await Promise.all([originOf(deps.db, link), entriesOf(deps.db, [link.id])])
-  const isRevealed =
-    !actor.token &&
-    can(ability, 'edit', linkSubject, link) &&
-    namesInformant(link, origin) &&
-    entries.some((it) => it.kind === 'revealed' && it.accountId === actor.accountId && it.onDay === deps.clock.today())
-  const may = isRevealed || (await tellsAgency(ctx, deps, link, origin))
+  const isRevealed = await hasRevealedInformant(deps, ctx.state.caller, link)
+  const may = isRevealed || (await tellsAgency(ctx, deps, link, await originOf(deps.db, link)))
   const t = translatorFor(ctx)
   const toPrint = (await enclosedFiles(deps, link, t)).map(({name, href}) => ({
     text: t('link.printFile', {name}),
     href,
   }))
   const since: Note[] = link.state === 'ended' ? [{text: t('link.notice.ended'), href: null}] : toPrint
-  const identity = may ? identityOf(deps.keys, await petitionerOf(deps.db, origin.id)) : null
-  const informant = Object.fromEntries(identity ? informantParts.map((at) => [at, identity[at] ?? '-']) : [])
+  const informant = may ? await informantFill(deps, link) : {}
+  since.push(...(await closedScanNotes(ctx, deps, link)))
   if (isDraft(link) && (await linkSignature(deps, deps.db, link)).lacksDelegation)
     since.push(signerNote(t, {key: 'link.noDelegation'}))
   const fill = {...informant, ...letterFill(link)}
   await showUnlessHidden(ctx, deps, link, {template: letterForm, id: link.id, fill, since})
+}
+
+/** Tells the centre how to open a scan that is stored with the letter's approval request. */
+async function closedScanNotes(ctx: Ctx, deps: Deps, link: LinkTable): Promise<Note[]> {
+  const {caller} = ctx.state
+  if (caller.actor.token || !can(caller.ability, 'edit', linkSubject, link)) return []
+  const [request] = await decisionsOf(deps.db, linkSubject, link.id)
+  if (!request || (await filesOfRecord(deps.db, 'Decision', request.id)).length === 0) return []
+  const {scanRefusal} = await requireLinkAuthor(deps, deps.db, caller, link.id)
+  return scanRefusal ? [{text: translatorFor(ctx)(scanRefusal), href: null}] : []
 }
 
 export async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
@@ -64,7 +69,15 @@ export async function showReminder(ctx: Ctx, deps: Deps): Promise<void> {
   const entries = await entriesOf(deps.db, [link.id])
   const reminder = entries.find(({kind, nth}) => kind === 'reminder' && String(nth) === ctx.params.nth)
   if (!reminder) throw notFound()
-  const since = reminder.letter === null ? [{text: translatorFor(ctx)('link.unnumbered'), href: null}] : []
+  const t = translatorFor(ctx)
+  const since: Note[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
+  if (can(ctx.state.caller.ability, 'edit', linkSubject, link)) {
+    if (queryOf(ctx).number === 'blank') {
+      const blank = {...(await drawReworded(deps, reminderForm, reminder.id)), letter: null, date: null}
+      return showDocument(ctx, deps, reminderForm.view, filledIn(blank, fill))
+    }
+    since.push({text: t('link.printWithoutNumber'), href: `${ctx.path}?number=blank`})
+  }
   await showUnlessHidden(ctx, deps, link, {template: reminderForm, id: reminder.id, fill, since})
 }
 

@@ -9,7 +9,7 @@ declare module '#core' {
 
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
-/** `returned`: by whoever signs, or recalled. `not-ours`: the agency gave it back; then it is `passed-on` or `ended`. */
+/** `returned`: a draft, also one that was sent back or recalled. `not-ours`: the agency gave it back; then it is `passed-on` or `ended`. */
 export type LinkState = 'proposed' | 'returned' | 'sent' | 'answered' | 'not-ours' | 'checked' | 'passed-on' | 'ended'
 
 export type LinkTable = Recorded & {

@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import {lateByAgency} from '#services/briefing'
 import {countTask, type ReadTasks, type Task, type Tone} from '#services/tasks'
-import {type Bucket, overdueByAgency} from './link.store.ts'
+import {type Bucket, lastEndings, overdueByAgency} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
 import {liveCounts, waitingFor} from './tasks.store.ts'
 
@@ -11,11 +11,14 @@ const mostTasks = 30
 export const linkTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'edit') =>
     canSome(ability, action, linkSubject) ? waitingFor(db, ability, action, mostTasks) : []
-  return (await Promise.all([waiting('answer'), waiting('edit')])).flat().map((link): Task => {
+  const rows = (await Promise.all([waiting('answer'), waiting('edit')])).flat()
+  const endings = await lastEndings(db, rows)
+  return rows.map((link): Task => {
     const {state, title, agencyName, lastNewsOn} = link
     const href = linkPath(link.id)
     if (state !== 'sent') {
       const about = {key: 'link.task.about', values: {title, of: agencyName}}
+      if (state === 'returned' && !endings.has(link.id)) return {label: {key: 'link.task.draft'}, about, href}
       const more = {...(lastNewsOn && {cameOn: lastNewsOn}), ...(state === 'returned' && {notice: state})}
       return {label: {key: `link.task.${state}`}, about, href, ...more}
     }

@@ -72,16 +72,21 @@ export const tellingForLetter = (db: Reader, id: string) =>
     .where('telling.way', '=', 'letter')
     .executeTakeFirst()
 
-export const hasRevealed = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
-  (await db
+/** Returns the accounts that have revealed a matter's petitioner since an instant. */
+export async function revealersOf(db: Reader, matterId: string, since: string): Promise<string[]> {
+  const events = await db
     .selectFrom('event')
-    .select('id')
+    .select('accountId')
     .where('subject', '=', matterSubject)
     .where('subjectId', '=', matterId)
     .where('type', '=', 'damrongtham.matter.revealed')
-    .where('accountId', '=', accountId)
     .where('at', '>=', since)
-    .executeTakeFirst()) !== undefined
+    .execute()
+  return events.flatMap(({accountId}) => accountId ?? [])
+}
+
+export const hasRevealed = async (db: Reader, matterId: string, accountId: string | null, since: string) =>
+  accountId !== null && (await revealersOf(db, matterId, since)).includes(accountId)
 
 const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) =>
   exists(

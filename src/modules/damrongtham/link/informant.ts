@@ -1,0 +1,24 @@
+// The informant's sealed details, which are filled into a letter only when it is shown.
+import {type Caller, can, type Deps} from '#core'
+import {petitionerOf} from '../matter/matter.store.ts'
+import {identityOf} from '../matter/petitioner.ts'
+import {entriesOf, originOf} from './link.store.ts'
+import {linkSubject, namesInformant} from './link.ts'
+import type {LinkTable} from './tables.ts'
+
+export const informantParts = ['name', 'address', 'phone', 'email'] as const
+
+/** Whether an officer of the centre has given a reason today for printing this letter with its informant. */
+export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: LinkTable) {
+  if (actor.token || !can(ability, 'edit', linkSubject, link)) return false
+  if (!namesInformant(link, await originOf(db, link))) return false
+  return (await entriesOf(db, [link.id])).some(
+    ({kind, accountId, onDay}) => kind === 'revealed' && accountId === actor.accountId && onDay === clock.today(),
+  )
+}
+
+/** Returns the informant's details by the names of their passages. The caller has checked that the reader may see them. */
+export async function informantFill({db, keys}: Deps, {originId}: LinkTable): Promise<Record<string, string>> {
+  const identity = identityOf(keys, await petitionerOf(db, originId))
+  return Object.fromEntries(identity ? informantParts.map((part) => [part, identity[part] ?? '-']) : [])
+}

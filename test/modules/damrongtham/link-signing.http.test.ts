@@ -1,0 +1,120 @@
+import test, {type ExecutionContext} from 'ava'
+import {proposedLetter} from '#modules/damrongtham/link/letter.paper.ts'
+import {letter, linkOffice} from '../../support/damrongtham/links.ts'
+import {rewording} from '../../support/damrongtham/rewording.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
+import {programOf} from '../../support/services/tokens.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+const scan = pdfNamed('signed.pdf', 'scan')
+
+async function signedByPen(t: ExecutionContext, fields: Record<string, string> = {}) {
+  const office = await linkOffice(t)
+  const matter = await office.sorted({mayShare: 1})
+  const link = await matter.proposed()
+  const {id, version} = await link.paper()
+  const {accountId: signer} = await office.deps.db
+    .selectFrom('roleGrant')
+    .select('accountId')
+    .where('role', '=', 'head-of-office')
+    .executeTakeFirstOrThrow()
+  const pen = {signer, signedOn: '15/1/2570', outcome: 'approve', version: String(version), ...fields}
+  t.is((await office.head.upload(`/decisions/${id}/paper`, pen, scan)).status, 303)
+  return {...office, matter, link}
+}
+
+test('the printed memorandum names subject and addressee until a handover, and has the draft code at its foot', async (t) => {
+  const {sorted, chief} = await linkOffice(t)
+  const matter = await sorted({mayShare: 1})
+  const link = await matter.proposed()
+  const print = `/decisions/${(await link.paper()).id}/print`
+  const [memorandum = '', rest = ''] = (await printedText(chief, print)).split('ใบสั่งการ')
+  t.true(memorandum.includes(`ถึงนายอำเภอดอนตาล เรื่อง ${letter.title}`))
+  t.notRegex(memorandum, /รหัสร่าง/)
+  t.regex(rest, /รหัสร่างหนังสือ (\w{12}).*น้ำเซาะถนนขาด.*รหัสร่าง \1/s)
+  t.notRegex(rest, /บัวลา/)
+  await link.sign()
+  t.regex(await printedText(chief, print), /ดอนตาล/)
+  await matter.put({state: 'handed-over'})
+  t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
+})
+
+test('an earlier request keeps the draft code in its text, and a changed letter cannot be signed', async (t) => {
+  const {deps, sorted, chief} = await linkOffice(t)
+  const link = await (await sorted()).proposed()
+  const earlier = await proposedLetter.draw(deps.db, link.id, {letterWording: ''})
+  t.regex(earlier?.document.opening ?? '', /ที่เสนอมาพร้อมนี้ \(รหัสร่าง \w{12}\)$/)
+  const {id, version} = await link.paper()
+  await deps.db.updateTable('link').set({what: 'ข้อความอื่น'}).execute()
+  t.is((await chief.post(`/decisions/${id}/signature`, {version: String(version), outcome: 'approve'})).status, 409)
+  await deps.db.updateTable('link').set({what: letter.what}).execute()
+  await link.sign()
+})
+
+test('a draft is shown as returned only after its signer has sent it back', async (t) => {
+  const {sorted, officer, district} = await linkOffice(t)
+  const link = await (await sorted()).proposed({asDraft: 'on'})
+  const labels = async () => [
+    (await link.page()).badge.label,
+    (await officer.getJson('/damrongtham/links?show=all')).json().rows[0].badge.label,
+  ]
+  t.deepEqual(await labels(), ['ร่าง', 'ร่าง'])
+  t.regex((await officer.get('/')).text, /เสนอร่างหนังสือส่งต่อ/)
+  await link.act(officer, 'correct', {...letter, agencyId: district})
+  await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
+  t.deepEqual(await labels(), ['ส่งคืนให้แก้ไข', 'ส่งคืนให้แก้ไข'])
+})
+
+test('letters and reminders take the number of the registry, and a duplicate is asked back', async (t) => {
+  const {link, sorted, on, night, officer, governor, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
+  t.regex(await printedText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
+  const onScreen = await (await sorted()).sent()
+  const before = await onScreen.row()
+  t.is(before.number, 1)
+  const {linkOn} = rewording(t, officer, governor)
+  const record = async (page: string, number: string, signedOn: string) =>
+    officer.upload(
+      await linkOn(page, '/originals/'),
+      {letter: `มห 0017.1/${number}`, signedOn, version: '0', confirmed: 'none'},
+      scan,
+    )
+
+  on('2027-01-19')
+  const print = `${onScreen.address}/print`
+  t.regex((await record(print, '1450', '18/1/2570')).text, /1450.*หรือไม่/)
+  t.is((await record(print, '1460', '14/1/2570')).status, 422)
+  t.is((await record(print, '1460', '18/1/2570')).status, 303)
+  t.regex(await printedText(contact, print), /\/1460.*18 มกราคม 2570/s)
+  t.not((await onScreen.row()).countsFrom, before.countsFrom)
+
+  await night('2027-02-26')
+  on('2027-03-01')
+  const reminder = `${onScreen.address}/reminders/1`
+  t.like((await officer.getJson(`${reminder}?number=blank`)).json(), {letter: null, date: null})
+  t.is((await record(reminder, '1700', '25/2/2570')).status, 422)
+  t.is((await record(reminder, '1'.repeat(105), '1/3/2570')).status, 422)
+  t.is((await record(reminder, '1700', '1/3/2570')).status, 303)
+  t.regex(
+    await printedText(contact, reminder),
+    /\/1700.*1 มีนาคม 2570.*หนังสือสำนักงานจังหวัดมุกดาหาร ที่ มห 0017.1\/1460 ลงวันที่ 18 มกราคม/s,
+  )
+})
+
+test('the scan on an approval request opens only for the officer who has revealed the petitioner', async (t) => {
+  const {deps, matter, link, officer, head, chief} = await signedByPen(t)
+  const file = await deps.db.selectFrom('file').selectAll().executeTakeFirstOrThrow()
+  const address = `/files/${file.id}`
+  const opens = () => Promise.all([officer, head, chief].map(async (who) => (await who.get(address)).status))
+  t.deepEqual(await opens(), [404, 404, 404])
+  t.notRegex(JSON.stringify(file), /signed\.pdf/, 'the scan is encrypted')
+  t.regex((await officer.get(`${link.address}/print`)).text, /โปรดเปิดดูข้อมูลผู้ร้อง/)
+  await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  t.deepEqual(await opens(), [200, 404, 404])
+  t.true((await officer.get(`${link.address}/print`)).text.includes(address))
+  t.true([403, 404].includes((await (await programOf(officer)).get(address)).status))
+  await head.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  await head.post(`${matter.address}/hiding`, {phrases: 'น้ำเซาะ', reason: 'เจ้าตัวขอ'})
+  t.deepEqual(await opens(), [404, 200, 404])
+  await matter.put({state: 'handed-over'})
+  t.deepEqual(await opens(), [404, 404, 404])
+})
