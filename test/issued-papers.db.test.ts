@@ -80,6 +80,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
       'docket-paper',
       'petitioner-letter',
       'resolution-letter',
+      'oversight-letter',
       'service-link',
       ...ofTheCounter,
     ].sort(),

@@ -118,6 +118,7 @@ const records: Record<string, Records> = {
   ],
   '/meetings/:id/notes': ['secretary', ids(`meeting where state = 'called'`)],
   '/monday': ['governor'],
+  '/oversight/:id/letters/:letter': ['secretary', 'select project_id, id from oversight_letter order by id desc'],
   '/personnel/certificates/:id': ['hr-head', ids('certificate where issued_on is not null')],
   '/personnel/leave/:id': ['hr-head', ids('official_leave')],
   '/personnel/officials/:id': ['hr-head', `select official_id from account where account_name = 'hr-officer'`],

@@ -3,8 +3,7 @@
 import {type Deps, type Tx, transact} from '#core'
 import {clockAt} from '#lib'
 import {membersOn} from '#modules/committee/committee/member.store.ts'
-import {recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
-import {lettersOf} from '#modules/committee/oversight/letter.store.ts'
+import {changeLetter, recordAnswer, recordLetter} from '#modules/committee/oversight/letter.actions.ts'
 import {chooseProject, recordVisit} from '#modules/committee/oversight/oversight.actions.ts'
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
@@ -45,16 +44,16 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const sentOn = addDays(today, -33)
   const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, ownerUnitId: null, dueOn: null}
-  await on(sentOn, (tx) => recordLetter(tx, road, null, advice))
-  const [letter] = await lettersOf(deps.db, [road])
+  const id = await on(sentOn, (tx) => recordLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}))
+  await on(sentOn, (tx) => changeLetter(tx, deps, {projectId: road, id}, {...advice, version: 1}))
   const answeredOn = addDays(today, -18)
   const answer = {
     answeredOn,
     answerLetter: null,
     answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด',
-    version: 1,
+    version: 2,
     files: [],
     wrongScans: [],
   }
-  await on(answeredOn, (tx) => recordAnswer(tx, {projectId: road, id: letter?.id ?? ''}, answer))
+  await on(answeredOn, (tx) => recordAnswer(tx, {projectId: road, id}, answer))
 }

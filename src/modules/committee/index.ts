@@ -126,6 +126,7 @@ export const committee: Module = {
     (await import('./meeting/agenda.paper.ts')).agenda,
     (await import('./meeting/invitation.paper.ts')).invitation,
     (await import('./resolution/resolution-letter.page.ts')).resolutionLetter,
+    (await import('./oversight/letter.paper.ts')).oversightLetter,
   ],
   dispatches: {
     [meetingSubject]: async () => (await import('./meeting/meeting.mail.ts')).meetingMail,

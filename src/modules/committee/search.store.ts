@@ -1,8 +1,10 @@
 // What the search finds of committees: meetings, resolutions from their own shelves, and the numbers of their letters.
+
 import {canSome, type Reader, visible} from '#core'
 import {indexed, type Source, startOf} from '#services/search'
 import {enclosureSource, itemSource, nameOf} from './agenda/agenda-search.store.ts'
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
+import {draftNumber} from './oversight/letter.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
 import {resolutionsWith} from './register/register.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
@@ -68,6 +70,7 @@ const oversightLetters = indexed({
     db
       .selectFrom('oversightLetter')
       .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
+      .where('oversightLetter.letter', '<>', draftNumber)
       .select(['oversightLetter.id', 'projectId', 'letter', 'answerLetter', 'sentOn', 'oversightProject.name']),
   follows: {[projectSubject]: 'oversightLetter.projectId'},
   texts: ({letter, answerLetter}) => [letter, answerLetter],

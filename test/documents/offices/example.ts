@@ -94,6 +94,20 @@ async function sendResolutionLetter({deps: {db}, clientFor}: Office) {
   })
 }
 
+async function sendOversightLetter({deps: {db}, clientFor}: Office) {
+  const secretary = clientFor('secretary')
+  const {projectId} = await db.selectFrom('oversightVisit').select('projectId').executeTakeFirstOrThrow()
+  const project = `/oversight/${projectId}`
+  const advice = {
+    addressee: 'governor',
+    text: 'ควรกำชับให้หน่วยงานเจ้าของโครงการติดตั้งป้ายเตือนและไฟส่องสว่างบริเวณก่อสร้าง เพื่อความปลอดภัยของผู้ใช้ทาง',
+    dueOn: '15/2/2570',
+  }
+  await post(secretary, `${project}/advice`, advice)
+  const [draft] = (await secretary.getJson(project)).json().drafts
+  await post(secretary, draft.edit, {...advice, letter: 'มห 0017.2/914', sentOn: testDay, version: '1'})
+}
+
 async function handOutSecretCopy({deps: {db}, clientFor}: Office) {
   const secretary = clientFor('secretary')
   const {id, meetingId} = await db
@@ -140,6 +154,7 @@ export const exampleAdditions = [
   sendQualityReport,
   discloseImpairment,
   sendResolutionLetter,
+  sendOversightLetter,
   handOutSecretCopy,
   writePersonalNote,
   sendCentreReport,

@@ -4,6 +4,8 @@ import {committeeOf, problemsIn, send} from '../../support/committee/meetings.ts
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
 import {samples} from '../../support/services/files.ts'
+import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
+import {printedText} from '../../support/services/wording.ts'
 
 const road = {
   fiscalYear: '2570',
@@ -221,4 +223,55 @@ test('the report of a half year counts neither a project that was only planned n
   await send(t, secretary, reply.href, {answeredOn: '15/1/2570', answerLetter: '', answer: 'เสร็จแล้ว', version: '1'})
   t.regex((await secretary.get(`${plan}/report?year=2569&half=2`)).text, /1 ฉบับ ได้รับคำตอบแล้ว 0 ฉบับ/)
   t.regex((await secretary.get(`${plan}/report?year=2570&half=1`)).text, /แผนสอดส่อง 1 โครงการ .*สอดส่อง 0 โครงการ/)
+})
+
+test('a drafted notice is reworded and printed, and counts as sent only with its number and date', async (t) => {
+  const {deps, secretary, members, plan, project, unitId} = await overseers(t)
+  const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const page = async () => (await secretary.getJson(project)).json()
+  await send(t, secretary, `${project}/visits`, {...visit, found: 'neglect'})
+  const notice = {addressee: 'governor', text: 'ไม่มีป้ายแจ้งวงเงิน', dueOn: '15/2/2570'}
+  await send(t, secretary, (await page()).visits[0].duty.fix.href, notice)
+  const [{edit, print}] = (await page()).drafts
+  const progress = async () => ({
+    duty: (await page()).visits[0].duty.outcome,
+    isTask: (await secretary.getJson('/')).json().awaits.some(({href}: {href: string}) => href === plan),
+    isReported: (await secretary.get(`${plan}/report`)).text.includes(notice.text),
+    isReceived: (await governor.get('/assignments')).text.includes(notice.text),
+    answerForm: (await secretary.get(`${edit}/answer`)).status,
+  })
+  t.deepEqual(await progress(), {duty: 'due', isTask: true, isReported: false, isReceived: false, answerForm: 404})
+  t.deepEqual(await htmlProblems((await secretary.get(project)).text), [])
+  const editor = await rewordFrom(t, edit, secretary, members[2]?.client ?? secretary)
+  t.regex(
+    await printedText(secretary, print),
+    /\(ร่าง\).*เรียน ผู้ว่าราชการ.*12 มกราคม.*พบการละเลย.*15 กุมภาพันธ์.*นายสมชาย ใจดี/s,
+  )
+  t.is((await governor.get(print)).status, 404)
+
+  const signed = {...notice, letter: 'มห 0017/47', sentOn: '14/1/2570', version: '1'}
+  for (const missing of ['letter', 'sentOn']) t.is((await secretary.post(edit, {...signed, [missing]: ''})).status, 422)
+  t.is((await secretary.upload(edit, signed, {field: 'scan', name: 'signed.pdf', bytes: samples.pdf})).status, 303)
+  t.deepEqual(await progress(), {duty: 'met', isTask: false, isReported: true, isReceived: true, answerForm: 200})
+  const issued = await printedText(secretary, print)
+  t.regex(issued, /ที่ มห 0017\/47.*14 มกราคม 2570/s)
+  t.regex(issued, addedSentence)
+  t.is((await secretary.get(`${print}?as=scan`)).status, 200)
+  t.is((await secretary.get(editor)).status, 409)
+  t.is((await secretary.post(edit, {...notice, version: '2'})).status, 422)
+  await send(t, secretary, edit, {...signed, letter: 'มห 0017/48', version: '2'})
+  t.regex(await printedText(secretary, print), /มห 0017\/48/)
+  t.is(await printedText(secretary, `${print}?edition=1`), issued)
+})
+
+test('advice that is entered after signing is a later copy, and a letter that was never archived has no document', async (t) => {
+  const {deps, secretary, project} = await overseers(t)
+  const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
+  await send(t, secretary, `${project}/advice`, advice)
+  const [{print}] = (await secretary.getJson(project)).json().letters
+  t.regex(await printedText(secretary, print), /ข้อเสนอแนะจากการสอดส่องโครงการปรับปรุงถนน.*เร่งรัดงานไหล่ทาง/s)
+  t.deepEqual(await deps.db.selectFrom('issuedPaper').select('afterwards').execute(), [{afterwards: 1}])
+  await deps.db.deleteFrom('issuedPaper').execute()
+  t.is((await secretary.getJson(project)).json().letters[0].print, null)
+  t.is((await secretary.get(print)).status, 404)
 })

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
 import {isOutOfService} from '#modules/personnel'
+import {draftNumber} from '../oversight/letter.ts'
 import {assignedLetterPath, assignedTaskPath, letterSubject, taskSubject} from './assignment.ts'
 
 export const tasksOfOfficial = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
@@ -88,6 +89,7 @@ const allLetters = (db: Reader) =>
     .selectFrom('oversightLetter')
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .innerJoin('committee', 'committee.id', 'oversightProject.committeeId')
+    .where('oversightLetter.letter', '<>', draftNumber)
 
 const lettersWhere = (db: Reader, rows: SqlCondition) =>
   allLetters(db)

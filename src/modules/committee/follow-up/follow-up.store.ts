@@ -1,5 +1,6 @@
 import type {Reader, Writer} from '#core'
 import type {AnswerCopyTable} from '../agenda/tables.ts'
+import {draftNumber} from '../oversight/letter.ts'
 import {followedSubjects} from './follow-up.ts'
 
 const some = (ids: readonly string[]) => ['', ...ids]
@@ -53,6 +54,7 @@ export const followedLetters = (db: Reader, committeeId: string, ids: readonly s
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .selectAll('oversightLetter')
     .select(['oversightProject.name as projectName', 'oversightProject.agency'])
+    .where('oversightLetter.letter', '<>', draftNumber)
     .where('oversightProject.committeeId', '=', committeeId)
     .where((where) => where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', some(ids))]))
     .orderBy('sentOn')

@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {assignedLetterPath} from '../assignment/assignment.ts'
+import {oversightLetterPath} from './letter.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -12,7 +13,7 @@ export function addresseeName(addressee: Addressee, {agency}: {agency: string}, 
 
 /** A letter as the project's page shows it. */
 export function letterShown(row: OversightLetterTable, project: OversightProjectTable, canEdit: boolean, t: Translate) {
-  const path = `${projectPath(project.id)}/letters/${row.id}`
+  const path = oversightLetterPath(row)
   return {
     id: row.id,
     title: t(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one'),
@@ -30,18 +31,31 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
   }
 }
 
+/** A draft as the project's page shows it. */
+export function draftShown(row: OversightLetterTable, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+  const {id, title, to, text, edit} = letterShown(row, project, canEdit, t)
+  return {id, title, to, text, edit, print: `${oversightLetterPath(row)}/print`}
+}
+
+type ProjectLetters = {
+  project: OversightProjectTable
+  letters: readonly OversightLetterTable[]
+  drafts: readonly OversightLetterTable[]
+}
+
 /**
  * What the law requires after a visit and whether it was done; null if the visit found neither neglect nor corruption.
  */
 export function dutyOf(
   visit: OversightVisitTable,
-  {project, letters}: {project: OversightProjectTable; letters: readonly OversightLetterTable[]},
+  {project, letters, drafts}: ProjectLetters,
   canEdit: boolean,
   t: Translate,
 ) {
   if (visit.found === 'nothing') return null
   const notice = letters.find(({visitId}) => visitId === visit.id)
-  const href = `${projectPath(project.id)}/visits/${visit.id}/notice`
+  const draft = drafts.find(({visitId}) => visitId === visit.id)
+  const href = draft ? oversightLetterPath(draft) : `${projectPath(project.id)}/visits/${visit.id}/notice`
   const sent = notice && {to: addresseeName(notice.addressee, project, t), on: notice.sentOn}
   return {
     outcome: sent ? 'met' : 'due',

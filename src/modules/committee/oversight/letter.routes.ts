@@ -1,5 +1,12 @@
 import type {Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, orNotFound} from '#lib'
+import {
+  draftCallout,
+  duplicateNumberQuestions,
+  type OriginalInput,
+  originalFields,
+  showIssued,
+} from '#services/documents'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -9,19 +16,20 @@ import {letterSubject} from '../assignment/assignment.ts'
 import {ownerFinder, unitsAround} from '../assignment/owner.ts'
 import {answerWithdrawal, changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
 import {addresseeName} from './letter.page.ts'
-import {lettersOf} from './letter.store.ts'
-import {addressees} from './letter.ts'
-import {answerFields, letterFields} from './oversight.fields.ts'
-import {editableProjectOf, projectForms} from './oversight.routes.ts'
+import {oversightLetter, printableLetterIds} from './letter.paper.ts'
+import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
+import {addressees, isDraftLetter, oversightLetterPath} from './letter.ts'
+import {answerFields, type LetterInput, letterFields} from './oversight.fields.ts'
+import {editableProjectOf, projectForms, projectWithCommittee} from './oversight.routes.ts'
 import {visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
-import type {OversightProjectTable} from './tables.ts'
+import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
 const one = projectPath(':id')
 
 export function letterRoutes(router: Routes, deps: Deps): void {
   const form = projectForms(router, deps)
-  function checkDay(field: string, day: Day | undefined, earliest: Day | undefined, tooEarly: string) {
+  function checkDay(field: string, day: Day | null | undefined, earliest: Day | undefined, tooEarly: string) {
     if (day && day > deps.clock.today()) return [problemAt(field, 'oversight.problem.notYet')]
     return day && earliest && day < earliest ? [problemAt(field, tooEarly)] : []
   }
@@ -33,27 +41,46 @@ export function letterRoutes(router: Routes, deps: Deps): void {
     form(name, {
       path: `${one}/${path}`,
       load: (ctx) => letterToWrite(ctx, deps),
-      fields: letterFields,
-      widgets: ({units, ...project}, t) => ({
+      fields: {...letterFields, ...originalFields},
+      widgets: ({units, letter, ...project}, t) => ({
+        ...(isSent(letter) && {scan: null, signerChanges: null}),
         ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
         addressee: {options: addressees.map((value) => ({value, label: addresseeName(value, project, t)}))},
       }),
-      values: ({letter, visit}) => letter ?? (visit ? {} : {addressee: 'agency'}),
+      values({letter, visit}) {
+        if (!letter) return visit ? {} : {addressee: 'agency'}
+        return isDraftLetter(letter) ? {...letter, sentOn: null} : letter
+      },
+      page: ({letter}, t) =>
+        letter && isDraftLetter(letter)
+          ? {
+              title: t('oversight.draft.title'),
+              lead: t('oversight.draft.lead'),
+              verb: t('oversight.draft.submit'),
+              callout: draftCallout(t, oversightLetter.name, letter.id, `${oversightLetterPath(letter)}/print`),
+            }
+          : {},
+      questions: async ({letter}, input) =>
+        letter && isDraftLetter(letter) ? duplicateNumberQuestions(deps.db, input.letter, input.sentOn) : [],
       suggest: ({letter, ...project}) => (letter ? null : agencyOf(deps, project)),
       version: ({letter}) => letter?.version,
-      check: ({sentOn, dueOn, ownerUnitId}, {visit, units}) => [
+      check: ({sentOn, dueOn, ownerUnitId, ...input}, {letter, visit, units}) => [
+        ...checkNumberAndDate(input, sentOn, isSent(letter)),
         ...(ownerUnitId && !units.some(({id}) => id === ownerUnitId)
           ? [problemAt('ownerUnitId', 'form.choiceUnknown')]
           : []),
         ...checkDay('sentOn', sentOn, visit?.visitedOn, 'oversight.problem.beforeTheVisit'),
         ...(sentOn && dueOn && dueOn < sentOn ? [problemAt('dueOn', 'assignment.problem.beforeLetter')] : []),
       ],
-      run: (tx, {id, letter, visit}, input, {version}) =>
-        letter
-          ? changeLetter(tx, {projectId: id, id: letter.id}, {...input, version})
-          : recordLetter(tx, id, visit?.id ?? null, input),
-      flash,
+      async run(tx, {id, letter, visit}, input, {version}) {
+        if (letter) await changeLetter(tx, deps, {projectId: id, id: letter.id}, {...input, version})
+        else await recordLetter(tx, deps, id, visit?.id ?? null, input)
+        if (input.letter === null) return 'oversight.said.drafted'
+        return letter && isDraftLetter(letter) ? 'oversight.said.issued' : flash
+      },
+      flash: (key) => key,
     })
+  router.get(`${one}/letters/:letter/print`, (ctx) => printLetter(ctx, deps))
   const editable = (ctx: Ctx) => editableProjectOf(ctx, deps)
   const sentLetter = loadEntry(deps, editable, (db, id) => lettersOf(db, [id]), 'letter')
   form('answer', {
@@ -76,6 +103,28 @@ export function letterRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+const isSent = (letter: OversightLetterTable | null): boolean => letter !== null && !isDraftLetter(letter)
+
+/** A signed letter needs both number and date, and a sent letter cannot become a draft again. */
+function checkNumberAndDate(
+  {letter, scan, signerChanges}: Partial<LetterInput> & OriginalInput,
+  sentOn: Day | null | undefined,
+  wasSent: boolean,
+) {
+  if (!wasSent && !letter && !sentOn && !scan && !signerChanges) return []
+  return [
+    ...(letter === null ? [problemAt('letter', 'resolutionLetter.problem.noNumber')] : []),
+    ...(sentOn === null ? [problemAt('sentOn', 'resolutionLetter.problem.noDay')] : []),
+  ]
+}
+
+async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
+  const {project} = await projectWithCommittee(ctx, deps)
+  const letter = orNotFound((await lettersAndDraftsOf(deps.db, [project.id])).find(({id}) => id === ctx.params.letter))
+  if (!(await printableLetterIds(deps.db, [letter])).has(letter.id)) throw notFound()
+  await showIssued(ctx, deps, oversightLetter, letter.id)
+}
+
 /** The unit that the project's agency is, if it is a known one. */
 async function agencyOf({db}: Deps, {unitId, agency}: OversightProjectTable) {
   const {owner} = await (await ownerFinder(db, unitId))(agency)
@@ -90,7 +139,7 @@ async function letterToWrite(ctx: Ctx, deps: Deps) {
 /** The project of the address, with the letter and the visit it is about, for whoever keeps them. */
 async function projectWithLetter(ctx: Ctx, deps: Deps) {
   const project = await editableProjectOf(ctx, deps)
-  const letters = ctx.params.letter ? await lettersOf(deps.db, [project.id]) : []
+  const letters = ctx.params.letter ? await lettersAndDraftsOf(deps.db, [project.id]) : []
   const letter = letters.find(({id}) => id === ctx.params.letter) ?? null
   if (ctx.params.letter && !letter) throw notFound()
   const visitId = letter ? letter.visitId : (ctx.params.visit ?? null)

@@ -1,4 +1,6 @@
-import {type Reader, withEvents} from '#core'
+import {type Reader, rowById, withEvents} from '#core'
+import {orNotFound} from '#lib'
+import {isDraftLetter} from './letter.ts'
 import {projectSubject} from './oversight.ts'
 import type {OversightLetterTable} from './tables.ts'
 
@@ -11,8 +13,8 @@ export const letters = withEvents('oversightLetter', {
   unlogged: ['visitId', 'answeredByName'],
 })
 
-/** Letters about these projects that the reader may see, the latest first. */
-export async function lettersOf(db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> {
+/** Returns the sent letters and the drafts about these projects, the latest first. */
+export async function lettersAndDraftsOf(db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> {
   if (projectIds.length === 0) return []
   return db
     .selectFrom('oversightLetter')
@@ -22,3 +24,19 @@ export async function lettersOf(db: Reader, projectIds: readonly string[]): Prom
     .orderBy('id', 'desc')
     .execute()
 }
+
+/** Returns the sent letters about these projects, the latest first. */
+export const lettersOf = async (db: Reader, projectIds: readonly string[]): Promise<OversightLetterTable[]> =>
+  (await lettersAndDraftsOf(db, projectIds)).filter((letter) => !isDraftLetter(letter))
+
+/** Returns a letter with the records that its document names, without checking any permission. */
+export async function letterWithProject(db: Reader, id: string) {
+  const letter = await rowById(db, 'oversightLetter', id)
+  if (!letter) return null
+  const project = orNotFound(await rowById(db, 'oversightProject', letter.projectId))
+  const committee = orNotFound(await rowById(db, 'committee', project.committeeId))
+  const visit = letter.visitId ? await rowById(db, 'oversightVisit', letter.visitId) : undefined
+  return {letter, project, committee, visit}
+}
+
+export type LetterWithProject = NonNullable<Awaited<ReturnType<typeof letterWithProject>>>

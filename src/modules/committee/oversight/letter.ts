@@ -1,8 +1,17 @@
 // Letters of a committee of good governance: advice to an agency, and notice of neglect or corruption (GT-03).
+import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 
 /** Neglect or corruption must be reported to one of these two. */
 export const addressees = ['governor', 'agency'] as const
+
+/** The number of a letter that is not signed yet. Every query of sent letters must exclude it. */
+export const draftNumber = ''
+
+export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): boolean => letter === draftNumber
+
+export const oversightLetterPath = ({id, projectId}: Pick<OversightLetterTable, 'id' | 'projectId'>): string =>
+  `${projectPath(projectId)}/letters/${id}`
 
 type Found = Pick<OversightVisitTable, 'id' | 'found'>
 

@@ -5,7 +5,7 @@ import type {Upload} from '#web'
 import {removeFiles} from '../assignment/assignment.actions.ts'
 import {letterSubject} from '../assignment/assignment.ts'
 import {editableCommittee} from '../committee/committee.actions.ts'
-import {letters, lettersOf} from './letter.store.ts'
+import {letters, lettersAndDraftsOf} from './letter.store.ts'
 import type {ProjectInput, VisitInput} from './oversight.fields.ts'
 import {projects, remarksOf, visits, visitsOf} from './oversight.store.ts'
 import {oversees, visitorsOf, visitSubject} from './oversight.ts'
@@ -86,7 +86,7 @@ async function addPictures(tx: Tx, {id, unitId}: {id: string; unitId: string}, p
 export const projectWithdrawal = projects.withdrawal({
   lock: editableProject,
   async apply(tx, row, {reason}: Reasoned) {
-    const done = [...(await visitsOf(tx.db, tx.ability, [row.id])), ...(await lettersOf(tx.db, [row.id]))]
+    const done = [...(await visitsOf(tx.db, tx.ability, [row.id])), ...(await lettersAndDraftsOf(tx.db, [row.id]))]
     if (done.length > 0) throw conflict('oversight.problem.workedOn')
     const {name, agency, fiscalYear} = row
     await projects.change(tx, row, {removedOn: tx.today}, 'project-removed', {
@@ -110,7 +110,7 @@ export async function removePicture(tx: Tx, projectId: string, visitId: string, 
 export async function removeVisit(tx: Tx, projectId: string, id: string, reason: string): Promise<void> {
   await editableProject(tx, projectId)
   const visit = await visits.locked(tx, id, null, {projectId})
-  if ((await lettersOf(tx.db, [projectId])).some(({visitId}) => visitId === id))
+  if ((await lettersAndDraftsOf(tx.db, [projectId])).some(({visitId}) => visitId === id))
     throw conflict('oversight.problem.reported')
   for (const file of await filesOfRecord(tx.db, visitSubject, id)) await removeFile(tx, file.id, reason)
   for (const remark of await remarksOf(tx.db, projectId))

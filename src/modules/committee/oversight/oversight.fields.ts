@@ -44,8 +44,8 @@ export const letterFields = {
     blank: 'assignment.outsideUnit',
     optional: true,
   }),
-  letter: field.text(255, {help: 'oversight.field.letterHelp'}),
-  sentOn: field.actDay(),
+  letter: field.text(255, {help: 'oversight.field.letterHelp', optional: true}),
+  sentOn: field.actDay({optional: true}),
   dueOn: field.plannedDay({label: 'assignment.field.answerBy', optional: true}),
   text: field.textarea(20_000, {rows: 8}),
 }

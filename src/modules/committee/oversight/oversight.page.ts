@@ -4,8 +4,8 @@ import type {History} from '#services/history'
 import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {dutyOf, letterShown} from './letter.page.ts'
-import {untold} from './letter.ts'
+import {draftShown, dutyOf, letterShown} from './letter.page.ts'
+import {oversightLetterPath, untold} from './letter.ts'
 import {remarkSubject, remarksOf} from './oversight.store.ts'
 import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 import {mayTakeBack} from './remark.actions.ts'
@@ -99,6 +99,8 @@ type ProjectRead = {
   project: OversightProjectTable
   visits: readonly OversightVisitTable[]
   letters: readonly OversightLetterTable[]
+  drafts: readonly OversightLetterTable[]
+  printableIds: ReadonlySet<string>
   pictures: ReadonlyMap<string, ShownFile[]>
   remarksOn: RemarksShown
   history: History
@@ -117,7 +119,7 @@ const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =
 
 /** `/oversight/:id` */
 export function projectPage(read: ProjectRead, reader: PageReader) {
-  const {committee, project, visits, letters, pictures, history} = read
+  const {committee, project, visits, letters, drafts, pictures, history} = read
   const {t} = reader
   const path = projectPath(project.id)
   const canEdit = writesNow(committee, reader)
@@ -132,7 +134,7 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       ? [
           {label: t('oversight.advice.title'), href: `${path}/advice`, icon: 'mail'},
           {label: t('oversight.change.title'), href: `${path}/edit`, icon: 'pencil'},
-          ...(visits.length + letters.length === 0
+          ...(visits.length + letters.length + drafts.length === 0
             ? [{label: t('oversight.removal.title'), href: `${path}/removal`, icon: 'trash'}]
             : []),
         ]
@@ -150,7 +152,11 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       duty: dutyOf(visit, read, canEdit, t),
       edit: canEdit ? `${path}/visits/${visit.id}` : null,
     })),
-    letters: letters.map((letter) => letterShown(letter, project, canEdit, t)),
+    drafts: drafts.map((draft) => draftShown(draft, project, canEdit, t)),
+    letters: letters.map((letter) => ({
+      ...letterShown(letter, project, canEdit, t),
+      print: read.printableIds.has(letter.id) ? `${oversightLetterPath(letter)}/print` : null,
+    })),
     reason: project.reason,
     facts: [
       fact(t('oversight.field.fiscalYear'), String(project.fiscalYear)),

@@ -25,7 +25,9 @@ import {committeeCrumbs} from '../committee/committee.ts'
 import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
-import {lettersOf} from './letter.store.ts'
+import {printableLetterIds} from './letter.paper.ts'
+import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
+import {isDraftLetter} from './letter.ts'
 import {
   changeVisit,
   chooseProject,
@@ -216,11 +218,14 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const visits = await visitsOf(deps.db, reader.ability, [project.id])
   const ids = idsOf(visits)
+  const written = await lettersAndDraftsOf(deps.db, [project.id])
   const details = {
     project,
     committee,
     visits,
-    letters: await lettersOf(deps.db, [project.id]),
+    letters: written.filter((letter) => !isDraftLetter(letter)),
+    drafts: written.filter(isDraftLetter),
+    printableIds: await printableLetterIds(deps.db, written),
     pictures: await filesForMany(deps, visitSubject, ids, reader.t),
     remarksOn: await remarksShown(deps, committee, project.id, reader),
     history: await timelineFor(deps, ctx.state.caller, projectSubject, project.id, reader.lang),

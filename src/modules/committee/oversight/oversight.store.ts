@@ -10,6 +10,7 @@ import {
   withEvents,
 } from '#core'
 import type {Recorded} from '../tables.ts'
+import {draftNumber} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -120,7 +121,7 @@ const countUntold = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
     .where(rows)
     .where('oversightVisit.found', '<>', 'nothing')
-    .where('oversightLetter.id', 'is', null)
+    .where((eb) => eb('oversightLetter.id', 'is', null).or('oversightLetter.letter', '=', draftNumber))
     .groupBy('oversightVisit.committeeId'),
 )
 

@@ -41,6 +41,7 @@ export type OversightVisitTable = Recorded & {
 /**
  * `visitId`: the visit whose findings the letter reports; null for advice. `letter`: its number. `ownerUnitId`: the unit
  * that is to answer, which for the governor is the province. `answeredByName` is null if the secretary typed the answer.
+ * A draft has an empty `letter`, and its `sentOn` is the day on which it was first written.
  */
 export type OversightLetterTable = Recorded & {
   id: string
