@@ -62,6 +62,12 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
   })
 }
 
+/** Warns the signer of each letter whose result no longer agrees with the records. */
+export const amendmentWarnings = (lines: readonly NamedLine[]) =>
+  lines
+    .filter(({toAmend}) => toAmend)
+    .map((line) => ({key: 'salaryLine.toAmend.named', values: {name: fullName(line)}}))
+
 export const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
   (await allEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
 

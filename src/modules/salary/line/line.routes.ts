@@ -1,7 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {leaveTotalOfPath, officialPath, orderPath, postName, unitDirectory, writtenOrder} from '#modules/personnel'
-import {showDocument} from '#services/documents'
+import {showDocument, signerNote} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {fullName} from '#thai'
 import {type Ctx, fact, field, formGroup, type PageReader, pageHead, panelsOf, type Routes, readerOf, show} from '#web'
@@ -25,7 +25,7 @@ import {
   roundName,
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {lettersOf} from './letter.paper.ts'
+import {amendmentWarnings, lettersOf} from './letter.paper.ts'
 import {answerLine, answersOwnLine} from './line.actions.ts'
 import {amendmentFields, answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
 import {editionsOf, type NamedLine, namedLine} from './line.store.ts'
@@ -165,10 +165,11 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   router.get(`${one}/print`, async (ctx) => {
     const line = await lineOf(ctx, deps)
     if (line.state !== 'ordered') throw notFound()
-    await showDocument(ctx, deps, 'salary/letters', {
-      ...(await lettersOf(deps, line.round, [line])),
-      back: linePath(line.id),
-    })
+    const {ability, t} = readerOf(ctx, deps)
+    const warnings = can(ability, 'edit', 'SalaryRound', line.round) ? amendmentWarnings([line]) : []
+    const notes = warnings.map((warning) => signerNote(t, warning))
+    const model = {...(await lettersOf(deps, line.round, [line])), back: linePath(line.id)}
+    await showDocument(ctx, deps, 'salary/letters', model, notes)
   })
   const form = formGroup<LineRead>(router, deps, {
     messages: 'salaryLine',

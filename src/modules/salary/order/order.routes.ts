@@ -2,10 +2,10 @@
 
 import {can, type Deps, recordSeen} from '#core'
 import {notFound} from '#lib'
-import {draftCallout, originalFields, showDocument, showIssued} from '#services/documents'
+import {draftCallout, originalFields, showDocument, showIssued, signerNote} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes, translatorFor} from '#web'
-import {editableLetters, hasSentLetters, lettersOf} from '../line/letter.paper.ts'
+import {amendmentWarnings, editableLetters, hasSentLetters, lettersOf} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
@@ -91,7 +91,9 @@ async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Prom
   await recordSeen(deps, caller, async (tx) => rounds.tell(tx, round, 'printed', {after: {count: ordered.length}}))
   const {items} = draftCallout(translatorFor(ctx), editableLetters.name, round.id)
   const model = {...(await lettersOf(deps, round, ordered)), back: roundPath(round.id)}
-  await showDocument(ctx, deps, 'salary/letters', model, (await hasSentLetters(deps.db, round.id)) ? [] : items)
+  const warnings = amendmentWarnings(ordered).map((warning) => signerNote(translatorFor(ctx), warning))
+  const links = (await hasSentLetters(deps.db, round.id)) ? [] : items
+  await showDocument(ctx, deps, 'salary/letters', model, [...warnings, ...links])
 }
 
 /** For all staff once it is published; before that it is a draft for those who read the round. */

@@ -1,0 +1,20 @@
+import test from 'ava'
+import {lateOffice} from '../../support/late-papers.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+test('the signer of salary letters is warned of a result that must be amended', async (t) => {
+  const {deps, hr, draft, save, signOnPaper} = await lateOffice(t)
+  const {order, special} = await draft('04')
+  await signOnPaper(await save(`${order}/proposal`))
+  for (const path of [order, special]) await save(`${path}/issue`, {together: ''})
+  const {id, roundId} = await deps.db
+    .selectFrom('salaryLine')
+    .selectAll()
+    .where('state', '=', 'ordered')
+    .executeTakeFirstOrThrow()
+  const pages = [`/personnel/salary-rounds/${roundId}/letters/print`, `/personnel/salary-rounds/results/${id}/print`]
+  const warning = /ข้อควรทราบสำหรับผู้ลงนาม.*ผลของ.*ต้องแก้ไข/s
+  for (const page of pages) t.notRegex(await printedText(hr, page), warning)
+  await deps.db.updateTable('salaryLine').set({toAmend: 1}).where('id', '=', id).execute()
+  for (const page of pages) t.regex(await printedText(hr, page), warning)
+})
