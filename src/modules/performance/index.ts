@@ -29,6 +29,7 @@ import {agreementIntake} from './import/agreement-import.actions.ts'
 import {indicatorsPath} from './indicator/result.ts'
 import {archiveSigned} from './paper/agreement-archive.ts'
 import {followRemovedForms, scoresIntake} from './paper-scores/paper-scores.actions.ts'
+import {recordWarnings} from './round/announcement-warnings.ts'
 import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 import {performanceTies} from './ties.store.ts'
 
@@ -68,6 +69,7 @@ export const performance: Module = {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,
   },
+  recordWarnings,
   approvalKinds: {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,

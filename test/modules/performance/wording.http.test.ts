@@ -23,6 +23,7 @@ test('a reworded announcement cites the circular before its deadlines, with a wa
   await rewordFrom(t, `${round}/proposal`, hr, governor)
   const request = await sent(t, hr, `${round}/proposal`, {route: 'governor'})
   t.regex(await printedText(hr, `${request}/print`), /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จึงเรียนมาเพื่อโปรดพิจารณา/s)
+  for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบเริ่มแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
   for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
   await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
@@ -51,14 +52,17 @@ test('only HR sees the draft of the honours announcement, which is published wit
   await hr.upload(`${round}/honours`, {publishedOn: '5/4/2570', number: '21/2570', version: '0'}, scan)
   const issued = await printedText(otherHead.client, print)
   t.regex(issued, addedSentence)
-  t.regex(issued, /ที่ 21\/2570.*วีระ ขยันยิ่ง.*ประกาศ ณ วันที่ 5 เมษายน.*ผู้ว่าราชการ/s)
+  t.notRegex(issued, /21\/2570/)
+  t.regex(issued, /วีระ ขยันยิ่ง.*ประกาศ ณ วันที่ 5 เมษายน.*ผู้ว่าราชการ/s)
   t.is((await hr.get(`${print}?as=scan`)).status, 200)
 })
 
 test('a clause that is added to an agreement is in the request and in the archive', async (t) => {
   const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
   const agreement = await drafted()
+  t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
   for (const each of indicators) await sent(t, hr.client, `${agreement}/indicators`, each)
+  t.notRegex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
   const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
   const editor = await rewordFrom(t, `${agreement}/proposal`, hr.client, clerk.client)
@@ -71,4 +75,23 @@ test('a clause that is added to an agreement is in the request and in the archiv
   const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
   await sendNow(t, hr.client, href, {...indicators[0], target1: '65'})
   t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
+})
+
+test('only the announcement for civil servants names types of position', async (t) => {
+  const {deps, hr, id} = await appraisalOffice(t)
+  await sent(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(provinceName)})
+  const rounds = await deps.db.selectFrom('appraisalRound').select(['id', 'staffKind']).execute()
+  t.is(new Set(rounds.map(({staffKind}) => staffKind)).size, 2)
+  for (const round of rounds) {
+    for (const page of ['print', 'edit']) {
+      const {text} = await hr.get(`/appraisal/rounds/${round.id}/${page}`)
+      t.is(text.includes('อำนวยการ'), round.staffKind === 'ข้าราชการ', page)
+    }
+    const earlier = await roundApproval.draw(deps.db, round.id, {})
+    t.regex(
+      JSON.stringify(earlier?.document),
+      /พฤติกรรมการปฏิบัติราชการ.*ประเภทอำนวยการ/,
+      'an earlier request keeps its text',
+    )
+  }
 })

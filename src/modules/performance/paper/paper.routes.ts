@@ -1,10 +1,11 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {showDocument, showIssued} from '#services/documents'
+import {showDocument, showIssued, signerNote} from '#services/documents'
 import {type Ctx, idParam, type Routes, translatorFor} from '#web'
 import {visibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
+import {lacksOf} from '../indicator/indicator.ts'
 import {outdatedText} from '../report/outdated.ts'
 import {verifiedText} from '../report/report.page.ts'
 import {outdatedReports} from '../report/report.store.ts'
@@ -16,8 +17,11 @@ import {reportDocument, reportSheet} from './report.paper.ts'
 export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
   const one = agreementPath(':id')
   router.get(`${one}/print`, async (ctx) => {
-    const {agreement} = await paperOf(ctx, deps)
-    await showIssued(ctx, deps, agreementSheet, agreement.id, {drafting: agreement.signedOn === null})
+    const {agreement, indicators} = await paperOf(ctx, deps)
+    const drafting = agreement.signedOn === null
+    const problems = drafting ? lacksOf(indicators, agreement.scale) : []
+    const since = problems.map(({message}) => signerNote(translatorFor(ctx), message))
+    await showIssued(ctx, deps, agreementSheet, agreement.id, {drafting, since})
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
     const found = await paperOf(ctx, deps)

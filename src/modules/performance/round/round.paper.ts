@@ -15,10 +15,11 @@ import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {requireRoundAuthor} from './announcement.paper.ts'
-import {sourceDoubt} from './announcement-source.ts'
+import {sourceDoubt} from './announcement-warnings.ts'
+import type {Competencies} from './competencies.ts'
 import {proposeRound, reopenRound, roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
-import {bandsOf, competenciesIn, roundMatter, roundPath, roundSubject, schemeOf} from './round.ts'
+import {bandsOf, competenciesIn, isOfCivilServants, roundMatter, roundPath, roundSubject, schemeOf} from './round.ts'
 
 export const roundApproval: ApprovalKind = {
   label: 'appraisalRound.announcement',
@@ -82,6 +83,9 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
   const {about, people, citation} = schemeOf(round)
   // A request that was proposed with the citation at its end must keep reading as it was frozen.
   const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
+  // Earlier requests used the terms of the civil service for every kind of staff, and must keep them too.
+  const usesCivilServiceTerms =
+    isOfCivilServants(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
   const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''
   return {
     unitId: round.unitId,
@@ -92,16 +96,18 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
       kind: roundMatter,
       unitId: round.unitId,
       shipped: citesAtEnd ? shippedWithCitationAtEnd : shipped,
-      required: {ผู้รับการประเมิน: people.th, ...roundFacts(round)},
+      required: {ผู้รับการประเมิน: people.th, ...roundFacts(round, usesCivilServiceTerms)},
       optional: {ชื่อการประเมิน: about.th, หน่วยงาน: unitName, หลักเกณฑ์ที่อ้างถึง: source},
     }),
     names: usedNames,
   }
 }
 
-function roundFacts(round: RoundRow): Record<string, Fact> {
+function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<string, Fact> {
   const bands = bandsOf(round)
-  const {forAll, byType} = competenciesIn(round)
+  const {forAll, byType} = usesCivilServiceTerms
+    ? (JSON.parse(round.competencies) as Competencies)
+    : competenciesIn(round)
   const days = [
     {label: 'ตกลงตัวชี้วัดภายในวันที่', value: long(round.agreedBy)},
     {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: long(round.scoredBy)},
@@ -118,7 +124,10 @@ function roundFacts(round: RoundRow): Record<string, Fact> {
         kind: 'facts',
         rows: [
           {label: 'ผลสัมฤทธิ์ของงาน', value: `ร้อยละ ${formatWeight(round.resultsWeight)}`},
-          {label: 'พฤติกรรมการปฏิบัติราชการ', value: `ร้อยละ ${formatWeight(round.behaviourWeight)}`},
+          {
+            label: usesCivilServiceTerms ? 'พฤติกรรมการปฏิบัติราชการ' : 'พฤติกรรมการปฏิบัติงาน',
+            value: `ร้อยละ ${formatWeight(round.behaviourWeight)}`,
+          },
           ...probationRows(round),
           ...(round.lateLimit === null ? [] : [{label: 'มาทำงานสายได้ไม่เกิน', value: `${round.lateLimit} ครั้ง`}]),
         ],

@@ -30,7 +30,8 @@ import {isScreened} from '../calibration/screening/index.ts'
 import {optionsByName} from '../forms.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
 import {announcement} from './announcement.paper.ts'
-import {sourceDoubt} from './announcement-source.ts'
+import {latenessWarning, sourceDoubt} from './announcement-warnings.ts'
+import {positionTypes} from './competencies.ts'
 import {
   announceRound,
   makeRounds,
@@ -51,7 +52,16 @@ import {
   unitsToAppraise,
   visibleRound,
 } from './round.store.ts'
-import {appraisalsCrumb, appraisalsPath, bandsOf, roundName, roundPath, roundSubject, roundsPath} from './round.ts'
+import {
+  appraisalsCrumb,
+  appraisalsPath,
+  bandsOf,
+  isOfCivilServants,
+  roundName,
+  roundPath,
+  roundSubject,
+  roundsPath,
+} from './round.ts'
 
 const one = roundPath(':id')
 
@@ -108,6 +118,8 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireState('draft'),
     fields: announcementFields,
     adapt: (round) => ({bands: bandRows(bandsOf(round))}),
+    widgets: (round) =>
+      isOfCivilServants(round) ? {} : Object.fromEntries(positionTypes.map((_, at) => [`type${at}`, null])),
     values: announcementValues,
     version: (round) => round.version,
     check: checkAnnouncement,
@@ -219,7 +231,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await roundOf(ctx, deps)
   const drafting = round.announcedOn === null
-  const doubt = drafting && (await sourceDoubt(deps.db, round))
-  const since = doubt ? [signerNote(translatorFor(ctx), doubt)] : []
+  const warnings = drafting ? [await sourceDoubt(deps.db, round), latenessWarning(round, deps.clock.today())] : []
+  const since = warnings.flatMap((warning) => (warning ? [signerNote(translatorFor(ctx), warning)] : []))
   await showIssued(ctx, deps, announcement, round.id, {drafting, since})
 }

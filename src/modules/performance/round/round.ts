@@ -54,5 +54,11 @@ export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'i
 
 export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => JSON.parse(bands) as Band[]
 
-export const competenciesIn = ({competencies}: Pick<AppraisalRoundTable, 'competencies'>): Competencies =>
-  JSON.parse(competencies) as Competencies
+export const isOfCivilServants = ({staffKind}: Pick<AppraisalRoundTable, 'staffKind'>): boolean =>
+  staffKind === 'ข้าราชการ'
+
+/** Returns the competencies that apply in a round. Only civil servants have types of position. */
+export function competenciesIn(round: Pick<AppraisalRoundTable, 'competencies' | 'staffKind'>): Competencies {
+  const stored = JSON.parse(round.competencies) as Competencies
+  return isOfCivilServants(round) ? stored : {forAll: stored.forAll, byType: {}}
+}

@@ -69,6 +69,7 @@ export const honoursList: DocumentTemplate = {
       ...sheet,
       untold,
       head: `ประกาศ${round.unitName}`,
+      // An announcement is printed without a number. Programs still receive the registry's number here.
       numberLine: honours ? `ที่ ${honours.number.replace(/^ที่\s*/, '')}` : null,
       subject: `รายชื่อ${schemeOf(round).people.th}ผู้มีผลการประเมินระดับดีเด่นและดีมาก ${periodName(round)}`,
       document: shownDocument(document),
