@@ -10,6 +10,7 @@ import {demo as duties} from './duties/index.ts'
 import {demo as integrity} from './integrity/index.ts'
 import {demo as performance} from './performance/index.ts'
 import {demo as personnel} from './personnel/index.ts'
+import {certificatesDemo} from './personnel/owner.ts'
 import {demo as privacy} from './privacy/index.ts'
 import {seedProvince} from './province.ts'
 import {demo as quality} from './quality/index.ts'
@@ -27,7 +28,10 @@ export const steps = {
   quality,
   committee,
   performance,
-  salary,
+  async salary(deps: Deps) {
+    await salary(deps)
+    await certificatesDemo(deps)
+  },
   integrity,
   damrongtham,
   duties,

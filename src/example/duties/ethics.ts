@@ -1,13 +1,15 @@
 // Ethics in the example province.
 
-import type {Deps} from '#core'
+import {console as consoleActor, type Deps, transact} from '#core'
+import {clockOn} from '#lib'
 import type {DutyTable} from '#modules/duties/duty.ts'
 import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
 import {breaches} from '#modules/duties/ethics/ethics.store.ts'
 import {standardsOn} from '#modules/duties/ethics/ethics.ts'
 import {actorNamed} from '#services/accounts'
-import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {hasCome} from '../acting.ts'
+import {changeSetting} from '#services/settings'
+import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {callerOf, hasCome} from '../acting.ts'
 import {actingOn, exampleYears} from './years.ts'
 
 const activities = [
@@ -16,7 +18,16 @@ const activities = [
   [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
 ] as const
 
+/** Without this setting, last year's report would say that the records begin on the day the example was built. */
+async function declareFirstRecordedDay(deps: Deps): Promise<void> {
+  const value = fiscalYearStart(fiscalYearOf(deps.clock.today()) - 1)
+  const change = {value, reason: 'เริ่มบันทึกงานจริยธรรมในระบบ', from: null, to: null, version: 0}
+  const caller = await callerOf(deps, consoleActor('demo'))
+  await transact({...deps, clock: clockOn(value)}, caller, (tx) => changeSetting(tx, 'records.ethics', change))
+}
+
 export async function ethicsDemo(all: Deps): Promise<void> {
+  await declareFirstRecordedDay(all)
   const hr = actingOn(all, 'hr-officer')
   const official = actingOn(all, 'official')
   const today = all.clock.today()
@@ -37,7 +48,7 @@ export async function ethicsDemo(all: Deps): Promise<void> {
         responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร',
         namedBy: null,
         namedOn: null,
-        remarks: null,
+        remarks: over ? 'เจ้าหน้าที่ในอำเภอห่างไกลเข้าร่วมอบรมได้น้อย ควรจัดอบรมทางออนไลน์เพิ่มเติม' : null,
       }
       await nameResponsible(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of activities.filter(([day]) => addDays(start, day) < today))

@@ -12,22 +12,12 @@ import {callerNamed} from '../acting.ts'
 
 export async function ownerDemo(deps: Deps): Promise<void> {
   const owner = await callerNamed(deps, 'official')
-  const hr = await callerNamed(deps, 'hr-officer')
   const id = owner.actor.officialId ?? ''
-  const row = await visibleOfficial(deps.db, hr.ability, id)
   const kind = entryKind('education')
   const [degree] = await entriesOf(deps.db, id, ['education'])
-  if (!row || !kind || !degree) throw new Error('the example official has no file')
+  if (!kind || !degree) throw new Error('the example official has no file')
   const stood = storedValues(kind, degree, {t: translator('th'), lang: 'th'})
-  const [signer] = await certificateSigners(deps, deps.db, row)
   await transact(deps, owner, (tx) => certifyFile(tx, id))
-  const issued = await transact(deps, owner, (tx) =>
-    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: true}),
-  )
-  await transact(deps, hr, (tx) =>
-    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
-  )
-  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: false}))
   await transact(deps, owner, (tx) =>
     askCorrection(
       tx,
@@ -41,4 +31,21 @@ export async function ownerDemo(deps: Deps): Promise<void> {
       },
     ),
   )
+}
+
+/** A certificate states today's salary, so this runs after the salary rounds. */
+export async function certificatesDemo(deps: Deps): Promise<void> {
+  const owner = await callerNamed(deps, 'official')
+  const hr = await callerNamed(deps, 'hr-officer')
+  const id = owner.actor.officialId ?? ''
+  const row = await visibleOfficial(deps.db, hr.ability, id)
+  if (!row) throw new Error('the example official has no file')
+  const [signer] = await certificateSigners(deps, deps.db, row)
+  const issued = await transact(deps, owner, (tx) =>
+    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: true}),
+  )
+  await transact(deps, hr, (tx) =>
+    settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
+  )
+  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: false}))
 }
