@@ -4,6 +4,7 @@ import {confirmWithCorrections, motion, room} from '../../support/committee/meet
 import {matter} from '../../support/committee/meetings.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {withMail} from '../../support/services/smtp.ts'
+import {printedText} from '../../support/services/wording.ts'
 
 const lost = {way: 'show', for: '2', against: '4', text: motion}
 const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}
@@ -45,7 +46,9 @@ test('a vote that no longer fits the attendance is named, and corrected before t
   await post(path, record)
   t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับผู้มาประชุม/)
   t.true((await html(`${meeting}/minutes`)).includes(`${item}/vote`))
+  t.regex(await printedText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับผู้มาประชุม/)
   await edit(`${item}/vote`, vote)
+  t.notRegex(await printedText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับผู้มาประชุม/)
   await post(`${meeting}/minutes/sending`)
   t.like(await facts(), {present: 5, votesFor: 3, votesAgainst: 2})
 })

@@ -2,7 +2,9 @@ import test from 'ava'
 import {translator} from '#core'
 import {dutyById} from '#modules/duties/duty.store.ts'
 import {doubtNotes} from '#modules/duties/list/doubt.ts'
+import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
 import {pmqaOffice} from '../../support/duties/pmqa.ts'
+import {sent} from '../../support/performance/agreements.ts'
 import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
@@ -15,4 +17,17 @@ test('the PMQA memorandum is approved in the office’s wording, and the doubt a
   t.regex(await printedText(hr, `/decisions/${id}/print`), addedSentence)
   t.is((await hr.get(editor)).status, 409)
   t.regex(doubtNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
+})
+
+test('the PMQA memorandum names the level in Thai, and its slip warns of check points without evidence', async (t) => {
+  const {deps, hr, year, step, answer} = await pmqaOffice(t)
+  const [first, ...others] = (await hr.getJson(year.address)).json().items
+  for (const {code} of others) await answer(code, [0, 1, 2])
+  const {address, evidenceId} = await answer(first.code, [0])
+  await sent(t, hr, `${address}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
+  const earlier = await pmqaApproval.draw(deps.db, year.id, {})
+  t.regex(earlier?.document.opening ?? '', /ระดับ Basic ดังนี้/, 'an earlier request keeps its text')
+  await step('review')
+  const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
+  t.regex(await printedText(hr, `/decisions/${id}/print`), /ระดับพื้นฐาน \(Basic\).*ไม่มีหลักฐาน: 1\.1/s)
 })

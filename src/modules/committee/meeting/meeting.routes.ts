@@ -1,7 +1,14 @@
 // The pages of meetings, the forms that plan, call, postpone and cancel one, and a member's reply.
-import {canSome, type Deps} from '#core'
+import {canSome, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
+import {
+  draftCallout,
+  duplicateNumberQuestions,
+  originalFields,
+  showDocument,
+  showIssued,
+  signerNote,
+} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
@@ -281,8 +288,21 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await editableMeetingOf(ctx, deps)
-  await showIssued(ctx, deps, invitation, id)
+  const row = await editableMeetingOf(ctx, deps)
+  const since = row.state === 'draft' ? await invitationWarnings(ctx, deps, row) : []
+  await showIssued(ctx, deps, invitation, row.id, {since})
+}
+
+/** Warns the signer that the invitation is late, or that its enclosures lack minutes which are to be confirmed. */
+async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
+  const {ability, today, t} = readerOf(ctx, deps)
+  const values = {last: lastNoticeDay(row.heldOn, lawOf(row)), days: lawOf(row).noticeDays}
+  const items = (await visibleItems(deps.db, ability, row.id)).filter(({state}) => state !== 'withdrawn')
+  const unsent = await unsentMinutes(deps, items, translator('th'))
+  return [
+    ...(today > values.last ? [signerNote(t, {key: 'meeting.noticeOver', values})] : []),
+    ...unsent.map((link) => ({...link, forSigner: link.text})),
+  ]
 }
 
 async function showAttendance(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,8 +1,8 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, idsOf, notFound, once, orNotFound} from '#lib'
-import {showDocument} from '#services/documents'
+import {showDocument, signerNote} from '#services/documents'
 import {timelineFor} from '#services/history'
-import {type Ctx, correctionReason, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, correctionReason, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {itemPlaces, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {secretTitleOf} from '../agenda/download-name.ts'
@@ -10,7 +10,7 @@ import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
-import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
+import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
 import {certificationOf} from './extract-certification.ts'
 import {
@@ -199,7 +199,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const secrecy = secrecyMark(items)
   const secretTitle = secretTitleOf('รายงานการประชุม', secrecy, meeting)
   const page = {...shown, secrecy, secretTitle, crumbs: [], back: minutesPath(meeting.id)}
-  await showDocument(ctx, deps, 'committee/minutes/print', page, [], await sealOfMinutes(deps, minutes))
+  const isChecked = minutes.state !== 'confirmed' && mayEdit(meeting, ctx.state.caller)
+  const numbers = isChecked && (await mismatchedVotes(deps, deps.db, meeting.id)).numbers
+  const notes = numbers ? [signerNote(translatorFor(ctx), {key: 'minutes.problem.mismatched', values: {numbers}})] : []
+  await showDocument(ctx, deps, 'committee/minutes/print', page, notes, await sealOfMinutes(deps, minutes))
 }
 
 async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {

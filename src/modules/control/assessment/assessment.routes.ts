@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
-import {forbidden, notFound} from '#lib'
-import {showIssued} from '#services/documents'
+import {forbidden, type Message, notFound} from '#lib'
+import {showIssued, signerNote} from '#services/documents'
 import {offerSigners, paperFields, requiredScans} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {
@@ -61,6 +61,18 @@ function rowEntry(row: RowTable, at: number, writes: boolean, {lang, t}: PageRea
       ? [stepLink('changeRow', href, t), !earlierImprovement && stepLink('removeRow', `${href}/removal`, t)]
       : [],
   }
+}
+
+/** Returns the warnings of an unsent assessment's page, for the head who signs it on paper. */
+async function draftWarnings({db, clock}: Deps, assessment: AssessmentTable): Promise<Message[]> {
+  const report = await reportById(db, assessment.reportId)
+  if (!report || !isOpen(report)) return [{key: 'control.problem.goneUp'}]
+  const reason = assessment.state === 'returned' && assessment.returnedWords
+  return [
+    ...(reason ? [{key: 'control.returnedBecause', values: {reason}}] : []),
+    ...(isLate(assessment, report.dueOn, clock.today()) ? [{key: 'control.late'}] : []),
+    ...gapsOf(await wholeOf(db, assessment)),
+  ]
 }
 
 async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: PageReader): Promise<View> {
@@ -155,10 +167,16 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     await showRecord(ctx, deps, assessmentSubject, it, await assessmentPage(deps.db, it, readerOf(ctx, deps)))
   })
   router.get(`${one}/print`, async (ctx) => {
-    const {id, state} = await readable(ctx)
+    const assessment = await readable(ctx)
+    const {id, state} = assessment
     const drafting = state !== 'submitted'
     if (await showScannedForm(ctx, deps, assessmentSheet, {subject: assessmentSubject, id, drafting})) return
-    const since = await uncheckedFormNotes(deps.db, translatorFor(ctx), drafting)
+    const t = translatorFor(ctx)
+    const warnings = drafting ? await draftWarnings(deps, assessment) : []
+    const since = [
+      ...warnings.map((warning) => signerNote(t, warning)),
+      ...(await uncheckedFormNotes(deps.db, t, drafting)),
+    ]
     await showIssued(ctx, deps, assessmentSheet, id, {drafting, since})
   })
   form('components', {

@@ -70,9 +70,15 @@ const grid = (columns: readonly Column[], risks: readonly RiskTable[]) => ({
   rows: risks.map((risk) => columns.map(([, of]) => of(risk) || '-')),
 })
 
-function blocksOf(which: Which, risks: readonly RiskTable[]) {
+const levelsExplanation = (): string =>
+  `ระดับความเสี่ยงคิดจากโอกาสคูณผลกระทบ ตั้งแต่ ${levelsFrom.medium} เป็นปานกลาง ตั้งแต่ ${levelsFrom.high} เป็นสูง`
+
+function blocksOf(which: Which, risks: readonly RiskTable[], hasDoubtInBody = false) {
   const {head, rows} = grid([...forms[which].columns, owner], risks)
-  return [table(head, rows), text(translator('th')('control.levels', levelsFrom))]
+  return [
+    table(head, rows),
+    text(hasDoubtInBody ? translator('th')('control.levels', levelsFrom) : levelsExplanation()),
+  ]
 }
 
 const titleOf = (which: Which, {fiscalYear}: PlanTable) => `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
@@ -142,6 +148,7 @@ const approvalKind = (which: Which): ApprovalKind => ({
   routes: routesTo('decision'),
   href: planPath,
   printed: planSheets[which],
+  doubt: async (_db, _id, t) => t('control.levelsDoubt'),
   async requireAuthor(_, db, {ability}, id) {
     const plan = await plans.require(db, ability, id, 'edit')
     const record = {subject: planSubject, subjectId: id, unitId: plan.unitId}
@@ -161,11 +168,13 @@ const approvalKind = (which: Which): ApprovalKind => ({
     const title = titleOf(which, plan)
     const unitName = say(plan.unitId, plan.province)
     const corruption = risks.filter(({kind}) => kind === 'corruption').length
+    // A request that was proposed with the doubt about the levels in its body must keep reading as it was frozen.
+    const hasDoubtInBody = say('doubtPlace', names ? 'body' : 'note') === 'body'
     const body = shippedBody({
       kind: matters[which],
       unitId: plan.unitId,
       shipped: shippedRequests[which],
-      required: {ตารางความเสี่ยง: blocksOf(which, risks)},
+      required: {ตารางความเสี่ยง: blocksOf(which, risks, hasDoubtInBody)},
       optional: {
         ชื่อเอกสาร: title,
         จังหวัด: unitName,

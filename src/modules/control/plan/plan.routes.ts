@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {levelOf, levelsFrom} from '#modules/audit'
 import {approvalFields, requestDocumentName} from '#services/approvals'
-import {draftCallout, showIssued} from '#services/documents'
+import {draftCallout, showIssued, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
@@ -13,6 +13,7 @@ import {
   type PageReader,
   queryOf,
   readerOf,
+  translatorFor,
   withdrawalForm,
 } from '#web'
 import {controlPath, matters, planPath, planSubject} from '../control.ts'
@@ -129,8 +130,19 @@ export const planRoutes: DefinePages = (router, deps) => {
   ] as const) {
     router.get(`${one}/${print}`, async (ctx) => {
       const plan = await readable(ctx)
-      const drafting = isAhead(which, plan, await risksOf(deps.db, plan.id))
-      await showIssued(ctx, deps, planSheets[which], plan.id, {drafting, isProposed: isProposedPlan(which, plan)})
+      const risks = await risksOf(deps.db, plan.id)
+      const drafting = isAhead(which, plan, risks)
+      const number = which === 'results' ? risks.filter(({progress}) => progress === null).length : 0
+      const warnings = [
+        {key: 'control.levelsDoubt'},
+        ...(number > 0 ? [{key: 'control.unreported', values: {number}}] : []),
+      ]
+      const since = drafting ? warnings.map((warning) => signerNote(translatorFor(ctx), warning)) : []
+      await showIssued(ctx, deps, planSheets[which], plan.id, {
+        drafting,
+        since,
+        isProposed: isProposedPlan(which, plan),
+      })
     })
     form(name, {
       path: `${one}/${path}`,

@@ -115,13 +115,14 @@ export const reportRoutes: DefinePages = (router, deps) => {
     const report = await readable(ctx)
     const [, sheet] = Object.entries(reportSheets).find(([form]) => form === ctx.params.form) ?? []
     if (!sheet) throw notFound()
-    const state = sheet === reportSheets[6] ? (await reviewOf(db, report.id))?.state : null
+    const review = await reviewOf(db, report.id)
+    const state = sheet === reportSheets[6] ? review?.state : null
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = translatorFor(ctx)
     const drafting = sheet === reportSheets[6] ? state === 'draft' : report.signedOn === null
     if (await showScannedForm(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
     const since = [
-      ...(state === 'void' ? [signerNote(t, {key: 'control.voided'})] : []),
+      ...(state === 'void' || (drafting && review?.state === 'void') ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await uncheckedFormNotes(db, t, drafting)),
     ]
     await showIssued(ctx, deps, sheet, report.id, {drafting, since, isProposed: report.state === 'proposed'})

@@ -19,11 +19,12 @@ import {
   writeProfile,
 } from './assessment.actions.ts'
 import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields.ts'
-import {indicatorsFor, notice, warningsOf} from './pmqa.page.ts'
+import {indicatorsFor, notice} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {staffOf, standingNow} from './pmqa.store.ts'
 import {hasReached, pmqaMatter, pmqaYearPath, profileParts} from './pmqa.ts'
 import {formatScore} from './score.ts'
+import {evidenceWarnings, warningsOf} from './warnings.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
   const reading = await openedYear(ctx, deps, action, 'pmqa')
@@ -55,16 +56,17 @@ function ownerOf({asked: criteria}: Opened, number: number) {
   return owners.size === 1 ? [...owners][0] : null
 }
 
-function reviewNotes({duty, asked: criteria, incomplete, t}: Opened): string[] {
+function reviewNotes(year: Opened): string[] {
+  const {duty, asked: criteria, incomplete, t} = year
   const codes = (those: Opened['asked']) => those.map(({item}) => item.code).join(', ')
   const doubt = doubtOf(duty, t)
   const lacks = {
     incomplete: incomplete.join(', '),
     unfinished: codes(criteria.filter(({item, complete}) => complete && item.state === 'open')),
-    unproven: codes(criteria.filter(({checks}) => checks.flat().some(({claimed, by}) => claimed && !by))),
   }
   return [
     ...Object.entries(lacks).flatMap(([name, codes]) => (codes ? [t(`pmqa.${name}`, {codes})] : [])),
+    ...evidenceWarnings(year, t),
     ...(doubt ? [doubt.text] : []),
   ]
 }

@@ -16,6 +16,7 @@ import {standingNow, twoYears} from './pmqa.store.ts'
 import {answerParts, hasReached, type Profile, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
 import {asIndicator, formatScore, isShut} from './score.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
+import {warningsOf} from './warnings.ts'
 
 const scoreText = (score: number | undefined) => (score === undefined ? null : formatScore(score))
 export const notice = (texts: string[]) =>
@@ -26,13 +27,6 @@ export const notice = (texts: string[]) =>
 /** The check points to meet next: those of the lowest level that is not complete. */
 export const gapsOf = ({checks}: Criterion): string[] =>
   checks.map((level) => level.flatMap(({point, by}) => (by ? [] : [point]))).find(({length}) => length > 0) ?? []
-
-export function warningsOf({wrong, pastGate}: Standing, t: Translate): string[] {
-  return [
-    ...(wrong.length > 0 ? [t('pmqa.wrongList', {places: wrong.join(', ')})] : []),
-    ...(pastGate.length > 0 ? [t('pmqa.pastGate', {codes: pastGate.join(', ')})] : []),
-  ]
-}
 
 function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
   const days = [row?.profileUpdatedOn, null, row?.reviewedOn, row?.approvedOn, row?.submittedOn, row?.assessedOn]

@@ -31,6 +31,7 @@ import {
 } from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
 import type {Criterion, Standing} from './standing.ts'
+import {evidenceWarnings, warningsOf} from './warnings.ts'
 
 const thai = translator('th')
 
@@ -136,8 +137,15 @@ export const pmqaDocument: DocumentTemplate = {
   unkept: async () => [],
 }
 
+/** The Thai names of the levels, which the lists give in English. */
+const thaiBandNames = new Map([
+  ['Basic', 'พื้นฐาน (Basic)'],
+  ['Advance', 'ก้าวหน้า (Advance)'],
+  ['Significance', 'พัฒนาจนเกิดผล (Significance)'],
+])
+
 const shippedRequest = `
-  คณะทำงานได้ทบทวนผลการประเมินตนเองตามเกณฑ์ PMQA 4.0 ปีงบประมาณ พ.ศ. {ปีงบประมาณ} แล้ว ได้คะแนนรวม {คะแนนรวม} ระดับ {ระดับ} ดังนี้
+  คณะทำงานได้ทบทวนผลการประเมินตนเองตามเกณฑ์ PMQA 4.0 ปีงบประมาณ พ.ศ. {ปีงบประมาณ} แล้ว ได้คะแนนรวม {คะแนนรวม} ระดับ{ระดับ} ดังนี้
   {ตารางคะแนน}
   {ข้อที่ยังไม่ครบถ้วน}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ส่งสำนักงาน ก.พ.ร. ต่อไป`
@@ -165,7 +173,11 @@ export const pmqaApproval: ApprovalKind = {
   propose: (tx, deps, id, {note}) => review(tx, deps, id, null, note),
   ended: decided,
   reopen: reopenApproval,
-  doubt: async (db, id, t) => doubtNotes(await dutyById(db, id), t)[0]?.text,
+  async doubt(db, id, t) {
+    const standing = await standingById(db, id)
+    const doubts = doubtNotes(standing.duty, t).map((note) => note.text)
+    return [...warningsOf(standing, t), ...evidenceWarnings(standing, t), ...doubts].join(' · ') || undefined
+  },
   async requireAuthor(_, db, {ability}, id) {
     const {kind, unitId, closedOn, destroyedOn} = await duties.require(db, ability, id, 'edit')
     if (kind !== 'pmqa' || destroyedOn) throw notFound()
@@ -187,12 +199,19 @@ export const pmqaApproval: ApprovalKind = {
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
     const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
     const {overall} = now.own
+    const band = bandName(now, overall, thai)
+    // A request that was proposed with the level's English name must keep reading as it was frozen.
+    const isInThai = say('bandLanguage', frozen ? 'en' : 'th') === 'th'
     const body = shippedBody({
       kind: pmqaMatter,
       unitId,
-      shipped: shippedRequest,
+      shipped: isInThai ? shippedRequest : shippedRequest.replace('{ระดับ}', ' {ระดับ}'),
       required: {ตารางคะแนน: [{kind: 'table', head: cells(head), rows: rows.map(cells)}], ข้อที่ยังไม่ครบถ้วน: lacks},
-      optional: {ปีงบประมาณ: String(fiscalYear), คะแนนรวม: formatScore(overall), ระดับ: bandName(now, overall, thai)},
+      optional: {
+        ปีงบประมาณ: String(fiscalYear),
+        คะแนนรวม: formatScore(overall),
+        ระดับ: (isInThai && thaiBandNames.get(band)) || band,
+      },
     })
     const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
     return {unitId, unitName, title: titleOf(now), amount: null, ...body, names: usedNames}

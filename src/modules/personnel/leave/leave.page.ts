@@ -1,7 +1,8 @@
 // The page of one leave, and its form on paper.
 
-import type {Caller, Deps, Translate} from '#core'
+import {type Caller, type Deps, type Translate, translator} from '#core'
 import {holderOn} from '#services/approvals'
+import type {Note} from '#services/documents'
 import {signerNotes} from '#services/from-paper'
 import {timelineFor} from '#services/history'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
@@ -156,6 +157,24 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
     met: results.filter(({isMet}) => isMet).length,
     history: await timelineFor(deps, caller, 'OfficialLeave', row.id, lang),
   }
+}
+
+/** Returns the warnings and unmet rules on a waiting request's page, for an approver who sees only its printed form. */
+export async function leaveSignerNotes(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<Note[]> {
+  if (row.state !== 'waiting') return []
+  const person = (await peopleOf(deps.db, [row.officialId])).get(row.officialId)!
+  const law = await leaveLaw(deps, deps.db)
+  function warningsIn(lang: Lang): string[] {
+    const t = translator(lang)
+    const notices = [...noticesOf(row, law.calendar, lang, t), ...warningsOf(person, row, law, t)]
+    const unmet = law.results(storedFactsOf(person, row, law), lang).filter(({isMet}) => !isMet)
+    return [
+      ...notices.flatMap(({text}) => text ?? []),
+      ...unmet.map(({sentence, citation, certainty}) => [sentence, citation, certainty].filter(Boolean).join(' · ')),
+    ]
+  }
+  const shown = warningsIn(readerLang)
+  return warningsIn('th').map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
 }
 
 /** What is not recorded is left blank for the pen. `t` is Thai. */

@@ -52,7 +52,7 @@ import {
   signedFields,
   valuesOf,
 } from './leave.fields.ts'
-import {hasForm, leaveCrumbs, leaveDocument, leavePage, personCrumbs} from './leave.page.ts'
+import {hasForm, leaveCrumbs, leaveDocument, leavePage, leaveSignerNotes, personCrumbs} from './leave.page.ts'
 import {type LeaveRow, leaves, unreadRefusals, visibleLeave} from './leave.store.ts'
 import {leaveCountPath, leaveOfPath, leavePath, leavesPath} from './leave.ts'
 import {overviewRoutes, personOf} from './overview.routes.ts'
@@ -220,6 +220,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       deps,
       'personnel/leave/print',
       await leaveDocument(deps, ctx.state.caller, row, translator('th')),
+      await leaveSignerNotes(deps, row, ctx.state.lang),
     )
   })
   form('decision', {

@@ -5,6 +5,7 @@ import {parseSheet} from '../../../support/formats/sheet.ts'
 import {documentOf} from '../../../support/formats/word.ts'
 import {leaveIn, leaveOffice} from '../../../support/personnel/leave.ts'
 import {officialIn} from '../../../support/personnel/officials.ts'
+import {printedText} from '../../../support/services/wording.ts'
 
 const base = '/personnel/leave'
 const songkran = {kind: 'vacation', from: '9/4/2570', to: '19/4/2570'}
@@ -364,4 +365,16 @@ test('a decided form keeps its addressee when the head’s post falls vacant', a
   t.is((await head.post(`${location}/decision`, {outcome: 'approve', version: '1'})).status, 303)
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', director).execute()
   t.regex((await self.getJson(`${location}/print`)).json().to, /^ผู้อำนวยการ/)
+})
+
+test('the form of a waiting request prints the warnings of its page and the approver’s post', async (t) => {
+  const {deps, self, id} = await leaveOffice(t)
+  await leaveIn(deps, id, ['sick', '2026-10-01', '2027-01-08'])
+  const request = await ask(t, self, flu)
+  const {notices, law} = (await self.getJson(request)).json()
+  const warnings = [...notices, ...law].filter(({isMet}) => !isMet).map(({text, sentence}) => text ?? sentence)
+  const printed = await printedText(self, `${request}/print`)
+  t.not(warnings.length, 0)
+  for (const warning of warnings) t.true(printed.includes(warning), warning)
+  t.regex(printed, /ไม่อนุญาต.*\)\s*\S*คลังจังหวัด\S*\s*วันที่/s)
 })

@@ -1,0 +1,13 @@
+import test from 'ava'
+import {committeeOf, send} from '../../support/committee/meetings.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+test('the draft of an invitation warns its signer only when the notice period has passed', async (t) => {
+  const {secretary, committeeId} = await committeeOf(t, {})
+  async function invitationFor(heldOn: string) {
+    const meeting = await send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุม'})
+    return printedText(secretary, `${meeting}/invitation`)
+  }
+  t.regex(await invitationFor('15/1/2570'), /เลยกำหนดส่งหนังสือเชิญแล้ว/)
+  t.notRegex(await invitationFor('15/2/2570'), /เลยกำหนดส่งหนังสือเชิญแล้ว/)
+})
