@@ -1,4 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {assignedLetterPath} from '#modules/committee/assignment/assignment.ts'
 import {verifyTrail} from '#services/seals'
 import {committeeOf, problemsIn, send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -232,15 +234,15 @@ test('a drafted notice is reworded and printed, and counts as sent only with its
   await send(t, secretary, `${project}/visits`, {...visit, found: 'neglect'})
   const notice = {addressee: 'governor', text: 'ไม่มีป้ายแจ้งวงเงิน', dueOn: '15/2/2570'}
   await send(t, secretary, (await page()).visits[0].duty.fix.href, notice)
-  const [{edit, print}] = (await page()).drafts
+  const [{id, edit, print}] = (await page()).drafts
   const progress = async () => ({
     duty: (await page()).visits[0].duty.outcome,
     isTask: (await secretary.getJson('/')).json().awaits.some(({href}: {href: string}) => href === plan),
     isReported: (await secretary.get(`${plan}/report`)).text.includes(notice.text),
-    isReceived: (await governor.get('/assignments')).text.includes(notice.text),
+    isAssigned: (await secretary.get(assignedLetterPath(id))).status === 200,
     answerForm: (await secretary.get(`${edit}/answer`)).status,
   })
-  t.deepEqual(await progress(), {duty: 'due', isTask: true, isReported: false, isReceived: false, answerForm: 404})
+  t.deepEqual(await progress(), {duty: 'due', isTask: true, isReported: false, isAssigned: false, answerForm: 404})
   t.deepEqual(await htmlProblems((await secretary.get(project)).text), [])
   const editor = await rewordFrom(t, edit, secretary, members[2]?.client ?? secretary)
   t.regex(
@@ -252,7 +254,7 @@ test('a drafted notice is reworded and printed, and counts as sent only with its
   const signed = {...notice, letter: 'มห 0017/47', sentOn: '14/1/2570', version: '1'}
   for (const missing of ['letter', 'sentOn']) t.is((await secretary.post(edit, {...signed, [missing]: ''})).status, 422)
   t.is((await secretary.upload(edit, signed, {field: 'scan', name: 'signed.pdf', bytes: samples.pdf})).status, 303)
-  t.deepEqual(await progress(), {duty: 'met', isTask: false, isReported: true, isReceived: true, answerForm: 200})
+  t.deepEqual(await progress(), {duty: 'met', isTask: false, isReported: true, isAssigned: true, answerForm: 200})
   const issued = await printedText(secretary, print)
   t.regex(issued, /ที่ มห 0017\/47.*14 มกราคม 2570/s)
   t.regex(issued, addedSentence)
@@ -271,7 +273,8 @@ test('advice that is entered after signing is a later copy, and a letter that wa
   const [{print}] = (await secretary.getJson(project)).json().letters
   t.regex(await printedText(secretary, print), /ข้อเสนอแนะจากการสอดส่องโครงการปรับปรุงถนน.*เร่งรัดงานไหล่ทาง/s)
   t.deepEqual(await deps.db.selectFrom('issuedPaper').select('afterwards').execute(), [{afterwards: 1}])
-  await deps.db.deleteFrom('issuedPaper').execute()
+  const unarchivedId = newId()
+  await deps.db.updateTable('oversightLetter').set({id: unarchivedId}).execute()
   t.is((await secretary.getJson(project)).json().letters[0].print, null)
-  t.is((await secretary.get(print)).status, 404)
+  t.is((await secretary.get(`${project}/letters/${unarchivedId}/print`)).status, 404)
 })

@@ -368,7 +368,8 @@ test('a decided form keeps its addressee when the head’s post falls vacant', a
 })
 
 test('the form of a waiting request prints the warnings of its page and the approver’s post', async (t) => {
-  const {deps, self, id} = await leaveOffice(t)
+  const {deps, self, id, as, province} = await leaveOffice(t)
+  await as({roles: ['governor'], unitId: province})
   await leaveIn(deps, id, ['sick', '2026-10-01', '2027-01-08'])
   const request = await ask(t, self, flu)
   const {notices, law} = (await self.getJson(request)).json()
@@ -376,5 +377,5 @@ test('the form of a waiting request prints the warnings of its page and the appr
   const printed = await printedText(self, `${request}/print`)
   t.not(warnings.length, 0)
   for (const warning of warnings) t.true(printed.includes(warning), warning)
-  t.regex(printed, /ไม่อนุญาต.*\)\s*\S*คลังจังหวัด\S*\s*วันที่/s)
+  t.regex(printed, /ไม่อนุญาต.*\)\s*ผู้ว่าราชการจังหวัด\s*วันที่/s)
 })
