@@ -25,6 +25,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'quality-assessment-letter': ['chief-auditor', (id) => `/audit/quality/assessments/${id}/letter`],
   'performance-agreement': ['hr-head', (id) => `/agreements/${id}/print`],
   'appraisal-announcement': ['hr-head', (id) => `/appraisal/rounds/${id}/print`],
+  'gift-memorandum': ['hr-head', (id) => `/integrity/gifts/${id}/print`],
   'gift-policy': ['official', (id) => `/integrity/gift-policies/${id}/print`],
   'control-assessment': ['control-secretary', (id) => `/duties/control/assessments/${id}/print`],
   'control-form-1': ['control-secretary', (id) => `/duties/control/reports/${id}/print/1`],

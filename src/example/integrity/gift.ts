@@ -2,6 +2,7 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import {clockOn} from '#lib'
+import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
 import {decideGift, reportGift, sendGiftUp, settleGift} from '#modules/integrity/gift/gift.actions.ts'
 import {agencyOptions, reportFields} from '#modules/integrity/gift/gift.fields.ts'
 import {proposePolicy, usualText} from '#modules/integrity/gift/policy.actions.ts'
@@ -39,14 +40,19 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   }
 
   const basket = await report('official', ago(375), {what1: 'กระเช้าผลไม้', value1: '1,200', giver: 'ร้านมุกดาเครื่องเขียน'})
-  await as('governor', ago(373), (tx) => decideGift(tx, basket, {ruling: 'kept', rulingWords: null, version: 1}))
+  await as('governor', ago(373), (tx, then) =>
+    decideGift(tx, then, basket, {ruling: 'kept', rulingWords: null, version: 1}),
+  )
+  await as('hr-officer', ago(373), (tx, then) => archiveGiftReport(tx, then, basket, {letter: 'มห 0017.1/36'}))
   const silk = await report('unit-head', ago(370), {
     ...{what1: 'ผ้าไหมมัดหมี่', value1: '6,500', giver: 'ห้างหุ้นส่วนจำกัด ริมโขงการโยธา'},
     ...{receiver: 'นางสมใจ ใจมั่น', relation: 'มารดา'},
   })
-  await as('governor', ago(368), (tx) => decideGift(tx, silk, {ruling: 'returned', rulingWords: null, version: 1}))
-  await as('unit-head', ago(367), (tx) =>
-    settleGift(tx, silk, {outcome: 'returned', settledOn: ago(367), settledWords: null, files: [], version: 2}),
+  await as('governor', ago(368), (tx, then) =>
+    decideGift(tx, then, silk, {ruling: 'returned', rulingWords: null, version: 1}),
+  )
+  await as('unit-head', ago(367), (tx, then) =>
+    settleGift(tx, then, silk, {outcome: 'returned', settledOn: ago(367), settledWords: null, files: [], version: 2}),
   )
 
   const clock = await report('governor', ago(10), {
@@ -55,7 +61,9 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     giver: 'บริษัท สะพานมิตรขนส่ง จำกัด',
   })
   const letter = {sentUpTo: 'ปลัดกระทรวงมหาดไทย', sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
-  await as('hr-officer', ago(8), (tx) => sendGiftUp(tx, clock, {...letter, files: [], version: 1}))
+  await as('hr-officer', ago(8), (tx, then) =>
+    sendGiftUp(tx, then, clock, {...letter, scan: null, signerChanges: null, files: [], version: 1}),
+  )
   await report('official', ago(3), {
     ...{what1: 'กระเช้าเครื่องดื่ม', value1: '1,500', giver: 'บริษัท แก้วมุกดาก่อสร้าง จำกัด'},
     ...{what2: 'บัตรกำนัลที่พัก', kind2: 'travel', value2: '4,000'},

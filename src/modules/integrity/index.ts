@@ -165,5 +165,6 @@ export const integrity: Module = {
   issuedDocuments: async () => [
     (await import('./step/paper.ts')).stepTemplate,
     (await import('./gift/policy.paper.ts')).policySheet,
+    (await import('./gift/gift.paper.ts')).giftMemorandum,
   ],
 }

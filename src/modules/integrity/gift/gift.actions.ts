@@ -22,6 +22,7 @@ import {
 import type {Day} from '#thai'
 import type {Input, Upload} from '#web'
 import {type Change, requireOpen} from '../record-changes.ts'
+import {archiveGiftReport} from './archive.actions.ts'
 import type {
   PaperRulingInput,
   paperReportFields,
@@ -32,10 +33,11 @@ import type {
   SettlementInput,
 } from './gift.fields.ts'
 import {giftById, gifts, isRuledOnPaper, policies} from './gift.store.ts'
-import {countsFrom, giftPath, giftSubject, outcomes, policyMatter, policySubject} from './gift.ts'
-import {type GiftLaw, giftLaw} from './law.ts'
+import {countsFrom, giftPath, giftSubject, policyMatter, policySubject} from './gift.ts'
+import {giftLaw} from './law.ts'
 import {policyDayProblems} from './policy.actions.ts'
-import type {GiftOutcome, GiftTable} from './tables.ts'
+import {isChangeable, mayBeKept} from './stage.ts'
+import type {GiftTable} from './tables.ts'
 
 const attach = (tx: Tx, {id, unitId}: Pick<GiftTable, 'id' | 'unitId'>, files: Upload[]) =>
   attachAll(tx, files, {subject: giftSubject, subjectId: id, unitId})
@@ -77,10 +79,6 @@ export async function reportGift(tx: Tx, deps: Deps, input: ReportInput): Promis
   return id
 }
 
-/** Until something was done on the strength of it. */
-export const isChangeable = ({state, sentUpOn, outcome}: GiftTable): boolean =>
-  state === 'reported' && sentUpOn === null && outcome === null
-
 export const ownReportCorrection = gifts.correction({
   action: 'report',
   guard: (_, gift) => requireOpen({isOpen: isChangeable}, gift),
@@ -89,13 +87,6 @@ export const ownReportCorrection = gifts.correction({
     await attach(tx, gift, input.files)
   },
 })
-
-export const mayBeKept = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
-  giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
-
-/** What was given back or handed over already can only be approved of. */
-export const rulingsOf = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
-  gift.outcome ? [gift.outcome] : outcomes.filter((each) => each !== 'kept' || mayBeKept(gift, law))
 
 type Ruling = Pick<GiftTable, 'ruling' | 'rulingWords' | 'decidedOn' | 'decidedByName'>
 
@@ -121,28 +112,39 @@ export const giftChanges = {subject: giftSubject, words: 'gift', address: giftPa
 const lockFor = async (tx: Tx, name: keyof typeof all, id: string, version: number) =>
   requireOpen<GiftTable>(all[name], await gifts.lockForUpdate(tx, id, all[name].action, version))
 
-export async function decideGift(tx: Tx, id: string, {version, ...input}: RulingInput): Promise<void> {
+export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...input}: RulingInput): Promise<void> {
   const gift = await lockFor(tx, 'decision', id, version)
   await rule(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
+  await archiveGiftReport(tx, deps, id)
 }
 
-export async function sendGiftUp(tx: Tx, id: string, {version, files, ...input}: SendingInput): Promise<void> {
+export async function sendGiftUp(tx: Tx, deps: Deps, id: string, sending: SendingInput): Promise<void> {
+  const {version, files, scan, signerChanges, ...input} = sending
   const gift = await lockFor(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
+  await archiveGiftReport(tx, deps, id, {on: input.sentUpOn, scan, signerChanges})
   await attach(tx, gift, files)
 }
 
-export async function recordRuling(tx: Tx, deps: Deps, id: string, {version, files, ...input}: PaperRulingInput) {
+export async function recordRuling(tx: Tx, deps: Deps, id: string, ruling: PaperRulingInput) {
+  const {version, files, letter, scan, signerChanges, ...input} = ruling
   const gift = await lockFor(tx, 'paper-decision', id, version)
   await rule(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
   await noteSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {field: 'decidedByName'})
+  await archiveGiftReport(tx, deps, id, {on: input.decidedOn, letter, scan, signerChanges})
   await attach(tx, gift, files)
 }
 
-export async function settleGift(tx: Tx, id: string, {version, files, ...input}: SettlementInput): Promise<void> {
+export async function settleGift(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, files, ...input}: SettlementInput,
+): Promise<void> {
   const gift = await lockFor(tx, 'settlement', id, version)
   await gifts.change(tx, gift, {...input, state: gift.state === 'decided' ? 'closed' : gift.state}, 'settled')
+  await archiveGiftReport(tx, deps, id)
   await attach(tx, gift, files)
 }
 
@@ -172,6 +174,7 @@ export const reportCorrection = gifts.correction({
     if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
     await removeScans(tx, giftSubject, gift.id, {wrongScans, reason})
     await gifts.change(tx, gift, columns, 'changed', {reason})
+    await archiveGiftReport(tx, deps, gift.id, {reason})
     await attach(tx, gift, input.files)
   },
 })
@@ -201,13 +204,14 @@ export async function withdrawableSteps(db: Reader, ability: Ability, gift: Gift
 /** Takes back one step, so that it can be recorded anew. The other steps stay. */
 export const stepWithdrawal = gifts.withdrawal({
   action: 'read',
-  async apply(tx, gift, {step, reason}: Reasoned & {step: Step}) {
+  async apply(tx, gift, {step, reason}: Reasoned & {step: Step}, {deps}) {
     if (!(await withdrawableSteps(tx.db, tx.ability, gift)).includes(step))
       throw invalidField('step', 'form.choiceUnknown')
     const changes = {...emptied[step], ...(step === 'ruling' && gift.outcome === 'kept' && unsettled)}
     const {ruling, outcome} = {...gift, ...changes}
     const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
     await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
+    await archiveGiftReport(tx, deps, gift.id, {reason})
     if (step === 'ruling') await withdrawSignatures(tx, {subjectId: gift.id})
   },
 })
@@ -247,17 +251,19 @@ export const giftReported: PaperAct = {
     const gift = await gifts.one(db, ability, subjectId)
     return gift !== undefined && can(ability, 'record', giftSubject, gift)
   },
-  async correct(tx, {subjectId}, {doneOn}) {
+  async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
     const next = gift.sentUpOn ?? gift.decidedOn
     if (doneOn < countsFrom(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: countsFrom(gift)})
     if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})
+    await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber})
   },
-  async withdraw(tx, {subjectId}, reason) {
+  async withdraw(tx, {subjectId}, reason, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
     if (gift.ruling && !(await isRuledOnPaper(tx.db, subjectId))) throw conflict('gift.problem.rulingFirst')
     await gifts.change(tx, gift, {state: 'withdrawn'}, 'withdrawn', {reason})
+    await archiveGiftReport(tx, deps, subjectId, {reason})
   },
 }
 

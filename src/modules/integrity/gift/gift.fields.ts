@@ -1,6 +1,7 @@
 // The fields of a gift's forms. The report asks for all that the regulation wants (GF-03), and for nothing twice.
 import type {Reader} from '#core'
 import {directoryOn} from '#modules/personnel'
+import {originalFields} from '#services/documents'
 import {paperFields} from '#services/from-paper'
 import {field, type Input, type Option, type Versioned} from '#web'
 import {optionalChoice} from '#web/fields'
@@ -54,10 +55,23 @@ export const rulingFields = {
 }
 export type RulingInput = Versioned<typeof rulingFields>
 
-export const paperRulingFields = {...rulingFields, decidedByName: field.text(240), decidedOn: field.actDay(), files}
+export const paperRulingFields = {
+  ...rulingFields,
+  decidedByName: field.text(240),
+  decidedOn: field.actDay(),
+  letter: field.text(120, {optional: true, label: 'gift.field.letter'}),
+  ...originalFields,
+  files,
+}
 export type PaperRulingInput = Versioned<typeof paperRulingFields>
 
-export const sendingFields = {sentUpTo: field.text(240), sentUpLetter: field.text(120), sentUpOn: field.actDay(), files}
+export const sendingFields = {
+  sentUpTo: field.text(240),
+  sentUpLetter: field.text(120),
+  sentUpOn: field.actDay(),
+  ...originalFields,
+  files,
+}
 export type SendingInput = Versioned<typeof sendingFields>
 
 export const settlementFields = {

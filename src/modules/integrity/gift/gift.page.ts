@@ -4,8 +4,9 @@ import {type Day, formatBaht, formatDay} from '#thai'
 import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
-import {giftChanges, isChangeable} from './gift.actions.ts'
+import {giftChanges} from './gift.actions.ts'
 import {giftName, giftPath, giftReportName, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
+import {isChangeable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
 export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'ability' | 't'>) => ({

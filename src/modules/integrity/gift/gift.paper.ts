@@ -1,12 +1,29 @@
 // The memorandum in which an official reports a gift.
-import {can, type Reader, translator} from '#core'
-import {cell, type DocumentBlock, type DocumentBody, figure, memo, nameLine} from '#services/approvals'
-import {type EditableDocument, rewordedBody, shippedBody} from '#services/documents'
+import {can, type Deps, type Reader, translator} from '#core'
+import {
+  cell,
+  type DocumentBlock,
+  type DocumentBody,
+  figure,
+  holderName,
+  memo,
+  nameLine,
+  officeNames,
+  postOf,
+  signerPostLines,
+} from '#services/approvals'
+import {
+  type DocumentTemplate,
+  type EditableDocument,
+  rewordedBody,
+  shippedBody,
+  unarchivedIn,
+} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
-import {isChangeable, rulingsOf} from './gift.actions.ts'
 import {giftById, gifts} from './gift.store.ts'
 import {giftName, giftPath, giftReportName, giftSubject, itemsOf, policySubject} from './gift.ts'
-import type {GiftLaw} from './law.ts'
+import {giftLaw} from './law.ts'
+import {isChangeable, rulingsOf} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
 const thai = translator('th')
@@ -51,7 +68,7 @@ function shippedReport(gift: GiftTable) {
 }
 
 /** Returns the body of a report. A default applies only to reports that are made later, and not to those from paper. */
-export async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody> {
+async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody> {
   const {document, wording} = shippedReport(gift)
   if (gift.accountId === null) return document
   return (await rewordedBody(db, wording, gift.id, {firstEditionId: gift.id})) ?? document
@@ -78,32 +95,51 @@ export const editableGiftReport: EditableDocument = {
   },
 }
 
+/** Returns the signature block under the ruling. `decider` is for programs, which read its two lines by position. */
+async function deciderOf(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
+  const {decidedByName: name, decidedOn: day, unitId} = gift
+  if (!name || !day) {
+    const decider = [nameLine(gift.ofGovernor ? null : await holderName(deps, db, 'governor', unitId)), addressee]
+    return {decider, deciderSignature: decider}
+  }
+  const post = await signerPostLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
+  return {decider: [`(${name})`, long(day)], deciderSignature: [`(${name})`, ...post, long(day)]}
+}
+
 /** The report in the order of the regulation's own form, with the decision under it. */
-export function giftSheet(
-  gift: GiftTable,
-  {office, governor, deciderPost}: {office: string; governor: string; deciderPost: string[]},
-  law: GiftLaw,
-  decider: string | null,
-  document: DocumentBody,
-) {
+async function giftSheet(deps: Deps, db: Reader, gift: GiftTable, on?: Day) {
+  const names = await officeNames(deps, db, gift.unitId, on)
+  const document = await giftReportBody(db, gift)
   const {reporter, post, agency, ruling, outcome, settledOn} = gift
-  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : governor
+  const to = gift.ofGovernor === 1 ? (gift.sentUpTo ?? thai('gift.aboveGovernor')) : postOf('governor', names)
   const title = `รายงานรายละเอียดข้อเท็จจริงเกี่ยวกับการรับของขวัญ${gift.state === 'withdrawn' ? ' (ถอนรายงานแล้ว)' : ''}`
   return {
-    ...memo({title, day: gift.reportedOn, to, from: agency ?? office, document, letter: gift.sentUpLetter}),
+    ...memo({title, day: gift.reportedOn, to, from: agency ?? names.office, document, letter: gift.sentUpLetter}),
     back: giftPath(gift.id),
     signature: [`(${reporter})`, ...(post && post !== reporter ? [post] : [])],
     ruling: ruling
       ? joinTexts(thai(`gift.ruling.${ruling}`), gift.rulingWords)
-      : rulingsOf(gift, law)
+      : rulingsOf(gift, await giftLaw(deps, db))
           .map((each) => `(${'\u00a0'.repeat(3)}) ${thai(`gift.ruling.${each}`)}`)
           .join(' '),
-    decider: gift.decidedOn
-      ? [`(${gift.decidedByName})`, ...deciderPost, long(gift.decidedOn)]
-      : [nameLine(decider), to],
+    ...(await deciderOf(deps, db, gift, to)),
     outcome:
       outcome &&
       settledOn &&
       joinTexts(thai(`gift.outcome.${outcome}`), `เมื่อวันที่ ${long(settledOn)}`, gift.settledWords),
   }
+}
+
+const archiveName = 'gift-memorandum'
+
+/** The archived report. HR records its signed original, whereas the reporter words it through `editableGiftReport`. */
+export const giftMemorandum: DocumentTemplate = {
+  name: archiveName,
+  view: 'integrity/gift/print',
+  draw: async (deps, db, id, on) => ({model: await giftSheet(deps, db, await giftById(db, id), on), named: []}),
+  unkept: unarchivedIn(archiveName, 'gift', 'decidedOn'),
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId} = await gifts.require(db, ability, id, 'record')
+    return {record: {subject: giftSubject, subjectId: id, unitId}, href: `${giftPath(id)}/print`, stage: 'frozen'}
+  },
 }

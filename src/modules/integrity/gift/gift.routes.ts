@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {holderName, officeNames, postOf, signerPostLines} from '#services/approvals'
+import {officeNames} from '#services/approvals'
 import {deletedOfYear, firstYearDeleted, showDeleted} from '#services/disposal'
-import {showDocument} from '#services/documents'
+import {duplicateNumberQuestions, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {offerSigners, scanChoice, signerNotes, wrongScans} from '#services/from-paper'
 import {timelineFor} from '#services/history'
@@ -31,10 +31,11 @@ import {dayProblems, requireOpen} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
-import {giftReportBody, giftSheet} from './gift.paper.ts'
+import {giftMemorandum} from './gift.paper.ts'
 import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
 import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
 import {giftLaw} from './law.ts'
+import {isIssued, mayBeKept, rulingsOf} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
 // The forms that report a gift, rule on it, and say what became of it.
@@ -175,8 +176,8 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   /** The rulings that are possible, and why the others are not. */
   async function rulings(gift: GiftTable) {
     const law = await giftLaw(deps, db)
-    const why = gift.outcome ? 'gift.problem.settled' : act.mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
-    return {possible: act.rulingsOf(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
+    const why = gift.outcome ? 'gift.problem.settled' : mayBeKept(gift, law) ? null : 'gift.problem.notCustomary'
+    return {possible: rulingsOf(gift, law), why, values: {baht: law('customaryBaht', gift.receivedOn)}}
   }
   async function rulingWidgets(gift: GiftTable, t: Translate) {
     const {possible, why, values} = await rulings(gift)
@@ -191,7 +192,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     fields: fields.rulingFields,
     widgets: rulingWidgets,
     check: rulingProblems,
-    run: (tx, {id}, input, {version}) => act.decideGift(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.decideGift(tx, deps, id, {...input, version}),
   })
   form('sending', {
     ...change('sending'),
@@ -202,11 +203,14 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       sentUpOn && decidedOn && sentUpOn > decidedOn
         ? [problemAt('sentUpOn', 'gift.problem.tooLate', {day: decidedOn})]
         : dayProblems('sentUpOn', sentUpOn, clock.today(), reportedOn),
-    run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.sendGiftUp(tx, deps, id, {...input, version}),
   })
   form('paper-decision', {
     ...change('paper-decision'),
     fields: fields.paperRulingFields,
+    adapt: ({sentUpLetter}) => ({...(sentUpLetter !== null && {letter: null})}),
+    questions: ({id, reportedOn}, {letter}) =>
+      duplicateNumberQuestions(db, letter, reportedOn, {kind: giftMemorandum.name, subjectId: id}),
     widgets: async (gift, t, ctx) => ({
       ...(await rulingWidgets(gift, t)),
       decidedByName: (await offerSigners(deps, 'gift-ruled', 'decidedOn')(gift, t, ctx)).signer,
@@ -237,7 +241,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       ...dayProblems('settledOn', settledOn, clock.today(), gift.receivedOn),
       ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
     ],
-    run: (tx, {id}, input, {version}) => act.settleGift(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.settleGift(tx, deps, id, {...input, version}),
   })
   form('withdrawal', {
     ...change('withdrawal'),
@@ -305,24 +309,5 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const gift = await loadById(deps, gifts, 'read')(ctx)
-  const names = await officeNames(deps, deps.db, gift.unitId)
-  const decider = gift.ofGovernor ? null : await holderName(deps, deps.db, 'governor', gift.unitId)
-  const {decidedByName, decidedOn: day, unitId} = gift
-  const deciderPost =
-    decidedByName && day
-      ? await signerPostLines(deps, deps.db, decidedByName, ['governor', 'deputy-governor'], {unitId, day})
-      : []
-  const body = await giftReportBody(deps.db, gift)
-  await showDocument(
-    ctx,
-    deps,
-    'integrity/gift/print',
-    giftSheet(
-      gift,
-      {...names, governor: postOf('governor', names), deciderPost},
-      await giftLaw(deps, deps.db),
-      decider,
-      body,
-    ),
-  )
+  await showIssued(ctx, deps, giftMemorandum, gift.id, {drafting: !isIssued(gift), isProposed: true})
 }

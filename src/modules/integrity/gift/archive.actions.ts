@@ -1,0 +1,40 @@
+// Archives the report of a gift together with its number and its signed original.
+import type {Deps, Tx} from '#core'
+import {archiveIssued, attachOriginal, editionsOf, type OriginalInput, originalOf} from '#services/documents'
+import {paperEntriesOf} from '#services/from-paper'
+import type {Day} from '#thai'
+import {giftMemorandum} from './gift.paper.ts'
+import {giftById} from './gift.store.ts'
+import {giftSubject} from './gift.ts'
+import {isIssued} from './stage.ts'
+
+type Archiving = OriginalInput & {on?: Day; reason?: string; letter?: string | null}
+
+/** Returns the number and date of an edition. A report that was recorded from paper begins with the number typed there. */
+async function registeredAs({db}: Tx, id: string, editionId: string | undefined) {
+  if (editionId) {
+    const original = await originalOf(db, editionId)
+    return {letter: original?.letter ?? null, signedOn: original?.signedOn ?? null}
+  }
+  const entries = await paperEntriesOf(db, {subject: giftSubject, id})
+  return {letter: entries.find(({paperNumber}) => paperNumber)?.paperNumber ?? null, signedOn: null}
+}
+
+/**
+ * Archives an issued report after a change to its record. A changed text becomes a further edition, which keeps the
+ * registry's number. The caller has checked the permission.
+ */
+export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archiving: Archiving = {}): Promise<void> {
+  const {on = tx.today, reason = null, letter, ...original} = archiving
+  const gift = await giftById(tx.db, id)
+  if (!isIssued(gift)) return
+  const kind = giftMemorandum.name
+  const earlier = await editionsOf(tx.db, kind, id)
+  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason})
+  const isNewEdition = (await editionsOf(tx.db, kind, id)).length > earlier.length
+  const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await registeredAs(tx, id, earlier.at(-1)?.id))
+  const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
+  // A report that was sent to the ministry has its number in its record.
+  const input = numbered && !gift.sentUpLetter ? {...original, numbered} : original
+  await attachOriginal(tx, deps, {kind, subjectId: id, record}, input)
+}
