@@ -24,7 +24,7 @@ import {parseFields, type State} from '#web'
 import {callerOf} from '../acting.ts'
 
 /** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
-type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string}
+type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string; orderNumber(day: Day): string}
 export type Deed = (scene: Scene) => Promise<unknown>
 
 /** What happened, so many days ago. */
@@ -92,7 +92,8 @@ export const step =
       const at = stepContext(tx, deps, dossier, whoOf(kind, dossier, null)?.id)
       const {first} = await formOf(kind, at, String)
       const present = membersOf(at, tx.today).map(({key}) => key)
-      const letter = first.letter || (kind.letter && name !== 'charged' ? scene.letter() : '')
+      const nextNumber = () => (kind.isOrder ? scene.orderNumber(tx.today) : scene.letter())
+      const letter = first.letter || (kind.letter && name !== 'charged' ? nextNumber() : '')
       await takeStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 

@@ -3,6 +3,7 @@
 import {console as consoleActor, type Deps, transact} from '#core'
 import {clockAt} from '#lib'
 import {actorNamed, noteSignIn} from '#services/accounts'
+import {registerYear} from '#services/registers'
 import {changeSetting, holidayCalendar} from '#services/settings'
 import {addDays, type Day, firstWorkingDay} from '#thai'
 import {callerOf} from '../acting.ts'
@@ -26,10 +27,12 @@ export async function demo(deps: Deps): Promise<void> {
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
   let letters = 10
+  let orders = 10
   const letter = () => `มห 0017.5/ล ${++letters}`
+  const orderNumber = (day: Day) => `ลับ ${++orders}/${registerYear(day)}`
   const days = [...seriousCases, ...minorCases, ...complaints]
     .flatMap((story) => {
-      const scene = {deps, provinceId: province.id, docketId: '', letter}
+      const scene = {deps, provinceId: province.id, docketId: '', letter, orderNumber}
       return story.map(([ago, ...deeds]) => ({ago, deeds, scene}))
     })
     .sort((a, b) => b.ago - a.ago)

@@ -1,20 +1,38 @@
 // Cases that take the steps whose papers the example province lacks.
 import type {ExecutionContext} from 'ava'
+import {changeSettings} from '#services/settings'
+import type {docketOffice} from '../../support/integrity/dockets.ts'
 import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 import {cut, decidingOffice, suspension} from '../../support/services/decided.ts'
 import {type Office, smallOffice} from './office.ts'
 
-async function inquiries(t: ExecutionContext): Promise<Office> {
-  const {deps, head, caseOf, order, lawyer, colleague, turnTo} = await inquiryOffice(t)
+/** Gives a test office the letterhead of a real one, and posts its case officer in the HR group. */
+async function withLetterhead({deps, head, officer, named, bySystem}: Awaited<ReturnType<typeof docketOffice>>) {
   const office = smallOffice(deps, head)
+  await bySystem((tx) =>
+    changeSettings(tx, 'ข้อมูลสำนักงาน', {
+      'office.name': 'สำนักงานจังหวัดมุกดาหาร',
+      'office.address': 'ถนนวิวิธสุรการ มห 49000',
+      'office.phone': '0 4200 0000',
+    }),
+  )
+  const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}
+  await deps.db.updateTable('official').set(posting).where('id', '=', officer.officialId).execute()
+  return office
+}
 
-  const resumed = await caseOf()
+async function inquiries(t: ExecutionContext): Promise<Office> {
+  const province = await inquiryOffice(t, {chair: 'ประสิทธิ์ วงศ์คำ', lawyer: 'ธีระ แสนสุข', secretary: 'มานพ ศรีบุญเรือง'})
+  const {caseOf, order, lawyer, colleague, turnTo} = province
+  const office = await withLetterhead(province)
+
+  const resumed = await caseOf('serious', {}, [await colleague('ไพโรจน์ นาโสก')])
   await resumed.appoint({letter: 'ลับ 101/2570'})
   await resumed.inquire()
   await resumed.take('inquiry-reported', {...report, guilt1: 'serious', section1: charge.section, penalty1: 'ไล่ออก'})
   await resumed.take('inquiry-resumed', {letter: 'ลับ 103/2570', words: 'ให้สอบพยานฝ่ายผู้ถูกกล่าวหาเพิ่มเติม'})
 
-  const {appoint, take, meeting, keysOf, latest} = await caseOf()
+  const {appoint, take, meeting, keysOf, latest} = await caseOf('serious', {}, [await colleague('วีระ โพนทราย')])
   await appoint({letter: 'ลับ 102/2570'})
   await take('meeting', await meeting('first'))
   const [member = ''] = await keysOf(lawyer)
@@ -32,6 +50,7 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
     members: successor.name,
     words: 'ผู้ถูกกล่าวหาคัดค้านกรรมการและคำคัดค้านฟังขึ้น',
   })
+  turnTo('2027-05-07')
   await take('extended', {letter: 'มห 0017.5/6', of: 'inquiry', days: '60', words: 'ยังรอเอกสารจากธนาคาร'})
   turnTo('2027-08-04')
   await take('delay-reported', {letter: 'มห 0017.5/7', to: 'ประธาน อ.ก.พ. กระทรวงการคลัง', words: 'พยานสำคัญอยู่ต่างประเทศ'})
@@ -39,18 +58,23 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
 }
 
 async function decisions(t: ExecutionContext): Promise<Office> {
-  const {deps, head, begun, minor, colleague} = await decidingOffice(t)
-  const office = smallOffice(deps, head)
+  const province = await decidingOffice(t)
+  const {begun, minor, colleague} = province
+  const office = await withLetterhead(province)
 
   const suspended = await begun('serious', await colleague('สมพร ดงหลวง'))
-  await suspended.take('suspended', suspension)
-  await suspended.take('brought-back', {words: 'ศาลมีคำพิพากษาถึงที่สุดให้ยกฟ้อง'})
+  await suspended.take('suspended', {...suspension, words: 'พนักงานอัยการยื่นฟ้องต่อศาลในข้อหาเรียกรับเงินจากผู้รับจ้าง'})
   const removed = await begun('serious', await colleague('สุชาติ หว้านใหญ่'))
-  await removed.take('suspended', {...suspension, how: 'removed'})
+  await removed.take('suspended', {
+    ...suspension,
+    how: 'removed',
+    cause: 'suspected',
+    words: 'พนักงานสอบสวนแจ้งข้อหายักยอกเงินของทางราชการ',
+  })
   const discharged = await minor(await colleague('อนันต์ หนองสูง'))
   await discharged.take('discharged', {letter: 'ลับ 106/2570', way: 'no-guilt', words: 'พยานหลักฐานฟังไม่ได้ว่ามีการรับเงิน'})
 
-  const amended = await minor()
+  const amended = await minor(await colleague('ประยูร ดอนตาล'))
   await amended.take('penalty-ordered', {...cut, words: 'มาปฏิบัติราชการสาย 9 ครั้ง'})
   await amended.take('amended', {
     letter: 'ลับ 107/2570',
@@ -66,17 +90,24 @@ async function decisions(t: ExecutionContext): Promise<Office> {
     step: (await revoked.page()).steps[0].id,
     words: 'คำสั่งดังกล่าวกำหนดอัตราโทษไม่ถูกต้อง',
   })
+  province.deps.clock.today = () => '2027-08-04'
+  await suspended.take('brought-back', {words: 'ศาลมีคำพิพากษาถึงที่สุดให้ยกฟ้อง'})
   return office
 }
 
 async function referralsAndGrievances(t: ExecutionContext): Promise<Office> {
-  const {deps, head, docket} = await decidingOffice(t)
-  const office = smallOffice(deps, head)
+  const province = await decidingOffice(t)
+  const {docket, colleague} = province
+  const office = await withLetterhead(province)
 
-  const {put, take, page} = await docket()
+  const {put, take, page} = await docket({}, [await colleague('สมคิด บางทราย')])
   await put('screened', {end: 'anti-corruption', proposedOn: '2026-10-02'}, '2026-10-02')
   await take('sent-on', {to: 'เลขาธิการคณะกรรมการ ป.ป.ช.', letter: 'มห 0017.5/3'})
-  await take('hand-over-received', {sent: (await page()).steps[0].id, receipt: 'ปช 88/2570'})
+  await take('hand-over-received', {
+    sent: (await page()).steps[0].id,
+    receipt: 'ปช 88/2570',
+    receiver: 'นางสาวอรทัย พรหมมา',
+  })
   await take('finding-received', {
     finder: 'nacc',
     offence: 'corruption',
@@ -85,12 +116,14 @@ async function referralsAndGrievances(t: ExecutionContext): Promise<Office> {
   })
   await take('review-asked', {letter: 'มห 0017.5/4', words: 'มีหลักฐานใหม่ว่าเงินดังกล่าวเป็นเงินกู้ยืม'})
 
+  const {name, officialId} = await colleague('สุเมธ คำอาฮวน')
+  const aggrieved = {officialId, name: `${name} ตำแหน่งนักวิชาการเงินและบัญชีชำนาญการ สำนักงานคลังจังหวัดมุกดาหาร`}
   async function grievance() {
     const filed = await docket(
       {kind: 'grievance', title: 'ร้องทุกข์เรื่องการมอบหมายงาน', what: 'ได้รับมอบหมายงานไม่ตรงกับตำแหน่ง'},
       [],
     )
-    await filed.put('grievance-filed', {causeKnownOn: '2026-09-20'}, '2026-10-01')
+    await filed.put('grievance-filed', {causeKnownOn: '2026-09-20', aggrieved}, '2026-10-01')
     return filed
   }
   await (await grievance()).take('grievance-sent', {to: 'ปลัดกระทรวงมหาดไทย', letter: 'มห 0017.5/5'})

@@ -146,7 +146,7 @@ async function lowered(t: ExecutionContext, first: Record<string, string>, secon
 test('an expulsion that is lowered to a dismissal keeps its day', async (t) => {
   const {note, paper, order} = await lowered(t, {...act, penalty: 'ไล่ออก'}, {...act, penalty: 'ปลดออก'})
   t.like([order, note], [{orderedOn: '2027-06-10', effectiveOn: '2027-01-15'}, {from: '2027-01-15'}])
-  t.regex(paper, /ลงโทษปลดออกจากราชการ นายผิด วินัยจริง ตั้งแต่วันที่ 15 มกราคม/)
+  t.regex(paper, /ลงโทษปลด นายผิด วินัยจริง ออกจากราชการ ตั้งแต่วันที่ 15 มกราคม/)
 })
 
 test('a dismissal that is lowered to a cut leaves no gap, and the cut runs from the first month', async (t) => {

@@ -46,7 +46,10 @@ once('a paper is a draft without a day until it is signed, and secret on its way
   await sign()
   const signed = (await officer.get(paper)).text
   t.notRegex(signed, /ร่าง/)
-  t.regex(signed, new RegExp(`${officer.name}[\\s\\S]*ผู้เสนอ[\\s\\S]*เห็นชอบตามที่เสนอ[\\s\\S]*${governor.name}`))
+  t.regex(
+    signed,
+    new RegExp(`${officer.name}[\\s\\S]*นักวิชาการเงินและบัญชีชำนาญการ[\\s\\S]*เห็นชอบตามที่เสนอ[\\s\\S]*${governor.name}`),
+  )
   t.deepEqual([marks(draft), marks(signed)], [2, 2])
 })
 

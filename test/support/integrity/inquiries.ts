@@ -16,13 +16,15 @@ export const charge = {
 
 export const report = {found: 'มีการรับเงินจริง', words: 'รายการโอนเงินมีน้ำหนักมากกว่าคำปฏิเสธ'}
 
+const usualNames = {chair: 'ประธาน เที่ยงธรรม', lawyer: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
+
 /** The office of `docketOffice`, with three officials fit to be an inquiry committee. */
-export async function inquiryOffice(t: ExecutionContext) {
+export async function inquiryOffice(t: ExecutionContext, names = usualNames) {
   const office = await docketOffice(t)
   const {deps, colleague, bySystem, officer} = office
-  const chair = await colleague('ประธาน เที่ยงธรรม', [], {positionLevel: 'ชำนาญการพิเศษ'})
-  const lawyer = await colleague('นิติ รู้กฎ', [], {positionTitle: 'นิติกร'})
-  const secretary = await colleague('เลขา จดครบ')
+  const chair = await colleague(names.chair, [], {positionLevel: 'ชำนาญการพิเศษ'})
+  const lawyer = await colleague(names.lawyer, [], {positionTitle: 'นิติกร'})
+  const secretary = await colleague(names.secretary)
   const order = {words: 'รับประโยชน์จากการเบิกจ่าย', chair: chair.name, members: lawyer.name, secretary: secretary.name}
 
   /** Lets the days pass. */

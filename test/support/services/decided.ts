@@ -9,7 +9,7 @@ export const act = {section: 'มาตรา 85 (1)', words: 'เรียก�
 export const cut = {...act, section: '82 (2)', penalty: 'ตัดเงินเดือน', cutPercent: '4', cutMonths: '3'}
 export const reprimand = {...act, section: '82 (2)', penalty: 'ภาคทัณฑ์', leniency: 'slight'}
 export const reduction = {...cut, penalty: 'ลดเงินเดือน', cutMonths: ''}
-export const suspension = {how: 'suspended', cause: 'criminal', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
+export const suspension = {how: 'suspended', cause: 'prosecuted', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
 export const ruling = {by: 'commission', letter: 'อ. 12/2570'}
 
 /** An office with cases that wait for their decision. */

@@ -9,6 +9,7 @@ import {isEnd} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {alertEnding} from '../docket/oversight.ts'
 import {isUndecided, isUnscreened, last, stateOf} from '../docket/standing.ts'
+import {unnamedProblems} from '../inquiry/unnamed.ts'
 import {lawOf} from '../law.ts'
 import {powerProblems} from '../power/post.ts'
 import {isOutside, powerOver} from '../power/power.ts'
@@ -163,28 +164,32 @@ export const manifest = stepKind({
         neverBack: ask.flag(),
       }),
       proof: ask.text(240, {help: 'branch.manifest.proofHelp'}),
+      matter: ask.optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.manifestMatter'}),
     }) as {
       ground: ask.Ask<'absence' | 'sentence' | 'confession'>
       absentFrom: ask.Ask<string | null | undefined>
       neverBack: ask.Ask<boolean | undefined>
       proof: ask.Ask<string>
+      matter: ask.Ask<string | null>
     },
-  async details(at, {ground, absentFrom, neverBack}, refuse) {
-    if (ground !== 'absence') return {ground}
+  async details(at, {ground, absentFrom, neverBack, matter}, refuse) {
+    for (const {field, message} of unnamedProblems(at, {matter}, true)) refuse(field, message.key, message.values)
+    const stated = {ground, ...(matter && {matter})}
+    if (ground !== 'absence') return stated
     if (!neverBack) refuse('neverBack', 'branch.problem.cameBack')
     if (!absentFrom) refuse('absentFrom', 'branch.problem.absentFrom')
-    if (!absentFrom) return {ground}
+    if (!absentFrom) return stated
     const days = (await deadlines(at.deps, at.db, {}, {absenceDays})).number('absenceDays', absentFrom)
     // the first day of absence counts, and so do the holidays within
     const day = addDays(absentFrom, days)
     const left = leftOn(at)
     if (at.today < day || (left !== null && left <= day)) refuse('absentFrom', 'branch.problem.tooShort', {days, day})
-    return {ground, absentFrom}
+    return {...stated, absentFrom}
   },
   problems: async ({who}) => powerProblems(who, 'ground'),
   says: (_at, {details}, answers) =>
     answers.filter(({label}) => details.absentFrom || !/\.(absentFrom|neverBack)$/.test(label)),
-  paper(at, {details: {ground, absentFrom}, words: text}, {proof}) {
+  paper(at, {details: {ground, absentFrom, matter}, words: text}, {proof}) {
     const left = leftOn(at)
     const until = left === null ? at.today : addDays(left, -1)
     const then = isSerious(at) ? 'ส่งเรื่องให้ อ.ก.พ. พิจารณาตามมาตรา 97' : 'พิจารณาโทษตามมาตรา 96'
@@ -212,7 +217,7 @@ export const manifest = stepKind({
           ],
           ขั้นตอนต่อไป: then,
         },
-        optional: {เรื่องที่ร้องเรียน: at.docket.title},
+        optional: {เรื่องที่ร้องเรียน: matter ?? at.docket.title},
       }),
     }
   },

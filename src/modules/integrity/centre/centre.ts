@@ -51,7 +51,7 @@ export type Handing = {
   matters: [Handed, ...Handed[]]
 }
 
-const pen = ' '.repeat(46)
+const pen = '.'.repeat(40)
 
 /**
  * Makes a docket of what the centre hands over. Whoever hands it over gets no duty in it.

@@ -85,7 +85,7 @@ export type Details = {
   'finding-received': {finder: Finder; serious: boolean; corruption: boolean; section: string | null}
   'review-asked': Nothing
   'review-answered': {stands: boolean}
-  manifest: {ground: 'absence' | 'sentence' | 'confession'; absentFrom?: Day}
+  manifest: {ground: 'absence' | 'sentence' | 'confession'; absentFrom?: Day; matter?: string}
   'accused-moved': {commander: string; stillOurs: boolean; before?: Post; post?: Post}
   'accused-left': {how: 'resigned' | 'retired' | 'other'}
   'accused-died': Nothing

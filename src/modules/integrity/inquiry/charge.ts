@@ -6,6 +6,7 @@ import {act} from '../acts.ts'
 import type {Step} from '../docket/dossier.ts'
 import {last} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
+import {letterSigners} from '../step/letter-signers.ts'
 import {facts, longDay, thai, withPost} from '../step/paper.ts'
 import {served, servingAsks, servingSummary} from '../step/serving.ts'
 import {type Now, next, possible, stepKind} from '../step/step.ts'
@@ -81,7 +82,7 @@ export const charged = stepKind({
       ],
       closing: 'บันทึกนี้ทำขึ้นสองฉบับ มีข้อความตรงกัน มอบให้ผู้ถูกกล่าวหาหนึ่งฉบับ และเก็บไว้ในสำนวนหนึ่งฉบับ',
       signers: [
-        ...(committee ? signing(signers, members) : [[`(${blank})`, governor]]),
+        ...(committee ? signing(signers, members) : await letterSigners(at)),
         [`(${at.who?.name})`, 'ผู้ถูกกล่าวหา รับทราบและรับบันทึกไว้แล้ว', `วันที่ ${blank}`],
       ],
     }

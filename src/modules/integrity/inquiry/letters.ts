@@ -53,8 +53,10 @@ export const extended = stepKind({
   async paper(at, {details: {of, days}, words: text}) {
     const earlier = within(of === 'inquiry' ? sitting(at) : at, 'extended').filter(({details}) => details.of === of)
     const what = of === 'inquiry' ? 'การสอบสวน' : 'การพิจารณาดำเนินการทางวินัย'
+    const chair = of === 'inquiry' && sitting(at).members.find(({capacity}) => capacity === 'chair')
     return {
       form: 'memo',
+      ...(chair && {proposer: {name: chair.name, post: 'ประธานกรรมการสอบสวน', unit: 'คณะกรรมการสอบสวน'}}),
       title: `ขอขยายเวลา${what} ครั้งที่ ${earlier.length + 1}`,
       to: (await provinceOf(at)).governor,
       ...stepBody(at, 'extended', {

@@ -198,7 +198,10 @@ export const objectionDecided = stepKind({
               เหตุที่อ้าง: thai(`inquiry.ground.${step.details.ground}`),
               วันที่ได้รับคำคัดค้าน: longDay(step.onDay),
               วันที่ผู้ถูกคัดค้านชี้แจง: answer ? longDay(answer.onDay) : 'ไม่มีคำชี้แจง',
-              ต้องสั่งภายในวันที่: longDay(step.details.decideBy),
+              // An order that an earlier release proposed keeps this row.
+              ต้องสั่งภายในวันที่: at.proposedText?.includes('"label":"ต้องสั่งภายในวันที่"')
+                ? longDay(step.details.decideBy)
+                : null,
             }),
           ],
           ข้อพิจารณา: part('ข้อพิจารณา', wording),

@@ -1,10 +1,11 @@
 // The order of a penalty. It is handed to the official, so it says only what the officer wrote for it.
+import type {Penalty} from '#modules/committee'
 import {act, corruptionAct} from '../acts.ts'
 import {basisOf} from '../branch/basis.ts'
 import {resolutionForSigner} from '../resolution/resolved.ts'
 import type {At, Draft, StepDocument} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
-import {lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
+import {isGrave, lastRuling, owedToRuling, penaltyOf, type Ruling, suspensionOf} from './course.ts'
 import {citedAs, effectiveFromText, returnText} from './filing.ts'
 import {type Numbers, numbersOn} from './numbers.ts'
 import * as say from './wording.ts'
@@ -32,6 +33,13 @@ export function moneyText(at: At, isReplaced: boolean): string | null {
   return `${restored}ให้คืนเงินที่ถูก${old.penalty}ไปแล้วตามคำสั่งเดิม${isReplaced ? ' โดยหักกลบกับเงินที่ต้องถูกตัดหรือลดตามคำสั่งนี้ (ถ้ามี)' : ''}`
 }
 
+/** A dismissal has the name within its verb, as in ปลด … ออกจากราชการ, unless the order was proposed otherwise. */
+function commandText({who, proposedText}: At, penalty: Penalty, particulars: string): string {
+  const nameAfterVerb = `ลงโทษ${say.penaltyName(penalty)} ${who?.name} ${particulars}`
+  if (!isGrave(penalty) || proposedText?.includes(nameAfterVerb)) return nameAfterVerb
+  return `ลงโทษ${penalty.replace(/ออก$/, '')} ${who?.name} ออกจากราชการ ${particulars}`
+}
+
 export async function penaltyDocument(at: At, {details, words: text}: Draft<'penalty-ordered'>): Promise<StepDocument> {
   const {penalty, serious, effect, leniency, since} = details
   const ruling = owedToRuling(at) ? lastRuling(at) : undefined
@@ -43,9 +51,7 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
   // the day of a return does not move a reprimand or a cut (DP-26)
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
   const terms = say.termsOf(details)
-  const ordered = [
-    say.penaltyName(penalty),
-    at.who?.name,
+  const particulars = [
     terms && `ในอัตรา${terms}`,
     say.amountText(details),
     since && details.cutAMonth !== null ? say.monthsText(details, since) : effectiveFromText({from}),
@@ -69,7 +75,7 @@ export async function penaltyDocument(at: At, {details, words: text}: Draft<'pen
         ฐานความผิด: `${say.offenceText(details)} แห่ง${wealth ? corruptionAct : act}`,
         เหตุลดหย่อน: leniency ? `โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : '',
         การอ้างอำนาจ: say.byVirtueOf(powerCited(at, serious, ruling !== undefined), grounds),
-        ข้อสั่งการ: `${cancels}ลงโทษ${ordered.filter(Boolean).join(' ')}`,
+        ข้อสั่งการ: `${cancels}${commandText(at, penalty, particulars.filter(Boolean).join(' '))}`,
         ผลต่อการรับราชการ:
           (serious ? suspension && `คำสั่ง${citedAs(suspension)} เป็นอันสิ้นผลโดยคำสั่งนี้` : returnText(at, effect)) ?? '',
         ผลต่อเงินเดือน: moneyText(at, true) ?? '',

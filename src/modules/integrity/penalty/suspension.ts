@@ -19,6 +19,13 @@ const titleOf = (removed: boolean | undefined) => `ให้${verbOf(removed)}`
 const orderOf = ({removed, effect}: {removed?: boolean; effect?: filing.Order['effect']}) =>
   ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
+/** `criminal` names both criminal grounds. It is accepted from programs and stored forms, but not offered for a new order. */
+function causeAsk(at: At): ask.Ask<string> {
+  const offered = [...(isSerious(at) ? ['serious'] : []), 'prosecuted', 'suspected']
+  const accepted = ask.one(ask.worded('penalty.cause', [...offered, 'criminal']))
+  return at.isCorrection ? accepted : {...accepted, widget: ask.one(ask.worded('penalty.cause', offered)).widget}
+}
+
 export const suspended = stepKind({
   ...own,
   kind: 'suspended',
@@ -28,7 +35,7 @@ export const suspended = stepKind({
   words: 'required',
   asks: (at) => ({
     how: ask.one(ask.worded('penalty.how', ['suspended', 'removed']), {first: 'suspended'}),
-    cause: ask.one(ask.worded('penalty.cause', isSerious(at) ? ['serious', 'criminal'] : ['criminal'])),
+    cause: causeAsk(at),
     ground: ask.one(ask.worded('penalty.ground', ['disturbs', 'held', 'other'])),
     otherGround: ask.optionalText(500),
     effectiveOn: filing.effectiveOnAsk('penalty.suspended.effectiveOn'),

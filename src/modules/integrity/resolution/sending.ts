@@ -9,7 +9,7 @@ import {stepSubject} from '../docket/docket.ts'
 import {last} from '../docket/standing.ts'
 import {powerOver} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
+import {categoryName, facts, longDay, matterAsk, matterOf, thai, withPost} from '../step/paper.ts'
 import {type At, type Now, possible, stepKind} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 import {goesOnAgenda, subcommitteeKind} from './resolution.ts'
@@ -33,6 +33,12 @@ async function nameOf(at: At, to: Subcommittee): Promise<string> {
   const own = {province: null, department: at.who?.department, ministry: at.who?.ministry}[to]
   const named = to === 'province' ? (await committeeAt(at))?.name : own && `อ.ก.พ.${own}`
   return named || thai(`verdict.by.${to}`)
+}
+
+/** A category is no accusation, so the letter then refers to the enclosed file, unless it was proposed without that. */
+function accusationText({docket, proposedText}: At, stated: string): string {
+  const referring = `ที่ปรากฏตามสำนวนที่ส่งมาด้วย (ลักษณะเรื่อง: ${stated})`
+  return stated === categoryName(docket) && (proposedText?.includes(referring) ?? true) ? referring : stated
 }
 
 /** The members' agenda, the register of resolutions and the minutes show these words: they tell nothing of the case. */
@@ -89,7 +95,7 @@ export const sentToCommittee = stepKind({
           จึงเรียนมาเพื่อโปรดนำเสนอ {คณะอนุกรรมการ} พิจารณาตามมาตรา 97 แห่ง${act} ต่อไป`,
         required: {
           ผู้ถูกกล่าวหา: who ? withPost(who) : '',
-          เรื่องที่กล่าวหา: input.matter ?? matterOf(at),
+          เรื่องที่กล่าวหา: accusationText(at, input.matter ?? matterOf(at)),
           ผลการสอบสวน:
             report && opinion
               ? [

@@ -1,11 +1,11 @@
 // The paper of a step. Its facts are stored when the step is taken, and it is archived as it went out.
 
 import {type Reader, type Translate, translator} from '#core'
-import {type DocumentBlock, shownDocument} from '#services/approvals'
+import {type DocumentBlock, decisionsOf, namesOf, shownDocument} from '#services/approvals'
 import type {DocumentTemplate, Sheet} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
-import {docketPath} from '../docket/docket.ts'
+import {docketPath, stepSubject} from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
@@ -35,8 +35,12 @@ export const describeSummary = (summary: StepSummary, t: Translate) =>
       .join(', '),
   }))
 
-/** With the name of the office as it was then. */
-export type ArchivedDocument = StepDocument & {office: string}
+/** A paper as its step stores it, with the names of its day. */
+export type ArchivedDocument = StepDocument & {
+  office: string
+  /** The unit of the officer who wrote the paper. Papers of earlier releases have none. */
+  responsibleUnit?: string
+}
 
 const dots = (count: number) => '.'.repeat(count)
 
@@ -52,8 +56,12 @@ export const paperSigner = ({signature, decisionId}: StepTable): string | null =
 /** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
+/** Adds the province's name to the post of the person who decides, if the post lacks that name. */
+export const fullAddressee = (to: string, office: string): string =>
+  decides.exec(to)?.[0] === to ? to.replace(/จังหวัด$/, () => /จังหวัด.*/.exec(office)?.[0] ?? 'จังหวัด') : to
+
 /** Who signs, in rows: those of a committee two beside each other. */
-function signaturesOf(step: Signed, {form, to = '', signers = [], office}: ArchivedDocument) {
+function signaturesOf(step: Signed, {form, to = '', signers = [], office, proposer}: ArchivedDocument) {
   const isSubmitted = step.signature !== null || isDraft(step)
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
   const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
@@ -64,7 +72,7 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office}: Archi
   const others = rows.map((row) => ({beside: row.length > 1, signers: row}))
   if (!isSubmitted) return others.length > 0 ? others : [alone(above, lines)]
   if (form !== 'memo' || !decides.test(to)) return [alone(above, lines), ...others]
-  const writer = {above: '', lines: [`(${step.recordedByName})`, 'ผู้เสนอ']}
+  const writer = {above: '', lines: [`(${proposer?.name ?? step.recordedByName})`, proposer?.post ?? 'ผู้เสนอ']}
   return [{beside: false, signers: [writer]}, alone(step.signature === null ? '' : 'เห็นชอบตามที่เสนอ', lines), ...others]
 }
 
@@ -80,7 +88,8 @@ function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed) 
     is: {order: form === 'order', letter: form === 'letter', memo: form === 'memo', record: form === 'record'},
     draft,
     reference: docket.reference,
-    from: office,
+    from: document.proposer?.unit ?? office,
+    responsibleUnit: document.responsibleUnit ?? office,
     province: provinceOf(office),
     to,
     refers,
@@ -96,10 +105,22 @@ function sheetOf(docket: DocketTable, document: ArchivedDocument, step: Signed) 
 export const blankSheet = (docket: DocketTable, document: ArchivedDocument) =>
   sheetOf(docket, document, {signature: null, recordedByName: ''})
 
+/**
+ * Adds the proposer to a memorandum, with the post that its request froze. A memorandum of an earlier release stays as
+ * it was proposed, because it is drawn again when it gets its number.
+ */
+async function withProposer(db: Reader, step: StepTable, document: ArchivedDocument): Promise<ArchivedDocument> {
+  const {form, proposer, responsibleUnit: unit} = document
+  if (form !== 'memo' || proposer || !unit) return document
+  const request = (await decisionsOf(db, stepSubject, step.id)).find(({id}) => id === step.decisionId)
+  const post = request && namesOf(request)?.proposerPost
+  return post ? {...document, proposer: {name: step.recordedByName, post, unit}} : document
+}
+
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
   if (!step?.paper) return null
-  const document = JSON.parse(step.paper) as ArchivedDocument
+  const document = await withProposer(db, step, JSON.parse(step.paper))
   const model = sheetOf(await docketById(db, step.docketId), document, step)
   // Once its request has ended, a paper is the text that was stored when it was proposed.
   const isFrozen = step.decisionId !== null && step.state !== 'proposed'
@@ -126,24 +147,32 @@ export const stepTemplate: DocumentTemplate = {
   recordNumber: async (...args) => (await import('../correction/numbering.actions.ts')).recordNumberAndDate(...args),
 }
 
+/** Returns the accusation as the office has stated it in the appointing order or for a manifest offence. */
+const statedMatter = (whose: Whose): string | undefined =>
+  ever(whose, 'inquiry-ordered', 'manifest')
+    .findLast(({details}) => details.matter)
+    ?.details.matter?.replace(/\s*\n\s*/g, ' ')
+
+export const categoryName = ({category}: DocketTable): string =>
+  category === 'other' ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่' : thai(`docket.category.${category}`)
+
 /**
- * What a paper that leaves the office calls the matter: the words of the appointing order, or else its category.
- * Never its title, which the complainant may have written.
+ * Returns what a paper that leaves the office calls the matter: the stated accusation, or else the category. The
+ * complaint's title is never used, because the complainant may have written it.
  */
 export const matterOf = (whose: Whose & Pick<Dossier, 'docket'>): string =>
-  ever(whose, 'inquiry-ordered')
-    .at(-1)
-    ?.details.matter?.replace(/\s*\n\s*/g, ' ') ||
-  (whose.docket.category === 'other'
-    ? 'การปฏิบัติหน้าที่หรือความประพฤติของเจ้าหน้าที่'
-    : thai(`docket.category.${whose.docket.category}`))
+  statedMatter(whose) || categoryName(whose.docket)
 
 /** A name that is written in by hand. */
-export const pen = `(${' '.repeat(46)})`
+export const pen = `(${dots(40)})`
 
-/** For a letter, whose writer may find better words for the matter. */
+/** The field in which the writer of a letter states the matter. Its help warns if only the category is known. */
 export const matterAsk = (whose: Parameters<typeof matterOf>[0]) =>
-  optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.matter', first: matterOf(whose)})
+  optionalText(2000, {
+    label: 'docket.field.matter',
+    help: statedMatter(whose) ? 'docket.help.matter' : 'docket.help.matterIsCategory',
+    first: matterOf(whose),
+  })
 
 /** Beside a paper, for whoever reads it. */
 export const amendmentNotes = (steps: readonly Step[], id: string, t: Translate) =>

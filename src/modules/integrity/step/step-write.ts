@@ -1,7 +1,7 @@
 // Writes a step, whoever takes it: a person through its form, or the program by itself.
 
-import type {Deps, Tx} from '#core'
-import {officeNames} from '#services/approvals'
+import {type Deps, recordKinds, type Tx} from '#core'
+import {letterheadOf, officeNames} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {attachAll} from '#services/files'
 import type {Upload} from '#web'
@@ -12,7 +12,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
 import {restand} from '../docket/lock.ts'
 import {alertNewBars} from '../docket/oversight.ts'
-import {type ArchivedDocument, stepTemplate} from './paper.ts'
+import {type ArchivedDocument, fullAddressee, stepTemplate} from './paper.ts'
 import type {At, Draft, StepDocument} from './step.ts'
 
 export const stepContext = (tx: Tx, deps: Deps, dossier: Dossier, accusedId: string | null = null): At => ({
@@ -38,12 +38,26 @@ export type NewStep<K extends StepName = StepName> = Pick<Draft<K>, 'kind' | 'de
     signer?: string | null
   }
 
+/** Freezes the names of the office and of the writer's unit in a paper. */
+async function withOfficeNames(
+  {db, actor}: Tx,
+  deps: Deps,
+  unitId: string,
+  paper: StepDocument,
+): Promise<ArchivedDocument> {
+  const {office} = await officeNames(deps, db, unitId)
+  const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
+  return {
+    ...paper,
+    ...(paper.form === 'memo' && paper.to && {to: fullAddressee(paper.to, office)}),
+    office,
+    responsibleUnit: posting ? await letterheadOf(deps, db, posting.unitId) : office,
+  }
+}
+
 export async function columnsOf<K extends StepName>(tx: Tx, {deps, docket}: At, step: NewStep<K>) {
   const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
-  const archived: ArchivedDocument | undefined = paper && {
-    ...paper,
-    office: (await officeNames(deps, tx.db, docket.unitId)).office,
-  }
+  const archived = paper && (await withOfficeNames(tx, deps, docket.unitId, paper))
   return {
     onDay,
     letter,

@@ -36,6 +36,8 @@ export type StepDocument = DocumentBody & {
   refers?: string
   enclosed?: string
   signers?: string[][]
+  /** Who asks in a memorandum, if that is not the officer who submits it. */
+  proposer?: {name: string; post: string; unit: string}
   /** What those who sign read above it. It is no part of the paper that goes out. */
   forSigner?: string
   /** The shipped text and the facts of its body. Minutes, receipts and prescribed forms have none. */
