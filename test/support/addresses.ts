@@ -234,6 +234,8 @@ const teams: Record<string, May> = {
   'POST /audit/engagements/:id/team/impairments/:impairment/end': audits,
   'GET /audit/engagements/:id/team/impairments/:impairment/disclosure': headsAudit,
   'POST /audit/engagements/:id/team/impairments/:impairment/disclosure': headsAudit,
+  'GET /audit/engagements/:id/team/impairments/:impairment/draft': headsAudit,
+  'POST /audit/engagements/:id/team/impairments/:impairment/draft': headsAudit,
   'GET /audit/engagements/:id/team/impairments/:impairment/print': readsEngagement,
   'GET /audit/engagements/:id/team/peers/new': headsAudit,
   'POST /audit/engagements/:id/team/peers': headsAudit,

@@ -7,7 +7,6 @@ import {verifyTrail} from '#services/seals'
 import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {blocksOf, opened} from '../../support/audit/engagements.ts'
 import {procedure} from '../../support/audit/programmes.ts'
-import {rewordAs} from '../../support/audit/rewording.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -282,7 +281,6 @@ test('the chief auditor discloses his own, with a safeguard and a letter; then h
   t.is((await governor.client.get(`${print}?as=word`)).headers.get('content-type'), wordType)
   for (const path of [print, `${print}?as=word`]) t.is((await auditor.client.get(path)).status, 404)
   t.regex((await read(governor, print)).signerName, /หนึ่ง/)
-  await rewordAs(t, chief, governor, {print})
 })
 
 test('kin are kept by the auditor and his head, seen by nobody else; at the agency they bar', async (t) => {

@@ -1,5 +1,6 @@
 // What people may try with the team of an engagement, its schedule and its impairments.
 
+import {discloseImpairment} from '#modules/audit/fieldwork/team/disclosure.actions.ts'
 import * as teams from '#modules/audit/fieldwork/team/team.actions.ts'
 import {placeSlot, removeSlot} from '#modules/audit/planning/schedule/slot.actions.ts'
 import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
@@ -65,9 +66,14 @@ export const teamDeeds = {
       }),
   disclose:
     ({id, today, impairments: all, engagement}, {pick}) =>
-    (tx) =>
-      teams.discloseImpairment(tx, id, pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`, {
-        ...{safeguard: text, disclosureLetter: text, disclosedOn: today},
-        version: one(all, pick).version,
-      }),
+    (tx, deps) =>
+      discloseImpairment(
+        tx,
+        deps,
+        {engagementId: id, key: pick % 3 ? one(all, pick).id : `look-back.${engagement.agencyId}`},
+        {
+          ...{safeguard: text, disclosureLetter: text, disclosedOn: today},
+          version: one(all, pick).version,
+        },
+      ),
 } satisfies Record<string, Deed>

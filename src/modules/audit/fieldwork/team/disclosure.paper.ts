@@ -2,13 +2,16 @@
 import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
 import {lines, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, shippedBody} from '#services/documents'
+import {type DocumentTemplate, lastEdition, shippedBody} from '#services/documents'
 import {withAgencyNameOn} from '../../agency.store.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {isOver} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
+
+export const disclosurePrintPath = (engagementId: string, id: string): string =>
+  `${teamPath(engagementId)}/impairments/${id}/print`
 
 const shipped = `
   ด้วยข้าพเจ้า {ชื่อ} {ตำแหน่ง} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงานตรวจสอบเรื่อง {เรื่องที่ตรวจสอบ} ของ{หน่วยรับตรวจ} งานที่ {เลขที่งาน} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้
@@ -20,9 +23,9 @@ const shipped = `
 
 async function readDisclosure(db: Reader, id: string) {
   const row = await rowById(db, 'impairment', id)
-  if (!row?.disclosedOn || row.withdrawnReason !== null) return null
+  if (!row || (!row.disclosedOn && !row.safeguard) || row.withdrawnReason !== null) return null
   const engagement = await engagementById(db, row.engagementId)
-  return engagement ? {row, engagement, day: row.disclosedOn} : null
+  return engagement ? {row, engagement} : null
 }
 
 export const disclosureMemo: DocumentTemplate = {
@@ -31,7 +34,8 @@ export const disclosureMemo: DocumentTemplate = {
   async draw(deps, db, id) {
     const read = await readDisclosure(db, id)
     if (!read) return null
-    const {row, day} = read
+    const {row} = read
+    const day = row.disclosedOn ?? deps.clock.today()
     const engagement = await withAgencyNameOn(db, read.engagement, day)
     const {unitId} = engagement
     const signerName = (await auditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
@@ -60,10 +64,10 @@ export const disclosureMemo: DocumentTemplate = {
     if (!can(ability, 'disclose', 'Impairment', {officialId: row.officialId, unitId})) throw notFound()
     return {
       record: {subject: 'Impairment', subjectId: id, unitId},
-      href: `${teamPath(engagement.id)}/impairments/${id}/print`,
-      stage: isOver(engagement) ? 'frozen' : 'draft',
+      href: disclosurePrintPath(engagement.id, id),
+      stage: isOver(engagement) || (await lastEdition(db, disclosureMemo.name, id)) > 0 ? 'frozen' : 'draft',
     }
   },
-  isNeverArchived: true,
+  // Disclosures of earlier releases are shown from their record. Archiving them afterwards would drop the office's wording.
   unkept: async () => [],
 }

@@ -22,6 +22,8 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
   const reason = kind !== 'declared' || may('read') ? message : personal
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind
   const isOwn = open && officialId === ownId
+  const mayDisclose = isOwn && kind !== 'look-back' && !disclosed && may('disclose')
+  const mayPrint = disclosed ? may('read') : mayDisclose && Boolean(row?.safeguard)
   return {
     kind: t(`team.kind.${reason === personal && shown === 'declared' ? 'personal' : shown}`),
     text: t(reason.key, reason.values),
@@ -43,12 +45,10 @@ function rowOf(impairment: Impairment, {engagement, address: path, open, ownId}:
       isOwn && kind === 'declared' && row && row.endedOn === null && may('declare')
         ? `${path}/impairments/${row.id}/end`
         : null,
-    disclose:
-      isOwn && kind !== 'look-back' && !disclosed && may('disclose')
-        ? `${path}/impairments/${keyOf(impairment)}/disclosure`
-        : null,
+    draft: mayDisclose ? `${path}/impairments/${keyOf(impairment)}/draft` : null,
+    disclose: mayDisclose ? `${path}/impairments/${keyOf(impairment)}/disclosure` : null,
     mistake: isOwn && row && may('declare') ? `${path}/impairments/${row.id}/mistake` : null,
-    print: disclosed && row && may('read') ? `${path}/impairments/${row.id}/print` : null,
+    print: mayPrint && row ? `${path}/impairments/${row.id}/print` : null,
   }
 }
 
@@ -57,5 +57,5 @@ export const privateTieRow = (t: PageReader['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),
   state: {label: t('team.warns'), tone: 'info'},
-  ...{safeguard: null, kin: null, end: null, disclose: null, mistake: null, print: null},
+  ...{safeguard: null, kin: null, end: null, draft: null, disclose: null, mistake: null, print: null},
 })

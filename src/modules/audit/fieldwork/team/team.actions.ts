@@ -1,7 +1,7 @@
 // The team of an engagement: who joins, leads and leaves it, the reviewer from outside, and what its members declare.
 
 import {type Actor, assertUnchanged, type Reader, type Reasoned, type Tx} from '#core'
-import {conflict, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {requireStaying} from '#modules/personnel'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
@@ -13,9 +13,8 @@ import {readEngagementFile} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {requirePerson} from '../stage/sign-tick.ts'
 import {impairments, impairmentsOf} from './impairment.store.ts'
-import {type Impairment, keyOf} from './impairment.ts'
 import {endDeparted} from './join-team.ts'
-import type {Disclosure, NewMember, NewPeer} from './team.fields.ts'
+import type {NewMember, NewPeer} from './team.fields.ts'
 import {hasSignedOff, members, membersOf, officialOfAccount, peers, peersOf, preparersOf} from './team.store.ts'
 import {isOn, isOnFrom, type memberRoles, overlaps} from './team.ts'
 
@@ -246,7 +245,7 @@ export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
   await members.change(tx, member, {affirmedOn: tx.today}, 'independence-affirmed', event)
 }
 
-// Impairments that auditors declare themselves, and the chief auditor's disclosure of his own to the governor.
+// Impairments that auditors declare themselves.
 
 /**
  * Declares an impairment of the auditor's own objectivity. Nobody can do this for him.
@@ -282,47 +281,6 @@ export async function endImpairment(
   const more = {unitId: row.unitId, reason: endReason}
   await impairments.change(tx, impairment, {endedOn, endReason}, 'ended', more)
   engagements.tell(tx, row, 'impairment-ended', {after: {auditor: tx.actor.name, toDay: endedOn}})
-}
-
-/**
- * Records that the chief auditor disclosed his own impairment to the governor, and how the work is safeguarded.
- * @returns the id of the record from which the memorandum is printed
- * @throws Refusal not-found, forbidden; conflict: it comes from earlier work, which always bars, or is disclosed
- * already; invalid at `disclosedOn`
- */
-export async function discloseImpairment(
-  tx: Tx,
-  id: string,
-  key: string,
-  {version, ...input}: Disclosure,
-): Promise<string> {
-  const row = await engagementFor(tx, id, 'lead', null)
-  const officialId = tx.actor.officialId ?? ''
-  tx.require('disclose', 'Impairment', {officialId, unitId: row.unitId})
-  const impairment = (await impairmentsOf(tx.db, row, [officialId], tx.today)).find((each) => keyOf(each) === key)
-  if (!impairment) throw notFound()
-  if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
-  if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
-  if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
-  const disclosed = await saveDisclosure(tx, row, impairment, version, input)
-  engagements.tell(tx, row, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
-  return disclosed
-}
-
-async function saveDisclosure(
-  tx: Tx,
-  {id: engagementId, unitId}: {id: string; unitId: string},
-  {officialId, kind, reference, what, row}: Impairment,
-  version: number,
-  input: Omit<Disclosure, 'version'>,
-): Promise<string> {
-  if (row) {
-    assertUnchanged(row, version)
-    await impairments.change(tx, row, input, 'disclosed', {unitId})
-    return row.id
-  }
-  const stated = {engagementId, officialId, kind, reference, what, declaredOn: input.disclosedOn}
-  return impairments.add(tx, {...stated, ...input}, 'disclosed', {unitId})
 }
 
 /** Withdraws the auditor's own declaration or disclosure. What the records show bars him again. */

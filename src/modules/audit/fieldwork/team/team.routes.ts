@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {isGoneOn, lastDays} from '#modules/personnel'
-import {showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -22,7 +22,8 @@ import {engagementCrumbs, loadEngagement} from '../engagement/engagement.routes.
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
-import {disclosureMemo} from './disclosure.paper.ts'
+import {discloseImpairment, draftDisclosure} from './disclosure.actions.ts'
+import {disclosureMemo, disclosurePrintPath} from './disclosure.paper.ts'
 import {impairmentById, impairmentsOf} from './impairment.store.ts'
 import {keyOf} from './impairment.ts'
 import {leftOpenBy, readTeam, tiedAuditors} from './read-team.ts'
@@ -145,22 +146,37 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: entry.what}),
   })
-  form('disclosure', {
-    path: `${team}/impairments/:impairment/disclosure`,
-    async load(ctx: Ctx) {
-      const engagement = await engagementForOwn(ctx, deps, 'disclose')
-      const own = await impairmentsOf(db, engagement, [ctx.state.caller.actor.officialId ?? ''], clock.today())
-      const impairment = orNotFound(own.find((each) => keyOf(each) === ctx.params.impairment))
-      return {...engagement, impairment}
-    },
-    fields: disclosureFields,
-    values: () => ({disclosedOn: clock.today()}),
+  form('disclosureDraft', {
+    path: `${team}/impairments/:impairment/draft`,
+    load: (ctx: Ctx) => loadOwnImpairment(ctx, deps),
+    fields: {safeguard: disclosureFields.safeguard},
+    values: ({impairment}) => ({safeguard: impairment.row?.safeguard}),
     version: ({impairment}) => impairment.row?.version ?? 0,
     page: ({impairment: {message}}, t) => ({
-      lead: `${t('team.form.disclosure.lead')} ${t(message.key, message.values)}`,
+      lead: `${t('team.form.disclosureDraft.lead')} ${t(message.key, message.values)}`,
     }),
+    run: (tx, {id, impairment}, input, {version}) => draftDisclosure(tx, id, keyOf(impairment), {...input, version}),
+  })
+  form('disclosure', {
+    path: `${team}/impairments/:impairment/disclosure`,
+    load: (ctx: Ctx) => loadOwnImpairment(ctx, deps),
+    fields: {...disclosureFields, ...originalFields},
+    values: ({impairment}) => ({safeguard: impairment.row?.safeguard, disclosedOn: clock.today()}),
+    version: ({impairment}) => impairment.row?.version ?? 0,
+    page: ({id, impairment: {message, row, disclosed}}, t) => ({
+      lead: `${t('team.form.disclosure.lead')} ${t(message.key, message.values)}`,
+      callout:
+        row?.safeguard && !disclosed
+          ? draftCallout(t, disclosureMemo.name, row.id, disclosurePrintPath(id, row.id))
+          : null,
+    }),
+    questions: ({impairment: {row}}, {disclosureLetter, disclosedOn}) =>
+      duplicateNumberQuestions(db, disclosureLetter, disclosedOn, {
+        kind: disclosureMemo.name,
+        subjectId: row?.id ?? '',
+      }),
     run: (tx, {id, impairment}, input, {version}) =>
-      act.discloseImpairment(tx, id, keyOf(impairment), {...input, version}),
+      discloseImpairment(tx, deps, {engagementId: id, key: keyOf(impairment)}, {...input, version}),
     flash: 'team.said.disclosed',
   })
   router.get(`${team}/impairments/:impairment/print`, (ctx) => showDisclosure(ctx, deps))
@@ -208,6 +224,12 @@ async function engagementForOwn(ctx: Ctx, deps: Deps, action: Action<'Impairment
   return engagement
 }
 
+async function loadOwnImpairment(ctx: Ctx, deps: Deps) {
+  const engagement = await engagementForOwn(ctx, deps, 'disclose')
+  const own = await impairmentsOf(deps.db, engagement, [ctx.state.caller.actor.officialId ?? ''], deps.clock.today())
+  return {...engagement, impairment: orNotFound(own.find((each) => keyOf(each) === ctx.params.impairment))}
+}
+
 /** Shows what bars each auditor before anybody chooses him. */
 export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
@@ -249,7 +271,9 @@ async function showDisclosure(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await engagementOf(ctx, deps)
   const row = await impairmentById(deps.db, engagement.id, String(ctx.params.impairment))
   const {ability} = ctx.state.caller
-  if (!row?.disclosedOn) throw notFound()
-  if (!can(ability, 'read', 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
-  await showIssued(ctx, deps, disclosureMemo, row.id)
+  if (!row) throw notFound()
+  // Only its author reads a draft.
+  const action = row.disclosedOn ? 'read' : 'disclose'
+  if (!can(ability, action, 'Impairment', {officialId: row.officialId, unitId: engagement.unitId})) throw notFound()
+  await showIssued(ctx, deps, disclosureMemo, row.id, {isProposed: row.disclosedOn !== null})
 }

@@ -1,0 +1,72 @@
+// The chief auditor drafts the disclosure of an impairment, signs it, and then records the signed memorandum.
+import {assertUnchanged, type Deps, type Tx} from '#core'
+import {conflict, invalidField, notFound} from '#lib'
+import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
+import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {disclosureMemo} from './disclosure.paper.ts'
+import {impairments, impairmentsOf} from './impairment.store.ts'
+import {keyOf} from './impairment.ts'
+import type {Disclosure} from './team.fields.ts'
+
+type Draft = Pick<Disclosure, 'safeguard' | 'version'>
+
+/** @throws Refusal not-found, forbidden; conflict: earlier work always bars, or the impairment is disclosed already */
+async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
+  const engagement = await engagementFor(tx, engagementId, 'lead', null)
+  const officialId = tx.actor.officialId ?? ''
+  tx.require('disclose', 'Impairment', {officialId, unitId: engagement.unitId})
+  const own = await impairmentsOf(tx.db, engagement, [officialId], tx.today)
+  const impairment = own.find((each) => keyOf(each) === key)
+  if (!impairment) throw notFound()
+  if (impairment.kind === 'look-back') throw conflict('team.problem.lookBackAlwaysBars')
+  if (impairment.disclosed) throw conflict('team.problem.disclosedAlready')
+  return {engagement, impairment}
+}
+
+/** An impairment that was found in the records has no row until its disclosure is drafted or recorded. */
+async function saveDisclosure(
+  tx: Tx,
+  {engagement, impairment}: Awaited<ReturnType<typeof loadUndisclosed>>,
+  {version, ...input}: Draft & Partial<Disclosure>,
+  event: 'disclosure-drafted' | 'disclosed',
+): Promise<string> {
+  const {id: engagementId, unitId} = engagement
+  const {officialId, kind, reference, what, row} = impairment
+  if (row) {
+    assertUnchanged(row, version)
+    await impairments.change(tx, row, input, event, {unitId})
+    return row.id
+  }
+  const stated = {engagementId, officialId, kind, reference, what, declaredOn: input.disclosedOn ?? tx.today}
+  return impairments.add(tx, {...stated, ...input}, event, {unitId})
+}
+
+/**
+ * Saves the safeguard, so that the memorandum can be printed for signing. A draft lifts no bar.
+ * @returns the id of the record from which the memorandum is printed
+ */
+export async function draftDisclosure(tx: Tx, engagementId: string, key: string, input: Draft): Promise<string> {
+  return saveDisclosure(tx, await loadUndisclosed(tx, engagementId, key), input, 'disclosure-drafted')
+}
+
+/**
+ * Records the signed memorandum and archives it. A draft is not required.
+ * @returns the id of the record from which the memorandum is printed
+ * @throws Refusal invalid at `disclosedOn`
+ */
+export async function discloseImpairment(
+  tx: Tx,
+  deps: Deps,
+  {engagementId, key}: {engagementId: string; key: string},
+  {scan, signerChanges, ...input}: Disclosure & OriginalInput,
+): Promise<string> {
+  const {engagement, impairment} = await loadUndisclosed(tx, engagementId, key)
+  if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
+  const subjectId = await saveDisclosure(tx, {engagement, impairment}, input, 'disclosed')
+  engagements.tell(tx, engagement, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
+  await archiveIssued(tx, deps, disclosureMemo, subjectId, {on: input.disclosedOn})
+  const record = {subject: 'Impairment', subjectId, unitId: engagement.unitId}
+  await attachOriginal(tx, deps, {kind: disclosureMemo.name, subjectId, record}, {scan, signerChanges})
+  return subjectId
+}
