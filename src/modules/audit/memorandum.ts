@@ -1,8 +1,6 @@
 // The print pages of what the audit unit lays before the governor. They are kept once he has decided.
 
 import type {Caller, Deps, Reader} from '#core'
-import {formerOfficialNames} from '#modules/personnel'
-import {grantsHeldOn} from '#services/accounts'
 import {
   type ApprovalRequest,
   contentOf,
@@ -23,6 +21,7 @@ import {
   type Wording,
 } from '#services/documents'
 import type {Day} from '#thai'
+import {chiefAuditorName} from './chief-auditor.store.ts'
 
 type Content = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
 type Memorandum = {
@@ -84,14 +83,6 @@ export const inOfficeWording = async (
   requestId?: string,
 ): Promise<DocumentBody> => (await rewordedBody(db, wording, subjectId, {requestId})) ?? document
 
-/** The name to print above the post of the unit's head. Among several nobody is guessed. */
-export async function chiefAuditorName(db: Reader, day: Day): Promise<string | null> {
-  const [chief, ...others] = await grantsHeldOn(db, 'chief-auditor', day)
-  if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
-  const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []
-  return former ?? chief.name
-}
-
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
 /** A memorandum of the audit unit, signed by its head. */
@@ -104,7 +95,7 @@ export async function memoToGovernor(
   const names = await officeNames(deps, db, unitId, day)
   const from = await letterheadOf(deps, db, unitId, day)
   const sheet = memo({title, day, to: postOf('governor', names), from, document, letter})
-  signerName ??= await chiefAuditorName(db, day)
+  signerName ??= await chiefAuditorName(db, unitId, day)
   const model = {...sheet, signer: postOf('unit-head', names), signerName, back}
   return {model, wording, named: [{kind: 'Unit', id: unitId, name: from}]}
 }

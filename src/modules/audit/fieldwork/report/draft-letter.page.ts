@@ -3,10 +3,10 @@
 import {type DocumentBlock, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {formatDay} from '#thai'
+import {chiefAuditorName} from '../../chief-auditor.store.ts'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store.ts'
 import {missingParts} from '../../follow-up/finding/finding.ts'
-import {chiefAuditorName} from '../../memorandum.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -43,7 +43,7 @@ export const draftReportLetter: DocumentTemplate = {
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
-      signerName: await chiefAuditorName(db, day),
+      signerName: await chiefAuditorName(db, engagement.unitId, day),
       signer: postOf('unit-head', names),
       responsibleUnit: names.unit,
       back: reportPath(id),

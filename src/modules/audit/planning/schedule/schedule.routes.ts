@@ -4,10 +4,10 @@ import {officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {chiefAuditorName} from '../../chief-auditor.store.ts'
 import {hasGap, sayingGap} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {earlierAudits} from '../../fieldwork/engagement/still-open.ts'
-import {chiefAuditorName} from '../../memorandum.ts'
 import {requireAuditors} from '../../set-up.ts'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
@@ -95,7 +95,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, deps)
     const signer = postOf('unit-head', await officeNames(deps, deps.db, read.unitId))
-    const signerName = await chiefAuditorName(deps.db, deps.clock.today())
+    const signerName = await chiefAuditorName(deps.db, read.unitId, deps.clock.today())
     const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
     await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName})
   })

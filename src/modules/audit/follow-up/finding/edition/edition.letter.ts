@@ -4,8 +4,8 @@ import {orNotFound} from '#lib'
 import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, lastModel, shippedBody, unarchivedIn} from '#services/documents'
 import type {Day} from '#thai'
+import {chiefAuditorName} from '../../../chief-auditor.store.ts'
 import {addresseeOf, partiesOf} from '../../../fieldwork/engagement/notice.page.ts'
-import {chiefAuditorName} from '../../../memorandum.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
@@ -67,7 +67,7 @@ export const editionLetterOn = (signedOn: Day | null): DocumentTemplate => ({
     const title = `แจ้งการ${act} ${finding.engagementTitle}`
     const to = await addresseeOf(deps, db, finding)
     const sheet = memo({title, to, letter: edition.letter, document, day, from})
-    const signerName = await chiefAuditorName(db, day)
+    const signerName = await chiefAuditorName(db, finding.unitId, day)
     const model = {
       ...sheet,
       signerName,

@@ -1,0 +1,33 @@
+// Finds who signs as the head of the audit unit.
+import type {Reader} from '#core'
+import {formerOfficialNames, isGoneOn, lastDays} from '#modules/personnel'
+import {grantsHeldOn} from '#services/accounts'
+import type {Day} from '#thai'
+
+/** Returns the officials who have gone by a day. An official who was never posted to the unit goes by leaving the province. */
+async function goneBy(db: Reader, officialIds: string[], unitId: string, day: Day): Promise<string[]> {
+  if (officialIds.length === 0) return []
+  const lastDayOf = await lastDays(db, officialIds)
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select('officialId')
+    .where('officialId', 'in', officialIds)
+    .where('unitId', '=', unitId)
+    .execute()
+  const posted = new Set(postings.map(({officialId}) => officialId))
+  return officialIds.filter((id) => isGoneOn(lastDayOf(id, posted.has(id) ? unitId : null), day))
+}
+
+/**
+ * Returns the name to print above the post of the unit's head, or null unless exactly one head serves on the day.
+ * A role is often ended only after its holder has retired or moved, so the personnel file is checked too.
+ */
+export async function chiefAuditorName(db: Reader, unitId: string, day: Day): Promise<string | null> {
+  const grants = await grantsHeldOn(db, 'chief-auditor', day)
+  const officialIds = grants.flatMap(({officialId}) => officialId ?? [])
+  const gone = await goneBy(db, officialIds, unitId, day)
+  const [chief, ...others] = grants.filter(({officialId}) => !officialId || !gone.includes(officialId))
+  if (!chief || others.some(({accountId}) => accountId !== chief.accountId)) return null
+  const [former] = chief.officialId ? (await formerOfficialNames(db, [chief.officialId], day)).values() : []
+  return former ?? chief.name
+}
