@@ -48,6 +48,7 @@ export {
   wordFile,
   wordType,
 } from './show-document.ts'
+export {showDraft} from './show-draft.ts'
 export {
   type Authorship,
   applyWording,
