@@ -78,6 +78,7 @@ export {
 } from './planning/auditor/auditor.store.ts'
 export {newYearProgress} from './planning/new-year/new-year.store.ts'
 export {requireAuditors} from './set-up.ts'
+export {recordNotes} from './signer-notes.ts'
 export {standings} from './standing.ts'
 
 export const audit: Module = {
@@ -94,6 +95,7 @@ export const audit: Module = {
   },
   scopes: {engagement: async (_db, grants) => new Map(grants.map(({id, scopeId}) => [id, [scopeId ?? []].flat()]))},
   ties: tortTies,
+  recordWarnings: async (...args) => (await import('./record-warnings.ts')).recordWarnings(...args),
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
   issuedDocuments: async () => [

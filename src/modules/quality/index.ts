@@ -11,6 +11,7 @@ import {assessorAbilities} from './assessor/assessor.abilities.ts'
 import {assessorPanels} from './assessor/assessor.panel.ts'
 import {assessors} from './assessor/assessor.store.ts'
 import {assessorTasks} from './assessor/assessor.tasks.ts'
+import {assessorWarnings} from './assessor/assessor.warnings.ts'
 import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
 import {assessmentScope} from './assessor/reach.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
@@ -50,6 +51,7 @@ export const quality: Module = {
     ...viewRecord,
     ...programmeRecord,
   },
+  recordWarnings: assessorWarnings,
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,
     (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,

@@ -2,7 +2,7 @@
 
 import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
-import {auditProposal} from '#modules/audit'
+import {auditProposal, recordNotes} from '#modules/audit'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {type Ctx, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {edition} from '../standard/standard.ts'
@@ -19,6 +19,7 @@ import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {
   assessmentPath,
+  assessmentSubject,
   assessmentsPath,
   isBeingAmended,
   isCompleted,
@@ -180,6 +181,7 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
   const row = await assessmentOf(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
   const text = await scaleCaveat(deps.db, row.id, translator('th'))
-  const since = text ? [{text, href: null, forSigner: text}] : []
+  const warnings = drafting || row.state !== 'reported' ? await recordNotes(ctx, deps, assessmentSubject, row.id) : []
+  const since = [...(text ? [{text, href: null, forSigner: text}] : []), ...warnings]
   await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
 }

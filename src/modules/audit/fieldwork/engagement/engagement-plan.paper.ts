@@ -10,7 +10,7 @@ import {matrixPath} from '../matrix/matrix.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {programmeApproval} from '../programme/programme.ts'
 import type {FileRead} from '../programme/programme-reading.ts'
-import {submissionOf} from '../programme/programme-review.ts'
+import {programmeSignOffs, submissionOf} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
 import {type EngagementFile, leadFirst, placesUntil} from './read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from './tables.ts'
@@ -33,6 +33,12 @@ export type Sheet = {
   signers: Signer[]
   /** Follows the signatures, on pages that lie on their side. */
   annex: {title: string; blocks: ReturnType<typeof shownBlocks>} | null
+}
+
+/** Whether the plan, its programme and its matrix await approval. Advice and audits from paper go on without signatures. */
+export function isPlanDraft(file: EngagementFile): boolean {
+  if (programmeSignOffs(file).length > 0) return !programmeApproval(file)
+  return !file.engagement.programmeApprovedOn && !file.engagement.startedOn
 }
 
 /** แนวการตรวจสอบ */
@@ -98,6 +104,7 @@ export async function matrixSheet(deps: Deps, read: FileRead, withFindings: bool
   const {engagement, file, office} = await withNamesAtApproval(deps, read)
   return {
     title: matrixName,
+    isDraft: isPlanDraft(read.file),
     crumbs: [],
     office,
     under: `${engagement.title} หน่วยรับตรวจ ${engagement.agencyName} ปีงบประมาณ พ.ศ. ${engagement.fiscalYear}`,

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
 import {deadlines} from '#modules/compliance'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued, signerNote} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {
   type Ctx,
@@ -17,6 +17,7 @@ import {
 } from '#web'
 import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {hullOf} from '../../planning/schedule/working-time.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import {engagementOf} from '../programme/programme-reading.ts'
 import {approveWhereFree} from '../programme/programme-review.actions.ts'
 import {draftLetterPath, draftReportLetter, isDraftLetterOpen} from '../report/draft-letter.page.ts'
@@ -25,7 +26,7 @@ import {clearedFrom, stateByDays} from './correction.ts'
 import {correctableFields} from './engagement.fields.ts'
 import {engagementCrumbs, loadEngagement} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementsPath} from './engagement.ts'
+import {engagementsPath, isConsulting} from './engagement.ts'
 import {newDaysKind, newDaysLetter, newDaysPath, notifiedDays} from './new-days.paper.ts'
 import {noticeLetter, noticeQuestions} from './notice.page.ts'
 import {readEngagementFile} from './read-engagement.ts'
@@ -150,13 +151,20 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {last, edition} = (await notifiedDays(deps.db, row)) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
   const since = text ? [{text, href: `${newDaysPath(row.id)}/print?edition=${edition}`}] : []
-  await showIssued(ctx, deps, noticeLetter, row.id, {since, drafting: row.state === 'planned' && !row.notifiedOn})
+  const drafting = row.state === 'planned' && !row.notifiedOn
+  const warnings = drafting ? await recordNotes(ctx, deps, 'Engagement', row.id) : []
+  const questions =
+    drafting && !isConsulting(row) ? noticeQuestions(await staffedSlotsOf(deps.db, row), deps.clock.today()) : []
+  warnings.push(...questions.map((message) => signerNote(translatorFor(ctx), message)))
+  await showIssued(ctx, deps, noticeLetter, row.id, {since: [...since, ...warnings], drafting})
 }
 
 async function showNewDays(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await engagementOf(ctx, deps)
   const days = await notifiedDays(deps.db, row)
-  await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting: !days?.last || days.differs})
+  const drafting = !days?.last || days.differs
+  const since = drafting ? await recordNotes(ctx, deps, 'Engagement', row.id) : []
+  await showIssued(ctx, deps, newDaysLetter(), row.id, {drafting, since})
 }
 
 export function correctionRoutes(router: Routes, deps: Deps): void {

@@ -2,13 +2,14 @@ import {z} from 'zod'
 import {can, type Deps} from '#core'
 import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {officeNames} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {showDocument, showDraft} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {resultsInPrint, resultsOfPage} from '../../analytics/analysis/in-paper.page.ts'
 import {sheetsInPrint, sheetsOfPage} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
+import {notesForSigner} from '../../signer-notes.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {endText, hrefOf} from './cross-reference.page.ts'
 import {type ReferenceEnd, referenceEnds} from './cross-reference.store.ts'
@@ -155,7 +156,13 @@ async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const {read, unitName} = await withNamesAtSigning(deps, await readPaper(ctx, deps))
   const annex = await resultsInPrint(deps.db, ctx.state.caller.ability, read.paper)
   annex.push(...(await sheetsInPrint(deps.db, ctx.state.caller.ability, read.paper)))
-  await showDocument(ctx, deps, 'audit/paper/print', paperPrint(read, unitName, annex))
+  const model = paperPrint(read, unitName, annex)
+  if (read.paper.state === 'reviewed') return showDocument(ctx, deps, 'audit/paper/print', model)
+  const notes = await notesForSigner(ctx, async (t, lang) => {
+    const results = await resultsOfPage(deps.db, read, {ability: ctx.state.caller.ability, lang, t})
+    return results.flatMap(({name, stale}) => (stale ? `${name}: ${stale.text}` : []))
+  })
+  await showDraft(ctx, deps, 'audit/paper/print', model, notes)
 }
 
 const all = `${engagementsPath}/:id/references/:fromId`

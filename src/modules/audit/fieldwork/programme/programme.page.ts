@@ -103,7 +103,7 @@ export function programmePage({engagement, file, asked: params, earlier}: Progra
     all: canSome(ability, 'read', 'ProcedureTemplate') ? libraryPath : null,
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
-    notice: noticeOf(file, state, reader),
+    notice: programmeNotice(file, reader),
     ways: state === 'submitted' ? reviewMethods(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && preparersOf(file).includes(actor.accountId ?? ''),
     signatures: signaturesOf(file, t),
@@ -135,7 +135,8 @@ const takesEffect = (file: EngagementFile, {today}: PersonalReader): boolean =>
 /**
  * A notice about the approval: returned with a reason, changed since it was signed, or signed but not yet in effect.
  */
-function noticeOf(file: EngagementFile, state: ProgrammeState, {today, t}: PersonalReader) {
+export function programmeNotice(file: EngagementFile, {today, t}: Pick<PersonalReader, 'today' | 't'>) {
+  const state = programmeState(file)
   const sentBack = state === 'approved' ? undefined : returnOf(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})

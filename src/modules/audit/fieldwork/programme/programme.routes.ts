@@ -2,15 +2,16 @@ import {z} from 'zod'
 import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, orNotFound} from '#lib'
 import {shownBlocks} from '#services/approvals'
-import {showDocument} from '#services/documents'
+import {showDocument, showDraft} from '#services/documents'
 import {signerNotes} from '#services/from-paper'
 import {cleanText} from '#thai'
 import {type Ctx, field, formGroup, type Routes, readerOf, show, translatorFor, withdrawalButton} from '#web'
 import {choice, problemAt} from '#web/fields'
+import {calloutLines, notesForSigner, recordNotes} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, hasReached} from '../engagement/engagement.ts'
 import {proceduresInFile} from '../engagement/engagement-file.store.ts'
-import {planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
+import {isPlanDraft, planSheet, programmeSheet} from '../engagement/engagement-plan.paper.ts'
 import {teamOf} from '../engagement/read-engagement.ts'
 import {requirePerson, signTick} from '../stage/sign-tick.ts'
 import {affirmIndependence, independenceTick, unaffirmedMember} from '../team/team.actions.ts'
@@ -22,7 +23,7 @@ import {firstProcedure, programmePath} from './procedure.ts'
 import {saveToLibrary, takeFromLibrary} from './procedure-template.actions.ts'
 import {countTemplates, listTemplates, templateSubjects} from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
-import {programmePage} from './programme.page.ts'
+import {programmeNotice, programmePage} from './programme.page.ts'
 import {
   assertNotOver,
   assertOnTeam,
@@ -259,5 +260,11 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps, draw: typeof planSheet): Promise<void> {
   const read = await fileOf(ctx, deps)
   const sheet = await draw(deps, read)
-  await showDocument(ctx, deps, 'audit/programme/print', {...sheet, blocks: shownBlocks(sheet.blocks)})
+  const model = {...sheet, blocks: shownBlocks(sheet.blocks)}
+  if (!isPlanDraft(read.file)) return showDocument(ctx, deps, 'audit/programme/print', model)
+  const notes = [
+    ...(await notesForSigner(ctx, (t) => calloutLines(programmeNotice(read.file, {today: deps.clock.today(), t})))),
+    ...(await recordNotes(ctx, deps, 'Engagement', read.engagement.id)),
+  ]
+  await showDraft(ctx, deps, 'audit/programme/print', model, notes)
 }

@@ -104,7 +104,13 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await distributionsOf(deps.db, engagement.id)
   const document = shownDocument(distributionSheet({engagement, rows}))
   const back = distributionPath(engagement.id)
-  await showDocument(ctx, deps, 'audit/finding/sheet', {title: 'บัญชีการแจกจ่ายเอกสาร', crumbs: [], document, back})
+  await showDocument(ctx, deps, 'audit/finding/sheet', {
+    title: 'บัญชีการแจกจ่ายเอกสาร',
+    crumbs: [],
+    document,
+    isDraft: false,
+    back,
+  })
 }
 
 type DistributionPageData = {

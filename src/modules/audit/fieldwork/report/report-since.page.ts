@@ -26,6 +26,9 @@ async function answersSince(db: Reader, {id, reportSubmittedOn}: Reported) {
   )
 }
 
+const lateAnswerText = ({finding, answer}: Awaited<ReturnType<typeof answersSince>>[number], t: Translate): string =>
+  t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''})
+
 /** The amendments and withdrawals that the governor approved after he had decided on the report. */
 export const editionsSince = async (db: Reader, engagementId: string, t: Translate) =>
   (await editionsIssuedIn(db, engagementId))
@@ -49,12 +52,18 @@ export async function sinceDecision(db: Reader, id: string, t: Translate) {
 /** The answers and editions that the report does not have. */
 export async function sinceReport(db: Reader, engagement: Reported, t: Translate) {
   if (engagement.reportSubmittedOn === null) return []
-  const answers = (await answersSince(db, engagement)).map(({finding, answer}) => ({
-    text: t('answer.since', {number: finding.number, stance: answer.stance, day: answer.confirmedOn ?? ''}),
-    href: findingPath(finding.id),
+  const answers = (await answersSince(db, engagement)).map((late) => ({
+    text: lateAnswerText(late, t),
+    href: findingPath(late.finding.id),
   }))
   return [...answers, ...(await sinceDecision(db, engagement.id, t))]
 }
+
+/** Describes the answers that the report lacks, with the agency's reasons, for a signer who sees only the paper. */
+export const lateAnswerWarnings = async (db: Reader, engagement: Reported, t: Translate): Promise<string[]> =>
+  (await answersSince(db, engagement)).map((late) =>
+    [lateAnswerText(late, t), late.answer.reasons, late.answer.action].filter(Boolean).join(' '),
+  )
 
 /** While the report waits for its decision, whoever reads it also reads the answers that it does not have. */
 export const lateAnswerPanels: NonNullable<Module['panels']> = async ({db}, {ability}, {subject, id}, lang) => {

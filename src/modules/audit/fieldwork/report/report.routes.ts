@@ -1,8 +1,8 @@
 // The report: its page and prints, and the forms that write it and its orders, and send it up.
-import {type Action, can, type Deps, type Translate} from '#core'
+import {type Action, can, type Deps, type Translate, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {contentOf, decisionsOf} from '#services/approvals'
-import {lastEdition, type Note, showDocument, showIssued} from '#services/documents'
+import {contentOf, decisionsOf, isIssuedState} from '#services/approvals'
+import {lastEdition, type Note, showDocument, showDraft, showIssued, signerNote} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -26,6 +26,7 @@ import {isFollowedUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {severitiesOn} from '../../follow-up/finding/severity.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {approvalRefs, auditProposal} from '../../paper-refs.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
@@ -220,31 +221,44 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const earlier = sentBack.find(({edition}) => edition === wanted)
   const approvalRequests = earlier ? await decisionsOf(deps.db, 'Engagement', engagement.id) : []
   const approvalRequest = approvalRequests.find(({id}) => id === earlier?.decisionId)
-  if (!approvalRequest)
-    return showIssued(ctx, deps, reportSheet, engagement.id, {
-      withSeal: true,
-      drafting: latest !== undefined && !isDecided(latest),
-      since: await sinceReport(deps.db, engagement, translatorFor(ctx)),
-    })
+  if (!approvalRequest) {
+    const drafting = latest !== undefined && !isDecided(latest)
+    const since: Note[] = await sinceReport(deps.db, engagement, translatorFor(ctx))
+    if (drafting) since.push(...(await recordNotes(ctx, deps, 'Engagement', engagement.id)))
+    if (latest?.state === 'draft') {
+      const today = deps.clock.today()
+      const blocks = blocksBefore('final-report', await readEngagementFile(deps.db, engagement, today), today)
+      since.push(...blocks.map(({message, href}) => signerNote(translatorFor(ctx), message, href)))
+    }
+    return showIssued(ctx, deps, reportSheet, engagement.id, {withSeal: true, drafting, since})
+  }
   const content = {...approvalRequest, document: contentOf(approvalRequest)}
   const back = reportPath(engagement.id)
   const {proposedOn: day, proposedByName: signerName} = approvalRequest
   const {model} = await memoToGovernor(deps, deps.db, content, {day, back, signerName})
+  if (!isIssuedState(approvalRequest.state)) return showDraft(ctx, deps, 'audit/print', model)
   await showDocument(ctx, deps, 'audit/print', model)
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await inspectedEngagement(ctx, deps)
   const {id} = engagement
-  const since = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
-  await showIssued(ctx, deps, draftReportLetter, id, {since, drafting: isDraftLetterOpen(engagement)})
+  const since: Note[] = (await editionsIssuedIn(deps.db, id)).map((each) => editionNote(each, translatorFor(ctx)))
+  const drafting = isDraftLetterOpen(engagement)
+  if (drafting) since.push(...(await recordNotes(ctx, deps, 'Engagement', id)))
+  await showIssued(ctx, deps, draftReportLetter, id, {since, drafting})
 }
 
 async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const {id} = await inspectedEngagement(ctx, deps)
   const t = translatorFor(ctx)
-  const since: Note[] = await sinceDecision(deps.db, id, t)
   const drafting = !(await sendingToAgency(deps.db, id))
+  const printed = drafting ? await sinceDecision(deps.db, id, translator('th')) : []
+  const since = (await sinceDecision(deps.db, id, t)).map((note, at): Note => {
+    const forSigner = printed[at]?.text
+    return forSigner ? {...note, forSigner} : note
+  })
+  if (drafting) since.push(...(await recordNotes(ctx, deps, 'Engagement', id)))
   if (drafting || (await lastEdition(deps.db, coveringLetter.name, id)) === 0)
     since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})
   await showIssued(ctx, deps, coveringLetter, id, {drafting, since})

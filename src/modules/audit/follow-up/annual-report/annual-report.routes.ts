@@ -22,6 +22,7 @@ import {notedFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
 import {approvalRefs, auditProposal} from '../../paper-refs.ts'
 import {fiscalYear} from '../../planning/universe/auditable.ts'
+import {notesForSigner, recordNotes} from '../../signer-notes.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
 import {textFields} from './annual-report.fields.ts'
@@ -34,6 +35,7 @@ import {
   type Figures,
   isFirstDraft,
   isFromPaper,
+  missingOf,
   typedParts,
 } from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
@@ -65,8 +67,17 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   fromPaperForm(router, deps)
   router.get(one, (ctx) => showReport(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
-    const {id, state} = await loadById(deps, annualReports, 'read')(ctx)
-    await showIssued(ctx, deps, annualReportSheet, id, {drafting: state !== 'noted', withSeal: true})
+    const row = await loadById(deps, annualReports, 'read')(ctx)
+    const {id, state} = row
+    const drafting = state !== 'noted'
+    const since = drafting ? await recordNotes(ctx, deps, 'AnnualAuditReport', id) : []
+    const missing = state === 'draft' ? missingOf(row) : []
+    since.push(
+      ...(await notesForSigner(ctx, (t) =>
+        missing.map((part) => `${t('finding.missing')}: ${t(`annualReport.part.${part}`)}`),
+      )),
+    )
+    await showIssued(ctx, deps, annualReportSheet, id, {drafting, since, withSeal: true})
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,

@@ -69,5 +69,12 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
       ? otherFindingSheet(row, await repliesTo(deps.db, [row.id]), heard)
       : findingSheet(row, await papersOfFinding(deps.db, row.engagementId, row.id), heard),
   )
-  await showDocument(ctx, deps, 'audit/finding/sheet', {title, crumbs: [], document, back: findingPath(row.id)})
+  const isDraft = row.engagementId !== null && row.issuedOn === null
+  await showDocument(ctx, deps, 'audit/finding/sheet', {
+    title,
+    crumbs: [],
+    document,
+    isDraft,
+    back: findingPath(row.id),
+  })
 }

@@ -29,6 +29,7 @@ import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {checkPublication, fromPaperPage, publishedFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
 import {type ApprovalRef, approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {
   draftCharter,
@@ -150,7 +151,9 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showCharter(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
     const {id, approvedOn} = await loadById(deps, charters, 'read')(ctx)
-    await showIssued(ctx, deps, charterSheet, id, {drafting: approvedOn === null})
+    const drafting = approvedOn === null
+    const since = drafting ? await recordNotes(ctx, deps, 'AuditCharter', id) : []
+    await showIssued(ctx, deps, charterSheet, id, {drafting, since})
   })
   const form = formGroup<AuditCharterTable>(router, deps, {
     ...group,

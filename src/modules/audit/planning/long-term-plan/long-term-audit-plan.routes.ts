@@ -27,6 +27,7 @@ import {longTermCorrection, recordLongTermApproval} from '../../from-paper/appro
 import {fromPaperPage} from '../../from-paper/approval.fields.ts'
 import {loadOwnUnit} from '../../load-own-unit.ts'
 import {approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {type AuditableRow, visibleAuditable} from '../universe/auditable.store.ts'
 import {agencyProblems, filledFrom, subjectField} from '../universe/subject-choice.ts'
@@ -95,7 +96,9 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   router.get(one, (ctx) => showPlan(ctx, deps))
   router.get(`${one}/print`, async (ctx) => {
     const {id, approvedOn} = await loadById(deps, longTermPlans, 'read')(ctx)
-    await showIssued(ctx, deps, longTermSheet, id, {drafting: approvedOn === null})
+    const drafting = approvedOn === null
+    const since = drafting ? await recordNotes(ctx, deps, 'LongTermAuditPlan', id) : []
+    await showIssued(ctx, deps, longTermSheet, id, {drafting, since})
   })
   const form = longTermForms(router, deps)
   const correctable = withCorrection(form, deps, longTermCorrection)

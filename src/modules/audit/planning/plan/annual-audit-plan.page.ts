@@ -185,6 +185,9 @@ const latestFirst = (editions: PlanEditionTable[], each: PlanEditionTable) => ed
 
 type Inner = NonNullable<PlanRead['inner']>
 
+/** The facts from which a plan's warnings follow. They do not depend on the reader. */
+type CheckedPlan = Pick<PlanRead, 'plan' | 'edition' | 'items' | 'workingDays'> & {inner: Omit<Inner, 'panels'> | null}
+
 function undecidedText(unfinished: UnfinishedAudit[], t: Translate): string | null {
   const number = unfinished.filter(({isDecided}) => !isDecided).length
   return number > 0 ? t('carryOver.undecided', {number}) : null
@@ -240,7 +243,7 @@ function foundationOf(
   }
 }
 
-function capacityBars({edition, items, workingDays, inner}: PlanRead, t: Translate) {
+function capacityBars({edition, items, workingDays, inner}: CheckedPlan, t: Translate) {
   const {available, asked, reserve, left} = capacityOf(edition, items, workingDays.days)
   return {
     sentence: t(left >= 0 ? 'audit.plan.fits' : 'audit.plan.tooMuch', {
@@ -268,7 +271,7 @@ function capacityBars({edition, items, workingDays, inner}: PlanRead, t: Transla
 
 /** `things`: the agency of the thing that each item was taken from, by the item's id. Null if nothing does. */
 export function objectionsTo(
-  read: PlanRead,
+  read: CheckedPlan,
   things: ReadonlyMap<string, {agencyId: string}>,
   leavers: {name: string; lastDay: string; items: {id: string; what: string}[]}[],
   t: Translate,

@@ -15,6 +15,7 @@ import {loadOwnUnit} from '../../load-own-unit.ts'
 import {ownAuditUnit} from '../../own-unit.ts'
 import {auditProposal, returnedNotice} from '../../paper-refs.ts'
 import {requireAuditors} from '../../set-up.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
@@ -231,7 +232,9 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const plan = await planOf(ctx, deps)
   if (!can(ctx.state.caller.ability, 'inspect', 'AnnualAuditPlan', plan)) throw notFound()
   const [latest] = await editionsOfPlans(deps.db, [plan.id])
-  await showIssued(ctx, deps, planSheet, plan.id, {drafting: latest?.state !== 'approved'})
+  const drafting = latest?.state !== 'approved'
+  const since = drafting ? await recordNotes(ctx, deps, 'AnnualAuditPlan', plan.id) : []
+  await showIssued(ctx, deps, planSheet, plan.id, {drafting, since})
 }
 
 const thingOf = async (ctx: Ctx, {db}: Deps, id: unknown) =>

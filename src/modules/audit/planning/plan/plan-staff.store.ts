@@ -127,9 +127,9 @@ export async function withHeadcount(db: Reader, plan: Plan, edition: PlanEdition
   return isTyped ? edition : {...edition, auditors}
 }
 
-/** What a draft says of its auditors that the records contradict. */
+/** What a drafted or proposed edition says of its auditors that the records contradict. */
 export async function staffWarnings(db: Reader, plan: Plan, edition: PlanEditionTable, today: Day): Promise<Message[]> {
-  if (edition.state !== 'draft') return []
+  if (edition.state !== 'draft' && edition.state !== 'proposed') return []
   const {auditors} = await withHeadcount(db, plan, edition)
   const registered = await headcount(db, plan)
   return [

@@ -12,12 +12,12 @@ import {auditorNames} from '../auditor/auditor.store.ts'
 import {longTermPlanById, longTermPlansFor} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {longTermPlanPath} from '../long-term-plan/long-term-audit-plan.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
-import type {PlanRead} from './annual-audit-plan.page.ts'
+import {objectionsTo, type PlanRead} from './annual-audit-plan.page.ts'
 import {editionsOfPlans, planOfYear, plans} from './annual-audit-plan.store.ts'
 import {dropsOf, engagementsOfLineages, fatesIn, unfinishedAudits} from './carry-over.store.ts'
 import {itemsOf, leftOutOf, type PlanItemRow, thingsOfItems} from './plan-item.store.ts'
 import type {Matched} from './plan-matching.ts'
-import {staffWarnings, withHeadcount} from './plan-staff.store.ts'
+import {leaversOf, listsOf, staffWarnings, withHeadcount} from './plan-staff.store.ts'
 import {basisOfYear} from './planning-basis.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 import {workingDaysOf} from './working-days.ts'
@@ -51,7 +51,12 @@ export async function readPlan(
     names: people.length > 0 ? await auditorNames(db, people, edition.approvedOn) : new Map(),
     workingDays: workingDaysOf(plan.fiscalYear, await holidayCalendar(db)),
     basis,
-    inner: inspects ? await innerOf(deps, caller, plan, edition, {basis, lang}) : null,
+    inner: inspects
+      ? {
+          ...(await innerOf(deps, plan, edition, {basis, lang})),
+          panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
+        }
+      : null,
     history: await timelineFor(deps, caller, 'AnnualAuditPlan', plan.id, lang),
   }
 }
@@ -65,11 +70,10 @@ async function withoutSpecial({db}: Deps, {unitId}: AnnualAuditPlanTable, items:
 
 async function innerOf(
   deps: Deps,
-  caller: Caller,
   plan: AnnualAuditPlanTable,
   edition: PlanEditionTable,
   {basis, lang}: {basis: PlanningBasis; lang: Lang},
-): Promise<PlanRead['inner']> {
+) {
   const {db} = deps
   const {unitId, fiscalYear: year} = plan
   const today = deps.clock.today()
@@ -92,8 +96,29 @@ async function innerOf(
     fates: await fatesIn(db, unitId, year + 1),
     unfinished: year < fiscalYearOf(today) ? [] : await unfinishedAudits(db, unitId, year, today),
     papers: await approvalRefs(db, 'AnnualAuditPlan', plan.id),
-    panels: await panelsOf(deps, caller, {subject: 'AnnualAuditPlan', id: plan.id}, lang),
   }
+}
+
+/** Returns what the plan's page and its proposal form say against the latest edition. */
+export async function planWarnings(deps: Deps, plan: AnnualAuditPlanTable, lang: Lang): Promise<string[]> {
+  const {db} = deps
+  const t = translator(lang)
+  const [edition] = await editionsOfPlans(db, [plan.id])
+  if (!edition) return []
+  const items = await itemsOf(db, edition.id)
+  const workingDays = workingDaysOf(plan.fiscalYear, await holidayCalendar(db))
+  const inner = await innerOf(deps, plan, edition, {basis: await basisOfYear(db, plan.unitId, plan.fiscalYear), lang})
+  const staffed = items.map((item) => ({...item, ...listsOf(item)}))
+  const objections = objectionsTo(
+    {plan, edition: await withHeadcount(db, plan, edition), items, workingDays, inner},
+    await thingsOfItems(db, edition.id),
+    await leaversOf(db, plan, staffed),
+    t,
+  )
+  return [
+    ...(objections?.items ?? []).map(({text}) => text),
+    ...(workingDays.certain ? [] : [t('audit.plan.holidaysUnknown')]),
+  ]
 }
 
 type ComparedItem = PlanItemRow & Matched

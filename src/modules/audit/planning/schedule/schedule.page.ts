@@ -6,6 +6,7 @@ import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.pag
 import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
 import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
+import {calloutLines} from '../../signer-notes.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import {yearLinks} from '../universe/universe.page.ts'
@@ -85,6 +86,21 @@ function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleRead, {today
   return items.length > 0
     ? [{tone: 'attention', title: t('auditHandover.lapsed'), text: t('auditHandover.lapsedText'), items}]
     : []
+}
+
+/** Returns the warnings of the schedule's page that the printed table does not show. */
+export function scheduleWarnings(read: ScheduleRead, reader: PageReader): string[] {
+  const {t} = reader
+  const notices = [...holidayNotices(read.storedSlots, read.calendar, reader), ...departureNotices(read, reader)]
+  const overbooked = rowsOf(read, monthsOfYear(read.year)).flatMap(({name, former, months}) =>
+    months
+      .filter(({left}) => !former && left < 0)
+      .map(
+        ({month, left, working}) =>
+          `${name} ${t(`audit.month.${month.month}`)} ${t('schedule.over', {left: -left, working})}`,
+      ),
+  )
+  return [...notices.flatMap(calloutLines), ...overbooked]
 }
 
 export type Row = {id: string; name: string; former: boolean; months: MonthOf[]}

@@ -9,6 +9,7 @@ import {hasGap, sayingGap} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {earlierAudits} from '../../fieldwork/engagement/still-open.ts'
 import {requireAuditors} from '../../set-up.ts'
+import {notesForSigner} from '../../signer-notes.ts'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
 import {visibleAuditor, visibleAuditors} from '../auditor/auditor.store.ts'
 import {changeLeave, recordLeave, removeLeave} from './leave.actions.ts'
@@ -18,7 +19,7 @@ import {proposalRoutes} from './proposal/proposal.routes.ts'
 import {quartersPage} from './quarters.page.ts'
 import {quartersOf} from './quarters.ts'
 import {readRequest, readSchedule} from './read-schedule.ts'
-import {schedulePage, scheduleSheet} from './schedule.page.ts'
+import {schedulePage, scheduleSheet, scheduleWarnings} from './schedule.page.ts'
 import {engagementDays, leaveById, minutesByDay, plannedItems} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {slotRoutes} from './slot.routes.ts'
@@ -97,7 +98,8 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const signer = postOf('unit-head', await officeNames(deps, deps.db, read.unitId))
     const signerName = await chiefAuditorName(deps.db, read.unitId, deps.clock.today())
     const gap = await hasGap(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
-    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName})
+    const notes = await notesForSigner(ctx, (t, lang) => scheduleWarnings(read, {...readerOf(ctx, deps), lang, t}))
+    await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName}, notes)
   })
   router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   proposalRoutes(router, deps)

@@ -3,6 +3,7 @@ import {conflict, notFound} from '#lib'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, type Routes, readerOf, translatorFor} from '#web'
+import {recordNotes} from '../../../signer-notes.ts'
 import {unitsInspected} from '../board/board.store.ts'
 import {editionsIssuedIn} from '../edition/edition.store.ts'
 import {editionNote} from '../edition/edition.text.ts'
@@ -65,7 +66,9 @@ async function loadUrgent(ctx: Ctx, deps: Deps) {
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, engagementId} = await findingOf(ctx, deps)
+  const {id, engagementId, seriousReportedOn} = await findingOf(ctx, deps)
   const editions = (await editionsIssuedIn(deps.db, engagementId ?? '')).filter(({findingId}) => findingId === id)
-  await showIssued(ctx, deps, urgentLetter, id, {since: editions.map((each) => editionNote(each, translatorFor(ctx)))})
+  const warnings = seriousReportedOn ? [] : await recordNotes(ctx, deps, 'Finding', id)
+  const since = [...editions.map((each) => editionNote(each, translatorFor(ctx))), ...warnings]
+  await showIssued(ctx, deps, urgentLetter, id, {since})
 }

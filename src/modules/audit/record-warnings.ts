@@ -1,0 +1,47 @@
+// The warnings that the pages of plans and engagements show beside the results of rules. Signers get them on paper.
+import {type Ability, can, type Deps, type Module, translator} from '#core'
+import {knownDecision, openDecision} from '#services/approvals'
+import type {Lang} from '#thai'
+import {engagementById} from './fieldwork/engagement/engagement.store.ts'
+import {lateAnswerWarnings} from './fieldwork/report/report-since.page.ts'
+import {longTermPlanById} from './planning/long-term-plan/long-term-audit-plan.store.ts'
+import {orphaned} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {itemsOf} from './planning/long-term-plan/long-term-item.store.ts'
+import {planById} from './planning/plan/annual-audit-plan.store.ts'
+import {planWarnings} from './planning/plan/read-plan.ts'
+
+/** `readsRequest`: the reader may read the record's open request, and so may print its routing slip. */
+type WarningReader = {ability: Ability; lang: Lang; readsRequest: boolean}
+
+const warningsBySubject: Record<string, (deps: Deps, id: string, reader: WarningReader) => Promise<string[]>> = {
+  async AnnualAuditPlan(deps, id, {ability, lang, readsRequest}) {
+    const plan = await planById(deps.db, id)
+    if (!plan || !(readsRequest || can(ability, 'inspect', 'AnnualAuditPlan', plan))) return []
+    return planWarnings(deps, plan, lang)
+  },
+  async LongTermAuditPlan({db}, id, {ability, lang, readsRequest}) {
+    const plan = await longTermPlanById(db, id)
+    if (!plan || !(readsRequest || can(ability, 'read', 'LongTermAuditPlan', plan))) return []
+    const names = new Set(orphaned(await itemsOf(db, id)).map(({agencyName}) => agencyName))
+    return [...names].map((name) => translator(lang)('engagement.notice.agencyClosed', {name}))
+  },
+  async Engagement({db}, id, {ability, lang, readsRequest}) {
+    const engagement = await engagementById(db, id)
+    if (!engagement || !(readsRequest || can(ability, 'read', 'Engagement', engagement))) return []
+    const t = translator(lang)
+    const {planItemId, planYear, agencyClosedOn, agencyName: name} = engagement
+    return [
+      ...(planItemId !== null && planYear === null ? [t('engagement.notice.dropped')] : []),
+      ...(agencyClosedOn === null ? [] : [t('engagement.notice.agencyClosed', {name})]),
+      ...(readsRequest ? await lateAnswerWarnings(db, engagement, t) : []),
+    ]
+  },
+}
+
+export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, {ability}, {subject, id}, lang) => {
+  const readWarnings = warningsBySubject[subject]
+  if (!readWarnings) return []
+  const request = await openDecision(deps.db, subject, id)
+  const readsRequest = Boolean(request && (await knownDecision(deps.db, ability, request.id))?.readable)
+  return (await readWarnings(deps, id, {ability, lang, readsRequest})).map((text) => ({text, isSecret: false}))
+}

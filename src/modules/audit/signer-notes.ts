@@ -1,0 +1,33 @@
+// Turns the warnings of a record's page into notes that are printed for the signer of its document.
+import {type Deps, modulesFor, type Translate, translator} from '#core'
+import type {Note} from '#services/documents'
+import type {Lang} from '#thai'
+import type {Ctx} from '#web'
+
+/** Makes notes that are shown in the reader's language and printed in Thai. */
+export async function notesForSigner(
+  {state: {lang}}: Ctx,
+  warningsIn: (t: Translate, lang: Lang) => string[] | Promise<string[]>,
+): Promise<Note[]> {
+  const thai = await warningsIn(translator('th'), 'th')
+  const shown = lang === 'th' ? thai : await warningsIn(translator(lang), lang)
+  return thai.map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
+}
+
+/** Returns the warnings that all modules have about a record. A secret warning is only mentioned. */
+export const recordNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): Promise<Note[]> =>
+  notesForSigner(ctx, async (t, lang) => {
+    const {caller} = ctx.state
+    const warnings = await Promise.all(
+      modulesFor(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, lang) ?? []),
+    )
+    return warnings.flat().map(({text, isSecret}) => (isSecret ? t('decision.warnings.unprinted') : text))
+  })
+
+type Callout = {title: string; text?: string | null; items?: readonly {text: string}[]}
+
+/** Returns the lines of a page's callout as plain text. */
+export const calloutLines = (callout: Callout | null): string[] =>
+  callout
+    ? [callout.title, ...(callout.text ? [callout.text] : []), ...(callout.items ?? []).map(({text}) => text)]
+    : []
