@@ -89,7 +89,7 @@ test('the covering letter has the orders, and stays as it went to the agency', a
   await sends('มห 2')
   await bring({title: 'ชื่อใหม่'})
   await sends('มห 3', 'สตง.')
-  t.like(await read(auditor, letter), {letter: 'มห 2', title: 'แจ้งผลการตรวจสอบ เรื่อง ตรวจสอบการเบิกจ่าย'})
+  t.like(await read(auditor, letter), {letter: 'มห 2', title: 'แจ้งผลการตรวจสอบการเบิกจ่าย'})
 })
 
 test('a mistyped number of the letter is put right in the distribution list; an amended report needs a new one', async (t) => {

@@ -25,7 +25,7 @@ export const assessmentLetter: DocumentTemplate = {
     const content = row?.state === 'reported' ? await contentNow(db, row) : null
     if (!row || !content) return null
     const names = await officeNames(deps, db, row.unitId)
-    const from = await letterheadOf(deps, db, row.unitId)
+    const unitName = await letterheadOf(deps, db, row.unitId)
     // A reworded report may go on after its closing sentence, which addresses the governor and not the Department.
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
     const {document, wording} = shippedBody({
@@ -36,7 +36,7 @@ export const assessmentLetter: DocumentTemplate = {
       optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()
-    const sheet = memo({...content, document, day, to: department, from, letter: row.sentLetter})
+    const sheet = memo({...content, document, day, to: department, from: names.office, letter: row.sentLetter})
     const signerName = await holderName(deps, db, 'governor', row.unitId, day)
     const model = {
       ...sheet,
@@ -46,7 +46,7 @@ export const assessmentLetter: DocumentTemplate = {
       responsibleUnit: names.unit,
       back: assessmentPath(id),
     }
-    return {model, wording, named: [{kind: 'Unit', id: row.unitId, name: from}]}
+    return {model, wording, named: [{kind: 'Unit', id: row.unitId, name: unitName}]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, sentOn} = await assessments.require(db, ability, id, 'edit')

@@ -64,3 +64,7 @@ export function hasReached(engagement: Pick<EngagementTable, 'kind' | 'state'>, 
 
 /** What still prevents the next state, and where to put it right. */
 export type Block = {message: Message; href: string}
+
+/** Names the work of an engagement within a Thai sentence. Most titles already begin with the verb, which is not repeated. */
+export const workPhrase = (title: string, verb = 'ตรวจสอบ'): string =>
+  title.startsWith(verb) ? title : `${verb}เรื่อง ${title}`

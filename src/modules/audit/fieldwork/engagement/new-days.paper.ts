@@ -42,7 +42,7 @@ export const isLetterDue = async (db: Reader, row: EngagementTable): Promise<boo
   row.startedOn === null && !isOver(row) && (await notifiedDays(db, row))?.differs === true
 
 const shipped = `
-  ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งการเข้าตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” นั้น
+  ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งกำหนดการเข้าปฏิบัติงาน “{เรื่องที่ตรวจสอบ}” นั้น
   {หน่วยตรวจสอบ} ขอแจ้งกำหนดการเข้าตรวจสอบใหม่ เป็น{ช่วงวันที่เข้าตรวจสอบ}
   จึงเรียนมาเพื่อโปรดทราบ`
 
@@ -62,7 +62,11 @@ export const newDaysLetter = (entry?: DistributionTable): DocumentTemplate => ({
       unitId: row.unitId,
       shipped,
       required: {เรื่องที่ตรวจสอบ: row.title, ช่วงวันที่เข้าตรวจสอบ: days.period ?? ''},
-      optional: {หน่วยตรวจสอบ: names.unit, เลขที่หนังสือเดิม: letter ?? '', วันที่ของหนังสือเดิม: formatDay(sentOn, 'th', 'long')},
+      optional: {
+        หน่วยตรวจสอบ: names.unit,
+        เลขที่หนังสือเดิม: letter ?? '',
+        วันที่ของหนังสือเดิม: formatDay(sentOn, 'th', 'long').replace('พ.ศ. ', ''),
+      },
     })
     const to = await addresseeOf(deps, db, row)
     const model = {

@@ -8,7 +8,7 @@ import {bangkokDay, type Day, formatDay} from '#thai'
 import {staffedSlotsOf} from '../../planning/schedule/slot.store.ts'
 import {engagementRecord, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementPath} from './engagement.ts'
+import {engagementPath, workPhrase} from './engagement.ts'
 import {type EngagementFile, readEngagementFile, visitingTeam} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -67,7 +67,7 @@ const noticeBody = (
     unitId,
     shipped,
     required: {
-      เรื่องที่ตรวจสอบ: title.startsWith('ตรวจสอบ') ? title : `ตรวจสอบเรื่อง ${title}`,
+      เรื่องที่ตรวจสอบ: workPhrase(title),
       ช่วงวันที่เข้าตรวจสอบ: parts.period ?? '',
       คณะผู้ตรวจสอบ: section('คณะผู้ตรวจสอบ', parts.team),
       เอกสารที่ขอให้จัดเตรียม: section('เอกสารที่ขอให้จัดเตรียม', parts.requests),

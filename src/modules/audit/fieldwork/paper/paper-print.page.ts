@@ -52,7 +52,7 @@ function signatureLines({paper, evidence, signatures}: PaperRead) {
       role: t(`paper.role.${role}`),
       name: found?.name ?? null,
       on: found ? day(found.signedOn) : null,
-      way: found ? t(`reviewWay.way.${found.way}`) : null,
+      way: found?.way === 'own' ? 'ลงนามในระบบ' : found ? t(`reviewWay.way.${found.way}`) : null,
     }
   })
 }

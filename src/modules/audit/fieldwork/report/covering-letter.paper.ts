@@ -7,7 +7,7 @@ import {longDay} from '../../follow-up/finding/finding.paper.ts'
 import {findingsOf} from '../../follow-up/finding/finding.store.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting} from '../engagement/engagement.ts'
+import {isConsulting, workPhrase} from '../engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {distributionsOf, type OrderRow, ordersOf, reportsOf} from './report.store.ts'
 import {isDecided, reportPath} from './report.ts'
@@ -33,13 +33,13 @@ export async function sendingToAgency(db: Reader, id: string) {
 export const coveringLetterPath = (id: string): string => `${reportPath(id)}/letter`
 
 const shippedWithOrders = `
-  ตามที่{หน่วยตรวจสอบ}ได้{ลักษณะงาน}เรื่อง “{เรื่อง}” ของ{หน่วยรับตรวจ} นั้น
+  ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} นั้น
   {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา} และสั่งการให้ดำเนินการ ดังนี้
   {ผลการพิจารณา}
   จึงเรียนมาเพื่อทราบและดำเนินการ แล้วรายงานผลพร้อมหลักฐานให้{หน่วยตรวจสอบ}ทราบด้วย`
 
 const shippedWithoutOrders = `
-  ตามที่{หน่วยตรวจสอบ}ได้{ลักษณะงาน}เรื่อง “{เรื่อง}” ของ{หน่วยรับตรวจ} นั้น
+  ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} นั้น
   {ผู้พิจารณารายงาน}ได้รับทราบรายงานตามสิ่งที่ส่งมาด้วยแล้ว เมื่อวันที่ {วันที่พิจารณา}
   {ผลการพิจารณา}
   จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้องต่อไป`
@@ -72,6 +72,7 @@ export const coveringLetter: DocumentTemplate = {
       optional: {
         หน่วยตรวจสอบ: names.unit,
         ลักษณะงาน: work,
+        งานที่ปฏิบัติ: workPhrase(engagement.title, work),
         เรื่อง: engagement.title,
         หน่วยรับตรวจ: engagement.agencyName,
         ผู้พิจารณารายงาน: signer,
@@ -79,7 +80,7 @@ export const coveringLetter: DocumentTemplate = {
       },
     })
     const sheet = memo({
-      title: `แจ้งผลการ${work} เรื่อง ${engagement.title}`,
+      title: `แจ้งผลการ${workPhrase(engagement.title, work)}`,
       to: await addressees(deps, db, engagement, orders),
       from: names.office,
       letter: sending?.letter ?? null,

@@ -9,7 +9,7 @@ import {type FindingRow, findingsOf} from '../../follow-up/finding/finding.store
 import {missingParts} from '../../follow-up/finding/finding.ts'
 import {engagementRecord, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting} from '../engagement/engagement.ts'
+import {isConsulting, workPhrase} from '../engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../engagement/notice.page.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
 import {matrixOf} from '../matrix/matrix.store.ts'
@@ -39,7 +39,7 @@ export const draftReportLetter: DocumentTemplate = {
     const to = await addresseeOf(deps, db, engagement)
     const gaps = gapBlocks({matrix: await matrixOf(db, id), findings})
     const {document, wording} = letterBody(engagement, findings, names.unit, gaps)
-    const sheet = memo({title: `ร่างรายงานผลการตรวจสอบ ${engagement.title}`, document, to, letter, day, from})
+    const sheet = memo({title: `ร่างรายงานผลการ${workPhrase(engagement.title)}`, document, to, letter, day, from})
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
@@ -59,7 +59,7 @@ export const draftReportLetter: DocumentTemplate = {
 }
 
 const shipped = `
-  ตามที่{หน่วยตรวจสอบ}ได้ตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบ ซึ่ง{จำนวนข้อตรวจพบ} มาเพื่อโปรดพิจารณา
+  ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} นั้น บัดนี้การปฏิบัติงานเสร็จสิ้นแล้ว ขอส่งร่างรายงานผลการตรวจสอบ ซึ่ง{จำนวนข้อตรวจพบ} มาเพื่อโปรดพิจารณา
   {ข้อตรวจพบ}
   {ผลการประเมินการควบคุม}
   จึงเรียนมาเพื่อโปรดแจ้งผลการพิจารณา{สิ่งที่ขอให้ชี้แจง} {กำหนดชี้แจง} จะขอบคุณยิ่ง`
@@ -88,6 +88,7 @@ function letterBody(
     optional: {
       หน่วยตรวจสอบ: unitName,
       เรื่องที่ตรวจสอบ: engagement.title,
+      งานที่ปฏิบัติ: workPhrase(engagement.title),
       จำนวนข้อตรวจพบ: findings.length > 0 ? `มีข้อตรวจพบ ${findings.length} ข้อ` : 'ไม่มีข้อตรวจพบ',
       สิ่งที่ขอให้ชี้แจง: findings.length > 0 ? requestedResponse : '',
     },

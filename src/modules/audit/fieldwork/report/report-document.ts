@@ -17,7 +17,7 @@ import {moneyParts} from '../../follow-up/finding/finding.ts'
 import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {isConsulting} from '../engagement/engagement.ts'
+import {isConsulting, workPhrase} from '../engagement/engagement.ts'
 import {type EngagementFile, placesUntil} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {gapBlocks} from '../matrix/matrix.paper.ts'
@@ -32,7 +32,7 @@ const t = translator('th')
 type Report = Pick<EngagementReportTable, 'id' | 'summary' | 'rating' | 'disclosure' | 'edition' | 'state'>
 
 const shippedReport = `
-  หน่วยตรวจสอบภายในได้ตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” ของ{หน่วยรับตรวจ} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้
+  หน่วยงานตรวจสอบภายในได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} แล้วเสร็จ ขอรายงานผลการตรวจสอบดังนี้
   {ที่มา}
   # บทสรุปผู้บริหาร
   {บทสรุป}
@@ -95,6 +95,7 @@ export async function reportBody(db: Reader, file: EngagementFile, report: Repor
     },
     optional: {
       เรื่องที่ตรวจสอบ: engagement.title,
+      งานที่ปฏิบัติ: workPhrase(engagement.title),
       หน่วยรับตรวจ: agency,
       คำขอให้สั่งการ: orders.length > 0 ? 'และพิจารณาสั่งการตามที่เสนอ' : '',
     },

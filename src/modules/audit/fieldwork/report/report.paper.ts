@@ -1,7 +1,14 @@
 // The report as a paper for the governor.
 
 import type {Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, type DocumentBody, missingLines, ownDuty} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRequest,
+  type DocumentBody,
+  decisionsOf,
+  missingLines,
+  ownDuty,
+} from '#services/approvals'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
@@ -60,17 +67,28 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   if (!engagement || !report || isReportedOnPaper(engagement)) return null
   const unitName = (await auditUnitNames(db, [engagement.unitId])).get(engagement.unitId) ?? ''
   const more = report.edition > 1 ? ` ฉบับที่ ${report.edition}` : ''
-  const about = isConsulting(engagement) ? 'รายงานผลการให้คำปรึกษา' : 'รายงานผลการตรวจสอบ'
   return {
     unitId: engagement.unitId,
     unitName,
-    title: `${about}: ${engagement.title}${more}`,
+    title: `${await reportTitle(db, engagement, report.decisionId)}${more}`,
     amount: null,
     asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
     ...(report.document
       ? {document: JSON.parse(report.document) as DocumentBody}
       : await liveBody(db, engagement, report)),
   }
+}
+
+/** The subject does not repeat the verb of the engagement's title, unless the report was proposed with such a subject. */
+async function reportTitle(db: Reader, engagement: EngagementRow, requestId: string | null): Promise<string> {
+  const {id, title} = engagement
+  const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
+  const fullTitle = `รายงานผลการ${verb}: ${title}`
+  const requests = requestId ? await decisionsOf(db, 'Engagement', id) : []
+  const isFrozen = requests.some(
+    (each) => each.id === requestId && each.title.startsWith(`รายงานผลการ${verb}: ${verb}`),
+  )
+  return isFrozen || !title.startsWith(verb) ? fullTitle : `รายงานผลการ${title}`
 }
 
 async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {

@@ -7,14 +7,14 @@ import {withAgencyNameOn} from '../../agency.store.ts'
 import {memoToGovernor} from '../../memorandum.ts'
 import {auditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {isOver} from '../engagement/engagement.ts'
+import {isOver, workPhrase} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
 
 export const disclosurePrintPath = (engagementId: string, id: string): string =>
   `${teamPath(engagementId)}/impairments/${id}/print`
 
 const shipped = `
-  ด้วยข้าพเจ้า {ชื่อ} {ตำแหน่ง} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงานตรวจสอบเรื่อง {เรื่องที่ตรวจสอบ} ของ{หน่วยรับตรวจ} งานที่ {เลขที่งาน} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้
+  ด้วยข้าพเจ้า {ชื่อ} {ตำแหน่ง} มีเหตุที่อาจกระทบต่อความเที่ยงธรรมในการปฏิบัติงาน{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} งานที่ {เลขที่งาน} จึงขอเปิดเผยเหตุดังกล่าวและมาตรการที่ใช้รองรับ ดังนี้
   # เหตุที่อาจกระทบต่อความเที่ยงธรรม
   {เหตุ}
   # มาตรการที่ใช้รองรับ
@@ -48,11 +48,12 @@ export const disclosureMemo: DocumentTemplate = {
         ชื่อ: signerName,
         ตำแหน่ง: postOf('unit-head', await officeNames(deps, db, unitId, day)),
         เรื่องที่ตรวจสอบ: engagement.title,
+        งานที่ปฏิบัติ: workPhrase(engagement.title),
         หน่วยรับตรวจ: engagement.agencyName,
         เลขที่งาน: `${engagement.number}/${engagement.fiscalYear}`,
       },
     })
-    const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการตรวจสอบเรื่อง ${engagement.title}`
+    const title = `รายงานเหตุที่อาจกระทบต่อความเที่ยงธรรมในการ${workPhrase(engagement.title)}`
     const details = {day, back: teamPath(engagement.id), letter: row.disclosureLetter, signerName}
     return memoToGovernor(deps, db, {unitId, title, ...body}, details)
   },

@@ -308,7 +308,9 @@ export function scheduleSheet(read: ScheduleRead & {unitName: string}, hasGap: b
       taken: own.reduce((sum, {taken}) => sum + taken, 0),
       months: own.map(({slots, leaves, taken}) => ({
         lines: [
-          ...slots.map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
+          ...slots
+            .filter(({span, days}) => days > 0 || workingDaysIn(span, calendar) > 0)
+            .map(({slot, span, days}) => `${daysOf(span)}: ${slot.title} (${days})`),
           // the sheet hangs on a wall, so it does not say why somebody is absent
           ...leaves.map(({span}) => `${daysOf(span)}: ${t('schedule.away')}`),
         ],

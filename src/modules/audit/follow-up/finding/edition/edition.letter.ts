@@ -5,6 +5,7 @@ import {letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, lastModel, shippedBody, unarchivedIn} from '#services/documents'
 import type {Day} from '#thai'
 import {chiefAuditorName} from '../../../chief-auditor.store.ts'
+import {workPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {addresseeOf, partiesOf} from '../../../fieldwork/engagement/notice.page.ts'
 import {longDay} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
@@ -14,12 +15,14 @@ import {editionBlocks} from './edition.text.ts'
 import {contentOf, editionPath, lacksLetter} from './edition.ts'
 
 /** An edition with its finding, and how papers call the two. For a document, so without checking who reads. */
-export async function editionToWrite(db: Reader, id: string) {
+export async function editionToWrite(db: Reader, id: string, {quotesTitle = false} = {}) {
   const edition = await editionById(db, id)
   const finding = edition && (await findingById(db, edition.findingId))
   if (!edition || !finding) return null
   const act = `${edition.kind === 'amendment' ? 'แก้ไขเพิ่มเติม' : 'ถอน'}ข้อตรวจพบที่ ${finding.number}`
-  const about = `ข้อตรวจพบที่ ${finding.number} “${contentOf(edition).was.title}” จากการตรวจสอบเรื่อง “${finding.engagementTitle}”`
+  const title = finding.engagementTitle ?? ''
+  const work = quotesTitle ? `ตรวจสอบเรื่อง “${title}”` : workPhrase(title)
+  const about = `ข้อตรวจพบที่ ${finding.number} “${contentOf(edition).was.title}” จากการ${work}`
   return {edition, finding, act, about}
 }
 
@@ -64,7 +67,7 @@ export const editionLetterOn = (signedOn: Day | null): DocumentTemplate => ({
     })
     const archived = await lastModel<{signedOn?: Day}>(db, 'finding-edition', id)
     const day = signedOn ?? archived?.signedOn ?? edition.endedOn ?? ''
-    const title = `แจ้งการ${act} ${finding.engagementTitle}`
+    const title = `แจ้งการ${act} จากการ${workPhrase(finding.engagementTitle ?? '')}`
     const to = await addresseeOf(deps, db, finding)
     const sheet = memo({title, to, letter: edition.letter, document, day, from})
     const signerName = await chiefAuditorName(db, finding.unitId, day)

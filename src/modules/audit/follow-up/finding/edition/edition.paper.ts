@@ -34,6 +34,9 @@ export const archivedEditionLetter: DocumentTemplate = {
   recordNumber: (tx, deps, id, numbered) => numberLetter(tx, deps, id, {...numbered, reason: null, version: 0}),
 }
 
+/** A request without this key in its frozen names quoted the engagement's title, and is drawn that way again. */
+const plainTitleKey = 'plainTitle'
+
 const shipped = `
   ตามที่ได้รายงาน{ข้อตรวจพบเดิม} ของ{หน่วยรับตรวจ} ซึ่งได้พิจารณาแล้วเมื่อวันที่ {วันที่พิจารณา} นั้น ขอ{การแก้ไขหรือถอน} ดังนี้
   # ข้อตรวจพบตามที่แจ้งไว้
@@ -50,13 +53,15 @@ export const editionApproval: ApprovalKind = {
   href: editionPath,
   stake: ownDuty,
   async draw(db, id, names) {
-    const read = await editionToWrite(db, id)
+    const quotesTitle = names ? !(plainTitleKey in names) : false
+    const read = await editionToWrite(db, id, {quotesTitle})
     if (!read) return null
     const {finding, act, about} = read
     // it replaces the finding as that stands by now, whose day an extension may have moved
     const edition = {...read.edition, content: JSON.stringify({...contentOf(read.edition), was: wordingOf(finding)})}
     const {unitId, agencyId, agencyName, engagementId} = finding
     const {say, usedNames} = nameFreezer(names)
+    if (!quotesTitle) say(plainTitleKey, '')
     const decidedOn = (await engagementById(db, engagementId ?? ''))?.reportDecidedOn ?? null
     const orders = await ordersGiven(db, {id: engagementId ?? '', agencyId})
     const {conditionFound, recommendation} = contentOf(edition).was

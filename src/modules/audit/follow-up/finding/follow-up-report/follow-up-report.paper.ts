@@ -4,6 +4,7 @@ import {translator} from '#core'
 import {cell, type DocumentBlock, figure, heading, labelled, text} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
+import {workPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {type TortTotals, unreturnedOf} from '../balance.ts'
 import {standingBadge} from '../board/board.page.ts'
 import {tortBlocks, unreturnedBlocks} from '../finding.paper.ts'
@@ -25,7 +26,7 @@ type Of = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: Tor
 )
 
 const aboutOf = (of: Of): string =>
-  'engagement' in of ? `การตรวจสอบเรื่อง ${of.engagement}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
+  'engagement' in of ? `การ${workPhrase(of.engagement)}` : `ช่วงวันที่ ${long(of.from)} ถึงวันที่ ${long(of.to)}`
 
 const shipped = `
   {หน่วยตรวจสอบ}ได้ติดตามผลการดำเนินการตามข้อตรวจพบและข้อเสนอแนะ {เรื่องหรือช่วงเวลา} ข้อมูล ณ วันที่ {วันที่ของข้อมูล} มีสาระสำคัญดังนี้

@@ -1,4 +1,5 @@
 import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
+import {workPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {memoToGovernor} from '../../../memorandum.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {longDay, moneyBlocks, partBlocks} from '../finding.paper.ts'
@@ -9,7 +10,7 @@ import {findingRecord, requireFindingAuthor} from '../finding-authorship.ts'
 export const urgentLetterPath = (id: string): string => `${findingPath(id)}/urgent-report/print`
 
 const shipped = `
-  {หน่วยตรวจสอบ}ได้ตรวจสอบเรื่อง “{เรื่องที่ตรวจสอบ}” ของ{หน่วยรับตรวจ} และเมื่อวันที่ {วันที่พบ} มีข้อตรวจพบระดับ{ระดับความสำคัญ} จึงขอรายงานให้ทราบ ดังนี้
+  {หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} ของ{หน่วยรับตรวจ} และเมื่อวันที่ {วันที่พบ} มีข้อตรวจพบระดับ{ระดับความสำคัญ} จึงขอรายงานให้ทราบ ดังนี้
   {ข้อตรวจพบ}
   จึงเรียนมาเพื่อโปรดทราบและพิจารณาสั่งการ`
 
@@ -25,7 +26,12 @@ const urgentMemo = (row: FindingRow, unitName: string) => ({
       วันที่พบ: longDay(row.seriousNotedOn),
       ข้อตรวจพบ: [...partBlocks(row), ...moneyBlocks(row)],
     },
-    optional: {หน่วยตรวจสอบ: unitName, เรื่องที่ตรวจสอบ: row.engagementTitle ?? row.title, ระดับความสำคัญ: row.severity},
+    optional: {
+      หน่วยตรวจสอบ: unitName,
+      เรื่องที่ตรวจสอบ: row.engagementTitle ?? row.title,
+      งานที่ปฏิบัติ: workPhrase(row.engagementTitle ?? row.title),
+      ระดับความสำคัญ: row.severity,
+    },
   }),
 })
 
