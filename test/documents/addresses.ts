@@ -55,6 +55,12 @@ const records: Record<string, Records> = {
     'chief-auditor',
     'select engagement_id, id from audit_meeting order by id',
   ],
+  // A notice that names its audit days comes first.
+  '/audit/engagements/:id/notice': [
+    'chief-auditor',
+    `select subject_id from issued_paper where kind = 'audit-notice' order by instr(model, '"period":null'), id`,
+  ],
+  '/audit/engagements/:id/plan': ['chief-auditor', 'select engagement_id from engagement_slot order by from_day, id'],
   '/audit/engagements/:id/papers/:paperId': [
     'chief-auditor',
     'select engagement_id, id from working_paper where sample is not null order by id',

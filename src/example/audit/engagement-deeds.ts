@@ -18,7 +18,7 @@ export type Desk = {head: string; contact: string}
 export type Telling = {
   story: Story
   kit: (typeof kits)[keyof typeof kits]
-  /** The number used in all letters of this engagement. */
+  /** The number of the engagement's notice. */
   letter: string
   officials: {chief: string; auditor: string; second: string}
   desk: Desk
@@ -71,3 +71,7 @@ export function telling(
 /** The present engagement, for its version. */
 export const standing = (tx: Tx, {ids}: Telling): Promise<EngagementTable> =>
   engagements.locked(tx, ids.engagement, null)
+
+/** Returns the number that the register reaches a few letters after this one. */
+export const laterLetter = (letter: string, count: number): string =>
+  letter.replace(/\d+$/, (number) => String(Number(number) + count))

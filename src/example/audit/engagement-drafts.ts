@@ -10,7 +10,7 @@ import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.
 import {severitiesOn} from '#modules/audit/follow-up/finding/severity.ts'
 import {reportUrgently} from '#modules/audit/follow-up/finding/urgent/urgent.actions.ts'
 import {addDays} from '#thai'
-import {standing, type Telling} from './engagement-deeds.ts'
+import {laterLetter, standing, type Telling} from './engagement-deeds.ts'
 import {replied, revised} from './engagement-heard.ts'
 import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
@@ -31,7 +31,7 @@ export function drafted(scenario: Telling): void {
         const version = (await findings.locked(tx, ids.findings[at] ?? '', null)).version
         await reportUrgently(tx, deps, ids.findings[at] ?? '', {
           reportedOn: tx.today,
-          letter: `${scenario.letter} ลับ`,
+          letter: laterLetter(scenario.letter, 3 + at),
           version,
         })
       })
@@ -80,7 +80,12 @@ export function issued(scenario: Telling): void {
   put(draftAt, 'chief-auditor', async (tx, deps) => {
     const {version} = await standing(tx, scenario)
     const responseDueOn = addDays(tx.today, 22)
-    await issueDraft(tx, deps, ids.engagement, {onDay: tx.today, letter: `${letter}.1`, responseDueOn, version})
+    await issueDraft(tx, deps, ids.engagement, {
+      onDay: tx.today,
+      letter: laterLetter(letter, 11),
+      responseDueOn,
+      version,
+    })
   })
   for (const at of story.findings.keys()) {
     revised(scenario, at, draftAt + 3)

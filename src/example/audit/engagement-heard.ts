@@ -13,7 +13,7 @@ import type {Amendment} from '#modules/audit/follow-up/finding/edition/edition.f
 import {wordingOf} from '#modules/audit/follow-up/finding/edition/edition.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
-import {standing, type Telling} from './engagement-deeds.ts'
+import {laterLetter, standing, type Telling} from './engagement-deeds.ts'
 import {reassessControls} from './engagement-matrix.ts'
 
 const usualReply = 'ผู้ตรวจสอบพิจารณาคำชี้แจงแล้ว ยังไม่มีหลักฐานที่ทำให้ข้อเท็จจริงเปลี่ยนไป จึงคงข้อตรวจพบและข้อเสนอแนะไว้'
@@ -43,7 +43,7 @@ export function revised(scenario: Telling, at: number, day: number): void {
     edition = await (found ? proposeAmendment(tx, row.id, amendment) : proposeWithdrawal(tx, row.id, input))
   })
   put(day + 1, 'chief-auditor', (tx, deps) =>
-    issueEdition(tx, deps, edition, {letter: `${letter}.1/${at + 1}`, version: 1}),
+    issueEdition(tx, deps, edition, {letter: laterLetter(letter, 14 + at), version: 1}),
   )
   if (!found) put(day + 1, 'auditor', (tx) => reassessControls(tx, scenario))
 }

@@ -22,7 +22,7 @@ import {
 import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
 import {sign} from '#services/approvals'
 import {addDays} from '#thai'
-import {kindOf, standing, type Telling} from './engagement-deeds.ts'
+import {kindOf, laterLetter, standing, type Telling} from './engagement-deeds.ts'
 import {draftAt} from './engagement-drafts.ts'
 import type {FindingStep} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
@@ -69,7 +69,7 @@ export function reported(scenario: Telling): void {
     distribute(tx, deps, ids.engagement, 'report', {
       recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
       others: null,
-      letter: `${scenario.letter}.2`,
+      letter: laterLetter(scenario.letter, 22),
       sentOn: tx.today,
       way: 'letter',
     }),

@@ -210,7 +210,7 @@ export const orderedStories = (year: number): Story[] => [
     slots: [{who: 'second', from: 29, to: 39, days: 7}],
     kit: 'assets',
     ordered: {
-      title: 'ตรวจสอบการตรวจสอบพัสดุประจำปี อำเภอดอนตาล',
+      title: 'ตรวจสอบการตรวจนับพัสดุประจำปี อำเภอดอนตาล',
       kind: 'compliance',
       reason: `${ordered}เนื่องจากไม่รายงานพัสดุประจำปีติดต่อกันสองปี`,
       letter: 'มห 0017/4302',
