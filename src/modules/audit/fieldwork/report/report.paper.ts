@@ -70,7 +70,7 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   return {
     unitId: engagement.unitId,
     unitName,
-    title: `${await reportTitle(db, engagement, report.decisionId)}${more}`,
+    title: `${await reportTitle(db, engagement)}${more}`,
     amount: null,
     asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
     ...(report.document
@@ -79,15 +79,13 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
   }
 }
 
-/** The subject does not repeat the verb of the engagement's title, unless the report was proposed with such a subject. */
-async function reportTitle(db: Reader, engagement: EngagementRow, requestId: string | null): Promise<string> {
+/** The subject does not repeat the verb of the engagement's title, unless an edition was proposed with such a subject. */
+async function reportTitle(db: Reader, engagement: EngagementRow): Promise<string> {
   const {id, title} = engagement
   const verb = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
   const fullTitle = `รายงานผลการ${verb}: ${title}`
-  const requests = requestId ? await decisionsOf(db, 'Engagement', id) : []
-  const isFrozen = requests.some(
-    (each) => each.id === requestId && each.title.startsWith(`รายงานผลการ${verb}: ${verb}`),
-  )
+  const requests = await decisionsOf(db, 'Engagement', id)
+  const isFrozen = requests.some((each) => each.title.startsWith(`รายงานผลการ${verb}: ${verb}`))
   return isFrozen || !title.startsWith(verb) ? fullTitle : `รายงานผลการ${title}`
 }
 
