@@ -4,6 +4,7 @@ import {quick} from '../../support/marks.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
 import {assessedUnit, assessor, assessors, invited, selected} from '../../support/quality/assessors.ts'
+import {printedText} from '../../support/services/wording.ts'
 
 test('an assessor is registered once with everything that ties him, and only the head of the unit keeps the register', async (t) => {
   const {chief, auditor, governor, register, staff} = await assessedUnit(t)
@@ -131,6 +132,21 @@ quick(test)('notes are the assessor’s own: the unit finds neither them nor the
   t.is((await outsider.client.post(note.removal.action, {version: '1'})).status, 409)
   await send(t, outsider, note.removal.action, {version: '2'})
   t.is((await read(outsider, notes)).items.length, 0)
+})
+
+test('the signer of the report is warned of an assessor who is not independent', async (t) => {
+  const {deps, chief, governor, outsider, assessment, agencyId} = await invited(t)
+  await send(t, chief, `${assessment}/start`)
+  await score(t, outsider, assessment, '4')
+  await send(t, outsider, `${assessment}/draft`, {version: '2'})
+  await send(t, chief, `${assessment}/answers`, {})
+  await conclude(t, outsider, assessment)
+  const request = await send(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+  const warning = /มีผู้ประเมินที่ไม่เป็นอิสระ/
+  t.notRegex(await printedText(governor.client, `${request}/print`), warning)
+  await officialIn(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
+  t.regex(await printedText(governor.client, `${request}/print`), warning)
+  t.regex(await printedText(chief.client, `${assessment}/print`), warning)
 })
 
 test('the report names who assessed', async (t) => {

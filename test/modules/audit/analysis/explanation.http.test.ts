@@ -13,6 +13,7 @@ import {ledgerInFieldwork} from '../../../support/audit/analysis.ts'
 import {ledgerOf, type PlainRow} from '../../../support/audit/ledgers.ts'
 import {comeTo} from '../../../support/audit/working-papers.ts'
 import {quick} from '../../../support/marks.ts'
+import {printedText} from '../../../support/services/wording.ts'
 
 /** The 7th is a Saturday. */
 const payments = [
@@ -132,7 +133,9 @@ test('a signed paper keeps the explanations as they stood, until it is brought u
   await deps.db.updateTable('workingPaper').set({conclusion: 'สรุป'}).execute()
   await sign(auditor, paper)
   await explain((await page(result)).hits[0].explain.href)
-  t.notRegex(await textOf(auditor, `${paper}/print`), /อธิบาย/)
+  const printed = await printedText(auditor.client, `${paper}/print`)
+  t.notRegex(JSON.stringify(await page(`${paper}/print`)), /อธิบาย/)
+  t.regex(printed, /ข้อควรทราบสำหรับผู้ลงนาม.*คำอธิบายเปลี่ยนไป/s)
   t.regex(await textOf(auditor, paper), /คำอธิบายเปลี่ยนไป/)
   t.is((await put(paper.slice(-26))).status, 303)
   t.is((await put(paper.slice(-26))).status, 422)
