@@ -50,6 +50,7 @@ export {
   wordType,
 } from './show-document.ts'
 export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
+export {showDraft} from './show-draft.ts'
 export {
   type Authorship,
   applyWording,
