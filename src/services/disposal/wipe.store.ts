@@ -30,6 +30,7 @@ async function wipeDecisions({db}: Tx, subject: string, ids: string[]): Promise<
     .where('subjectId', 'in', ids)
     .execute()
   for (const {id} of rows) {
+    await db.deleteFrom('signedOriginal').where('id', '=', id).execute()
     await db.deleteFrom('decisionReading').where('decisionId', '=', id).execute()
     await db.deleteFrom('decisionStep').where('decisionId', '=', id).execute()
     await db.deleteFrom('decision').where('id', '=', id).execute()

@@ -9,6 +9,7 @@ import {emblemPath} from './paths.ts'
 import {officeWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
+export {type Appearance, readAppearance, reconstructAppearance, showWithAppearance} from './appearance.ts'
 export {
   type DocumentBlock,
   type DocumentBody,
@@ -33,10 +34,17 @@ export {editionOf, editionsOf, unarchivedIn} from './issued.store.ts'
 export {archiveIssued, showIssued} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
-export {attachOriginal} from './original/original.actions.ts'
+export {attachOriginal, saveOriginal} from './original/original.actions.ts'
 export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
+export {deleteOriginal, originalOf, unarchivedKind} from './original/original.store.ts'
 export {duplicateNumberQuestions} from './original/original.ts'
-export {type Registration, registerOriginal, registryNumberOf, takesRegistryNumber} from './original/registration.ts'
+export {
+  archivedMemorandumId,
+  type Registration,
+  registerOriginal,
+  registryNumberOf,
+  takesRegistryNumber,
+} from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'
 export {readSheet, write} from './sheet-html.ts'
 export {

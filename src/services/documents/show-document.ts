@@ -85,6 +85,8 @@ type Extras = {
   view?: string
   /** An archived document keeps the digits that were the default on this day. */
   issuedOn?: Day
+  /** The default that was stored with the document, in place of the setting. */
+  thaiDigits?: boolean
   notes: Note[]
   imprint?: Imprint | null
   /** Links to the forms that this reader may use on the document. */
@@ -117,10 +119,10 @@ export async function sendSheet(
   deps: Deps,
   main: DocumentElement,
   model: DocumentPage,
-  {view = 'issued', notes, imprint = null, actions = [], issuedOn}: Extras,
+  {view = 'issued', notes, imprint = null, actions = [], issuedOn, thaiDigits}: Extras,
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
-  const thaiByDefault = await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today())
+  const thaiByDefault = thaiDigits ?? (await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.

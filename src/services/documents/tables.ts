@@ -46,7 +46,7 @@ export type WordingTable = {
   recordedByName: string
 }
 
-/** What is known of the paper that was signed. `id` is that of the archived edition. */
+/** What is known of the paper that was signed. `id` is that of the archived edition, or of an approval request. */
 export type SignedOriginalTable = {
   id: string
   /** The number and date, for an edition that was archived before the registry numbered it. */

@@ -12,9 +12,14 @@ export const insertOriginal = (db: Writer, row: SignedOriginalTable) =>
 export const updateOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
   db.updateTable('signedOriginal').set(row).where('id', '=', id).execute()
 
+export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedOriginal').where('id', '=', id).execute()
+
+/** In the check for duplicates, the kind of a number that is stored under the id of a record and not of an edition. */
+export const unarchivedKind = 'unarchived'
+
 const letterKey = '"letter":"'
 
-/** Returns the numbers of the letters and memoranda that were archived in the calendar year of a day. */
+/** Returns the numbers of the letters and memoranda of the calendar year of a day. */
 export async function letterNumbersOfYear(db: Reader, day: Day) {
   const year = day.slice(0, 4)
   // A model can be large, so only the characters from its number on are read.
@@ -25,8 +30,16 @@ export async function letterNumbersOfYear(db: Reader, day: Day) {
     .select(['kind', 'subjectId', 'signedOriginal.letter', excerpt.as('excerpt')])
     .where((eb) => eb.between(eb.fn.coalesce('signedOn', 'issuedOn'), `${year}-01-01`, `${year}-12-31`))
     .execute()
-  return rows.flatMap(({kind, subjectId, letter, excerpt}) => {
-    const number = letter ?? /^"letter":"([^"]+)"/.exec(excerpt)?.[1]
-    return number ? {kind, subjectId, number} : []
-  })
+  const unarchived = await db
+    .selectFrom('signedOriginal')
+    .select(['id as subjectId', 'letter'])
+    .where((eb) => eb.between('signedOn', `${year}-01-01`, `${year}-12-31`))
+    .where('id', 'not in', db.selectFrom('issuedPaper').select('id'))
+    .execute()
+  return [...rows, ...unarchived.map((row) => ({...row, kind: unarchivedKind, excerpt: ''}))].flatMap(
+    ({kind, subjectId, letter, excerpt}) => {
+      const number = letter ?? /^"letter":"([^"]+)"/.exec(excerpt)?.[1]
+      return number ? {kind, subjectId, number} : []
+    },
+  )
 }

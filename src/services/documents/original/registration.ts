@@ -41,14 +41,25 @@ export async function registerOriginal(
   })
 }
 
+/** Returns the number that the archive stores for a document's last edition, or null if there is none. */
+export async function registryNumberOf(db: Reader, kind: string, subjectId: string) {
+  const last = (await editionsOf(db, kind, subjectId)).at(-1)
+  const original = last && (await originalOf(db, last.id))
+  return original?.letter ? {letter: original.letter} : null
+}
+
 /**
- * Returns the number that the archive stores for a document's last edition, or null if there is none.
+ * Returns the id of a document's last edition, if that is a memorandum whose number the archive stores.
  * @param beforeId counts only the editions that were archived before the record with this id was made
  */
-export async function registryNumberOf(db: Reader, kind: string, subjectId: string, beforeId?: string) {
-  const last = (await editionsOf(db, kind, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
-  const original = last && (await originalOf(db, last.id))
-  if (!last || !original?.letter) return null
-  const {sheet} = await editionOf(db, kind, subjectId, last.edition)
-  return {letter: original.letter, isMemorandum: elementsIn(readSheet(sheet)).some((node) => hasClass(node, 'memo'))}
+export async function archivedMemorandumId(
+  db: Reader,
+  template: DocumentTemplate,
+  subjectId: string,
+  beforeId?: string,
+) {
+  const last = (await editionsOf(db, template.name, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
+  if (!last || template.recordNumber) return null
+  const main = readSheet((await editionOf(db, template.name, subjectId, last.edition)).sheet)
+  return elementsIn(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
 }

@@ -1,0 +1,37 @@
+// The stationery and digits of a signed document that is shown from its frozen text and not from the archive.
+import type {Deps, Reader} from '#core'
+import {filesOfRecord} from '#services/files'
+import {bangkokDay, type Day} from '#thai'
+import {type Ctx, queryOf, show, wantsJson} from '#web'
+import {emblemRecord} from './emblem/emblem.store.ts'
+import {withSignerNotes} from './layout/signer-notes.ts'
+import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {type Note, type Sheet, sendSheet} from './show-document.ts'
+
+export type Appearance = {stationery: typeof blankStationery; thaiDigits: boolean}
+
+/** Returns the present emblem with the settings of a day. */
+export const readAppearance = async (db: Reader, day: Day): Promise<Appearance> => ({
+  stationery: await readStationery(db, day),
+  thaiDigits: await usesThaiDigits(db, day),
+})
+
+/** For a document whose appearance was not stored: the settings of its day, and the last emblem uploaded by that day. */
+export async function reconstructAppearance(db: Reader, day: Day): Promise<Appearance> {
+  const {stationery, thaiDigits} = await readAppearance(db, day)
+  const emblems = await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)
+  const emblemId = emblems.findLast(({storedAt}) => bangkokDay(storedAt) <= day)?.id ?? null
+  return {stationery: {...stationery, emblemId}, thaiDigits}
+}
+
+/** Responds like `showDocument`, but with the given stationery and default digits. */
+export async function showWithAppearance(ctx: Ctx, deps: Deps, sheet: Sheet, appearance: Appearance, notes: Note[]) {
+  const {view, model} = sheet
+  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
+  const main = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})
+  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {
+    view,
+    notes,
+    thaiDigits: appearance.thaiDigits,
+  })
+}
