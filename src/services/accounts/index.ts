@@ -42,6 +42,7 @@ export {
 export {linkFor} from './account-link.actions.ts'
 export {publicUrl} from './account-link.page.ts'
 export {type Called, nameAndPost, officialIndex, officialsCalled} from './called.store.ts'
+export {hasDeparted, withoutDeparted} from './departed.ts'
 export {forgetOld} from './forget.ts'
 export {inLanguage, publicFormView, refusedNotice} from './form-page.ts'
 export {accountsWithFirstFactor, accountsWithResetAccess} from './hands.ts'

@@ -1,5 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
+import {hasDeparted} from '#services/accounts'
 import {approveEarlier, type EarlierApproval, routeTo} from './approved-earlier.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
@@ -135,6 +136,7 @@ export async function sign(tx: Tx, deps: Deps, id: string, signature: Signature)
   if (problems.length > 0) throw invalid(problems)
   const signer = await entitlement(deps, tx.db, tx.actor, found.step)
   if (!signer) throw forbidden()
+  if (await hasDeparted(deps, tx.db, signer, tx.today)) throw forbidden('decision.problem.departed')
   await settle(tx, deps, found, signature, {signer, signedOn: tx.today, onPaper: false})
 }
 

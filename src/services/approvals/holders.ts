@@ -1,5 +1,6 @@
 // Who may sign with a pen: whoever may sign on screen, and the people whom a register shows in the office.
 import type {Actor, Deps, Mandate, Office, Reader} from '#core'
+import {withoutDeparted} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
 import {accountOfOfficial} from './decision.store.ts'
 import {type Entitled, entitled, entitledSince, entitlement, type Signed} from './entitled.ts'
@@ -15,8 +16,6 @@ declare module '#core' {
   interface Module {
     /** The people in an office by its own records, with or without an account. */
     officeHolders?(db: Reader, sought: HoldersSought): Promise<OfficeHolder[]>
-    /** Those of these officials who have retired or left by a day. */
-    departedOfficials?(db: Reader, officialIds: string[], day: Day): Promise<string[]>
   }
 }
 
@@ -36,19 +35,6 @@ export const penHolders = async (deps: HoldersDeps, db: Reader, step: Signed, da
 /** Everybody who could sign on some day since the request reached this step. */
 export const penHoldersSince = async (deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) =>
   withRegister(deps, db, step, {from: step.sinceOn ?? today, to: today}, await entitledSince(deps, db, step, today))
-
-/** A role is ended only after its holder has gone, so the role alone does not tell who still serves on a day. */
-async function withoutDeparted(
-  {modules}: HoldersDeps,
-  db: Reader,
-  accounts: Entitled[],
-  day: Day,
-): Promise<Entitled[]> {
-  const ids = accounts.flatMap(({officialId}) => officialId ?? [])
-  const departed: string[] = []
-  for (const module of modules) departed.push(...((await module.departedOfficials?.(db, ids, day)) ?? []))
-  return accounts.filter(({officialId}) => officialId === null || !departed.includes(officialId))
-}
 
 async function withRegister(
   deps: HoldersDeps,

@@ -2,6 +2,7 @@
 
 import {type Deps, recordKinds, recordSeen} from '#core'
 import {forbidden, orNotFound} from '#lib'
+import {hasDeparted} from '#services/accounts'
 import type {Note} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {comparisonPanels, signerNotes} from '#services/from-paper'
@@ -88,8 +89,10 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const steps = await stepsOf(deps.db, decision.id)
   const step = currentStep(steps)
   const today = deps.clock.today()
-  const mine = step ? await entitlement(deps, deps.db, caller.actor, step) : null
-  const next = mine ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
+  const entitled = step ? await entitlement(deps, deps.db, caller.actor, step) : null
+  const isDeparted = entitled !== null && (await hasDeparted(deps, deps.db, entitled, today))
+  const mine = isDeparted ? null : entitled
+  const next = entitled ? undefined : (await waiting(deps.db, caller.ability, 'decide', null))[0]
   const kind = (await approvalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && readableOf(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
   const {results, doubt, differences} = await requestWarnings(deps, caller, decision, lang)
@@ -132,7 +135,8 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null
   const signer = mine ? `&signer=${mine.accountId}` : ''
   const toSign = step && kind?.toSign && page.print ? `${page.print}?part=document${signer}` : null
-  return {...page, amend, differences, warnings, toSign}
+  const refused = isDeparted ? callout('attention', null, t('decision.problem.departed')) : page.refused
+  return {...page, refused, amend, differences, warnings, toSign}
 }
 
 export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {

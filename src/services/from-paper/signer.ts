@@ -1,6 +1,7 @@
 // Whose signature may be recorded from paper. Every form that takes a signer's name asks here.
 import type {Actor, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
+import {withoutDeparted} from '#services/accounts'
 import {type Day, isSameName, mentionsName, nameLetters} from '#thai'
 import {peopleNamedIn} from './signer.store.ts'
 
@@ -79,9 +80,12 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   if (problem) return {problem}
   if (holder) return {holder}
   if (known.length === 0) return {isOutsider: power.isOutside === true}
+  if (power.allowsPowerless || tookOfficeUnseen) return {}
+  if ((await withoutDeparted(typing, db, known, day)).length === 0)
+    return {problem: {key: 'paperRecord.signer.departed', values: {day}}}
   const isHeadUnknown = holders.every(({office}) => office === 'governor' || office === 'deputy-governor')
   const mayHaveHeaded = isHeadUnknown && known.some(({unitIds}) => unitIds.includes(power.agencyId ?? ''))
-  if (power.allowsPowerless || tookOfficeUnseen || mayHaveHeaded) return {}
+  if (mayHaveHeaded) return {}
   const key = holders.length > 0 ? 'paperRecord.signer.powerless' : 'paperRecord.signer.powerlessAlone'
   return {problem: {key, values: {day, names: [...new Set(holders.map(({name}) => name))].join(', ')}}}
 }

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {accountById} from '#services/accounts'
-import {holderName} from '#services/approvals'
+import {headPower, holderName} from '#services/approvals'
+import {identifySigner} from '#services/from-paper'
 import {planJob, runJobs} from '#services/jobs'
 import {lastLines, sign} from '../../support/services/paper-office.ts'
 import {penOffice, wrongIn} from '../../support/services/pen-office.ts'
@@ -19,6 +20,35 @@ for (const foundBy of ['post', 'role'])
     t.deepEqual(wrongIn(await record(request, {...approved, signedOn: '12/1/2570'})), ['signer'])
     t.is((await record(request, {...approved, signedOn: '11/1/2570'})).status, 303)
   })
+
+test('a governor whose role outlasts the retirement day signs on screen only after the file is corrected', async (t) => {
+  const office = await penOffice(t)
+  const {deps, staff, governorId, waiting} = office
+  const governor = await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId})
+  const request = await waiting()
+  const retire = (retiresOn: string) =>
+    deps.db.updateTable('official').set({retiresOn}).where('id', '=', governorId).execute()
+  await retire('2027-01-15')
+  t.is((await sign(office, governor, request, {outcome: 'approve'})).status, 403)
+  const page = (await governor.client.getJson(request)).json()
+  t.is(page.sign, null)
+  t.regex(page.refused.text, /ต่อเวลาราชการ/)
+  await retire('2027-01-16')
+  t.is((await sign(office, governor, request, {outcome: 'approve'})).status, 303)
+})
+
+test('the typed name of an agency’s head is refused from the day of retirement', async (t) => {
+  const {deps, id, clerk, holder} = await penOffice(t)
+  const treasury = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const headId = await holder('สิทธิชัย', 'คลังจังหวัด', treasury)
+  await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', headId).execute()
+  const typing = {...deps, actor: clerk.caller.actor}
+  const power = await headPower(typing, treasury, 'purchase')
+  t.like(await identifySigner(typing, power, 'นายสิทธิชัย ใจดี', '2027-01-11'), {holder: {officialId: headId}})
+  t.like(await identifySigner(typing, power, 'นายสิทธิชัย ใจดี', '2027-01-12'), {
+    problem: {key: 'paperRecord.signer.departed'},
+  })
+})
 
 test('a renamed official signs with the new name, and earlier signatures keep the old name', async (t) => {
   const office = await penOffice(t)

@@ -1,0 +1,28 @@
+// A role is ended only after its holder has gone, so the role alone does not tell who still serves on a day.
+import type {Deps, Reader} from '#core'
+import type {Day} from '#thai'
+
+declare module '#core' {
+  interface Module {
+    /** Those of these officials who have retired or left by a day. */
+    departedOfficials?(db: Reader, officialIds: string[], day: Day): Promise<string[]>
+  }
+}
+
+type Person = {name: string; officialId?: string | null}
+
+/** Leaves out the people whose personnel file shows that they have retired or left by a day. */
+export async function withoutDeparted<P extends Person>(
+  {modules}: Pick<Deps, 'modules'>,
+  db: Reader,
+  people: readonly P[],
+  day: Day,
+): Promise<P[]> {
+  const ids = people.flatMap(({officialId}) => officialId ?? [])
+  const departed: string[] = []
+  for (const module of modules) departed.push(...((await module.departedOfficials?.(db, ids, day)) ?? []))
+  return people.filter(({officialId}) => !officialId || !departed.includes(officialId))
+}
+
+export const hasDeparted = async (deps: Pick<Deps, 'modules'>, db: Reader, person: Person, day: Day) =>
+  (await withoutDeparted(deps, db, [person], day)).length === 0
