@@ -337,6 +337,8 @@ export const addresses: Record<string, May> = {
   'GET /decisions/:id/mistake': 'everybody',
   'POST /decisions/:id/mistake': 'everybody',
   'POST /decisions/:id/update': 'everybody',
+  'GET /decisions/:id/number': 'everybody',
+  'POST /decisions/:id/number': 'everybody',
   'GET /decisions/:id/amendment': 'everybody',
   'POST /decisions/:id/amendment': 'everybody',
   'GET /decisions/:id/recall': 'everybody',

@@ -24,7 +24,7 @@ import {records} from './records.ts'
 import {assignedTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {dutiesOf, mayKnowResults} from './rule-subject.ts'
-import {recordWarnings} from './warnings.ts'
+import {recordWarnings, visibleWarnings} from './warnings.ts'
 import {worksHere} from './works-here.ts'
 
 export {
@@ -105,6 +105,7 @@ export const compliance: Module = {
   lawNumbers,
   panels: resultsPanel,
   recordWarnings,
+  visibleWarnings,
   async start(deps) {
     // a new release may contain changed rules
     await planJob(deps.db, {kind: checkJob, slot: checkJob})

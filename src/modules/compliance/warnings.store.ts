@@ -14,7 +14,11 @@ export async function recordIds(db: Reader, {ids}: OfRecords): Promise<string[]>
 const maxTerms = 200
 
 /** Filters results that are not stored by the condition that decides which stored results a reader may know of. */
-export async function visibleAmong(db: Reader, visible: SqlCondition, results: Found[]): Promise<Found[]> {
+export async function visibleAmong<Result extends Pick<Found, 'subject' | 'subjectId' | 'ruleId'>>(
+  db: Reader,
+  visible: SqlCondition,
+  results: Result[],
+): Promise<Result[]> {
   const places = new Set<number>()
   for (let from = 0; from < results.length; from += maxTerms) {
     const batch = results.slice(from, from + maxTerms)

@@ -1,5 +1,6 @@
 // The breached and undecided results of a record and its parts, as sentences for whoever is asked to sign the record.
-import type {Module} from '#core'
+import {type Module, SqlCondition} from '#core'
+import {sentenceOf} from '#core/rules'
 import {formatDay} from '#thai'
 import {awaitsCheck} from './check.store.ts'
 import {readCheck} from './check.ts'
@@ -8,18 +9,25 @@ import {marksOf} from './follow-up/follow-up.store.ts'
 import {judge} from './judging.ts'
 import {recordsOnPage} from './page-records.ts'
 import {panelItem} from './panel.ts'
-import {readingOf} from './reading.ts'
-import type {Found} from './result.ts'
+import {evaluationOf, readingOf, seesValues} from './reading.ts'
+import {type Found, recordUnitOf} from './result.ts'
 import {mostOfRecords, type OfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {visibleResults} from './visible-results.store.ts'
 import {recordIds, visibleAmong} from './warnings.store.ts'
 
 const isWarning = ({outcome}: Found): boolean => outcome === 'breached' || outcome === 'undecided'
 
-export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, caller, record, lang) => {
+const withoutFilter = (query: OfRecords): OfRecords => ({
+  ...query,
+  known: {...query.known, visible: new SqlCondition('(1 = 1)', [])},
+})
+
+export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, caller, record, options) => {
+  const {lang, isUnfiltered} = options
   const {own, queries} = await recordsOnPage(deps, caller.ability, record)
   if (queries.length === 0) return []
   const check = await readCheck(deps, caller)
-  const rows = (await currentResults(check, queries)).filter(isWarning)
+  const rows = (await currentResults(check, isUnfiltered ? queries.map(withoutFilter) : queries)).filter(isWarning)
   const reading = readingOf(deps, caller.ability, lang)
   const {t} = reading
   const marks = await marksOf(
@@ -31,13 +39,33 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const {outcomeName, of, rule, sentence, citation, doubt} = panelItem(reading, row, own)
     const {exceptedUntil} = marks(row)
     const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
-    const details = [of, rule.title, sentence, citation, doubt, exception].filter(Boolean).join(' · ')
+    const textWith = (values: string | null) =>
+      `${t(`outcome.${outcomeName}`)}: ${[of, rule.title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
+    const {subject, subjectId, ruleId} = row
+    const definition = reading.catalogue.rules.get(ruleId)
     return {
-      text: `${t(`outcome.${outcomeName}`)}: ${details}`,
+      text: textWith(isUnfiltered && definition ? sentenceOf(definition, evaluationOf(row), lang) : sentence),
+      result: {subject, subjectId, ruleId, unitId: recordUnitOf(row), textWithoutValues: textWith(null)},
       isSecret: reading.judged.get(row.subject)?.secret === true,
     }
   })
   return rows.length < mostOfRecords ? warnings : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
+}
+
+export const visibleWarnings: NonNullable<Module['visibleWarnings']> = async (deps, ability, stored) => {
+  const results = stored.flatMap(({result, ...warning}) => (result ? [{...result, ...warning}] : []))
+  const visible = visibleResults(
+    deps.db,
+    deps,
+    ability,
+    results.map(({subject}) => subject),
+  )
+  const reading = readingOf(deps, ability, 'th')
+  return (await visibleAmong(deps.db, visible, results)).map((result) => {
+    const rule = reading.catalogue.rules.get(result.ruleId)
+    const text = rule && seesValues(reading, rule, result) ? result.text : result.textWithoutValues
+    return {text, isSecret: result.isSecret}
+  })
 }
 
 /** A printout cannot wait for the background check, so the records are judged here if the stored results may be outdated. */

@@ -180,6 +180,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     record: may.record ? `${path}/paper` : null,
     addScan: may.addScan ? `${path}/scans/new` : null,
     takeBack: may.takeBack ? `${path}/mistake` : null,
+    recordNumber: decision.isOwn ? `${path}/number` : null,
     lacksScan,
     hasScans: read.files.length > 0 || lacksScan || may.addScan,
     print: decision.readable ? `${path}/print` : null,

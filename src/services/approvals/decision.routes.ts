@@ -12,6 +12,7 @@ import {approvalKinds, currentStep, decisionsPath, outcomesOf} from './decision.
 import {folderRoutes} from './folder.routes.ts'
 import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox.page.ts'
 import {countWaiting, proposedByOffice, signedBy, waiting} from './inbox.store.ts'
+import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {onPaperRoutes} from './on-paper.routes.ts'
 import {showPrint} from './print.routes.ts'
 import {mayRecall, requestForms, requestOf, requestPage, requestView, whileAllowed} from './request-forms.ts'
@@ -34,6 +35,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     flash: 'decision.said.signed',
   })
   onPaperRoutes(form, deps)
+  memorandumNumberRoutes(form, deps)
   form('recall', {
     ...whileAllowed(deps),
     path: `${one}/recall`,

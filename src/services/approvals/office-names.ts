@@ -1,5 +1,5 @@
 // The names of the office and of units on documents.
-import {type Deps, type Reader, recordKinds, type Tx} from '#core'
+import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {ApprovalKind} from './paper.ts'
@@ -35,16 +35,35 @@ export const headNames = async (deps: Pick<Deps, 'modules' | 'clock'>, db: Reade
   letterhead: await letterheadOf(deps, db, unitId, on),
 })
 
+/** The roles of the Provincial Office whose names can stand under a signature. */
+const signingRoles: readonly Role[] = [
+  'head-of-office',
+  'hr-head',
+  'hr-officer',
+  'centre-head',
+  'centre-officer',
+  'control-secretary',
+  'privacy-officer',
+]
+
 /** Returns the proposer's post and unit as far as they are known, to be frozen with the names of a request. */
 export async function proposerNames(
   {db, actor}: Tx,
   deps: Pick<Deps, 'modules'>,
   kind: ApprovalKind,
-  names: Names,
+  names: Names & {letterhead: string},
 ): Promise<Record<string, string>> {
   if (kind.isFromUnitHead) return {proposerPost: postOf('unit-head', names)}
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
-  return posting ? {proposerPost: posting.post, proposerUnit: await letterheadOf(deps, db, posting.unitId)} : {}
+  if (posting) return {proposerPost: posting.post, proposerUnit: await letterheadOf(deps, db, posting.unitId)}
+  // Without a personnel file, the account's role gives the post. Among several roles none is guessed.
+  const [role, ...others] = signingRoles.filter((each) => actor.grants.some((grant) => grant.role === each))
+  if (!role) return {}
+  const isWithinOffice = names.letterhead.includes(names.office)
+  return {
+    ...(others.length === 0 && {proposerPost: translator('th')(`role.${role}`)}),
+    proposerUnit: isWithinOffice ? names.letterhead : names.office,
+  }
 }
 
 /** The names of people and units, by id, as they were on a day. */

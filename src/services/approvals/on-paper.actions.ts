@@ -22,6 +22,7 @@ import {type Signature, signatureProblems} from './decision.fields.ts'
 import {knownDecision, lockedDecision, stepsOf} from './decision.store.ts'
 import {currentRound, currentStep, isIssuedState} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
+import {readMemorandumNumber} from './memorandum-number.ts'
 import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
@@ -90,7 +91,10 @@ async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Regi
   const decision = await lockedDecision(tx.db, id)
   if (!decision || !isIssuedState(decision.state))
     throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
-  await registerApproved(tx, deps, decision, registration)
+  // An empty field does not remove the number that the memorandum has brought into the archive.
+  const stored = await readMemorandumNumber(deps, tx.db, decision)
+  const letter = registration.letter ?? (stored.ownerId === id ? null : stored.letter)
+  await registerApproved(tx, deps, decision, {...registration, letter})
 }
 
 /** The same for the current step alone, without a scan. */

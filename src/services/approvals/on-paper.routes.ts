@@ -9,6 +9,7 @@ import {problemAt} from '#web/fields'
 import {signatureWidgets, usualAnswer} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
 import {approvalKinds, currentRound, decisionPath} from './decision.ts'
+import {readMemorandumNumber} from './memorandum-number.ts'
 import {addScan, mayAddScan, type Pen, recordTrip} from './on-paper.actions.ts'
 import {
   fieldsNamed,
@@ -99,8 +100,10 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       later.flatMap(({key, signedOn, outcome}) =>
         signedOn && !outcome ? [problemAt(rowField('outcome', key), 'form.choiceRequired')] : [],
       ),
-    questions: ({decision: {subjectId}, printed}, {letter, signedOn}) =>
-      duplicateNumberQuestions(deps.db, letter, signedOn, printed && {kind: printed.name, subjectId}),
+    async questions({decision, printed}, {letter, signedOn}) {
+      if (!printed || letter === (await readMemorandumNumber(deps, deps.db, decision)).letter) return []
+      return duplicateNumberQuestions(deps.db, letter, signedOn, {kind: printed.name, subjectId: decision.subjectId})
+    },
     async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
       const pens = new Map<number, Pen>(stops[0] && [[stops[0].step.place, first]])
       for (const {key, signedOn, outcome, ...rest} of later)

@@ -127,6 +127,8 @@ export type ApprovalKind = {
   printed?: DocumentTemplate
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
   toSign?(db: Reader, subjectId: string, signature: string[], caller: Caller): Promise<Sheet | Sheet[] | null>
+  /** The records that the request's record is part of. The signer is warned of their rule results too. */
+  parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
   /** A note on how certain its legal basis is. It is shown beside the open request and on its routing slip. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */

@@ -59,6 +59,8 @@ export function printPage({decision, steps, signers, names, from, origin, letter
     signerPost: frozen?.proposerPost || 'ผู้เสนอ',
     covers: frozen?.covers ?? null,
     warnings,
+    // Only the scan shows which warnings were on a signed printout.
+    warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
       hash: decision.contentHash.slice(0, 16),

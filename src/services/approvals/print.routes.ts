@@ -2,19 +2,20 @@
 
 import type {Deps} from '#core'
 import {notFound} from '#lib'
-import {type Note, type Sheet, showTogether} from '#services/documents'
+import {type Note, reconstructAppearance, type Sheet, showTogether, showWithAppearance} from '#services/documents'
 import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import type {Known} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
 import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
+import {readMemorandumNumber} from './memorandum-number.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
 import {requestOf, sinceDecided} from './request-forms.ts'
 import {printedWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
-import {memorandumNumber} from './signed-original.ts'
+import {signedSnapshotOf} from './signed-snapshot.ts'
 import {likelySigner} from './signers.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -22,7 +23,12 @@ export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   if (!decision.readable) throw notFound()
   const {sheets, outdated, others} = await sheetsOf(ctx, deps, decision)
   const notes = [...outdated, ...(await sinceDecided(ctx, deps, decision))]
-  const [, toSign, ...rest] = sheets
+  const [memorandum, toSign, ...rest] = sheets
+  if (decision.closedOn) {
+    const appearance =
+      signedSnapshotOf(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
+    return showWithAppearance(ctx, deps, memorandum, appearance, notes)
+  }
   // Programs get only the memorandum's model, because that of another sheet may hold more than the sheet shows.
   if (toSign && queryOf(ctx).part === 'document' && !wantsJson(ctx))
     return showTogether(
@@ -49,13 +55,18 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
     const able = step.state === 'done' ? [] : await penHolders(deps, deps.db, step, deps.clock.today())
     signers.set(step.id, able.find((each) => each.id === queryOf(ctx).signer) ?? likelySigner(able))
   }
-  const {warnings, isOutdated} = await printedWarnings(deps, ctx.state.caller, decision)
+  const {warnings, isOutdated} = await printedWarnings(
+    deps,
+    ctx.state.caller,
+    decision,
+    signedSnapshotOf(decision)?.warnings,
+  )
   const outdated: Note[] = isOutdated
     ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
     : []
   const model = printPage({
     warnings,
-    letter: await memorandumNumber(deps.db, kind, decision),
+    letter: (await readMemorandumNumber(deps, deps.db, decision)).letter,
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
     signers,

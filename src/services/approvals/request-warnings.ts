@@ -5,9 +5,20 @@ import type {Known} from './decision.store.ts'
 import {approvalKinds, decisionPath} from './decision.ts'
 import {differencesNotice, differencesOf, seesDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-paper.ts'
+import type {DecisionTable} from './tables.ts'
 
-/** `isSecret`: the warning is about a secret record, so it is printed only on a secret document. */
-type RecordWarning = {text: string; isSecret: boolean}
+type RecordWarning = {
+  text: string
+  /** The warning is about a secret record, so it is printed only on a secret document. */
+  isSecret: boolean
+  /** The result behind the warning. It decides who may read a stored copy; without it, every reader of the request may. */
+  result?: {subject: string; subjectId: string; ruleId: string; unitId: string | null; textWithoutValues: string}
+}
+
+/** `isUnfiltered`: the warnings will be stored and not shown, so they are not limited to what the caller may know. */
+type WarningOptions = {lang: Lang; isUnfiltered?: boolean}
+
+export type Warnings = {results: RecordWarning[]; doubt?: string | undefined}
 
 declare module '#core' {
   interface Module {
@@ -16,8 +27,10 @@ declare module '#core' {
       deps: Deps,
       caller: Caller,
       record: {subject: string; id: string},
-      lang: Lang,
+      options: WarningOptions,
     ): Promise<RecordWarning[]>
+    /** Returns those stored warnings whose `result` the reader may know of, without the values that are closed to the reader. */
+    visibleWarnings?(deps: Deps, ability: Ability, stored: RecordWarning[]): Promise<RecordWarning[]>
   }
 }
 
@@ -31,33 +44,54 @@ export async function requestDifferences(deps: Deps, ability: Ability, decision:
   return differencesNotice(found, {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version}, t)
 }
 
-/** Returns all warnings of a request for one reader. A request that has ended can only have differences. */
-export async function requestWarnings(deps: Deps, caller: Caller, decision: Known, lang: Lang) {
-  const t = translator(lang)
+/** Returns the rule results of an open request's record and of its parents, and the doubt about its legal basis. */
+export async function currentWarnings(
+  deps: Deps,
+  caller: Caller,
+  decision: DecisionTable,
+  options: WarningOptions,
+): Promise<Warnings> {
   const {state, matter, subject, subjectId: id} = decision
   const kind = state === 'open' ? (await approvalKinds(deps.modules)).get(matter) : undefined
-  const modules = kind ? modulesFor(deps, caller) : []
-  const results = await Promise.all(
-    modules.map((each) => each.recordWarnings?.(deps, caller, {subject, id}, lang) ?? []),
-  )
-  return {
-    results: results.flat(),
-    doubt: await kind?.doubt?.(deps.db, id, t),
-    differences: await requestDifferences(deps, caller.ability, decision, t),
-  }
+  if (!kind) return {results: []}
+  const results: RecordWarning[] = []
+  for (const record of [{subject, id}, ...((await kind.parents?.(deps.db, id)) ?? [])])
+    for (const module of modulesFor(deps, caller))
+      results.push(...((await module.recordWarnings?.(deps, caller, record, options)) ?? []))
+  return {results, doubt: await kind.doubt?.(deps.db, id, translator(options.lang))}
 }
 
-/** Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records. */
-export async function printedWarnings(deps: Deps, caller: Caller, decision: Known) {
-  if (decision.state !== 'open') return {warnings: [], isOutdated: false}
-  const {results, doubt, differences} = await requestWarnings(deps, caller, decision, 'th')
+/** Returns all warnings of a request for one reader. A request that has ended can only have differences. */
+export const requestWarnings = async (deps: Deps, caller: Caller, decision: Known, lang: Lang) => ({
+  ...(await currentWarnings(deps, caller, decision, {lang})),
+  differences: await requestDifferences(deps, caller.ability, decision, translator(lang)),
+})
+
+async function slipLines(deps: Deps, decision: Known, {results, doubt}: Warnings): Promise<string[]> {
   // The slip passes through more hands than those of the person who prints it.
   const printable = (await isSecretRequest(deps, decision)) ? results : results.filter(({isSecret}) => !isSecret)
-  const warnings = [
+  return [
     ...printable.map(({text}) => text),
     ...(printable.length < results.length ? [translator('th')('decision.warnings.unprinted')] : []),
     ...(doubt ? [doubt] : []),
-    ...(differences ? [differences.title, ...differences.items] : []),
   ]
+}
+
+/**
+ * Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records.
+ * @param stored the warnings that were stored when the request was decided
+ */
+export async function printedWarnings(deps: Deps, caller: Caller, decision: Known, stored?: Warnings) {
+  if (stored) {
+    const visible = await Promise.all(
+      modulesFor(deps, caller).map((module) => module.visibleWarnings?.(deps, caller.ability, stored.results) ?? []),
+    )
+    const results = [...visible.flat(), ...stored.results.filter(({result}) => !result)]
+    return {warnings: await slipLines(deps, decision, {...stored, results}), isOutdated: false}
+  }
+  if (decision.state !== 'open') return {warnings: [], isOutdated: false}
+  const {differences, ...current} = await requestWarnings(deps, caller, decision, 'th')
+  const warnings = await slipLines(deps, decision, current)
+  if (differences) warnings.push(differences.title, ...differences.items)
   return {warnings, isOutdated: differences !== null}
 }

@@ -11,9 +11,11 @@ import {dropSteps, insertSteps, updateDecision, updateStep} from './decision.sto
 import {approvalKind, currentRound, isIssuedState} from './decision.ts'
 import {assertNoDifferences, differencesOf} from './differences.ts'
 import type {Entitled} from './entitled.ts'
+import {moveNumberToArchive} from './memorandum-number.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
 import {postOf, signatureLines} from './signature.ts'
+import {namesWithSnapshot} from './signed-snapshot.ts'
 import {eventOf, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
@@ -78,6 +80,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
     return
   }
+  await updateDecision(tx.db, decision, {names: await namesWithSnapshot(tx, deps, decision, onPaper)})
   const office = ended === 'returned' ? null : step.office
   const how = {decisionId: decision.id, state: ended, on: signedOn, office, words: text, signature}
   if (isIssuedState(ended)) {
@@ -87,6 +90,7 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
   await kind.ended(tx, decision.subjectId, how, deps)
   if (kind.printed && isIssuedState(ended))
     await archiveIssued(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
+  await moveNumberToArchive(tx, deps, {...decision, state: ended})
   await close(tx, decision, ended, signedOn)
 }
 

@@ -1,12 +1,11 @@
 // Connects an approval request to the signed original of the document that was archived when it was approved.
-import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
-import {type Registration, registerOriginal, registryNumberOf} from '#services/documents'
+import {type Ability, type Deps, type Module, type Tx, translator} from '#core'
+import {type Registration, registerOriginal} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import {readableRecords} from '#services/history'
 import {decisionsOf, knownDecision, stepsOf} from './decision.store.ts'
 import {approvalKind, approvalKinds, isIssuedState} from './decision.ts'
-import type {ApprovalKind} from './paper.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
@@ -15,15 +14,6 @@ export async function registerApproved(tx: Tx, deps: Deps, decision: DecisionTab
   const {printed: template} = await approvalKind(deps.modules, matter)
   const record = {subject: 'Decision', subjectId: id, unitId}
   if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
-}
-
-/** Returns the number of a request's memorandum. A memorandum that only covers a letter does not share its number. */
-export async function memorandumNumber(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
-  const {id, matter, subject, subjectId, state} = decision
-  if (!kind?.printed || !isIssuedState(state)) return null
-  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
-  const number = await registryNumberOf(db, kind.printed.name, subjectId, next?.id)
-  return number?.isMemorandum ? number.letter : null
 }
 
 /** An edition belongs to the last request before it. An edition that was drawn afterwards belongs to the last approved one. */

@@ -11,7 +11,7 @@ declare module '#core' {
 
 /**
  * An approval request as it was proposed. `content` is frozen and `contentHash` is its SHA-256; `names` are the names
- * in it, by id, and those in its head, as JSON.
+ * in it, by id, those in its head, and the `signedSnapshot` of a decided request, as JSON.
  */
 export type DecisionTable = {
   id: string

@@ -59,6 +59,18 @@ test('an approval from paper gives the archived document its number and scan, al
   }
 })
 
+test('a number that is recorded while the request waits goes into the archived memorandum', async (t) => {
+  const {chief, charter, print, record, approved} = await draftedCharter(t)
+  const request = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)
+  t.is((await record(request, {...approved, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
+  for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))
+  const correction = {letter: 'มห 0017.5/89', reason: 'พิมพ์ผิด', version: '2'}
+  t.is((await chief.client.post(`${request}/number`, correction)).status, 303)
+  for (const address of [print, `${request}/print`]) t.regex(await printedText(chief.client, address), /0017\.5\/89/)
+  t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)
+})
+
 test('a request without an archived document asks for neither a number nor the signer’s changes', async (t) => {
   const {clerk, waiting} = await penOffice(t)
   const {text} = await clerk.client.get(`${await waiting()}/paper`)

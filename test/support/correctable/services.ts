@@ -15,7 +15,7 @@ export const servicesCorrections: Record<string, CorrectedBy> = {
   decision_step: signatures,
   deleted_record: {derived: 'It is what the disposal of a record leaves.'},
   document_wording: ['/documents/:kind/:id/wording'],
-  signed_original: ['/documents/:kind/:id/originals/:edition'],
+  signed_original: ['/documents/:kind/:id/originals/:edition', '/decisions/:id/number'],
   file: {derived: 'It belongs to a record, whose forms remove or withdraw it.'},
   holiday_change: ['/settings/holidays/:day/removal', '/settings/holidays/:day/restoration'],
   holiday_year: {derived: 'It notes that a year has a table, whose days are put right in holiday_change.'},

@@ -1,0 +1,61 @@
+// The registry's number of a request's memorandum. It is stored once: with the archived document if that is the same
+// memorandum, and otherwise under the id of the request.
+import type {Deps, Reader, Tx} from '#core'
+import {conflict, forbidden} from '#lib'
+import {archivedMemorandumId, deleteOriginal, originalOf, saveOriginal, unarchivedKind} from '#services/documents'
+import {decisionsOf, lockKnownDecision} from './decision.store.ts'
+import {approvalKinds, isIssuedState} from './decision.ts'
+import type {DecisionTable} from './tables.ts'
+
+/** Returns the id under which the number is stored, and the document as the check for duplicates knows it. */
+async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
+  const request = {ownerId: id, document: {kind: unarchivedKind, subjectId: id}}
+  const printed = (await approvalKinds(modules)).get(matter)?.printed
+  if (!printed || !isIssuedState(state)) return request
+  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const editionId = await archivedMemorandumId(db, printed, subjectId, next?.id)
+  return editionId ? {ownerId: editionId, document: {kind: printed.name, subjectId}} : request
+}
+
+export async function readMemorandumNumber(deps: Deps, db: Reader, decision: DecisionTable) {
+  const owner = await findNumberOwner(deps, db, decision)
+  const original = await originalOf(db, owner.ownerId)
+  return {...owner, letter: original?.letter ?? null, version: original?.version ?? 0}
+}
+
+/** A `letter` of null removes the number. */
+type NumberChange = {letter: string | null; reason: string | null}
+
+async function saveNumber(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  ownerId: string,
+  {letter, reason}: NumberChange,
+) {
+  const {id, unitId, proposedOn} = decision
+  const before = await originalOf(tx.db, ownerId)
+  // The check for duplicates needs a year, which an archived edition has by itself.
+  const signedOn = ownerId === id ? proposedOn : (before?.signedOn ?? null)
+  const changes = {numbered: {letter, signedOn: letter && signedOn}, signerChanges: before?.signerChanges, reason}
+  await saveOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)
+}
+
+/** Lets the proposing office record, correct or remove the number. @throws Refusal not-found, forbidden, conflict */
+export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, input: NumberChange & {version: number}) {
+  const decision = await lockKnownDecision(tx, id)
+  if (!decision.isOwn) throw forbidden()
+  const {ownerId, version} = await readMemorandumNumber(deps, tx.db, decision)
+  if (version !== input.version) throw conflict('refusal.changed')
+  await saveNumber(tx, deps, decision, ownerId, input)
+}
+
+/** Gives a memorandum that has just been archived the number that was recorded while its request was open. */
+export async function moveNumberToArchive(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+  const letter = (await originalOf(tx.db, decision.id))?.letter
+  if (!letter) return
+  const {ownerId} = await findNumberOwner(deps, tx.db, decision)
+  if (ownerId === decision.id) return
+  await deleteOriginal(tx.db, decision.id)
+  await saveNumber(tx, deps, decision, ownerId, {letter, reason: null})
+}

@@ -1,0 +1,31 @@
+// What a decided request keeps beside its frozen text, so that its memorandum prints as it was signed. The memorandum is
+// not archived as a sheet, because its text and its warnings are filtered for each reader.
+import type {Deps, Tx} from '#core'
+import {type Appearance, readAppearance} from '#services/documents'
+import {namesOf} from './decision.ts'
+import {currentWarnings, type Warnings} from './request-warnings.ts'
+import type {DecisionTable} from './tables.ts'
+
+type SignedSnapshot = {appearance: Appearance; warnings: Warnings}
+
+/** Returns the request's `names` with a snapshot of this moment. Call it before the decision changes the record. */
+export async function namesWithSnapshot(
+  tx: Tx,
+  deps: Deps,
+  decision: DecisionTable,
+  onPaper: boolean,
+): Promise<string> {
+  // The person who records a signature from paper may know less than the signer was shown.
+  const options = {lang: 'th', isUnfiltered: onPaper} as const
+  const snapshot: SignedSnapshot = {
+    appearance: await readAppearance(tx.db, tx.today),
+    warnings: await currentWarnings({...deps, db: tx.db}, tx.caller, decision, options),
+  }
+  return JSON.stringify({...namesOf(decision), signedSnapshot: JSON.stringify(snapshot)})
+}
+
+/** Returns null unless a signature has ended the request. A signature that was taken back leaves an unused snapshot. */
+export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
+  const stored = namesOf(decision)?.signedSnapshot
+  return stored && decision.state !== 'open' && decision.state !== 'recalled' ? JSON.parse(stored) : null
+}

@@ -1,0 +1,75 @@
+import test from 'ava'
+import {transact, translator} from '#core'
+import {wipe} from '#services/disposal'
+import {emblemRecord, inUse} from '#services/documents/emblem/emblem.store.ts'
+import {storeFile} from '#services/files'
+import {changeSettings} from '#services/settings'
+import {consoleCaller} from '../../support/console.ts'
+import {samples} from '../../support/services/files.ts'
+import {paperOffice, sign} from '../../support/services/paper-office.ts'
+import {wrongIn} from '../../support/services/pen-office.ts'
+import {printedText} from '../../support/services/wording.ts'
+
+const letter = 'มห 0017.5/1450'
+
+test('a decided memorandum keeps its emblem, telephone and digits, and an open one takes the new ones', async (t) => {
+  const office = await paperOffice(t)
+  const {deps, clerk, governor, proposed} = office
+  const decided = await proposed()
+  const open = await proposed()
+  t.is((await sign(office, governor, decided, {outcome: 'approve'})).status, 303)
+  const sheetOf = async (request: string) =>
+    /<main.*<\/main>/s.exec((await clerk.client.get(`${request}/print`)).text)?.[0] ?? ''
+  const asSigned = await sheetOf(decided)
+  t.regex(asSigned, /4200/)
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    await changeSettings(tx, 'เปลี่ยนแบบหนังสือ', {'office.thaiDigits': 'on', 'office.phone': '0 4299 9999'})
+    await storeFile(tx, {...emblemRecord, name: 'ครุฑ.png', bytes: samples.png, category: inUse})
+  })
+  t.is(await sheetOf(decided), asSigned)
+  t.regex(await sheetOf(open), /class="emblem".*๔๒๙๙/s)
+  t.regex(await printedText(clerk.client, `${decided}/print?digits=thai`), /๔๒๐๐/)
+})
+
+test('the proposer numbers a decided memorandum, and the number is destroyed with the record', async (t) => {
+  const office = await paperOffice(t)
+  const {deps, clerk, governor, proposed} = office
+  const request = await proposed()
+  await sign(office, governor, request, {outcome: 'approve'})
+  const form = `${request}/number`
+  t.is((await governor.client.post(form, {letter, version: '0'})).status, 403)
+  t.deepEqual(wrongIn(await clerk.client.post(form, {letter: '', version: '0'})), ['letter'])
+  t.is((await clerk.client.post(form, {letter, version: '0'})).status, 303)
+  t.true((await printedText(governor.client, `${request}/print`)).includes(letter))
+  t.deepEqual(wrongIn(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
+  t.is((await clerk.client.post(form, {letter: 'มห 0017.5/1', reason: 'พิมพ์ผิด', version: '0'})).status, 409)
+  const {subject, subjectId} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  await transact(deps, await consoleCaller(deps), (tx) => wipe(tx, {[subject]: [subjectId]}))
+  t.deepEqual(await deps.db.selectFrom('signedOriginal').select('id').execute(), [])
+})
+
+test('the number of another memorandum is asked back, but not the memorandum’s own number', async (t) => {
+  const {clerk, proposed} = await paperOffice(t)
+  const send = async (request: string) => {
+    const {form} = (await clerk.client.getJson(`${request}/number`)).json()
+    return clerk.client.post(`${request}/number`, {
+      letter,
+      reason: 'ตรวจซ้ำ',
+      version: String(form.version),
+      confirmed: '',
+    })
+  }
+  const first = await proposed()
+  t.is((await send(first)).status, 303)
+  t.is((await send(first)).status, 303)
+  t.true((await send(await proposed())).text.includes(translator('th')('original.question.duplicate', {letter})))
+})
+
+test('a proposer without a personnel file signs with the role, under the name of the Provincial Office', async (t) => {
+  const {id, staff, governor, proposed} = await paperOffice(t)
+  const request = await proposed({by: await staff('hr-head', 'นางมาลี ศรีมุกดา'), unit: id('จังหวัดมุกดาหาร')})
+  t.regex(
+    await printedText(governor.client, `${request}/print`),
+    /ส่วนราชการ สำนักงานจังหวัดมุกดาหาร.*\(นางมาลี ศรีมุกดา\)\s+หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล/s,
+  )
+})
