@@ -2,11 +2,17 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {checkAll} from '#modules/compliance'
 import {approvalKinds} from '#services/approvals'
+import {printedWarnings} from '#services/approvals/request-warnings.ts'
+import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
 import {readSheet} from '#services/documents'
 import {wordFile} from '#services/documents/word/word.ts'
+import {hearing} from '../../support/answers.ts'
+import {send, takenNote} from '../../support/audit/audit-plans.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {cut, decidingOffice} from '../../support/services/decided.ts'
 import {paperOffice, read, sign} from '../../support/services/paper-office.ts'
 import {idOf} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -87,5 +93,58 @@ test('the slip of every kind of request has the results, the doubt and the diffe
   }
   await deps.db.updateTable('decision').set({subject: 'Purchase'}).execute()
   t.is((await sign(office, governor, request, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
-  t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
+  bought.slice.recordWarnings = async () => [{text: 'พบภายหลัง', isSecret: false}]
+  Object.assign(purchase, {secrecy: undefined, doubt: undefined})
+  const decided = await printedText(governor.client, `${request}/print`)
+  t.regex(decided, /ผลการตรวจของ Purchase.*ยังไม่ได้ตรวจกับต้นฉบับ/s)
+  t.notRegex(decided, /พบภายหลัง|ผลการตรวจเรื่องลับ/)
+})
+
+for (const way of ['screen', 'paper'])
+  test(`a request that was signed on ${way} keeps its breach, for readers who may know of it`, async (t) => {
+    const {deps, as, hr, governor, province, request} = await proposedPromotion(t)
+    const front = await as({roles: ['front-office']})
+    const signer = (await front.getJson(`${request}/paper`)).json().form.fields.signer.options[0].value
+    const approved = {outcome: 'approve', version: '1'}
+    const answer = await (way === 'screen'
+      ? governor.post(`${request}/signature`, approved)
+      : front.post(`${request}/paper`, {...approved, signer, signedOn: '15/1/2570'}))
+    t.is(answer.status, 303)
+    t.regex(await printedText(hr, `${request}/print`), breach)
+    const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+    const {caller} = await person(deps, {roles: ['front-office'], unitId: province})
+    const known = {...decision, readable: true, isOwn: false}
+    const {warnings} = await printedWarnings(deps, caller, known, signedSnapshotOf(decision)?.warnings)
+    t.notRegex(warnings.join(), /มาตรา 57/)
+  })
+
+test('the slip of a docket’s step has the breaches of the docket', async (t) => {
+  const {head, minor} = await decidingOffice(t)
+  const docket = await minor()
+  t.true((await docket.send('penalty-ordered', cut)).status < 300)
+  const [{href}] = (await head.getJson('/decisions/proposed')).json().items
+  t.regex(await printedText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
+})
+
+test('the request to amend a finding names the finding and its engagement as its parents', async (t) => {
+  const audit = await hearing(t)
+  const {deps, chief, governor} = audit
+  const id = await audit.issued()
+  await audit.answers(id)
+  await send(t, governor, `${await audit.sendsUp()}/signature`, takenNote)
+  await send(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {route: 'governor', note: ''})
+  const {matter, subjectId} = await deps.db
+    .selectFrom('decision')
+    .selectAll()
+    .where('state', '=', 'open')
+    .executeTakeFirstOrThrow()
+  const {engagementId} = await deps.db
+    .selectFrom('finding')
+    .select('engagementId')
+    .where('id', '=', id)
+    .executeTakeFirstOrThrow()
+  t.deepEqual(await (await approvalKinds(modules)).get(matter)?.parents?.(deps.db, subjectId), [
+    {subject: 'Finding', id},
+    {subject: 'Engagement', id: engagementId},
+  ])
 })

@@ -7,7 +7,7 @@ import {shippedBody} from '#services/documents'
 import {freeOutsideNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {docketById, dossierOf, stepById, steps} from '../docket/docket.store.ts'
-import {stepSubject} from '../docket/docket.ts'
+import {docketSubject, stepSubject} from '../docket/docket.ts'
 import type {Step} from '../docket/dossier.ts'
 import {lockDocket, restand} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
@@ -61,6 +61,10 @@ export const proposedStep: ApprovalKind = {
   printed: stepTemplate,
   toSign: stepToSign,
   stake: stepStake,
+  async parents(db, id) {
+    const step = await stepById(db, id)
+    return step ? [{subject: docketSubject, id: step.docketId}] : []
+  },
   async drifted(deps, db, {subjectId}, on) {
     const row = await stepById(db, subjectId)
     const kind = row && kindOf(row.kind)

@@ -62,6 +62,10 @@ export const orderApproval: ApprovalKind = {
   outdated: outdatedOrder,
   proposeAnew: proposeOrderAnew,
   stake: orderStake,
+  async parents(db, id) {
+    const roundId = (await orderById(db, id))?.salaryRoundId
+    return roundId ? [{subject: 'SalaryRound', id: roundId}] : []
+  },
   redacted: memoWithoutPay,
   toSign: orderToSign,
   doubt: warningsBeside,

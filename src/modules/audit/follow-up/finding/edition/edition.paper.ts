@@ -49,6 +49,12 @@ export const editionApproval: ApprovalKind = {
   routes: [toGovernor, throughDeputy],
   href: editionPath,
   stake: ownDuty,
+  async parents(db, id) {
+    const finding = (await editionToWrite(db, id))?.finding
+    if (!finding) return []
+    const engagement = finding.engagementId ? [{subject: 'Engagement', id: finding.engagementId}] : []
+    return [{subject: 'Finding', id: finding.id}, ...engagement]
+  },
   async draw(db, id, names) {
     const read = await editionToWrite(db, id)
     if (!read) return null
