@@ -9,10 +9,14 @@ export type DemoPerson = {account: string; called: string; role: Role | null; un
 const province = 'จ.มห'
 const treasury = 'คลจ.มห'
 
+/** All names of the example are invented. */
+export const governorName = 'นายเกรียง เมืองมั่น'
+export const deputyGovernorName = 'นายพิพัฒน์ ธำรงเขต'
+
 export const demoPeople: DemoPerson[] = [
   {account: 'admin', called: 'ผู้ดูแลระบบ', role: 'administrator', unit: null},
-  {account: 'governor', called: 'ผู้ว่าราชการจังหวัดมุกดาหาร', role: 'governor', unit: province},
-  {account: 'deputy-governor', called: 'รองผู้ว่าราชการจังหวัดมุกดาหาร', role: 'deputy-governor', unit: province},
+  {account: 'governor', called: governorName, role: 'governor', unit: province},
+  {account: 'deputy-governor', called: deputyGovernorName, role: 'deputy-governor', unit: province},
   {
     account: 'front-office',
     called: 'หน้าห้องผู้ว่าราชการจังหวัด',
@@ -68,16 +72,16 @@ export const demoPeople: DemoPerson[] = [
     unit: treasury,
     nationalId: '9490510787665',
   },
-  {account: 'centre-head', called: 'หัวหน้ากลุ่มงานศูนย์ดำรงธรรมจังหวัด', role: 'centre-head', unit: province},
-  {account: 'centre-officer', called: 'เจ้าหน้าที่ศูนย์ดำรงธรรมจังหวัด', role: 'centre-officer', unit: province},
+  {account: 'centre-head', called: 'นายเอกพจน์ ธรรมพิทักษ์', role: 'centre-head', unit: province},
+  {account: 'centre-officer', called: 'นางสาวพิมพ์ชนก ริมนที', role: 'centre-officer', unit: province},
   {account: 'district-contact', called: 'ปลัดอำเภอดอนตาล', role: 'centre-contact', unit: 'ปค.อ.ดอนตาล'},
   {
     account: 'control-secretary',
-    called: 'เลขานุการคณะกรรมการควบคุมภายในจังหวัด',
+    called: 'นางรัชนีกร วิริยะมั่น',
     role: 'control-secretary',
     unit: province,
   },
-  {account: 'privacy-officer', called: 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล', role: 'privacy-officer', unit: province},
+  {account: 'privacy-officer', called: 'นายกฤษดา พิทักษ์สาร', role: 'privacy-officer', unit: province},
   {account: 'official', called: 'ข้าราชการ', role: null, unit: null, nationalId: '9490213343801'},
   // the chief auditor selects this person for an assessment
   {account: 'assessor', called: 'นายธีรพล วัฒนโกศล', role: null, unit: null},

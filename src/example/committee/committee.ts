@@ -10,6 +10,7 @@ import {headOfAgency} from '#modules/committee/committee/member-record.store.ts'
 import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 import {callerNamed} from '../acting.ts'
+import {deputyGovernorName} from '../people.ts'
 
 type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
@@ -70,7 +71,7 @@ async function subCommission(house: House): Promise<void> {
     {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', from, letter: 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'},
     [
       {way: 'post', capacity: 'chair', positionId: governorPost},
-      person('vice-chair', 'รองผู้ว่าราชการจังหวัดมุกดาหาร', 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {
+      person('vice-chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {
         accountName: 'deputy-governor',
       }),
       expert('นางมาลี ศรีมุกดา', 'ข้าราชการบำนาญ', ['human-resources'], {accountName: 'member'}),
@@ -135,7 +136,7 @@ async function ethics(house: House): Promise<void> {
     },
     [
       person('chair', 'นายสุจริต ตั้งมั่น', 'อดีตรองผู้ว่าราชการจังหวัด'),
-      person('vice-chair', 'รองผู้ว่าราชการจังหวัดมุกดาหาร', 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย'),
+      person('vice-chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย'),
       person('local-executive', 'นายบุญเลิศ ริมโขง', 'นายกองค์การบริหารส่วนจังหวัด'),
       person('local-executive', 'นางพรทิพย์ เมืองมุก', 'นายกเทศมนตรี'),
       person('local-executive', 'นายคำพา ดงบัง', 'นายกองค์การบริหารส่วนตำบล'),
@@ -161,7 +162,7 @@ async function screening(house: House): Promise<void> {
       letter: 'คำสั่งจังหวัดมุกดาหาร',
     },
     [
-      person('chair', 'รองผู้ว่าราชการจังหวัดมุกดาหาร', 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {accountName: 'deputy-governor'}),
+      person('chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {accountName: 'deputy-governor'}),
       ...(await elected(house)).slice(0, 4).map((seat): Seat => ({...seat, capacity: 'member'})),
       {way: 'official', capacity: 'secretary', officialId: hr.officialId ?? ''},
     ],

@@ -1,5 +1,6 @@
 // Ten years of pay rounds and earlier posts for everybody in the example province, as if HR had copied them from the
 // old files.
+
 import {type Caller, type Deps, insertMany, type Tx, transact} from '#core'
 import {newId} from '#lib'
 import {levelsOf} from '#modules/personnel'
@@ -9,6 +10,7 @@ import {insertLines, orders} from '#modules/personnel/order/order.store.ts'
 import type {OrderLineTable} from '#modules/personnel/order/tables.ts'
 import type {PositionType} from '#modules/personnel/position/position-level.ts'
 import {addDays, type Day} from '#thai'
+import {governorName} from '../people.ts'
 
 const years = 10
 
@@ -127,7 +129,7 @@ function carriedOver(tx: Tx, {id, name}: {id: string; name: string}, day: Day, r
     numberYear: year,
     subject: `เลื่อนเงินเดือน รอบ ${day.slice(5, 7) === '04' ? '1 เมษายน' : '1 ตุลาคม'} ${year}`,
     orderedOn: day,
-    signedByName: 'ผู้ว่าราชการจังหวัดมุกดาหาร',
+    signedByName: governorName,
     signedByPost: 'ผู้ว่าราชการจังหวัดมุกดาหาร',
     effectiveOn: day,
     secret: 0,

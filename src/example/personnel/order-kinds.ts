@@ -13,6 +13,7 @@ import type {PositionLevel, PositionType} from '#modules/personnel/position/posi
 import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {governorName} from '../people.ts'
 import {type House, headOf, issued, powerToInstate, recorded, recordedOrderOf} from './order-house.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
@@ -86,7 +87,7 @@ async function newcomers(house: House): Promise<void> {
       number: null,
       reason: null,
       orderedOn: addDays(begins, -6),
-      signedByName: `ผู้ว่าราชการ${province.name}`,
+      signedByName: governorName,
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
@@ -117,7 +118,7 @@ const ofProvince = (
   recordedOrderOf(kind, effectiveOn, {
     issuer: province.name,
     orderedBy: 'governor',
-    signedByName: `ผู้ว่าราชการ${province.name}`,
+    signedByName: governorName,
     signedByPost: `ผู้ว่าราชการ${province.name}`,
     ...more,
   })

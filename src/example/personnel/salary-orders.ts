@@ -1,4 +1,5 @@
 // What the personnel module does for the example's round of salary increases.
+
 import type {Deps} from '#core'
 import {halfYearOf} from '#modules/personnel/leave/leave.ts'
 import {stateComplete} from '#modules/personnel/leave/totals.actions.ts'
@@ -9,6 +10,7 @@ import {directoryOn} from '#modules/personnel/unit/unit-directory.ts'
 import {sign} from '#services/approvals'
 import {addMonths, type Day} from '#thai'
 import {actingOn} from '../acting.ts'
+import {governorName} from '../people.ts'
 
 /** Every agency states that its leave of the half-year before this day is recorded. */
 export async function completeLeave(deps: Deps, day: Day): Promise<void> {
@@ -33,7 +35,7 @@ export async function decidedAndIssued(deps: Deps, day: Day, ids: string[]): Pro
   await as('hr-head', async (tx, then) => {
     const governor = 'ผู้ว่าราชการจังหวัดมุกดาหาร'
     const {version} = await orders.locked(tx, id, null)
-    const signed = {orderedOn: day, signedByName: governor, signedByPost: governor}
+    const signed = {orderedOn: day, signedByName: governorName, signedByPost: governor}
     await issueOrder(tx, then, id, {manner: 'next', number: null, reason: null, ...signed, version, together: true})
     for (const each of ids) await applyOrder(tx, each)
   })
