@@ -14,7 +14,7 @@ export const places = [
   'หนองสูง: หนองสูง โนนยาง ภูวง บ้านเป้า หนองสูงใต้ หนองสูงเหนือ',
 ]
 
-const own = [
+export const exampleSettings = [
   ['office.name', 'สำนักงานจังหวัดมุกดาหาร', 'ชื่อเต็มของสำนักงาน'],
   ['office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000', 'ที่อยู่สำหรับหนังสือส่งออก'],
   ['office.phone', '0 4200 0000', 'หมายเลขสมมติ'],
@@ -28,7 +28,7 @@ export async function demo(deps: Deps): Promise<void> {
   // before the oldest of the example's papers, which bear them
   const then = {...deps, clock: clockOn(addYears(deps.clock.today(), -10))}
   await transact(then, caller, async (tx) => {
-    for (const [key, value, reason] of own)
+    for (const [key, value, reason] of exampleSettings)
       await changeSetting(tx, key, {value, reason, from: null, to: null, version: 0})
   })
 }

@@ -6,7 +6,7 @@ import {type Office, smallOffice} from './office.ts'
 
 async function inquiries(t: ExecutionContext): Promise<Office> {
   const {deps, head, caseOf, order, lawyer, colleague, turnTo} = await inquiryOffice(t)
-  const office = smallOffice(deps, head)
+  const office = await smallOffice(deps, head)
 
   const resumed = await caseOf()
   await resumed.appoint({letter: 'ลับ 101/2570'})
@@ -40,7 +40,7 @@ async function inquiries(t: ExecutionContext): Promise<Office> {
 
 async function decisions(t: ExecutionContext): Promise<Office> {
   const {deps, head, begun, minor, colleague} = await decidingOffice(t)
-  const office = smallOffice(deps, head)
+  const office = await smallOffice(deps, head)
 
   const suspended = await begun('serious', await colleague('สมพร ดงหลวง'))
   await suspended.take('suspended', suspension)
@@ -71,7 +71,7 @@ async function decisions(t: ExecutionContext): Promise<Office> {
 
 async function referralsAndGrievances(t: ExecutionContext): Promise<Office> {
   const {deps, head, docket} = await decidingOffice(t)
-  const office = smallOffice(deps, head)
+  const office = await smallOffice(deps, head)
 
   const {put, take, page} = await docket()
   await put('screened', {end: 'anti-corruption', proposedOn: '2026-10-02'}, '2026-10-02')

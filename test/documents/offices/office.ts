@@ -6,6 +6,7 @@ import {problemsIn} from '../../support/committee/meetings.ts'
 import {asShown} from '../../support/personnel/official-form.ts'
 import {withoutReplay} from '../../support/replay.ts'
 import type {Candidate} from '../candidates.ts'
+import {applyRealisticNames} from './realistic-names.ts'
 
 export type Office = {
   deps: Deps
@@ -17,8 +18,9 @@ export type Office = {
 export type Fields = Record<string, string | string[]>
 
 /** An office of `test/support` in which one person reads every document. Permissions have their own tests. */
-export function smallOffice(deps: Deps, reader: Client): Office {
+export async function smallOffice(deps: Deps, reader: Client): Promise<Office> {
   withoutReplay(deps)
+  await applyRealisticNames(deps)
   return {deps, clientFor: () => reader}
 }
 

@@ -18,7 +18,7 @@ export async function ordersOffice(t: ExecutionContext): Promise<Office> {
   const {deps, as, named, province, treasury, official, inForce} = await hrDesk(t)
   const hr = await as({roles: ['hr-head'], name: 'นางสาวศิริพร ศรีลาไพร'})
   const governor = await as({roles: ['governor'], name: 'นายเกรียง เมืองมั่น'})
-  const office = smallOffice(deps, hr)
+  const office = await smallOffice(deps, hr)
   const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
   let count = 1
 

@@ -13,7 +13,7 @@ import {type Office, post, smallOffice} from './office.ts'
 
 async function ruleChangeRequest(t: ExecutionContext): Promise<Office> {
   const {deps, hr, save} = await lawOffice(t)
-  const office = smallOffice(deps, hr)
+  const office = await smallOffice(deps, hr)
   const draft = await save('/compliance/rules/civil-service/probation-evaluated/end', {
     fromDay: '1/1/2570',
     reason: 'มีหลักเกณฑ์ฉบับใหม่ใช้แทน',
@@ -26,7 +26,7 @@ async function ruleChangeRequest(t: ExecutionContext): Promise<Office> {
 async function findingAmendmentRequest(t: ExecutionContext): Promise<Office> {
   const audit = await hearing(t)
   const {deps, chief, governor} = audit
-  const office = smallOffice(deps, chief.client)
+  const office = await smallOffice(deps, chief.client)
   const id = await audit.issued()
   await audit.answers(id)
   await send(t, governor, `${await audit.sendsUp()}/signature`, takenNote)
@@ -36,7 +36,7 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<Office> {
 
 async function newAuditDaysLetter(t: ExecutionContext): Promise<Office> {
   const {deps, chief, head, place, engagement, id: unitId} = await toPlace(t)
-  const office = smallOffice(deps, chief.client)
+  const office = await smallOffice(deps, chief.client)
   await officialIn(deps, unitId('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   await fill(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ พ.ศ. 2570'})
@@ -50,7 +50,7 @@ async function newAuditDaysLetter(t: ExecutionContext): Promise<Office> {
 
 async function specialPayOrder(t: ExecutionContext): Promise<Office> {
   const {deps, hr, draft, save, signOnPaper} = await lateOffice(t)
-  const office = smallOffice(deps, hr)
+  const office = await smallOffice(deps, hr)
   const {order, special} = await draft('04')
   await signOnPaper(await save(`${order}/proposal`))
   for (const path of [order, special]) await save(`${path}/issue`, {together: ''})
