@@ -5,6 +5,7 @@ import {type Candidate, findCandidates} from './candidates.ts'
 import {documentKinds, printAddresses} from './kinds.ts'
 import {docketOffices} from './offices/dockets.ts'
 import {exampleAdditions, exampleOffice} from './offices/example.ts'
+import {numberMemoranda} from './offices/memorandum-numbers.ts'
 import type {Office} from './offices/office.ts'
 import {ordersOffice} from './offices/orders.ts'
 import {otherOffices} from './offices/others.ts'
@@ -33,6 +34,7 @@ export async function collectSamples(): Promise<Collection> {
   const samples = new Map<string, Sample>()
 
   async function addSamplesOf(office: Office) {
+    await numberMemoranda(office).catch(recordFailure(numberMemoranda.name))
     const candidates = [...(await findCandidates(office.deps.db, patterns)), ...(office.extras ?? [])]
     for (const [name, alternatives] of Map.groupBy(candidates, ({name}) => name)) {
       if (samples.has(name)) continue

@@ -1,0 +1,31 @@
+// Records the registry's numbers of the approval requests that become samples.
+import {type Office, submit} from './office.ts'
+
+/** Who proposes requests, and the prefix of that person's unit. */
+const proposers = [
+  ['hr-head', 'มห 0017.5'],
+  ['chief-auditor', 'มห 0017.6'],
+  ['centre-head', 'มห 0017.1'],
+  ['control-secretary', 'มห 0017.3'],
+  ['privacy-officer', 'มห 0017.3'],
+] as const
+
+/** Numbers the first decided request of each matter, unless it has a number. */
+export async function numberMemoranda({deps: {db}, clientFor}: Office): Promise<void> {
+  const requests = await db
+    .selectFrom('decision')
+    .select(({fn}) => fn.min<string>('id').as('id'))
+    .where('state', 'in', ['approved', 'noted', 'ordered'])
+    .groupBy('matter')
+    .orderBy('matter')
+    .execute()
+  for (const [at, {id}] of requests.entries())
+    for (const [proposer, prefix] of proposers) {
+      const client = clientFor(proposer)
+      const path = `/decisions/${id}/number`
+      const page = await client.getJson(path)
+      if (page.status !== 200) continue
+      if (!page.json().form.fields.letter.value) await submit(client, path, {letter: `${prefix}/${6001 + at}`})
+      break
+    }
+}
