@@ -38,7 +38,7 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
   },
 }
 
-export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, {ability}, {subject, id}, lang) => {
+export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, {ability}, {subject, id}, {lang}) => {
   const readWarnings = warningsBySubject[subject]
   if (!readWarnings) return []
   const request = await openDecision(deps.db, subject, id)

@@ -19,7 +19,7 @@ export const recordNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): 
   notesForSigner(ctx, async (t, lang) => {
     const {caller} = ctx.state
     const warnings = await Promise.all(
-      modulesFor(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, lang) ?? []),
+      modulesFor(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, {lang}) ?? []),
     )
     return warnings.flat().map(({text, isSecret}) => (isSecret ? t('decision.warnings.unprinted') : text))
   })

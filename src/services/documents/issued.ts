@@ -5,7 +5,7 @@ import type {Deps, Translate, Tx} from '#core'
 import {recordKinds} from '#core'
 import {idsOf, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
+import {type Ctx, queryOf, show, translatorFor} from '#web'
 import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
 import {hasSameContent} from './layout/same-content.ts'
@@ -16,7 +16,7 @@ import {originalOf} from './original/original.store.ts'
 import {isRewordable, mayOpenScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
-import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet} from './show-document.ts'
+import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet, wantsModel} from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
@@ -102,7 +102,6 @@ export async function showIssued(
   const requested = Number(queryOf(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   const {as} = queryOf(ctx)
-  const isForProgram = as !== 'word' && wantsJson(ctx)
   const t = translatorFor(ctx)
   const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
   const reword = {label: t('wording.form.edit.title'), href: wordingPath(form.name, subjectId)}
@@ -114,13 +113,10 @@ export async function showIssued(
       subjectId,
       orNotFound(await form.draw(deps, deps.db, subjectId)),
     )
-    if (form.isNeverArchived)
-      return showWithSignedCopies(ctx, deps, form, subjectId, {
-        view: form.view,
-        model: shown(drawn.model),
-        notes: since,
-      })
-    if (isForProgram) return show(ctx, deps, form.view, shown(drawn.model))
+    if (form.isNeverArchived) {
+      const sheet = {view: form.view, model: shown(drawn.model), notes: since, isDraft: drafting}
+      return showWithSignedCopies(ctx, deps, form, subjectId, sheet)
+    }
     const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
       notes: since,
@@ -132,7 +128,7 @@ export async function showIssued(
   if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
   const original = await originalOf(deps.db, row.id)
   const model = shown(modelWithRegistryNumber(JSON.parse(row.model), original))
-  if (isForProgram) return show(ctx, deps, form.view, model)
+  if (wantsModel(ctx)) return show(ctx, deps, form.view, model)
   const notes = [
     ...(await originalNotes(ctx, deps, {template: form, row, author}, editions)),
     ...since,

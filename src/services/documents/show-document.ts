@@ -36,6 +36,9 @@ function withLabels(node: DocumentElement, above: readonly string[] = []): Docum
 
 export const wordType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
+/** Whether a program asks for a document's model and not for its page or file. */
+export const wantsModel = (ctx: Ctx): boolean => queryOf(ctx).as !== 'word' && wantsJson(ctx)
+
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
 export type DocumentPage = Page & {
   back: string
@@ -55,8 +58,18 @@ export async function showDocument<Model extends DocumentPage>(
   notes: Note[] = [],
   imprint: Imprint | null = null,
 ) {
-  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
   await sendDocument(ctx, deps, view, model, {notes, imprint})
+}
+
+/** Like `showDocument`, for a document outside the archive that is yet to be signed. It has a draft mark and a clean copy. */
+export async function showDraft<Model extends DocumentPage>(
+  ctx: Ctx,
+  deps: Deps,
+  view: string,
+  model: Model,
+  notes: Note[] = [],
+) {
+  await sendDocument(ctx, deps, view, model, {notes, isDraft: true})
 }
 
 /** A document before it is rendered. */
@@ -65,8 +78,7 @@ export type Sheet = {view: string; model: DocumentPage}
 /** Like `showDocument` for the first sheet; the others follow it, each on a new page, and no page is numbered. */
 export async function showTogether(ctx: Ctx, deps: Deps, sheets: readonly [Sheet, ...Sheet[]], notes: Note[] = []) {
   const [{view, model}, ...others] = sheets
-  if (others.length === 0 || (queryOf(ctx).as !== 'word' && wantsJson(ctx)))
-    return showDocument(ctx, deps, view, model, notes)
+  if (others.length === 0 || wantsModel(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
   const read = (sheet: Sheet) => renderSheet(deps, sheet.view, sheet.model, stationery)
   const main = withSignerNotes(read(sheets[0]), notes)
@@ -86,13 +98,15 @@ type Extras = {
   view?: string
   /** An archived document keeps the digits that were the default on this day. */
   issuedOn?: Day
+  /** The default that was stored with the document, in place of the setting. */
+  thaiDigits?: boolean
   notes: Note[]
   imprint?: Imprint | null
   /** Links to the forms that this reader may use on the document. */
   actions?: {label: string; href: string}[]
 }
 
-/** Renders a document and sends it. A draft with a signature is marked, unless its clean copy is asked for. */
+/** Sends a document, or its model to a program. A draft with a signature is marked, unless its clean copy is asked for. */
 export async function sendDocument(
   ctx: Ctx,
   deps: Deps,
@@ -100,6 +114,7 @@ export async function sendDocument(
   model: DocumentPage,
   {isDraft = false, ...extras}: Extras & {isDraft?: boolean},
 ): Promise<void> {
+  if (wantsModel(ctx)) return show(ctx, deps, view, model)
   const stationery = await readStationery(deps.db, deps.clock.today())
   const main = withSignerNotes(renderSheet(deps, view, model, stationery), extras.notes)
   if (!isDraft || !hasSignature(main)) return sendSheet(ctx, deps, main, model, {...extras, view})
@@ -118,10 +133,10 @@ export async function sendSheet(
   deps: Deps,
   main: DocumentElement,
   model: DocumentPage,
-  {view = 'issued', notes, imprint = null, actions = [], issuedOn}: Extras,
+  {view = 'issued', notes, imprint = null, actions = [], issuedOn, thaiDigits}: Extras,
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
-  const thaiByDefault = await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today())
+  const thaiByDefault = thaiDigits ?? (await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.

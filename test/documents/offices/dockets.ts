@@ -1,21 +1,13 @@
 // Cases that take the steps whose papers the example province lacks.
 import type {ExecutionContext} from 'ava'
-import {changeSettings} from '#services/settings'
 import type {docketOffice} from '../../support/integrity/dockets.ts'
 import {charge, inquiryOffice, report} from '../../support/integrity/inquiries.ts'
 import {cut, decidingOffice, suspension} from '../../support/services/decided.ts'
 import {type Office, smallOffice} from './office.ts'
 
 /** Gives a test office the letterhead of a real one, and posts its case officer in the HR group. */
-async function withLetterhead({deps, head, officer, named, bySystem}: Awaited<ReturnType<typeof docketOffice>>) {
-  const office = smallOffice(deps, head)
-  await bySystem((tx) =>
-    changeSettings(tx, 'ข้อมูลสำนักงาน', {
-      'office.name': 'สำนักงานจังหวัดมุกดาหาร',
-      'office.address': 'ถนนวิวิธสุรการ มห 49000',
-      'office.phone': '0 4200 0000',
-    }),
-  )
+async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
+  const office = await smallOffice(deps, head)
   const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}
   await deps.db.updateTable('official').set(posting).where('id', '=', officer.officialId).execute()
   return office

@@ -22,7 +22,7 @@ export function latenessWarning({announcedOn, startsOn}: AppraisalRoundTable, to
 }
 
 /** Puts the lateness of an announcement on its request and routing slip. */
-export const recordWarnings: NonNullable<Module['recordWarnings']> = async ({db, clock}, _, {subject, id}, lang) => {
+export const recordWarnings: NonNullable<Module['recordWarnings']> = async ({db, clock}, _, {subject, id}, {lang}) => {
   const round = subject === roundSubject ? await roundById(db, id) : undefined
   const warning = round && latenessWarning(round, clock.today())
   return warning ? [{text: translator(lang)(warning.key, warning.values), isSecret: false}] : []

@@ -6,7 +6,12 @@ import {assessorSubject, stateOf} from './assessor.ts'
 import {readTeam} from './read-team.ts'
 
 /** Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the tie. */
-export const assessorWarnings: NonNullable<Module['recordWarnings']> = async ({db, clock}, {ability}, record, lang) => {
+export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
+  {db, clock},
+  {ability},
+  record,
+  {lang},
+) => {
   const assessment = record.subject === assessmentSubject && (await assessmentById(db, record.id))
   if (!assessment || assessment.kind === selfKind) return []
   const request = await openDecision(db, assessmentSubject, record.id)

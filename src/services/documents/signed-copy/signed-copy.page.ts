@@ -1,6 +1,6 @@
 // The print page of a document that is always drawn from today's records.
 import type {Deps, Translate} from '#core'
-import {type Ctx, queryOf, show, translatorFor, wantsJson} from '#web'
+import {type Ctx, translatorFor} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
 import {type Note, type Sheet, sendDocument} from '../show-document.ts'
 import {nullIfRefused, type RequireAuthor} from '../template.ts'
@@ -18,9 +18,8 @@ export async function showWithSignedCopies(
   deps: Deps,
   {name, requireAuthor}: {name: string; requireAuthor?: RequireAuthor},
   subjectId: string,
-  {view, model, notes = []}: Sheet & {notes?: Note[]},
+  {view, model, notes = [], isDraft = false}: Sheet & {notes?: Note[]; isDraft?: boolean},
 ): Promise<void> {
-  if (queryOf(ctx).as !== 'word' && wantsJson(ctx)) return show(ctx, deps, view, model)
   const t = translatorFor(ctx)
   const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
   const copiesPath = signedCopiesPath(name, subjectId)
@@ -33,5 +32,5 @@ export async function showWithSignedCopies(
     ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, subjectId)}] : []),
     ...(author ? [{label: t('original.form.addCopy.title'), href: copiesPath}] : []),
   ]
-  await sendDocument(ctx, deps, view, model, {notes: [...notes, ...caveat, ...copies], actions})
+  await sendDocument(ctx, deps, view, model, {notes: [...notes, ...caveat, ...copies], actions, isDraft})
 }

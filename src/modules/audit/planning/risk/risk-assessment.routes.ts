@@ -5,6 +5,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, parseFields, type Routes, readerOf, translatorFor} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {auditYearOf, auditYears} from '../../audit-year.store.ts'
+import {recordNotes} from '../../signer-notes.ts'
 import {basesOf, basisOfYear} from '../plan/planning-basis.store.ts'
 import {boundsOf, type FactorKey} from '../plan/planning-basis.ts'
 import {hiddenYear, yearField} from '../universe/auditable.fields.ts'
@@ -196,7 +197,10 @@ async function loadRisk(ctx: Ctx, deps: Deps) {
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {unit, year} = await requestedYear(ctx, deps)
   const assessment = await assessmentOf(deps.db, unit.id, year)
-  if (assessment) return showIssued(ctx, deps, riskMemo, assessment.id)
+  if (assessment) {
+    const since = await recordNotes(ctx, deps, 'RiskAssessment', assessment.id)
+    return showIssued(ctx, deps, riskMemo, assessment.id, {since, drafting: !isConcluded(assessment)})
+  }
   // A year without subjects has no record that a wording could belong to.
   await showDocument(ctx, deps, riskMemo.view, (await drawRiskMemo(deps, deps.db, unit.id, year)).model)
 }
