@@ -13,36 +13,37 @@ export async function copyInto(url: string, file: string, name = file): Promise<
   await to.connection().execute(async (connection) => {
     await sql`set foreign_key_checks = 0, unique_checks = 0`.execute(connection)
     await sql`select get_lock(${copy}, 300)`.execute(connection)
-    const {rows: tables} = await sql<{name: string}>`select table_name as name from information_schema.tables
+    const {rows} = await sql<{name: string}>`select table_name as name from information_schema.tables
       where table_schema = ${copy}`.execute(connection)
-    if (tables.length === 0) await saveCopy(connection, await sendRows(connection, file), copy)
+    const tables = rows.length > 0 ? rows.map(({name}) => name) : await createCopy(connection, file, copy)
     await sql`select release_lock(${copy})`.execute(connection)
-    for (const {name} of tables) await sql.raw(`insert into ${name} select * from ${copy}.${name}`).execute(connection)
+    for (const name of tables) await sql.raw(`insert into ${name} select * from ${copy}.${name}`).execute(connection)
   })
   await to.destroy()
 }
 
-/** @returns the tables that have rows */
-async function sendRows(to: Db, file: string): Promise<string[]> {
+/**
+ * Fills the copy directly from the file. If a test times out meanwhile, the next test empties the test's own schema, so
+ * rows that passed through that schema would be missing for all later tests.
+ * @returns the tables that have rows
+ */
+async function createCopy(to: Db, file: string, copy: string): Promise<string[]> {
+  await sql.raw(`create database ${copy}`).execute(to)
   const from = openDatabase(`sqlite:${file}`)
   const {rows: tables} = await sql<{name: string}>`select name from sqlite_schema where type = 'table'
     and name not like 'sqlite%' and name not like 'kysely%' and name <> 'migration_lease'`.execute(from)
   const filled: string[] = []
   for (const {name} of tables) {
     const {rows} = await sql<Record<string, unknown>>`select * from ${sql.table(name)}`.execute(from)
-    if (rows.length > 0) filled.push(name)
+    if (rows.length === 0) continue
+    filled.push(name)
+    await sql.raw(`create table ${copy}.${name} engine = MyISAM select * from ${name} where false`).execute(to)
     for (let at = 0; at < rows.length; at += 500)
       await to
-        .insertInto(name as 'event')
+        .insertInto(`${copy}.${name}` as 'event')
         .values(rows.slice(at, at + 500) as never)
         .execute()
   }
   await from.destroy()
   return filled
-}
-
-async function saveCopy(db: Db, tables: readonly string[], copy: string): Promise<void> {
-  await sql.raw(`create database ${copy}`).execute(db)
-  for (const name of tables)
-    await sql.raw(`create table ${copy}.${name} engine = MyISAM select * from ${name}`).execute(db)
 }
