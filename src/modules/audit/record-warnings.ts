@@ -2,7 +2,7 @@
 import {type Ability, can, type Deps, type Module, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
 import type {Lang} from '#thai'
-import {engagementById} from './fieldwork/engagement/engagement.store.ts'
+import {engagementById, isDroppedFromPlan} from './fieldwork/engagement/engagement.store.ts'
 import {lateAnswerWarnings} from './fieldwork/report/report-since.page.ts'
 import {longTermPlanById} from './planning/long-term-plan/long-term-audit-plan.store.ts'
 import {orphaned} from './planning/long-term-plan/long-term-audit-plan.ts'
@@ -29,9 +29,9 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
     const engagement = await engagementById(db, id)
     if (!engagement || !(readsRequest || can(ability, 'read', 'Engagement', engagement))) return []
     const t = translator(lang)
-    const {planItemId, planYear, agencyClosedOn, agencyName: name} = engagement
+    const {agencyClosedOn, agencyName: name} = engagement
     return [
-      ...(planItemId !== null && planYear === null ? [t('engagement.notice.dropped')] : []),
+      ...((await isDroppedFromPlan(db, id)) ? [t('engagement.notice.dropped')] : []),
       ...(agencyClosedOn === null ? [] : [t('engagement.notice.agencyClosed', {name})]),
       ...(readsRequest ? await lateAnswerWarnings(db, engagement, t) : []),
     ]

@@ -24,10 +24,8 @@ export const recordNotes = (ctx: Ctx, deps: Deps, subject: string, id: string): 
     return warnings.flat().map(({text, isSecret}) => (isSecret ? t('decision.warnings.unprinted') : text))
   })
 
-type Callout = {title: string; text?: string | null; items?: readonly {text: string}[]}
+type Callout = {title: string | null; text?: string | null; items?: readonly {text: string}[]}
 
 /** Returns the lines of a page's callout as plain text. */
 export const calloutLines = (callout: Callout | null): string[] =>
-  callout
-    ? [callout.title, ...(callout.text ? [callout.text] : []), ...(callout.items ?? []).map(({text}) => text)]
-    : []
+  [callout?.title, callout?.text, ...(callout?.items ?? []).map(({text}) => text)].flatMap((line) => line || [])

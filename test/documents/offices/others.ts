@@ -1,6 +1,5 @@
 // Small offices that each make one document which the example province lacks.
 import type {ExecutionContext} from 'ava'
-import {demo as applyExampleSettings} from '#example/settings.ts'
 import {runJobs} from '#services/jobs'
 import {lawOffice} from '../../modules/compliance/law-office.ts'
 import {hearing} from '../../support/answers.ts'
@@ -24,21 +23,10 @@ async function ruleChangeRequest(t: ExecutionContext): Promise<Office> {
   return office
 }
 
-/** Gives a small audit office the letterhead of the example, and its signers personal names. */
-async function nameAuditOffice(deps: Office['deps']) {
-  await applyExampleSettings(deps)
-  for (const [role, name] of [
-    ['ผู้ว่า', 'นายวรวิทย์ ศรีสุวรรณ'],
-    ['หัวหน้าตรวจสอบ', 'นางปาริชาติ อุปดีคง'],
-  ] as const)
-    await deps.db.updateTable('account').set({name}).where('name', '=', role).execute()
-}
-
 async function findingAmendmentRequest(t: ExecutionContext): Promise<Office> {
   const audit = await hearing(t)
   const {deps, chief, governor} = audit
   const office = await smallOffice(deps, chief.client)
-  await nameAuditOffice(deps)
   const id = await audit.issued()
   await audit.answers(id)
   await send(t, governor, `${await audit.sendsUp()}/signature`, takenNote)
@@ -49,7 +37,6 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<Office> {
 async function newAuditDaysLetter(t: ExecutionContext): Promise<Office> {
   const {deps, chief, head, place, engagement, id: unitId} = await toPlace(t)
   const office = await smallOffice(deps, chief.client)
-  await nameAuditOffice(deps)
   await officialIn(deps, unitId('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
   await fill(t, chief, `${engagement}/plan`, {scope: 'ปีงบประมาณ พ.ศ. 2570'})

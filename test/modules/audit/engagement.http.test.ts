@@ -84,6 +84,7 @@ test('an item that a later edition drops: its engagement stays, and says so', as
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
   t.regex((await chief.client.get(engagement)).text, /รายการนี้ไม่อยู่ในแผนฉบับที่ใช้อยู่แล้ว/)
+  t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /<main.*รายการนี้ไม่อยู่ในแผนฉบับที่ใช้อยู่แล้ว/s)
 })
 
 test('an engagement is the audit unit’s and the governor’s: nobody else finds it', async (t) => {

@@ -54,11 +54,9 @@ const withAgencies = (db: Reader) =>
     .selectAll('engagement')
     .select(engagementAgencyColumns)
 
-/**
- * `planYear`: the latest year whose plan in force has it. Null if none has.
- */
-export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
-  const row = await withAgencies(db)
+/** Selects an engagement with `planYear`, the latest year whose plan in force has it, or null if no plan has it. */
+const withPlanYear = (db: Reader, id: string) =>
+  withAgencies(db)
     .select((select) =>
       select
         .selectFrom('planItem')
@@ -70,6 +68,15 @@ export async function visibleOrDestroyed(db: Reader, ability: Ability, id: strin
         .as('planYear'),
     )
     .where('engagement.id', '=', id)
+
+/** Whether an engagement came from a plan and is in no plan that is in force. */
+export async function isDroppedFromPlan(db: Reader, id: string): Promise<boolean> {
+  const row = await withPlanYear(db, id).executeTakeFirst()
+  return row !== undefined && row.planItemId !== null && row.planYear === null
+}
+
+export async function visibleOrDestroyed(db: Reader, ability: Ability, id: string) {
+  const row = await withPlanYear(db, id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
   return row && withAgency(row)
