@@ -45,7 +45,7 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     case 'article':
       return inner()
     case 'section':
-      return hasClass(node, 'slip') ? [rule(), ...inner()] : inner()
+      return hasClass(node, 'slip') ? [rule(), ...keptWithFirstSignature(inner())] : inner()
     case 'div':
       return divisionOf(node, place)
     case 'h2':
@@ -64,6 +64,14 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     default:
       throw new Error(`A paper cannot hold <${node.tag}> there`)
   }
+}
+
+/** Keeps the subject and the warnings of a routing slip on the page of its first signature. */
+function keptWithFirstSignature(blocks: Block[]): Block[] {
+  const signatureAt = blocks.findIndex(({clings}) => clings)
+  return blocks.map((block, at) =>
+    at < signatureAt && 'paragraph' in block ? rowOf({...block.paragraph, ...together}) : block,
+  )
 }
 
 function divisionOf(node: DocumentElement, place: Place): Block[] {
