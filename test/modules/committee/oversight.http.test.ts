@@ -158,6 +158,8 @@ test('the report of half a fiscal year tells what was done in it, on paper and a
   const before = await member.get(`${plan}/report?year=2569&half=2`)
   t.regex(before.text, /ยังไม่เริ่มงาน/, 'also of a project that a later plan has')
   t.notRegex(before.text, /เร่งรัดงานไหล่ทาง/)
+  t.regex(first.text, /ข้อมูล ณ วันที่ 15 มกราคม พ\.ศ\. 2570 ซึ่งยังไม่สิ้นสุดรอบ/)
+  t.notRegex(before.text, /ยังไม่สิ้นสุดรอบ/)
   const word = await member.get(`${path}&as=word`)
   t.is(word.status, 200)
   t.regex(word.headers.get('content-type') ?? '', /wordprocessingml/)

@@ -18,11 +18,11 @@ function halfOf(year: number, half: Half): {from: Day; to: Day} {
 }
 
 /** `projects`, `visits` and `letters` are those of the whole committee; the report picks those of its half year. */
-export type HalfYear = Omit<Plan, 'years'> & {half: Half; chair: string | null}
+export type HalfYear = Omit<Plan, 'years'> & {half: Half; chair: string | null; today: Day}
 
 const long = (day: Day) => formatDay(day, 'th', 'long')
 
-export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) {
+export function halfYearSheet({committee, year, half, chair, today, ...all}: HalfYear) {
   const {from, to} = halfOf(year, half)
   const within = (day: Day) => day >= from && day <= to
   const visits = all.visits.filter(({visitedOn}) => within(visitedOn)).reverse()
@@ -45,7 +45,8 @@ export function halfYearSheet({committee, year, half, chair, ...all}: HalfYear) 
     summary:
       `มีโครงการในแผนสอดส่อง ${projects.length} โครงการ ในรอบนี้คณะกรรมการสอดส่อง ${touched.size} โครงการ ` +
       `ลงพื้นที่ ${visits.length} ครั้ง ใน ${visited.size} โครงการ ` +
-      `มีหนังสือให้ข้อเสนอแนะหรือแจ้งสิ่งที่พบ ${letters.length} ฉบับ ได้รับคำตอบแล้ว ${answered} ฉบับ`,
+      `มีหนังสือให้ข้อเสนอแนะหรือแจ้งสิ่งที่พบ ${letters.length} ฉบับ ได้รับคำตอบแล้ว ${answered} ฉบับ` +
+      (today < to ? ` ทั้งนี้ เป็นข้อมูล ณ วันที่ ${long(today)} ซึ่งยังไม่สิ้นสุดรอบ` : ''),
     projects: projects.map(({id, name, agency, budgetSource, budget}, at) => ({
       place: at + 1,
       name,

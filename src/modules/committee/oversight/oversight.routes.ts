@@ -185,6 +185,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
     committee,
     year: requestedYear(ctx, deps),
     half,
+    today: deps.clock.today(),
     projects,
     visits: await visitsOf(deps.db, ability, ids),
     letters: await lettersOf(deps.db, ids),
