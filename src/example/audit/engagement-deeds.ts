@@ -3,6 +3,7 @@ import type {Deps, Tx} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {pathOf} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import type {EngagementState, EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
+import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
 import {actingOn, todayAtLatest} from '../acting.ts'
 import {kits} from './engagement-kits.ts'
@@ -71,6 +72,12 @@ export function telling(
 /** The present engagement, for its version. */
 export const standing = (tx: Tx, {ids}: Telling): Promise<EngagementTable> =>
   engagements.locked(tx, ids.engagement, null)
+
+/** Returns the attendees of a meeting that the acting auditor records. Not every agency's head has an account. */
+export async function attendeesOf({db, actor}: Tx, deps: Deps, {desk}: Telling): Promise<string> {
+  const head = desk.head && (await actorNamed({...deps, db}, desk.head)).name
+  return `${head} หัวหน้าหน่วยรับตรวจ\n${actor.name} ผู้ตรวจสอบภายใน`.trim()
+}
 
 /** Returns the number that the register reaches a few letters after this one. */
 export const laterLetter = (letter: string, count: number): string =>

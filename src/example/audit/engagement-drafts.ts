@@ -10,7 +10,7 @@ import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.
 import {severitiesOn} from '#modules/audit/follow-up/finding/severity.ts'
 import {reportUrgently} from '#modules/audit/follow-up/finding/urgent/urgent.actions.ts'
 import {addDays} from '#thai'
-import {laterLetter, standing, type Telling} from './engagement-deeds.ts'
+import {attendeesOf, laterLetter, standing, type Telling} from './engagement-deeds.ts'
 import {replied, revised} from './engagement-heard.ts'
 import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
@@ -67,12 +67,12 @@ async function written(tx: Tx, scenario: Telling, finding: DemoFinding): Promise
 
 export function issued(scenario: Telling): void {
   const {ids, put, story, letter} = scenario
-  put(draftAt - 2, 'auditor', (tx) =>
+  put(draftAt - 2, 'auditor', async (tx, deps) =>
     recordMeeting(tx, ids.engagement, {
       kind: 'closing',
       heldOn: tx.today,
       place: `ห้องประชุม${story.agency}`,
-      attendees: 'หัวหน้าหน่วยรับตรวจและผู้เกี่ยวข้อง\nคณะผู้ตรวจสอบภายในจังหวัด',
+      attendees: await attendeesOf(tx, deps, scenario),
       minutes: 'ชี้แจงข้อตรวจพบและข้อเสนอแนะ หน่วยรับตรวจรับทราบและจะชี้แจงเป็นหนังสือ',
       version: 0,
     }),

@@ -6,7 +6,7 @@ import {recordMeeting} from '#modules/audit/fieldwork/meeting/audit-meeting.acti
 import {askForDocuments, deliver, recordDelivery} from '#modules/audit/fieldwork/request/document-request.actions.ts'
 import {requestsOf} from '#modules/audit/fieldwork/request/document-request.store.ts'
 import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.ts'
-import {standing, type Telling} from './engagement-deeds.ts'
+import {attendeesOf, standing, type Telling} from './engagement-deeds.ts'
 import {drafted} from './engagement-drafts.ts'
 import {testedOrders} from './engagement-ledger.ts'
 import {matrixTested} from './engagement-matrix.ts'
@@ -20,12 +20,12 @@ export function inTheField(scenario: Telling): void {
     const {version} = await standing(tx, scenario)
     await startFieldwork(tx, ids.engagement, {onDay: tx.today, version})
   })
-  put(0, 'auditor', (tx) =>
+  put(0, 'auditor', async (tx, deps) =>
     recordMeeting(tx, ids.engagement, {
       kind: 'opening',
       heldOn: tx.today,
       place: `ห้องประชุม${story.agency}`,
-      attendees: 'หัวหน้าหน่วยรับตรวจและผู้เกี่ยวข้อง\nคณะผู้ตรวจสอบภายในจังหวัด',
+      attendees: await attendeesOf(tx, deps, scenario),
       minutes: 'ชี้แจงวัตถุประสงค์ ขอบเขต ระยะเวลา และผู้ประสานงาน หน่วยรับตรวจไม่มีข้อขัดข้อง',
       version: 0,
     }),

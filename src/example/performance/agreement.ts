@@ -94,7 +94,7 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
   await signedBy(deps, addDays(start, -8), found.province, ['governor'])
   await as(onDay(deps, addDays(start, -3)), 'hr-head', async (tx) => {
     const version = (await agreements.locked(tx, found.province, null)).version
-    const signature = {receiverName: 'ปลัดกระทรวงมหาดไทย', signedOn: tx.today, version}
+    const signature = {receiverName: 'นายธำรง รักษ์แดนไทย', signedOn: tx.today, version}
     await recordOutsideSignature(tx, found.province, signature)
   })
   return found
