@@ -39,8 +39,10 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const {outcomeName, of, rule, sentence, citation, doubt} = panelItem(reading, row, own)
     const {exceptedUntil} = marks(row)
     const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
+    // A title states what the rule requires. Without quotation marks it would read as a fact about the record.
+    const title = `“${rule.title}”`
     const textWith = (values: string | null) =>
-      `${t(`outcome.${outcomeName}`)}: ${[of, rule.title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
+      `${t(`outcome.${outcomeName}`)}: ${[of, title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
     const {subject, subjectId, ruleId} = row
     const definition = reading.catalogue.rules.get(ruleId)
     return {

@@ -73,6 +73,8 @@ export function printPage({
     warnings,
     // Only the scan shows which warnings were on a signed printout.
     warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',
+    // A request that was signed without a snapshot had no subject on its slip and no line after a quoted draft.
+    hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
     slip: route.map((step) => slipOf(step, names, signers.get(step.id))),
     reference: {
       draftCode: frozen?.draftCode ?? null,

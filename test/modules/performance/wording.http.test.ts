@@ -22,7 +22,10 @@ test('a reworded announcement cites the circular before its deadlines, with a wa
   t.regex(JSON.stringify(earlier?.blocks.at(-1)), /ที่มา: .*ว 20/)
   await rewordFrom(t, `${round}/proposal`, hr, governor)
   const request = await sent(t, hr, `${round}/proposal`, {route: 'governor'})
-  t.regex(await printedText(hr, `${request}/print`), /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จึงเรียนมาเพื่อโปรดพิจารณา/s)
+  t.regex(
+    await printedText(hr, `${request}/print`),
+    /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จบข้อความของร่างประกาศ.*จึงเรียนมาเพื่อโปรดพิจารณา/s,
+  )
   for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบเริ่มแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
   for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)

@@ -51,6 +51,19 @@ test('a breach is on the routing slip in Thai, in print, Word and a folder, befo
   t.is(await printedText(hr, `${request}/print`), unchecked)
 })
 
+test('the slip names its subject, quotes the rule and keeps the warnings on the page of the signature', async (t) => {
+  const {hr, request} = await proposedPromotion(t)
+  t.regex(
+    await printedText(hr, `${request}/print`),
+    /ใบสั่งการ\s*เรื่อง [^\n]*เลื่อนข้าราชการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*“[^”]+” · /s,
+  )
+  const word = await documentOf(await wordFile(readSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  const [, slip = ''] = word.replaceAll('\u200b', '').split('ใบสั่งการ')
+  const paragraphs = slip.slice(0, slip.indexOf('นายวิชัย')).split('<w:p>').slice(1)
+  t.true(paragraphs.some((xml) => xml.includes('ไม่ได้อ้างการมอบอำนาจ')))
+  t.true(paragraphs.every((xml) => xml.includes('<w:keepNext/>')))
+})
+
 test('the page warns the signer of a breach, but not the front office, which may not read the order', async (t) => {
   const {deps, as, governor, request} = await proposedPromotion(t)
   const front = await as({roles: ['front-office']})
