@@ -43,8 +43,11 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
       `${t(`outcome.${outcomeName}`)}: ${[of, rule.title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
     const {subject, subjectId, ruleId} = row
     const definition = reading.catalogue.rules.get(ruleId)
+    const explanation = isUnfiltered && definition ? sentenceOf(definition, evaluationOf(row), lang) : sentence
+    // The sentence about missing facts begins with the outcome, which the warning has stated already.
+    const repeated = `${t(`outcome.${outcomeName}`)} `
     return {
-      text: textWith(isUnfiltered && definition ? sentenceOf(definition, evaluationOf(row), lang) : sentence),
+      text: textWith(explanation?.startsWith(repeated) ? explanation.slice(repeated.length) : explanation),
       result: {subject, subjectId, ruleId, unitId: recordUnitOf(row), textWithoutValues: textWith(null)},
       isSecret: reading.judged.get(row.subject)?.secret === true,
     }
