@@ -134,6 +134,8 @@ export type ApprovalKind = {
   particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
+  /** The number of a record that is itself the memorandum. It is printed unless the request has a number of its own. */
+  memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
   toSign?(
     db: Reader,

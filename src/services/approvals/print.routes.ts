@@ -67,7 +67,10 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const model = printPage({
     warnings,
     particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
-    letter: (await readMemorandumNumber(deps, deps.db, decision)).letter,
+    letter:
+      (await readMemorandumNumber(deps, deps.db, decision)).letter ??
+      (await kind?.memorandumNumber?.(deps.db, subjectId)) ??
+      null,
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
     signers,
