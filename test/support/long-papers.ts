@@ -23,6 +23,10 @@ const endings: Record<string, [string, string]> = {
     text(lastWords) + text('เลิกประชุม'),
     `<div class="sign-lines">${signature('ผู้จด') + signature('ผู้ตรวจ')}</div><p class="sign-sample">ลับ</p>`,
   ],
+  'statement with five signers': [
+    text(lastWords) + text('จึงลงลายมือชื่อไว้'),
+    `${[2, 2, 1].map((count) => `<div class="sign-lines">${signature('กรรมการ').repeat(count)}</div>`).join('')}<p class="sign-foot">เรื่องที่</p>`,
+  ],
   'report that ends with one row': [
     `<h2 class="paper-heading">เรื่องอื่น</h2>${table(['รายการ'], [[lastWords]])}${text('จึงเรียนมาเพื่อโปรดทราบ')}`,
     signature('หัวหน้าหน่วย'),

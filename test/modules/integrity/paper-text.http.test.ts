@@ -92,3 +92,25 @@ once('the letter to the committee states the accusation of a manifest offence, o
   await unstated.send('sent-to-committee', letter)
   await acceptsEarlierText(t, deps, /ที่ปรากฏตามสำนวนที่ส่งมาด้วย \(ลักษณะเรื่อง: (.*?)\)/, '$1')
 })
+
+once('a request prints the number of its memorandum, but not that of an order', async (t) => {
+  const {deps, head, caseOf} = await inquiryOffice(t)
+  const {take, appoint} = await caseOf(null)
+  await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน', letter: 'มห 0017.5/ล 12'})
+  await appoint()
+  const numbers = []
+  for (const {id} of await deps.db.selectFrom('decision').select('id').orderBy('id').execute())
+    numbers.push((await head.getJson(`/decisions/${id}/print`)).json().letter)
+  t.deepEqual(numbers, ['มห 0017.5/ล 12', null])
+})
+
+once('the odd last signature of a committee is in a row like the others', async (t) => {
+  const {appoint, take, meeting, paper} = await (await inquiryOffice(t)).caseOf()
+  await appoint()
+  await take('meeting', await meeting('first'))
+  const rows = (await paper('meeting')).split('class="sign-lines"').slice(1)
+  t.deepEqual(
+    rows.map((row) => row.match(/class="sign-line"/g)?.length),
+    [2, 1],
+  )
+})

@@ -246,7 +246,7 @@ test('a suspension and a return name the official before the verb, and earlier p
   const {send, sign, paper} = await begun('serious')
   for (const [kind, fields, sentence, earlier] of [
     ['suspended', suspension, /จึงให้ \S+ วินัยจริง พักราชการ/, 'จึงให้พักราชการ'],
-    ['brought-back', {words: 'หมดเหตุ'}, /สั่งให้ (.*?) พักราชการ นั้น/, 'สั่งให้พักราชการแก่ $1 นั้น'],
+    ['brought-back', {words: 'หมดเหตุ'}, /สั่งให้ (.*?) พักราชการ นั้น บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้/, 'สั่งให้พักราชการแก่ $1 นั้น บัดนี้'],
   ] as const) {
     await send(kind, fields)
     const step = await deps.db.selectFrom('docketStep').selectAll().where('kind', '=', kind).executeTakeFirstOrThrow()

@@ -102,6 +102,9 @@ const suspensionClause = (at: At) =>
     ? '{ข้อสั่งการเดิม}แก่ {ผู้ถูกสั่ง}'
     : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
 
+/** An order that an earlier release proposed keeps its shorter phrase. */
+const reasonLeadIn = ({proposedText}: At) => (proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้')
+
 export const broughtBack = stepKind({
   ...own,
   kind: 'brought-back',
@@ -121,7 +124,7 @@ export const broughtBack = stepKind({
     title: effect ? filing.describeReturn(effect).subject : '',
     ...stepBody(at, 'brought-back', {
       shipped: `
-          ตามที่ได้สั่งให้${suspensionClause(at)} นั้น บัดนี้
+          ตามที่ได้สั่งให้${suspensionClause(at)} นั้น ${reasonLeadIn(at)}
           {เหตุผล}
           ${say.byVirtueOf('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
       required: {ผู้ถูกสั่ง: say.named(at), เหตุผล: say.paragraphs(text), ข้อสั่งการ: filing.returnText(at, effect) ?? ''},

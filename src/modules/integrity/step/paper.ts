@@ -69,7 +69,8 @@ function signaturesOf(step: Signed, {form, to = '', signers = [], office, propos
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
   const rows = [...Map.groupBy(named, (_, at) => Math.floor(at / 2)).values()]
-  const others = rows.map((row) => ({beside: row.length > 1, signers: row}))
+  // An odd last signer is a row like the others, so that a page break cannot separate that signature from them.
+  const others = rows.map((row) => ({beside: named.length > 1, signers: row}))
   if (!isSubmitted) return others.length > 0 ? others : [alone(above, lines)]
   if (form !== 'memo' || !decides.test(to)) return [alone(above, lines), ...others]
   const writer = {above: '', lines: [`(${proposer?.name ?? step.recordedByName})`, proposer?.post ?? 'ผู้เสนอ']}

@@ -18,7 +18,7 @@ import {stepStake} from './signer.ts'
 import {follow, takeStep} from './step.actions.ts'
 import type {At, StepDocument, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
-import {coveringMemo} from './step-wording.ts'
+import {coveringMemo, storedPaper} from './step-wording.ts'
 import {nextPlace, stepContext} from './step-write.ts'
 
 export const proposedStep: ApprovalKind = {
@@ -59,6 +59,10 @@ export const proposedStep: ApprovalKind = {
   },
   secrecy: 'ลับ',
   printed: stepTemplate,
+  async memorandumNumber(db, id) {
+    const step = await stepById(db, id)
+    return step && storedPaper(step)?.form === 'memo' ? step.letter : null
+  },
   toSign: stepToSign,
   stake: stepStake,
   async parents(db, id) {
