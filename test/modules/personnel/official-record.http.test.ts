@@ -51,6 +51,7 @@ test('the record names posts and pay by day with their orders, says what it does
   t.regex(text, /ไม่แสดงวันลา และมีเฉพาะโทษทางวินัยที่บันทึกไว้/)
   t.regex(text, /10 ม\.ค\. 2570<\/td><td[^>]*><\/td><td[^>]*>26,000<\/td><td[^>]*>4521\/2570/)
   t.regex(text, /นักวิชาการเงินและบัญชีชำนาญการ/)
+  t.regex(text, />ไม่ทราบวันเริ่ม</, 'an undated row does not claim to precede the appointment')
   t.notRegex(text, /9\d{12}/, 'the national id is masked')
   t.is((await hr.get(`${path}?as=word`)).headers.get('content-type'), wordType)
 })

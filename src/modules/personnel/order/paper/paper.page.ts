@@ -86,7 +86,7 @@ export async function frozenRequestOf(db: Reader, {id, folderId, state}: OrderTa
   const [request] = state === 'draft' || state === 'discarded' ? [] : await decisionsOf(db, 'Order', folderId ?? id)
   if (!request) return null
   const names: Record<string, string> = JSON.parse(request.names ?? '{}')
-  return {id: request.id, isLegacy: !('orderText' in names), warnings: names.warnings ?? ''}
+  return {id: request.id, isLegacy: !('orderText' in names), orderText: names.orderText, warnings: names.warnings ?? ''}
 }
 
 export const orderForm: DocumentTemplate = {
@@ -200,7 +200,7 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: Drawing = {}): 
     const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
     return {model, named}
   }
-  const {document, wording} = orderBody(order, content)
+  const {document, wording} = orderBody(order, content, request?.orderText)
   const frame = orderFrame(order, content.people.map(annexRow))
   // Programs read the body in these three fields.
   const [opening = '', ...rest] = paragraphsOf(

@@ -82,7 +82,10 @@ function commandOf(order: OrderTable, {original, roundResult}: Content): {varian
     : {variant: roundVariant(order), command: '{ผลการพิจารณา}'}
 }
 
-export function orderBody(order: OrderTable, content: Content) {
+const remedy = 'หากไม่เห็นด้วยกับคำสั่งนี้ ผู้ถูกสั่งมีสิทธิอุทธรณ์หรือร้องทุกข์ แล้วแต่กรณี ตามหลักเกณฑ์และภายในระยะเวลาที่กฎหมายกำหนด'
+
+/** `frozenText` is the order's text in its approval request. An order that was proposed without the remedy stays so. */
+export function orderBody(order: OrderTable, content: Content, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order
   const {people, original, roundResult} = content
   const {variant, command} = commandOf(order, content)
@@ -90,10 +93,11 @@ export function orderBody(order: OrderTable, content: Content) {
   const {probation, ...ofPeople} = commandFacts(people)
   const used = (facts: Record<string, string>) =>
     Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))
+  const hasRemedy = variant.endsWith('probation-failed') && (frozenText?.includes(remedy) ?? true)
   return shippedBody({
     kind: `order-${variant}`,
     unitId: order.unitId,
-    shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}`,
+    shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}${hasRemedy ? `\n${remedy}` : ''}`,
     required: {
       เหตุที่ออกคำสั่ง: preambleText(order),
       อำนาจที่อ้าง: power,

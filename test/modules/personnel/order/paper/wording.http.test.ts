@@ -165,3 +165,18 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   t.regex(await printedText(hr, certificate), new RegExp(`45/2570.*${sentence}.*14 มกราคม`, 's'))
   t.is((await hr.get(`${certificate}?as=scan`)).status, 200)
 })
+
+test('a removal after probation states the remedy, unless it was proposed without that sentence', async (t) => {
+  const {deps, hr, drafted, propose} = await office(t)
+  const {at} = await drafted('probation-failed')
+  const remedy = /หากไม่เห็นด้วยกับคำสั่งนี้.*?ที่กฎหมายกำหนด/
+  t.regex(await printedText(hr, `${at}/print`), remedy)
+  await propose(at)
+  t.regex(await printedText(hr, `${at}/print`), remedy)
+  const {names} = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
+  await deps.db
+    .updateTable('decision')
+    .set({names: (names ?? '').replace(remedy, '')})
+    .execute()
+  t.notRegex(await printedText(hr, `${at}/print`), remedy)
+})
