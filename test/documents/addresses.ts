@@ -126,7 +126,7 @@ const records: Record<string, Records> = {
   '/monday': ['governor'],
   '/oversight/:id/letters/:letter': ['secretary', 'select project_id, id from oversight_letter order by id desc'],
   '/personnel/certificates/:id': ['hr-head', ids('certificate where issued_on is not null')],
-  '/personnel/leave/:id': ['hr-head', ids('official_leave')],
+  '/personnel/leave/:id': ['hr-head', "select id from official_leave order by state = 'waiting' desc, id desc"],
   '/personnel/officials/:id': ['hr-head', `select official_id from account where account_name = 'hr-officer'`],
   '/personnel/salary-rounds/:id': ['hr-head', ids('salary_round')],
   '/personnel/salary-rounds/:id/letters': [

@@ -97,6 +97,14 @@ export const step =
       await takeStep(tx, deps, {docketId, kind: name, body: {...first, letter, present, ...typed}})
     })
 
+/** Records a charge, and puts the date of the act before its time and place. */
+export const chargedWith =
+  (actDaysBefore: number, typed: Record<string, string>): Deed =>
+  (scene) => {
+    const day = formatDay(addDays(today(scene), -actDaysBefore), 'th', 'long')
+    return step('charged', {...typed, whenWhere: `วันที่ ${day} ${typed.whenWhere}`})(scene)
+  }
+
 const signature =
   (account: string, outcome: 'agree' | 'approve'): Deed =>
   async (scene) => {

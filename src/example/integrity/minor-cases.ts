@@ -1,5 +1,5 @@
 // Minor cases of the example, without a committee.
-import {byHand, entered, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
+import {byHand, chargedWith, entered, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
 
 const cut: Story = [
   [
@@ -61,9 +61,9 @@ const charged: Story = [
   [7, signed('grounds-decided', {grounds: 'minor', words: 'ภาพจากกล้องวงจรปิดและบัตรคิวสอดคล้องกับคำร้อง'})],
   [
     3,
-    step('charged', {
+    chargedWith(28, {
       act: 'ใช้วาจาไม่สุภาพและไม่ให้ความสะดวกแก่ประชาชนผู้มาติดต่อราชการ',
-      whenWhere: 'ช่วงเช้า ที่ช่องบริการชั้น 1 ศาลากลางจังหวัด',
+      whenWhere: 'เวลาประมาณ 09.30 น. ที่ช่องบริการชั้น 1 ศาลากลางจังหวัด',
       section: 'มาตรา 82 (8)',
       words: 'ภาพจากกล้องวงจรปิด และถ้อยคำของผู้อยู่ในเหตุการณ์',
       answerDays: '15',

@@ -1,7 +1,18 @@
 // Serious cases of the example.
 import {Refusal} from '#lib'
 import {secretMatterDemo} from '../committee/offer.ts'
-import {byHand, type Deed, entered, receiptSent, reported, type Story, signed, step, takenUp} from './deeds.ts'
+import {
+  byHand,
+  chargedWith,
+  type Deed,
+  entered,
+  receiptSent,
+  reported,
+  type Story,
+  signed,
+  step,
+  takenUp,
+} from './deeds.ts'
 
 const committee = {chair: 'เพ็ญศรี แก้วมามุก', members: 'หทัยรัตน์ ทองศรี', rankConfirmed: 'yes'}
 const place = 'ห้องประชุมชั้น 3 ศาลากลางจังหวัดมุกดาหาร'
@@ -46,9 +57,9 @@ const appealWon: Story = [
   [
     471,
     meeting('charge', 'พยานหลักฐานเพียงพอที่จะแจ้งข้อกล่าวหา'),
-    step('charged', {
+    chargedWith(140, {
       act: 'รายงานว่าเจ้าของที่ดินข้างเคียงรับรองแนวเขตครบถ้วน ซึ่งไม่เป็นความจริง',
-      whenWhere: 'วันรังวัด ที่แปลงที่ดินในอำเภอคำชะอี',
+      whenWhere: 'เวลาประมาณ 10.00 น. ที่แปลงที่ดินในอำเภอคำชะอี',
       section: 'มาตรา 85 (7)',
       words: 'ใบรับรองแนวเขต รายงานการรังวัด และตัวอย่างลายมือชื่อในสารบบ',
       answerDays: '15',
