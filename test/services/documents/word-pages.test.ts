@@ -21,6 +21,17 @@ inLibreOffice(test)('no page of a Word file is blank or bears only a signature, 
     t.deepEqual(numbersIn(printed[at]?.join('\n') ?? ''), numbersIn(write(each).replace(/<[^>]*>/g, ' ')))
 })
 
+inLibreOffice(test)('a routing slip keeps its warnings and all its signatures on one page', async (t) => {
+  t.timeout(240_000)
+  const step =
+    '<section class="slip-step"><h3>post</h3><p>agreed</p><div class="sign-line"><p>(signer)</p></div></section>'
+  const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p>${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></section>`
+  const lengths = [10, 15, 20, 25, 30]
+  const inside = lengths.map((lines) => '<p>text</p>'.repeat(lines) + slip).join('<div class="page-break"></div>')
+  const [pages = []] = pagesOf([await wordFile(sheet(inside), 'บันทึกข้อความ')])
+  t.is(pages.filter((page) => /slip.*warning.*signer.*signer.*hash/s.test(page)).length, lengths.length)
+})
+
 inLibreOffice(test)(
   'each letter counts its own pages and keeps its mark, and no total begins a page alone',
   async (t) => {

@@ -12,7 +12,7 @@ import {
 import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
-import {type Block, clinging, narrowGap} from './word-flow.ts'
+import {type Block, clinging, narrowGap, onOnePage} from './word-flow.ts'
 import {apart, emblemOf, linesOf, type Manner, tabbedRuns} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
@@ -45,7 +45,7 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     case 'article':
       return inner()
     case 'section':
-      return hasClass(node, 'slip') ? [rule(), ...inner()] : inner()
+      return hasClass(node, 'slip') ? onOnePage([rule(), ...inner()]) : inner()
     case 'div':
       return divisionOf(node, place)
     case 'h2':

@@ -22,6 +22,14 @@ export type Block = ({paragraph: IParagraphOptions} | {grid: Grid}) & {clings?: 
 
 export const clinging = ([first, ...rest]: Block[]): Block[] => (first ? [{...first, clings: true}, ...rest] : [])
 
+/** Keeps each paragraph with the next block, so that all the blocks move to a new page together. */
+export const onOnePage = (blocks: Block[]): Block[] =>
+  blocks.map((block, at) =>
+    'paragraph' in block && at < blocks.length - 1
+      ? {...block, paragraph: {...block.paragraph, keepLines: true, keepNext: true}}
+      : block,
+  )
+
 /** How many paragraphs or rows move with a clinging block: the closing words, and one before them. */
 const takenAlong = 2
 
