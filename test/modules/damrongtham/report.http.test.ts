@@ -156,3 +156,13 @@ test('internal audit reads numbers by agency and topic, also where it scores ris
     t.regex((await auditor.get(page)).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
   for (const page of [first.address, '/damrongtham/reports']) t.is((await auditor.get(page)).status, 404)
 })
+
+test('the summary does not single out one of several equally frequent topics', async (t) => {
+  const {matter, officer} = await office(t)
+  const mostFrequent = async () =>
+    /มากที่สุด ได้แก่ ([^<]*)/.exec((await officer.get('/damrongtham/reports/memo')).text)?.[1]
+  for (const topic of ['หนี้สิน', 'หนี้สิน', 'ที่ทำกิน', 'ป่าไม้']) await matter({topic})
+  t.is(await mostFrequent(), 'หนี้สิน 2 เรื่อง ที่ทำกิน 1 เรื่อง ป่าไม้ 1 เรื่อง')
+  await matter({topic: 'สวัสดิการ'})
+  t.is(await mostFrequent(), 'หนี้สิน 2 เรื่อง')
+})

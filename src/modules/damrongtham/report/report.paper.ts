@@ -22,10 +22,12 @@ const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
 function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: ReportPageData): string[] {
   if (unrecorded?.isWhole) return [unrecorded.text]
-  const most = rows
+  const ranked = rows
     .filter(({topic, received}) => topic !== null && received > 0)
     .toSorted((one, other) => other.received - one.received)
-    .slice(0, 3)
+  // At most three topics are named, and none that ties with a topic which is left out.
+  const most = ranked
+    .filter(({received}) => received > (ranked[3]?.received ?? 0))
     .map(({topic, received}) => `${topic} ${matters(received)}`)
   return [
     `มีเรื่องยกมา ${matters(total.carried)} รับใหม่ ${matters(total.received)} รวม ${matters(total.all)} ` +
