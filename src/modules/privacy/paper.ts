@@ -36,19 +36,25 @@ function blocksOf({opening, blocks, closing}: DocumentBody): Block[] {
   return closing ? [...converted, {text: closing}] : converted
 }
 
-/** `name` is that of the letter's template. */
-type Letter = Omit<Sheet, 'blocks'> & {name: string; subjectId: string; to: string; letter: string | null}
+/** `name` is that of the letter's template; `refers` is the number and date of an earlier letter. */
+type Letter = Omit<Sheet, 'blocks'> & {
+  name: string
+  subjectId: string
+  to: string
+  letter: string | null
+  refers?: string | null
+}
 
 /** Draws a letter of the province in the office's wording. */
 export async function drawLetter(
   deps: Deps,
   db: Reader,
-  {name, subjectId, to, letter, ...sheet}: Letter,
+  {name, subjectId, to, letter, refers = null, ...sheet}: Letter,
   wording: Wording,
 ) {
   const {model: frame} = await documentOf(deps, db, wording.unitId, {...sheet, blocks: []})
   const signed = await letterSignature(deps, db, {unitId: wording.unitId, day: sheet.on})
-  const shipped = {...frame, ...signed, to, letter, document: shownDocument(shippedBody(wording).document)}
+  const shipped = {...frame, ...signed, to, letter, refers, document: shownDocument(shippedBody(wording).document)}
   const {model} = await applyWording(db, name, subjectId, {model: shipped, wording, named: []})
   return {model: {...model, blocks: blocksModel(blocksOf(model.document))}, wording, named: []}
 }

@@ -145,3 +145,14 @@ test('wrong evidence is removed with a reason', async (t) => {
   t.is(await retype(guardian, `${path}/facts`, {...known, wrongScans}), 303)
   t.deepEqual(await fileIds(deps), [])
 })
+
+test('every supplement refers to the number and date of the first notice', async (t) => {
+  const {guardian} = await privacyOffice(t)
+  const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...known, risk: 'high'}))
+  const printed = async (query = '') => sheetOf(await guardian.get(`${path}/papers/notice${query}`))
+  await guardian.postJson(`${path}/notice`, {notifiedOn: '7/1/2570', notifiedTime: '9.00', letter: 'มห 0017.5/21'})
+  t.notRegex(await printed(), /อ้างถึง/)
+  await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570', letter: 'มห 0017.5/34'})
+  for (const query of ['', '?draft=supplement'])
+    t.regex(await printed(query), /อ้างถึง.*หนังสือจังหวัดมุกดาหาร ที่ มห 0017\.5\/21 ลงวันที่ 7 มกราคม 2570/)
+})

@@ -9,7 +9,7 @@ import {bangkokDay, bangkokInstant, bangkokMinute, type Day, formatDay} from '#t
 import type {Upload} from '#web'
 import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
-import {noticeTemplate, sentSupplement, tellingTemplate} from './breach.papers.ts'
+import {noticeTemplate, sentSupplement, supplementReason, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
 import {type BreachTable, breachSubject, hoursLater, partsUnwritten, type StepName, steps} from './breach.ts'
 
@@ -88,7 +88,7 @@ async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partia
   const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
   const template = row.notifiedAt ? sentSupplement : noticeTemplate
-  await archiveIssued(tx, deps, template, row.id, {on, reason: row.notifiedAt && 'แจ้งข้อมูลเพิ่มเติม'})
+  await archiveIssued(tx, deps, template, row.id, {on, reason: row.notifiedAt && supplementReason})
   const record = {subject: breachSubject, subjectId: row.id, unitId: row.unitId}
   await attachOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
 }

@@ -1,7 +1,14 @@
 import {type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
 import {heading, text} from '#services/approvals'
-import type {Authorship, DocumentTemplate, RequireAuthor} from '#services/documents'
+import {
+  type Authorship,
+  type DocumentTemplate,
+  editionOf,
+  editionsOf,
+  originalOf,
+  type RequireAuthor,
+} from '#services/documents'
 import {bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {documentView, drawLetter} from '../paper.ts'
 import {breachById, breaches} from './breach.store.ts'
@@ -41,8 +48,21 @@ const authorOf =
     return {record, href: `${breachPath(id)}/papers/${page}`, stage: stageOf(row)}
   }
 
+/** The reason with which a supplement is archived. */
+export const supplementReason = 'แจ้งข้อมูลเพิ่มเติม'
+
+/** Reads the first notice's number and date from the archive, because a breach stores only its latest number. */
+async function firstNoticeReference(db: Reader, id: string): Promise<string | null> {
+  const notice = (await editionsOf(db, 'breach-notice', id)).findLast(({reason}) => reason !== supplementReason)
+  if (!notice) return null
+  const original = await originalOf(db, notice.id)
+  const {model} = await editionOf(db, 'breach-notice', id, notice.edition)
+  const number = original?.letter ?? (JSON.parse(model) as {letter: string | null}).letter
+  return number ? `ที่ ${number} ลงวันที่ ${formatDay(original?.signedOn ?? notice.issuedOn, 'th', 'long')}` : null
+}
+
 /** With `supplements`, the letter refers to the first notice, which was sent at that instant. */
-function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements: string | null) {
+async function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements: string | null) {
   const {id, unitId, contact, effects, measures, lateReason} = row
   const name = supplements ? 'breach-supplement' : 'breach-notice'
   const letter = {
@@ -52,6 +72,7 @@ function drawNotice(deps: Deps, db: Reader, row: BreachTable, supplements: strin
     on: row.lastSentOn ?? deps.clock.today(),
     to: 'เลขาธิการคณะกรรมการคุ้มครองข้อมูลส่วนบุคคล',
     letter: row.letter,
+    refers: supplements && (await firstNoticeReference(db, id)),
     back: breachPath(id),
   }
   return drawLetter(deps, db, letter, {
