@@ -61,6 +61,7 @@ test('a gap shows nowhere until the result is told; then it is counted, and begi
   t.is((await official.client.post(`${plan}/agreement`, {version: '2'})).status, 409)
   await send(t, hr, `${development}/edit`, {aims: 'พัฒนาทีม', budget: '29,999', staffBudget: '1,000,000'})
   const paper = (await colleague.client.get(`${development}/plan/print`)).text
+  t.regex(paper, /<p>สำนักงานจังหวัด<\/p>\s*<p>ข้อมูล ณ/)
   t.regex(paper, /ร้อยละ 2\.99 ของงบบุคลากร/)
   t.notRegex(paper, /การทำงานเป็นทีม|ตารางคำนวณ/)
 })

@@ -3,6 +3,7 @@ import {dutyOfYear, dutyPath} from '#modules/duties'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {blocksModel, counting} from '#services/live-pages'
+import {readSetting} from '#services/settings'
 import {formatBaht} from '#thai'
 import {type Ctx, earlierWork, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -51,6 +52,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
         back: yearPath(fiscalYear),
+        office: await readSetting(deps.db, 'office.name', on),
         on: t('development.paper.on', {on}),
         blocks: blocksModel(blocks ?? [{text: t('development.paper.nothing')}]),
       })
