@@ -12,7 +12,7 @@ import {
 import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
-import {type Block, clinging, narrowGap} from './word-flow.ts'
+import {type Block, clinging, narrowGap, onOnePage} from './word-flow.ts'
 import {apart, emblemOf, linesOf, type Manner, tabbedRuns} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
@@ -45,7 +45,7 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     case 'article':
       return inner()
     case 'section':
-      return hasClass(node, 'slip') ? [rule(), ...keptWithFirstSignature(inner())] : inner()
+      return hasClass(node, 'slip') ? onOnePage([rule(), ...inner()]) : inner()
     case 'div':
       return divisionOf(node, place)
     case 'h2':
@@ -64,14 +64,6 @@ function blockOf(node: DocumentElement, place: Place): Block[] {
     default:
       throw new Error(`A paper cannot hold <${node.tag}> there`)
   }
-}
-
-/** Keeps the subject and the warnings of a routing slip on the page of its first signature. */
-function keptWithFirstSignature(blocks: Block[]): Block[] {
-  const signatureAt = blocks.findIndex(({clings}) => clings)
-  return blocks.map((block, at) =>
-    at < signatureAt && 'paragraph' in block ? rowOf({...block.paragraph, ...together}) : block,
-  )
 }
 
 function divisionOf(node: DocumentElement, place: Place): Block[] {
