@@ -28,14 +28,13 @@ const stylesheets = new Map<string, Promise<string>>()
 
 /** The print page with its styles, fonts and pictures, and without buttons, links and scripts. */
 async function standalonePage({html, title, client}: Sample): Promise<string> {
-  const href = /<link rel="stylesheet" href="([^"]+)"/.exec(html)?.[1] ?? ''
-  const css = await stylesheets.getOrInsertComputed(href, async () =>
-    embedAssets(client, (await client.get(href)).text),
+  const css = await Array.fromAsync(html.matchAll(/<link rel="stylesheet" href="([^"]+)"/g), ([, href = '']) =>
+    stylesheets.getOrInsertComputed(href, async () => embedAssets(client, (await client.get(href)).text)),
   )
   const body = (/<body.*<\/body>/s.exec(html)?.[0] ?? '')
     .replace(/<header class="sheet-tools".*?<\/header>|<p class="imprint-help">.*?<\/p>|<a class="skip".*?<\/a>/gs, '')
     .replace(/<\/?a\b[^>]*>/g, '')
-  return page(title, css, await embedAssets(client, body))
+  return page(title, css.join('\n'), await embedAssets(client, body))
 }
 
 async function embedAssets({url, cookie}: Client, text: string): Promise<string> {

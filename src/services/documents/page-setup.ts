@@ -1,4 +1,4 @@
-// The measures of an official document in Word's units. The print page has the same ones in views/assets/sheet.css.
+// The measures of an official document in Word's units. The print page has the same ones in views/assets/sheet*.css.
 
 /** Converts centimetres to twentieths of a point. */
 export const cm = (length: number): number => Math.round((length * 1440) / 2.54)

@@ -53,7 +53,7 @@ test('a character that Word cannot hold is left out', async (t) => {
 })
 
 test('the print page has the margins of the Word file', (t) => {
-  const css = ['sheet', 'schedule'].map((name) => readText(`views/assets/${name}.css`)).join('')
+  const css = ['sheet', 'sheet-margins.page', 'schedule'].map((name) => readText(`views/assets/${name}.css`)).join('')
   const millimetres = (twips: number) => `${Math.round((twips * 254) / 1440) / 100}cm`
   const {top, right, bottom, left} = upright
   t.true(css.includes(`margin: ${[top, right, bottom, left].map(millimetres).join(' ')};`))

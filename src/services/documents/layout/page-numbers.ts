@@ -26,7 +26,7 @@ export function splitDocuments(main: DocumentElement): DocumentElement[][] {
   return documents
 }
 
-/** Wraps every second document, which lets `sheet.css` restart the page numbers in a browser. */
+/** Wraps every second document, which lets `sheet-margins.page.css` restart the page numbers in a browser. */
 export function withOwnPageNumbers(main: DocumentElement): DocumentElement {
   const documents = splitDocuments(main)
   if (documents.length === 1) return main
