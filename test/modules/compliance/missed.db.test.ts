@@ -15,7 +15,7 @@ import {earlyFormats, longJobs, releasedDatabase, upgraded} from '../../support/
 import {officialIn, unitIn} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
-const missed = 'ไม่ได้ตามแนวปฏิบัติ'
+const missed = 'ไม่เป็นไปตามแนวปฏิบัติ'
 const probation = 'civil-service/probation-evaluated'
 
 /** The office wants evaluations after four months, not six. One official is late by that, another by the law too. */

@@ -198,7 +198,7 @@ test('filters stand in the address as chips, each of which leads to the list wit
   t.is(model.total, 1)
   t.deepEqual(
     model.chips.map(({label}: {label: string}) => label),
-    ['ไม่เป็นไปตามเกณฑ์ หรือไม่ได้ตามแนวปฏิบัติ', 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'],
+    ['ไม่เป็นไปตามเกณฑ์ หรือไม่เป็นไปตามแนวปฏิบัติ', 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'],
   )
   t.is(new URL(model.chips[0].href, client.url).searchParams.get('outcome'), null)
   t.is((await client.getJson(`/compliance/results?q=${encodeURIComponent('100%')}`)).json().total, 0)

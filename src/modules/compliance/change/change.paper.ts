@@ -19,10 +19,12 @@ import {changeById, ruleChanges} from './change.store.ts'
 import {changeMatter, type Removed, removedBy, summaryOf} from './change.ts'
 import {impactNow} from './impact.actions.ts'
 
-function removedBlocks(removed: Removed[], keeper: string): DocumentBlock[] {
+/** The label of a missed practice in requests that did not freeze it. */
+const earlierMissedLabel = 'ไม่ได้ตามแนวปฏิบัติ'
+
+function removedBlocks(removed: Removed[], keeper: string, missedLabel: string): DocumentBlock[] {
   if (removed.length === 0) return []
-  const outcome = (missed: boolean) =>
-    translator('th')(missed ? 'statement.column.missed' : 'statement.column.breached')
+  const outcome = (missed: boolean) => (missed ? missedLabel : translator('th')('statement.column.breached'))
   const rows = removed.flatMap(({name, missed}) => (name ? [[name.label, name.unit, outcome(missed)].map(cell)] : []))
   const table: DocumentBlock = {kind: 'table', head: ['เรื่อง', 'หน่วยงาน', 'ผลการตรวจเดิม'].map(cell), rows}
   const unnamed = `ในจำนวนนี้ไม่แสดงชื่อ ${formatNumber(removed.length - rows.length)} รายการ เพราะเป็นเรื่องลับ`
@@ -64,6 +66,10 @@ export const changeApproval: ApprovalKind = {
     const {title, lines} = summaryOf(change, 'th')
     const kind = translator('th')(`ruleChange.kind.${change.kind}`)
     const names = nameFreezer(frozen)
+    const missedLabel = names.say(
+      'missedLabel',
+      frozen ? earlierMissedLabel : translator('th')('statement.column.missed'),
+    )
     // Proposing works the impact out again, so a draft has no figures yet.
     const isDraft = change.state === 'draft'
     const body = shippedBody({
@@ -77,7 +83,7 @@ export const changeApproval: ApprovalKind = {
         เหตุผล: labelled('เหตุผล', change.reason),
         วันที่ทดลองตรวจ: formatDay(impactOn, 'th', 'long'),
         จำนวนรายการที่เปลี่ยน: isDraft ? '(คำนวณเมื่อเสนอ)' : formatNumber(impactCount ?? 0),
-        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(removedBy(change), change.keeper),
+        รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(removedBy(change), change.keeper, missedLabel),
       },
     })
     const unitName = names.say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
