@@ -20,7 +20,8 @@ async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject
 export async function readMemorandumNumber(deps: Deps, db: Reader, decision: DecisionTable) {
   const owner = await findNumberOwner(deps, db, decision)
   const original = await originalOf(db, owner.ownerId)
-  return {...owner, letter: original?.letter ?? null, version: original?.version ?? 0}
+  const datedOn = original?.signedOn ?? decision.proposedOn
+  return {...owner, datedOn, letter: original?.letter ?? null, version: original?.version ?? 0}
 }
 
 /** A `letter` of null removes the number. */

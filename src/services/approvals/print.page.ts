@@ -37,6 +37,7 @@ type PrintPageData = {
   from: string
   origin: string
   letter: string | null
+  datedOn: string
   warnings: string[]
   particulars: DocumentBlock[]
 }
@@ -49,6 +50,7 @@ export function printPage({
   from,
   origin,
   letter,
+  datedOn,
   warnings,
   particulars,
 }: PrintPageData) {
@@ -59,7 +61,7 @@ export function printPage({
   return {
     ...memo({
       title: decision.title,
-      day: decision.proposedOn,
+      day: datedOn,
       to: last ? postOf(last.office, names) : '',
       from: frozen?.proposerUnit || from,
       letter,

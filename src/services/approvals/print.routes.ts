@@ -64,13 +64,12 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const outdated: Note[] = isOutdated
     ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
     : []
+  const {letter, datedOn} = await readMemorandumNumber(deps, deps.db, decision)
   const model = printPage({
+    datedOn,
     warnings,
     particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
-    letter:
-      (await readMemorandumNumber(deps, deps.db, decision)).letter ??
-      (await kind?.memorandumNumber?.(deps.db, subjectId)) ??
-      null,
+    letter: letter ?? (await kind?.memorandumNumber?.(deps.db, subjectId)) ?? null,
     decision: await requestSeenBy(deps, ctx.state.caller.ability, decision),
     steps,
     signers,

@@ -39,7 +39,7 @@ export type WordingTable = {
   unitId: string
   /** The record whose document has this wording, or null for the unit's default. */
   subjectId: string | null
-  /** Null restores the shipped wording. */
+  /** Null restores the shipped wording for a unit, and the unit's wording for a document. */
   wording: string | null
   urgency: Urgency | null
   recordedAt: string

@@ -67,6 +67,8 @@ export type DocumentTemplate = {
   unkept(db: Reader, after: string, most: number): Promise<Sent[]>
   /** The document is always drawn from today's records. Its signed copies are listed beside it. */
   isNeverArchived?: boolean
+  /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
+  recurringKind?: string | undefined
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor
   /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */

@@ -43,7 +43,8 @@ async function issueMemorandum(
   t.is((await read(chief, print)).letter, null)
   await sendWithScan(t, chief, form, {letter: 'มห 0017.6/4321', signedOn: '14/1/2570'}, print)
   t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
-  t.like(await read(governor, print), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
+  for (const address of [print, `${request}/print`])
+    t.like(await read(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
   const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
   t.regex((await documentOf(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }

@@ -4,8 +4,10 @@ import {wipe} from '#services/disposal'
 import {duplicateNumberQuestions} from '#services/documents'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {editorLinkedFrom} from '../../support/audit/rewording.ts'
 import {onBoth} from '../../support/database.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
+import {reword} from '../../support/services/wording.ts'
 
 async function signedReport(t: ExecutionContext) {
   const office = await engagementOffice(t)
@@ -54,4 +56,18 @@ test('destroying a record deletes the scans of its signed copies', async (t) => 
   t.is((await scans()).length, 1)
   await transact(deps, chief.caller, (tx) => wipe(tx, {Engagement: [idIn(engagement)]}))
   t.deepEqual(await scans(), [])
+})
+
+test('a remark in a follow-up report ends with its signed copy, and the unit’s wording stays', async (t) => {
+  const {chief, auditor, engagement} = await engagementOffice(t)
+  for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
+    const editor = await editorLinkedFrom(chief, print)
+    await reword(chief.client, editor, (text) => `${text}\nถ้อยคำประจำ`, {asDefault: 'on'})
+    await reword(chief.client, editor, (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
+    t.regex((await chief.client.get(print)).text, /ถ้อยคำนี้แก้ไขไว้เมื่อ.*ไตรมาสนี้/s)
+    await recordSignedCopy(t, chief.client, auditor.client, print)
+    const {text} = await chief.client.get(print)
+    t.notRegex(text, /ถ้อยคำนี้แก้ไขไว้เมื่อ|ไตรมาสนี้/)
+    t.regex(text, /ถ้อยคำประจำ/)
+  }
 })

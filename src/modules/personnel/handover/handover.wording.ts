@@ -25,6 +25,7 @@ export const handoverBody = ({name, unitId}: {name: string; unitId: string}, {or
 export const editableHandover: EditableDocument = {
   name: 'work-handover',
   isNeverArchived: true,
+  recurringKind: 'work-handover',
   async requireAuthor(_, db, {ability}, id) {
     const {unitId} = orNotFound(await holderOf(db, id))
     if (!can(ability, 'handOver', 'Official', {id, unitId})) throw notFound()

@@ -34,10 +34,11 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
     },
   })
 
-/** The announcement has no record, so its wording belongs to the province and serves every year. */
+/** The announcement has no record, so its wording and its signed copies belong to the province. */
 export const editableNotice: EditableDocument = {
   name: 'retirement-notice',
   isNeverArchived: true,
+  recurringKind: 'retirement-notice',
   async requireAuthor(_, db, {ability}, unitId) {
     if ((await directoryOn(db)).get(unitId)?.parentId !== null || !can(ability, 'draft', 'Order', {unitId}))
       throw notFound()

@@ -4,7 +4,7 @@ import {field, formGroup, type Routes} from '#web'
 import {originalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEdition, recordOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {duplicateNumberQuestions, printedDayOf} from './original.ts'
+import {dateQuestions, duplicateNumberQuestions, printedDayOf} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
@@ -38,7 +38,10 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...problemIf(signedOn && signedOn > deps.clock.today(), 'signedOn', 'original.problem.future'),
       ...problemIf(!original && letter === null && !scan && !signerChanges, 'scan', 'original.problem.empty'),
     ],
-    questions: (edition, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn, edition),
+    questions: async (edition, {letter, signedOn}) => [
+      ...(await duplicateNumberQuestions(deps.db, letter, signedOn, edition)),
+      ...dateQuestions(edition.row, signedOn),
+    ],
     run: (tx, {kind, subjectId, edition}, input, {version}) =>
       recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, version}),
   })

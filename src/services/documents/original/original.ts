@@ -2,7 +2,7 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {arabicDigits, type Day, formatDay, readThaiDate} from '#thai'
+import {arabicDigits, type Day, daysBetween, formatDay, readThaiDate} from '#thai'
 import {
   type DocumentElement,
   type DocumentNode,
@@ -74,6 +74,16 @@ export function withOriginalFacts(sheet: DocumentElement, original: SignedOrigin
 export function printedDayOf({model, issuedOn}: IssuedDocumentTable): Day {
   const printed = readThaiDate(String(JSON.parse(model).date ?? ''))
   return printed.ok ? printed.day : issuedOn
+}
+
+/** The registry usually dates a document within so many days of its printing. */
+const maxUsualDelay = 30
+
+/** For a form's `questions`: asks back a date that is far from the one in the edition's head. */
+export function dateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
+  const day = printedDayOf(row)
+  const isFar = signedOn && Math.abs(daysBetween(day, signedOn)) > maxUsualDelay
+  return isFar ? [{key: 'original.question.farFromPrinted', values: {day}}] : []
 }
 
 /** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */

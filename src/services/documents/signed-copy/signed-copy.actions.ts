@@ -1,9 +1,10 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {conflict, notFound, orNotFound} from '#lib'
+import {conflict, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {saveOriginal} from '../original/original.actions.ts'
 import {editableDocuments} from '../wording/editable.ts'
+import {insertWording, ownWording} from '../wording/wording.store.ts'
 import {insertSignedCopy, signedCopiesOf} from './signed-copy.store.ts'
 
 type DocumentAddress = {name: string; subjectId: string}
@@ -15,7 +16,8 @@ export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {
   const document = (await editableDocuments(deps)).find((each) => each.name === name)
   if (!document?.isNeverArchived) throw notFound()
   const {record, href} = await document.requireAuthor(deps, db, caller, subjectId)
-  return {name, subjectId, record, href, copies: await signedCopiesOf(db, name, subjectId)}
+  const {recurringKind} = document
+  return {name, subjectId, record, href, recurringKind, copies: await signedCopiesOf(db, name, subjectId)}
 }
 
 /** @throws Refusal not-found, forbidden */
@@ -24,12 +26,17 @@ export async function loadSignedCopy(deps: Deps, db: Reader, caller: Caller, add
   return {...document, ...orNotFound(document.copies.find(({edition}) => edition === address.edition))}
 }
 
-/** @throws Refusal not-found, forbidden, invalid */
+/** Records a signed copy. The next copy of a recurring document starts from the unit's wording. @throws Refusal not-found, forbidden, invalid */
 export async function addSignedCopy(tx: Tx, deps: Deps, address: DocumentAddress, input: CopyInput): Promise<void> {
-  const {name, subjectId, record} = await loadSignedCopies(deps, tx.db, tx.caller, address)
+  const {name, subjectId, record, recurringKind} = await loadSignedCopies(deps, tx.db, tx.caller, address)
   const {letter, signedOn, scan} = input
   const id = await insertSignedCopy(tx, name, subjectId, signedOn)
   await saveOriginal(tx, deps, id, record, {scan, numbered: {letter, signedOn}})
+  const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
+  if (!own) return
+  const ended = {wording: null, urgency: null, recordedAt: tx.now, recordedByName: tx.actor.name}
+  await insertWording(tx.db, {...own, ...ended, id: newId()})
+  tx.record({type: 'documents.wording.changed', ...record, after: {contentHash: null}})
 }
 
 /** Corrects a signed copy, or withdraws one that was recorded by mistake. @throws Refusal not-found, forbidden, conflict */

@@ -1,9 +1,12 @@
 // The print page of a document that is always drawn from today's records.
+
 import type {Deps, Translate} from '#core'
+import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
 import {type Note, type Sheet, sendDocument} from '../show-document.ts'
-import {nullIfRefused, type RequireAuthor} from '../template.ts'
+import {type DocumentTemplate, nullIfRefused} from '../template.ts'
+import {ownWording} from '../wording/wording.store.ts'
 import {type SignedCopy, signedCopiesOf} from './signed-copy.store.ts'
 
 export const signedCopyLabel = ({letter, signedOn: day}: SignedCopy, t: Translate): string =>
@@ -16,7 +19,7 @@ export const signedCopyLabel = ({letter, signedOn: day}: SignedCopy, t: Translat
 export async function showWithSignedCopies(
   ctx: Ctx,
   deps: Deps,
-  {name, requireAuthor}: {name: string; requireAuthor?: RequireAuthor},
+  {name, requireAuthor, recurringKind}: Pick<DocumentTemplate, 'name' | 'requireAuthor' | 'recurringKind'>,
   subjectId: string,
   {view, model, notes = [], isDraft = false}: Sheet & {notes?: Note[]; isDraft?: boolean},
 ): Promise<void> {
@@ -28,9 +31,11 @@ export async function showWithSignedCopies(
     href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null,
   }))
   const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
+  const own = recurringKind && (await ownWording(deps.db, recurringKind, subjectId))
+  const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
   const actions = [
     ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, subjectId)}] : []),
     ...(author ? [{label: t('original.form.addCopy.title'), href: copiesPath}] : []),
   ]
-  await sendDocument(ctx, deps, view, model, {notes: [...notes, ...caveat, ...copies], actions, isDraft})
+  await sendDocument(ctx, deps, view, model, {notes: [...notes, ...reworded, ...caveat, ...copies], actions, isDraft})
 }

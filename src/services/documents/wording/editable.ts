@@ -24,6 +24,8 @@ export type EditableDocument = {
   template?: DocumentTemplate
   /** The document is always drawn from today's records. Its authors record each signed copy by number, date and scan. */
   isNeverArchived?: boolean
+  /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
+  recurringKind?: string | undefined
 }
 
 declare module '#core' {
@@ -34,7 +36,7 @@ declare module '#core' {
 }
 
 function fromTemplate(template: DocumentTemplate): EditableDocument[] {
-  const {name, requireAuthor, isNeverArchived = false} = template
+  const {name, requireAuthor, isNeverArchived = false, recurringKind} = template
   const draft: EditableDocument['draft'] = async (deps, db, subjectId) => {
     const drawn = await template.draw(deps, db, subjectId)
     if (!drawn) return null
@@ -42,7 +44,7 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
     const takesUrgency = 'to' in model && Boolean(model.to)
     return {title: model.title, wording, names: named.map((each) => each.name), takesUrgency}
   }
-  return requireAuthor ? [{name, requireAuthor, draft, template, isNeverArchived}] : []
+  return requireAuthor ? [{name, requireAuthor, draft, template, isNeverArchived, recurringKind}] : []
 }
 
 export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<EditableDocument[]> {

@@ -24,6 +24,7 @@ export function editorModel(document: EditedDocument, text: string, t: Translate
   const wording = seenByAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const path = wordingPath(document.name, document.subjectId)
+  const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {
     preview: isValid ? shownDocument(fillWording(text, wording)) : null,
     placeholders: [...factsOf(wording)].map(([name, fact]) => {
@@ -35,7 +36,7 @@ export function editorModel(document: EditedDocument, text: string, t: Translate
       }
     }),
     shippedHref: `${path}?from=shipped`,
-    versions: document.versions.slice(0, maxShownVersions).map(({id, subjectId, recordedAt, recordedByName}) => ({
+    versions: restorable.slice(0, maxShownVersions).map(({id, subjectId, recordedAt, recordedByName}) => ({
       label: t(subjectId === null ? 'wording.version.office' : 'wording.version.document'),
       href: `${path}?from=${id}`,
       at: recordedAt,

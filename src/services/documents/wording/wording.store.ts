@@ -17,6 +17,12 @@ export const wordingVersions = (
   subjectId: string,
 ): Promise<WordingTable[]> => versionsQuery(db, {kind, unitId, subjectId})
 
+/** Returns the wording that was saved for one document alone, unless that wording has ended. */
+export async function ownWording(db: Reader, kind: string, subjectId: string): Promise<WordingTable | undefined> {
+  const [latest] = await wordingVersions(db, {kind, unitId: ''}, subjectId)
+  return latest?.wording ? latest : undefined
+}
+
 export const insertWording = (db: Writer, row: WordingTable) => db.insertInto('documentWording').values(row).execute()
 
 export const officeWordingIds = (db: Reader) =>

@@ -158,7 +158,9 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
     t.is((await auditor.get(editor)).status, 404)
     t.is((await reword(hr, editor, extended)).status, 303)
     t.true((await printedText(hr, print)).includes(sentence))
-    if (print !== certificate) await recordSignedCopy(t, hr, auditor, print)
+    if (print === certificate) continue
+    await recordSignedCopy(t, hr, auditor, print)
+    t.false((await printedText(hr, print)).includes(sentence))
   }
   t.is((await withScan(issue, {number: '45', issuedOn: '16/1/2570'})).status, 422)
   t.is((await withScan(issue, {number: '45', issuedOn: '14/1/2570'})).status, 303)

@@ -36,11 +36,12 @@ export const engagementFollowUpMemo: DocumentTemplate = {
     return {record: engagementRecord(engagement), href: `${engagementPath(id)}/follow-up/print`, stage: 'draft'}
   },
   isNeverArchived: true,
+  recurringKind: 'follow-up-report',
   unkept: async () => [],
 }
 
 /**
- * The report of a period belongs to the audit unit, so all periods share one wording. Without a request, as in the wording
+ * The report of a period belongs to the audit unit, and not to a record of its own. Without a request, as in the wording
  * editor, the report covers the current fiscal year and leaves out the totals of tort cases.
  */
 export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
@@ -65,5 +66,6 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href: `${findingsPath}/report`, stage: 'draft'}
   },
   isNeverArchived: true,
+  recurringKind: 'follow-up-report',
   unkept: async () => [],
 })
