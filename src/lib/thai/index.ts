@@ -39,6 +39,7 @@ export {
   certainMentionsOf,
   type Mention,
   mentionsOf,
+  titledFirstNames,
   withoutMentions,
   withoutOthers,
 } from './mentions.ts'

@@ -118,6 +118,26 @@ export function bareFirstNames(text: string, name: string): Mention[] {
     .filter(({start, end}) => breaks.has(start) && (breaks.has(end) || end === text.length))
 }
 
+/** Words with which a sentence continues after a name, and with which hardly any surname begins. */
+const continuation = new RegExp(
+  `^(?:${afterName}|ได้|ที่|ซึ่ง|และ|หรือ|โดย|เพื่อ|ตาม|ใน|ภายใน|เมื่อ|ให้|ว่า|ด้วย|แล้ว|จึง|จะ|ไม่|เป็น|ผู้|ทราบ|ทาง|ก่อน|หาก|กับ|เพราะ|เนื่องจาก|ต่อไป|ทั้งนี้|ทันที|เรื่อง|เกี่ยวกับ|เจ้าของ|ราษฎร|หมายเลข|เบอร์|บ้านเลขที่|โปรด)`,
+)
+
+/** Whether the text after a first name is a surname, possibly after further syllables of a longer first name. */
+function beginsWithSurname(rest: string): boolean {
+  const words = /^([ก-์]{0,8}) ([ก-์]{2,24})(?![ก-์])/.exec(rest)?.slice(1)
+  return words?.every((word) => !continuation.test(word)) ?? false
+}
+
+/** Finds the first name after a title, unless a surname follows. `mentionsOf` finds the person's own full name. */
+export function titledFirstNames(text: string, name: string): Mention[] {
+  const [first = ''] = wordsOfName(name)
+  if (signsOf(first).length < 2) return []
+  return [...text.matchAll(new RegExp(`(?:${title}|คุณ)${gap}${literal(first)}`, 'giu'))]
+    .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
+    .filter(({start, end, words}) => standsApart(text, start, words, first) && !beginsWithSurname(text.slice(end)))
+}
+
 export const certainMentionsOf = (text: string, person: Person): Mention[] =>
   mentionsOf(text, person).filter(({isCertain}) => isCertain)
 
