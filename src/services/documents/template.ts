@@ -37,7 +37,10 @@ export type Authorship = {
   fill?: Fill
   /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
   checkText?: (text: string, asDefault?: boolean) => Message[]
-  /** The message key that explains why this author may record a scan but cannot open it now. */
+  /**
+   * The message key that explains why this author cannot open the scan or read the signer's changes now. It is null
+   * while the author can, and is left out for a document that has no such restriction.
+   */
   scanRefusal?: string | null
   /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
   afterRewording?(tx: Tx): Promise<void>

@@ -4,7 +4,7 @@ import {letter, linkOffice} from '../../support/damrongtham/links.ts'
 import {rewording} from '../../support/damrongtham/rewording.ts'
 import {pdfNamed} from '../../support/services/stored-files.ts'
 import {programOf} from '../../support/services/tokens.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {printedText, reword} from '../../support/services/wording.ts'
 
 const scan = pdfNamed('signed.pdf', 'scan')
 
@@ -117,4 +117,35 @@ test('the scan on an approval request opens only for the officer who has reveale
   t.deepEqual(await opens(), [404, 200, 404])
   await matter.put({state: 'handed-over'})
   t.deepEqual(await opens(), [404, 404, 404])
+})
+
+test('a name in the changes of the signer is read only after a reveal, and a correction keeps the changes', async (t) => {
+  const {matter, link, officer, head, governor, contact} = await signedByPen(t, {signerChanges: 'เติมชื่อนางบัวลา ผาสุข'})
+  const print = `${link.address}/print`
+  const form = await rewording(t, officer, governor).linkOn(print, '/originals/')
+  const showsChanges = async (who = officer) =>
+    (await Promise.all([who.get(print), who.get(form), who.getJson(form)])).map(({text}) => text.includes('เติมชื่อ'))
+  const correct = (version: string, fields = {}) => officer.upload(form, {version, reason: 'สแกนใหม่', ...fields}, scan)
+  t.deepEqual(await showsChanges(), [false, false, false])
+  t.is((await correct('1', {signerChanges: ''})).status, 303)
+  const stale = await correct('1')
+  t.is(stale.status, 409)
+  t.notRegex(stale.text, /บัวลา/)
+
+  await officer.post(`${matter.address}/reveal`, {reason: 'ตรวจต้นฉบับ'})
+  t.is((await correct('2')).status, 303, 'the form was opened before the reveal')
+  t.deepEqual(await showsChanges(), [true, true, true])
+  for (const who of [head, governor, contact]) t.deepEqual(await showsChanges(who), [false, false, false])
+  t.is((await correct('3', {signerChanges: ''})).status, 303)
+  t.deepEqual(await showsChanges(), [false, false, false])
+})
+
+test('a name in a wording is refused without its surname, unless it has the surname of somebody else', async (t) => {
+  const {sorted, officer, governor} = await linkOffice(t)
+  const link = await (await sorted({mayShare: 1})).proposed({asDraft: 'on'})
+  const editor = await rewording(t, officer, governor).linkOn(link.address, 'service-link/')
+  const add = async (words: string) => (await reword(officer, editor, (text) => `${text}\nติดต่อ${words}`)).status
+  for (const words of ['นางบัวลา', 'คุณบัวลาโดยตรง', 'นาง บัวลา ได้ทุกวัน', 'นางบัวลา\nขอบคุณ', 'นางบัวลา ผาสุข'])
+    t.is(await add(words), 422, words)
+  for (const words of ['นางบัวลา ใจดี', 'นางบัวลาวัลย์ ใจดี ได้ทุกวัน']) t.is(await add(words), 303, words)
 })

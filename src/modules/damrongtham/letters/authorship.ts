@@ -6,7 +6,7 @@ import {matters, petitionerOf} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {revealedSince} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {namingProblems} from '../petitioner/naming.ts'
+import {wordingProblems} from '../petitioner/naming.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
 import {hasRevealed, revealersOf} from '../telling/telling.store.ts'
 import {hasHiddenText} from './letters.store.ts'
@@ -27,7 +27,8 @@ export async function scanReadersOf(
 
 /**
  * Returns what all letters of a matter have in common. A wording is stored unencrypted, so it may name no petitioner.
- * A scan may show the petitioner, so it opens only after a recorded reveal; once text was hidden, only for the head.
+ * A scan and the signer's changes may name the petitioner, so they are shown only after a recorded reveal and, once
+ * text was hidden, only to the head.
  * @throws Refusal not-found, forbidden
  */
 export async function requireMatterAuthor(
@@ -50,7 +51,7 @@ export async function requireMatterAuthor(
     record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
     // The passages of these letters are only places for sealed values.
     may: () => true,
-    checkText: (text) => namingProblems({text}, people).map(({message}) => message),
+    checkText: (text) => wordingProblems(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),
   }
 }

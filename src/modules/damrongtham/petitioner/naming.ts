@@ -1,7 +1,15 @@
 // What leaves the centre must not tell who its petitioners are.
 
 import type {Problem} from '#lib'
-import {bareFirstNames, cleanText, type Mention, mentionsOf, withoutMentions, withoutOthers} from '#thai'
+import {
+  bareFirstNames,
+  cleanText,
+  type Mention,
+  mentionsOf,
+  titledFirstNames,
+  withoutMentions,
+  withoutOthers,
+} from '#thai'
 import {problemAt} from '#web/fields'
 import {isUnknown} from '../matter/petitioner.ts'
 import type {Petitioner} from './petitioner.store.ts'
@@ -31,9 +39,22 @@ export function namingProblems(
       ...mentionsIn(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
       ...secret.flatMap(({identity}) => bareFirstNames(text, identity?.name ?? '')),
     ]
-    const wording = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
-    return found.length > 0 ? [problemAt(field, 'link.problem.named', {words: wording})] : []
+    return mentionProblems(field, found)
   })
+}
+
+/** A wording may not call a petitioner by title and first name either, even one whose name the agency may learn. */
+export const wordingProblems = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
+  mentionProblems('text', [
+    ...mentionsIn(cleanText(text), petitioners),
+    ...text
+      .split('\n')
+      .flatMap((line) => petitioners.flatMap(({identity}) => titledFirstNames(cleanText(line), identity?.name ?? ''))),
+  ])
+
+function mentionProblems(field: string, found: readonly Mention[]): Problem[] {
+  const words = [...new Set(found.map((mention) => mention.words))].join(', ').slice(0, 200)
+  return found.length > 0 ? [problemAt(field, 'link.problem.named', {words})] : []
 }
 
 export const withoutUnknown = (text: string, petitioners: readonly Petitioner[]): string =>

@@ -59,7 +59,7 @@ async function archivedNotes(ctx: Ctx, {db}: Deps, shown: ShownEdition, editions
     const refusal = mayOpen ? author?.scanRefusal : 'original.note.scanWithheld'
     const href = refusal ? null : pathWith(ctx, {edition: String(edition), as: 'scan'})
     const scan = {text: t(refusal ?? 'original.note.scan'), href}
-    const changes = mayOpen ? (signerChanges ?? '') : t('print.withheld')
+    const changes = refusal ? t(mayOpen ? refusal : 'print.withheld') : (signerChanges ?? '')
     const notes = [
       ...(fileId ? [scan] : []),
       ...(signerChanges ? [{text: t('original.note.changed', {changes}), href: null}] : []),

@@ -29,8 +29,15 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...(!takesNumber && {letter: null, signedOn: null}),
       ...(!original && {reason: null}),
     }),
-    widgets: ({original}) => (original?.fileId ? {} : {removeScan: null}),
-    values: ({original, row}) => ({...original, signedOn: original?.signedOn ?? printedDayOf(row)}),
+    widgets: ({original, scanRefusal}) => ({
+      ...(!original?.fileId && {removeScan: null}),
+      ...(scanRefusal && original?.signerChanges ? {signerChanges: null} : {}),
+    }),
+    values: ({original, row, scanRefusal}) => ({
+      ...original,
+      ...(scanRefusal ? {signerChanges: null} : {}),
+      signedOn: original?.signedOn ?? printedDayOf(row),
+    }),
     version: ({original}) => original?.version ?? 0,
     check: ({letter, signedOn, scan, signerChanges}, {original, checkText}) => [
       ...(checkText?.(signerChanges ?? '') ?? []).map((message) => ({field: 'signerChanges', message})),
@@ -39,7 +46,11 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...problemIf(!original && letter === null && !scan && !signerChanges, 'scan', 'original.problem.empty'),
     ],
     questions: (edition, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn, edition),
-    run: (tx, {kind, subjectId, edition}, input, {version}) =>
-      recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, version}),
+    run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
+      // The form lacks the field if the changes were withheld when it was opened, even if they can be read by now.
+      const isLeftOut = scanRefusal === null && ctx.state.body.signerChanges === undefined
+      const signerChanges = input.signerChanges ?? (scanRefusal || isLeftOut ? original?.signerChanges : null)
+      return recordOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})
+    },
   })
 }
