@@ -134,27 +134,12 @@ function blockLines(sheet: Sheet, {style, text, pageOf}: Block): LooseLine[] {
   if (style !== 'text' || pageOf) return textLines(sheet, text, look, pageOf)
   return pastedBlocks(text).flatMap((block) => {
     if (block.kind === 'table') return tableLines(sheet, block)
-    if (block.kind === 'text') return textLines(sheet, expandTabs(sheet, block.text, look), look)
+    if (block.kind === 'text') return textLines(sheet, block.text, look)
     return block.items.flatMap((item) =>
       textLines(sheet, `${item.marker} ${item.text}`, {...look, indent: 14 * item.depth}),
     )
   })
 }
-
-/** The distance between tab stops as a multiple of the type size, as in `sheet.css`. */
-const tabStop = 3.25
-
-/** Replaces each tab by the spaces that reach the next tab stop. */
-const expandTabs = (sheet: Sheet, text: string, type: Type): string =>
-  text.split('\t').reduce((line, cell) => {
-    const stop = tabStop * type.size
-    const used = widthOf(sheet, line.slice(0, maxAlignedLength), type)
-    const spaces = used > width ? 1 : Math.floor((stop - (used % stop)) / widthOf(sheet, ' ', type)) + 1
-    return line + ' '.repeat(spaces) + cell
-  })
-
-/** More characters than fit a line. Measuring only these keeps a text with thousands of tabs fast. */
-const maxAlignedLength = 200
 
 const textLines = (sheet: Sheet, text: string, look: Look, pageOf?: string): LooseLine[] =>
   linesOf(sheet, text, look, width - (look.indent ?? 0) - (pageOf ? numberWidth : 0)).map((line, at, all) => ({

@@ -54,5 +54,12 @@ export {bareName, isCalled, isSameName, mentionsName, nameLetters, nameMatcher, 
 export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {readTitle, splitTitle, titles} from './title.ts'
-export {afterLabel, type ListBlock, pastedBlocks, type TableBlock, typedBlocks} from './typed-blocks.ts'
+export {
+  afterLabel,
+  firstUncertainRow,
+  type ListBlock,
+  pastedBlocks,
+  type TableBlock,
+  typedBlocks,
+} from './typed-blocks.ts'
 export {segmenter, splitWords} from './word-breaks.ts'

@@ -12,21 +12,41 @@ export type TableBlock = {kind: 'table'; head: Cell[]; rows: Cell[][]}
 type TypedBlock = {kind: 'text'; text: string} | ListBlock | TableBlock
 
 export function typedBlocks(typed: string | null): TypedBlock[] {
-  const lines = cellsByLine(typed ?? '')
   const blocks: TypedBlock[] = []
+  for (const {aligned, plain} of sectionsOf(typed ?? '')) {
+    if (aligned.length > 0) blocks.push(tableOf(aligned))
+    for (const cells of plain) addLine(blocks, plainLine(cells))
+  }
+  return blocks
+}
+
+/** Returns the first row that is printed as a plain line because its columns are uncertain, or null. */
+export function firstUncertainRow(typed: string): string | null {
+  let isBelowRow = false
+  for (const {rows, plain} of sectionsOf(typed)) {
+    // A single row counts if it has a figure, because a subheading may have separated the row from its headings.
+    const isUncertain = rows.length > 1 || (isBelowRow && rows.some(hasFigureAfterTab))
+    const row = isUncertain && plain.map(plainLine).find(Boolean)
+    if (row) return row
+    isBelowRow ||= rows.length > 0
+  }
+  return null
+}
+
+/** Splits a text into runs of rows and other lines. `aligned` becomes a table, and `plain` follows as lines. */
+function* sectionsOf(typed: string): Generator<Record<'rows' | 'aligned' | 'plain', string[][]>> {
+  const lines = cellsByLine(typed)
   for (let at = 0; at < lines.length; ) {
     const rows = rowsFrom(lines, at)
     const aligned = alignedRows(rows)
     const end = at + Math.max(1, rows.length)
-    if (aligned.length > 0) blocks.push(tableOf(aligned))
-    for (const cells of lines.slice(at + aligned.length, end)) {
-      if (keepsTabs(cells, rows.length > 1)) blocks.push({kind: 'text', text: cells.join('\t').trimEnd()})
-      else addLine(blocks, filled(cells).join(' '))
-    }
+    yield {rows, aligned, plain: lines.slice(at + aligned.length, end)}
     at = end
   }
-  return blocks
 }
+
+/** Tabs are dropped, because a tab stop could put a figure under the wrong heading. */
+const plainLine = (cells: readonly string[]): string => filled(cells).join(' ')
 
 /** A text without tabs stays whole, so that papers from before tables were kept look as they did. */
 export const pastedBlocks = (text: string): TypedBlock[] =>
@@ -104,13 +124,6 @@ function hasFigureAfterTab(cells: readonly string[]): boolean {
   if (rest.length > 0)
     return rest.some((text) => figure.test(text)) && (rest.length > 1 || markerOf(`${first} `) !== first)
   return cells[0] === '' && figure.test(first ?? '')
-}
-
-/** Whether the tabs of a line outside a table can show a column. Other tabs only indent a paragraph or an item. */
-function keepsTabs(cells: readonly string[], isAmongRows: boolean): boolean {
-  const texts = filled(cells)
-  if (isAmongRows) return texts.length > 0
-  return hasFigureAfterTab(cells) || (texts.length > 1 && markerOf(texts.join(' ')) === undefined)
 }
 
 /** Under a row, any line with as many cells is a row too, and so is a figure without a label. */

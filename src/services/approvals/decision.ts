@@ -55,19 +55,14 @@ export const hashOf = ({title, amount, document}: Frozen): string =>
  */
 export const readsTheSame = (one: Frozen, other: Frozen): boolean =>
   unspaced(one) === unspaced(other) ||
-  // Earlier versions made other tables of text that was aligned with tabs, and kept no tabs in lines.
-  ((tableSizes(one) !== tableSizes(other) || hasTabs(one) !== hasTabs(other)) &&
-    unspaced(withoutTables(one)) === unspaced(withoutTables(other)))
-
-const hasTabs = ({document}: Frozen): boolean =>
-  document.blocks.some((block) => block.kind === 'text' && block.text.includes('\t'))
+  // Earlier versions made other tables of text that was aligned with tabs.
+  (tableSizes(one) !== tableSizes(other) && unspaced(withoutTables(one)) === unspaced(withoutTables(other)))
 
 const tableSizes = ({document}: Frozen): string =>
   document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows.map((row) => row.length) : [])).join()
 
 function withoutTables(request: Frozen): Frozen {
   const blocks = request.document.blocks.map((block): DocumentBlock => {
-    if (block.kind === 'text') return {...block, text: block.text.replace(/\t+/g, ' ').trim()}
     if (block.kind !== 'table') return block
     const cells = [block.head, ...block.rows].flat()
     return {kind: 'text', text: cells.flatMap(({text}) => text || []).join(' ')}

@@ -175,8 +175,7 @@ export const lines = (typed: string | null): DocumentBlock[] =>
 export function labelled(label: string, typed: string | null): DocumentBlock[] {
   const [first, ...rest] = typedBlocks(typed)
   if (!first) return []
-  // A label would push the first of several tabbed lines out of its columns.
-  return first.kind === 'text' && !first.text.includes('\t')
+  return first.kind === 'text'
     ? [{kind: 'labelled', label, text: first.text}, ...rest]
     : [{kind: 'labelled', label, text: ''}, first, ...rest]
 }

@@ -24,7 +24,6 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   p: [
     'paper-text',
     'paper-label',
-    'paper-tabs',
     'memo-name',
     'memo-line',
     'letter-line',

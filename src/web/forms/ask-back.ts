@@ -1,10 +1,10 @@
-// Questions before a form is saved: a day far from today, and what would follow from the change.
+// Questions before a form is saved: a day far from today, rows that make no table, and what would follow from the change.
 import {hash} from 'node:crypto'
 import type {Translate} from '#core'
 import {conflict} from '#lib'
-import {type Day, daysBetween, isDay} from '#thai'
+import {cleanProse, type Day, daysBetween, firstUncertainRow, isDay} from '#thai'
 import type {Ctx} from '../http/context.ts'
-import type {Present} from './field-set.ts'
+import {flattened, type Present} from './field-set.ts'
 import type {FormState} from './form-route.ts'
 
 /** Something that follows from a record, such as a last day, as people read it. Labels are unique in a list. */
@@ -15,6 +15,10 @@ const confirmedField = 'confirmed'
 
 export const hasUsualDays = (fields: Present): boolean =>
   Object.values(fields).some((field) => field?.widget.usualWithin !== undefined)
+
+const proseFields = (fields: Present) => flattened(fields).filter(([, {widget}]) => widget?.keepsTables)
+
+export const hasProse = (fields: Present): boolean => proseFields(fields).length > 0
 
 export const canBeAsked = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
@@ -34,6 +38,26 @@ export function farDays({fields, input, stored, messages, today}: FarDays, t: Tr
     const days = daysBetween(today, day)
     if (Math.abs(days) <= usualWithin) return []
     return [t(days < 0 ? 'form.askBack.past' : 'form.askBack.ahead', {label: t(label), day, days: Math.abs(days)})]
+  })
+}
+
+type SentTexts = Pick<FarDays, 'fields' | 'stored' | 'messages'> & {body: Readonly<Record<string, unknown>>}
+
+const maxQuotedLength = 80
+
+const proseOf = (value: unknown): string => (typeof value === 'string' ? cleanProse(value) : '')
+
+/** Asks about each new or changed text with rows that will not be printed as a table. */
+export function uncertainRows({fields, body, stored, messages}: SentTexts, t: Translate): string[] {
+  const before = new Map(Object.entries(stored ?? {}))
+  return proseFields(fields).flatMap(([name, {widget}]) => {
+    const text = proseOf(body[name])
+    const first = text === proseOf(before.get(name)) ? null : firstUncertainRow(text)
+    if (first === null) return []
+    const row = first.length > maxQuotedLength ? `${first.slice(0, maxQuotedLength)}…` : first
+    return [
+      t('form.askBack.uncertainRows', {label: t(widget.label ?? `${messages}.field.${name}`, widget.values), row}),
+    ]
   })
 }
 

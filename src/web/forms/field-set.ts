@@ -27,7 +27,7 @@ export type WidgetChanges<F extends Fields> = {[Name in keyof F]?: Partial<Widge
 export type Present = Record<string, Field | null>
 
 /** By the names under which they are sent: repeated rows stand for the fields of each row. */
-const flattened = (fields: Present): [string, Field][] =>
+export const flattened = (fields: Present): [string, Field][] =>
   Object.entries(fields).flatMap(([name, field]): [string, Field][] => {
     if (!field?.rows) return field ? [[name, field]] : []
     const {keys, fieldsOf, nameOf} = field.rows
@@ -48,6 +48,7 @@ export function widgetsOf(fields: Present, messages: string, t: Translate, chang
       kind,
       usualWithin: _,
       isActDay: __,
+      keepsTables: ___,
       ...rest
     } = {...widget, ...changes[name]}
     const list = kind === 'hidden' ? hidden : visible

@@ -16,6 +16,8 @@ export type Widget = Omit<FieldDefinition, 'name' | 'kind' | 'label' | 'help' | 
   usualWithin?: number
   /** For a date: it says when something was done, so a day before today is a late entry. */
   isActDay?: boolean
+  /** For a textarea: it keeps pasted tables, and rows whose columns are uncertain are asked back once. */
+  keepsTables?: boolean
 }
 
 export type Field<T = unknown> = {widget: Widget; schema: z.ZodType<T>; rows?: Rows<Record<string, Field>>}
@@ -55,7 +57,7 @@ export const textarea = <const E extends Extras>(max: number, extras?: E) =>
 /** A textarea that keeps pasted tables. Show it by `partials/paper/typed`, and on paper by `typedBlocks`. */
 export const prose = <const E extends Extras>(max: number, extras?: E) =>
   either(
-    {kind: 'textarea', max},
+    {kind: 'textarea', max, keepsTables: true},
     parse.requiredText(max, parse.withTabs),
     parse.optionalText(max, parse.withTabs),
     extras,

@@ -11,9 +11,11 @@ import {
   confirmation,
   differences,
   farDays,
+  hasProse,
   hasUsualDays,
   questionsNotice,
   requireConfirmed,
+  uncertainRows,
 } from './ask-back.ts'
 import {
   type Fields,
@@ -92,7 +94,8 @@ export const formGroup =
       const shownValues = state.values ?? values
       const version = await form.version?.(record)
       const versioned = version === undefined ? {} : {version}
-      const askBack = form.follows || form.questions || hasUsualDays(fields) ? confirmation(state) : {}
+      const mayAsk = form.follows || form.questions || hasUsualDays(fields) || hasProse(fields)
+      const askBack = mayAsk ? confirmation(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
@@ -153,8 +156,9 @@ export const formGroup =
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null
       const newlyPast = past.flatMap(([name, day]) => (stored && Reflect.get(stored, name) === day ? [] : day))
       const far = isAsked ? farDays({fields, input: read.partial, stored, messages, today}, t) : []
+      const uncertain = isAsked ? uncertainRows({fields, body: ctx.state.body, stored, messages}, t) : []
       const own = (isAsked && (await form.questions?.(record, input(), ctx))) || []
-      const questions = [...far, ...own.map(({key, values}) => t(key, values))]
+      const questions = [...far, ...uncertain, ...own.map(({key, values}) => t(key, values))]
       const follows = async (db: Reader) => (isAsked && (await form.follows?.(db, record, t))) || []
       let result!: Result
       const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)

@@ -76,7 +76,6 @@ export function viewLabels(lang: Lang) {
     number: one<number>('number', formatNumber),
     typedBlocks: (text: string | null | undefined) =>
       typedBlocks(withoutPrivateUse(present(text, 'typedBlocks') ?? '')),
-    hasTabs: (text: unknown) => typeof text === 'string' && text.includes('\t'),
     pastedBlocks: (text: string | null | undefined) => pastedBlocks(present(text, 'pastedBlocks') ?? ''),
     /** For places of a paper that would run the lines of a text together. */
     withBreaks: (text: string | null | undefined) =>

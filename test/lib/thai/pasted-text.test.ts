@@ -2,9 +2,17 @@ import test from 'ava'
 import fc from 'fast-check'
 import {readsTheSame} from '#services/approvals/decision.ts'
 import {missingLines} from '#services/approvals/differences.ts'
-import {labelled} from '#services/approvals/paper.ts'
 import type {DocumentBlock} from '#services/documents'
-import {cleanLines, cleanProse, cleanText, printableText, searchText, typedBlocks, writingsOf} from '#thai'
+import {
+  cleanLines,
+  cleanProse,
+  cleanText,
+  firstUncertainRow,
+  printableText,
+  searchText,
+  typedBlocks,
+  writingsOf,
+} from '#thai'
 
 const seeded = {numRuns: 300, seed: 11}
 const range = (first: number, last: number) =>
@@ -88,7 +96,7 @@ test('the empty cells of a copied table keep their columns', (t) => {
 
 test('a row whose columns are uncertain stays a line', (t) => {
   t.deepEqual(rowsOf('รายการ\t\tรับ\tจ่าย\nค่าอาหาร\t\t700'), [])
-  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม\t2'}])
+  t.like(typedBlocks('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), [{kind: 'table'}, {kind: 'text', text: 'รวม 2'}])
 })
 
 test('a request that was frozen with misaligned columns differs only if its text has changed', (t) => {
@@ -102,7 +110,8 @@ test('a request that was frozen with misaligned columns differs only if its text
   t.is(missingLines(frozen.document, typedBlocks(aligned.replace('45', '46'))).length, 1)
   t.true(readsTheSame(frozen, typed(aligned)))
   t.true(readsTheSame(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
-  t.false(readsTheSame(typed('ก\t5'), typed('ก\t\t5')))
+  const lines = request(['รายการ รับ จ่าย', 'ก 100', 'ข 50'].map((text) => ({kind: 'text', text})))
+  t.true(readsTheSame(lines, typed('รายการ\tรับ\tจ่าย\nก\t100\nข\t\t50')))
   t.false(readsTheSame(frozen, typed(aligned.replace('45', '46'))))
   t.false(readsTheSame(typed('ก\tรับ\tจ่าย\nข\t5\t'), typed('ก\tรับ\tจ่าย\nข\t\t5')))
 })
@@ -117,13 +126,25 @@ test('a ledger without tabs at the ends of its rows keeps each figure under its 
   }
 })
 
-test('rows with uncertain columns keep every tab, and so do their headings', (t) => {
+test('rows with uncertain columns are plain lines, and the first of them is named', (t) => {
   for (const typed of [
-    'รายการ\t\tรับ\tจ่าย\n1. ค่าวิทยากร\t100\nข\t\t\t\t50\n\t\t\t7',
-    'รายการ\tรับ\tจ่าย\nก\t\t100\nข\t\t\t50',
-    'รายการ\tรับ\tจ่าย\nมกราคม\nข\t\t50',
+    'รายการ\t\t\tรับ\tจ่าย\nค่ายา\t80,000\t\t45,000\nค่าเวชภัณฑ์\t\t\t12,000',
+    'รายการ\tรับ\tจ่าย\nยืม\t\t1,000\nซื้อ\t\t\t400',
   ]) {
-    const lines = typed.split('\n').map((text) => ({kind: 'text', text}))
-    t.deepEqual(labelled('บัญชี', typed), [{kind: 'labelled', label: 'บัญชี', text: ''}, ...lines])
+    const lines = typed.split('\n').map((line) => ({kind: 'text', text: line.replace(/\t+/g, ' ')}))
+    t.deepEqual(typedBlocks(typed), lines)
+    t.is(firstUncertainRow(typed), 'รายการ รับ จ่าย')
   }
+  t.is(firstUncertainRow('รายการ\tรับ\tจ่าย\nมกราคม\nข\t\t50'), 'ข 50')
+  t.is(firstUncertainRow('รายการ\tรับ\tจ่าย\nก\t1\t2\nรวม\t2'), 'รวม 2')
+  for (const typed of ['', '\tย่อหน้า\n\tย่อหน้า', '1.\tก\n2.\t500', 'ยอด\t500']) t.is(firstUncertainRow(typed), null)
+})
+
+test('one tab between cells and a dash in every empty cell make a table', (t) => {
+  const typed = 'รายการ\tรับ\tจ่าย\nมกราคม\t-\t-\nยืม\t1,000\t-\nซื้อ\t-\t400\n-\t-\t7'
+  t.deepEqual(
+    rowsOf(typed),
+    typed.split('\n').map((line) => line.split('\t')),
+  )
+  t.is(firstUncertainRow(typed), null)
 })

@@ -21,7 +21,7 @@ const cases: [string, string, ReturnType<typeof outline>][] = [
   ['rows copied without headings get none', 'ก\t1,200.00\nข\t๕๐', [['', 'ก|1,200.00', 'ข|๕๐']]],
   ['a cell of several lines is one cell', 'ก\tข\n"ค\n""ง"""\t"จ"', [['ก|ข', 'ค\n"ง"|"จ"']]],
   ['a merged title stands above its table', 'ชื่อ\t\t\nก\t\tข\nค\t\tง', ['ชื่อ', ['ก|ข', 'ค|ง']]],
-  ['one row is no table', 'ก\tข', ['ก\tข']],
+  ['one row is no table', 'ก\tข', ['ก ข']],
   ['an indented item keeps no tabs', '\t1.\tก\n\t2.\t500', [['1. ก', '2. 500']]],
 ]
 for (const [name, typed, expected] of cases) test(name, (t) => t.deepEqual(outline(typed), expected))

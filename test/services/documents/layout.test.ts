@@ -106,18 +106,6 @@ test('a further letter restarts the page numbers in Word, and an annex continues
   t.is(await starts('<h2 class="slip-name">บัญชีแนบท้าย</h2>'), 1)
 })
 
-test('a line keeps its tabs on the page and in Word', async (t) => {
-  const html = render('partials/paper/prose', {text: '\tข\t\t50'}, 'th')
-  t.regex(html, /paper-tabs">\tข\t\t50</)
-  t.is(
-    (await wordXml(html))
-      .replaceAll('<w:tab/>', '|')
-      .replace(/<[^>]*>/g, '')
-      .trim(),
-    '|ข||50',
-  )
-})
-
 test('the last row of a table takes the row before it to a new page', async (t) => {
   const xml = await wordXml(`<table><tbody>${'<tr><td>1</td></tr>'.repeat(3)}</tbody></table>`)
   t.deepEqual(

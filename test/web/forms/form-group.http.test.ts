@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
 import {conflict, forbidden, newId} from '#lib'
+import {byRow, numberedRows} from '#modules/audit/fieldwork/stage/stage-form.ts'
 import {describe} from '#services/api/description.ts'
 import {field, formGroup} from '#web'
 import {optionalText, problemAt} from '#web/fields'
@@ -19,6 +20,8 @@ const fields = {
   kind: field.checkboxes(['financial', 'strategic'], 'control.kind'),
   files: field.files({label: 'control.field.rows'}),
 }
+
+const uncertain = 'รายการ\tรับ\tจ่าย\nยืม\t\t1,000\nซื้อ\t\t\t400'
 
 /** A form for the records `plain`, `followed` (which also has a progress) and `closed`, that notes what `run` is given. */
 async function office(t: ExecutionContext) {
@@ -62,6 +65,17 @@ async function office(t: ExecutionContext) {
           model: async (_, {form, page}) => ({...(await page()), hidden: [], refused: null, form}),
           run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
         })
+        formGroup(router, deps, {messages: 'control', keyOf: () => 'control.step.addRow', above})('prose', {
+          path: '/trial/:id/prose',
+          fields: {
+            process: field.prose(200),
+            replies: numberedRows({reply: field.prose(200, {label: 'answer.reply', optional: true})}, [
+              {id: 'a', number: 7},
+            ]),
+          },
+          values: () => ({process: uncertain}),
+          run: async (_tx, _record, input, {version}) => void runs.push({input, version}),
+        })
       },
     },
   }
@@ -78,6 +92,29 @@ once('a far day is asked back also on a page that shows nothing but the bare for
   t.is(asked.status, 409)
   t.regex(asked.text, /375 วัน/)
   t.is((await send(asked)).status, 303)
+})
+
+once('a person is asked once about new or changed rows whose columns are uncertain', async (t) => {
+  const {client} = await office(t)
+  const path = '/trial/plain/prose'
+  const page = await client.get(path)
+  t.regex(page.text, /name="confirmed"/)
+  const send = (process: string, {text}: {text: string} = page, more: Record<string, string> = {}) =>
+    client.post(path, {process, ...more, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
+  const changed = uncertain.replace('400', '500')
+  const asked = await send(changed)
+  t.is(asked.status, 409)
+  t.regex(asked.text, /“รายการ รับ จ่าย”.*ข้อความธรรมดา/)
+  t.is((await send(changed, asked)).status, 303)
+  t.is((await send(uncertain.replaceAll('\n', '\r\n'))).status, 303, 'an unchanged text')
+  t.is((await send('รายการ\tรับ\tจ่าย\nยืม\t1,000\t-')).status, 303, 'a table')
+  t.is((await client.post(path, {process: changed})).status, 303, 'a program')
+  const inRow = await send(
+    'ก',
+    page,
+    byRow([{id: 'a'}], () => ({reply: uncertain})),
+  )
+  t.regex(inRow.text, />[^<{]*7[^<{]*: ระบบระบุคอลัมน์ไม่ได้/)
 })
 
 once('a form shows stored values as they are typed, with its version and the path it is sent to', async (t) => {

@@ -13,7 +13,7 @@ import {textWidth} from '../column-widths.ts'
 import {type DocumentElement, elementsIn, hasClass, textOf} from '../elements.ts'
 import {cm, firstLine, garuda, size as sizes, smallGaruda} from '../page-setup.ts'
 import {type Block, clinging, narrowGap, onOnePage} from './word-flow.ts'
-import {apart, emblemOf, linesOf, type Manner, tabbedRuns} from './word-runs.ts'
+import {apart, emblemOf, linesOf, type Manner} from './word-runs.ts'
 import {besideEachOther, letterOf, tableOf} from './word-table.ts'
 
 /** The place of a block: its width, and how its text is set. */
@@ -165,9 +165,7 @@ function paragraphOf(node: DocumentElement, {width, manner, format = {}}: Place)
     case 'slip-choices':
       return paragraphs(node, manner, {...together, spacing: {after: gap / 2}})
     case 'paper-text':
-      return hasClass(node, 'paper-tabs')
-        ? [rowOf({children: tabbedRuns(textOf(node), manner), spacing: {after: gap / 2}})]
-        : bodyText(node, manner)
+      return bodyText(node, manner)
     case 'memo-name':
       return paragraphs(
         node,

@@ -92,13 +92,6 @@ export const apart = (nodes: readonly DocumentNode[], manner: Manner): Paragraph
       ...linesOf(node.children, manner).flatMap((line, row) => (row > 0 ? [new TextRun({break: 1}), ...line] : line)),
     ])
 
-/** A typed line with its tabs, which go to Word's default tab stops. */
-export const tabbedRuns = (text: string, manner: Manner): ParagraphChild[] =>
-  apart(
-    text.split('\t').map((cell) => ({tag: 'span', classes: [], attributes: {}, children: [cell]})),
-    manner,
-  )
-
 function trimmed(line: Piece[], {white}: Manner): Piece[] {
   if (white === 'all') return line
   const shown = line.filter((piece) => !('text' in piece) || piece.text !== '')
