@@ -80,7 +80,7 @@ export const meetingAddresses: Record<string, May> = {
   'GET /oversight/:id/visits/:visit/notice': keeps,
   'POST /oversight/:id/visits/:visit/notice': keeps,
   'GET /oversight/:id/letters/:letter': keeps,
-  'GET /oversight/:id/letters/:letter/print': follows,
+  'GET /oversight/:id/letters/:letter/print': [...answers, ...follows],
   'POST /oversight/:id/letters/:letter': keeps,
   'GET /oversight/:id/letters/:letter/answer': keeps,
   'POST /oversight/:id/letters/:letter/answer': keeps,

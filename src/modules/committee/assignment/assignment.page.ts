@@ -5,7 +5,8 @@ import {linePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type Crumb, fact, type PageReader, pageHead, withQuery} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
-import {addresseeName} from '../oversight/letter.page.ts'
+import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
+import {type LetterDocument, letterPrintPath} from '../oversight/letter.ts'
 import {projectPath} from '../oversight/oversight.ts'
 import {taskPath, tasksPath} from '../register/register.ts'
 import {lettersPath} from '../resolution/resolution-letter.ts'
@@ -82,7 +83,7 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
     action: isOwner && !isTaskClosed(task) ? answer : reached && isOpen ? record : null,
     menu: reached ? [correction] : [],
     reach: reached && isOpen ? reachOf(reached, hasOwner(task), path, task.dueOn, [letter], t) : null,
-    request: {heading: t('assignment.what'), text: task.what},
+    request: {heading: t('assignment.what'), text: task.what, caveat: null, print: null},
     resolution,
     answer: outcome && {
       text: outcome,
@@ -105,7 +106,7 @@ export function taskPage({task, resolution, isOwner, readsRecord, reached, files
   }
 }
 
-export type LetterRead = Standing & {letter: AssignedLetter}
+export type LetterRead = Standing & {letter: AssignedLetter & LetterDocument}
 
 /** `/assignments/letters/:id` */
 export function letterPage({letter, isOwner, readsRecord, reached, files}: LetterRead, reader: PageReader) {
@@ -128,7 +129,12 @@ export function letterPage({letter, isOwner, readsRecord, reached, files}: Lette
       ? [{label: t('oversight.letterChange.title'), href: edit, icon: 'pencil'}, ...(isOpen ? [] : [withdrawal])]
       : [],
     reach: reached && isOpen ? reachOf(reached, letter.ownerUnitId !== null, path, letter.dueOn, [], t) : null,
-    request: {heading: t('oversight.field.text'), text: letter.text},
+    request: {
+      heading: t('oversight.field.text'),
+      text: letter.text,
+      caveat: signerCaveat(letter, t),
+      print: letter.document ? letterPrintPath(letter) : null,
+    },
     resolution: null,
     answer: answeredOn && {
       text: letter.answer,
@@ -141,7 +147,7 @@ export function letterPage({letter, isOwner, readsRecord, reached, files}: Lette
     },
     files,
     facts: [
-      fact(t('oversight.field.addressee'), addresseeName(letter.addressee, letter, t)),
+      fact(t('oversight.field.addressee'), addresseeName(letter, letter, t)),
       dueFact(letter.dueOn, reader),
       fact(t('assignment.from'), letter.committeeName),
       fact(t('oversight.field.name'), projectName, {href: readsRecord ? project : null}),

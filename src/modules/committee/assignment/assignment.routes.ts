@@ -10,6 +10,7 @@ import {type Ctx, formGroup, type PageReader, type Routes, readerOf, show} from 
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemById} from '../agenda/papers.store.ts'
 import {isDiscreet} from '../follow-up/follow-up.ts'
+import {withDocument} from '../oversight/letter-document.ts'
 import {projectSubject} from '../oversight/oversight.ts'
 import {visibleTask} from '../register/register.store.ts'
 import {decidedIn} from '../resolution/decided.ts'
@@ -102,7 +103,7 @@ async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate
   const {ownerUnitId} = letter
   const people = canEdit && ownerUnitId ? await holdersOver(deps, [...unitRoles, 'governor'], ownerUnitId) : []
   return {
-    letter,
+    letter: await withDocument(deps.db, letter),
     isOwner: own !== undefined,
     readsRecord: inProject !== undefined,
     reached: canEdit ? await whoFinds(deps, people, (theirs) => ownLetter(deps.db, theirs, id)) : null,

@@ -11,6 +11,7 @@ import {copyRecusals} from '../agenda/recusal-finding.ts'
 import {letterSubject} from '../assignment/assignment.ts'
 import {meetings, meetingsNotBegun} from '../meeting/meeting.store.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import {withDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
   followedLetters,
@@ -47,7 +48,7 @@ async function sourcesOf({db}: Tx, committeeId: string, ids: readonly string[]):
     const isOpen = tasks.some(({doneOn}) => doneOn === null)
     return [{id: item.id, origin: item, isOpen, wording: (day) => resolutionWording(followed, day)}]
   })
-  const ofLetters = (await followedLetters(db, committeeId, ids)).map(
+  const ofLetters = (await withDocuments(db, await followedLetters(db, committeeId, ids))).map(
     (row): Source => ({
       id: row.id,
       origin: null,

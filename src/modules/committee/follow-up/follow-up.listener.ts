@@ -14,6 +14,7 @@ import {isFollowUp, isLessSecret} from './follow-up.ts'
 const ofMeeting = /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened)$/
 const ofResolution = /^committee\.resolution\.(task-\w+|progress-reported|carried-out|corrected|copy-corrected)$/
 const ofProject = /^committee\.oversight\.(advised|notified|letter-\w+|answered|answer-withdrawn|project-changed)$/
+const ofOriginal = /^documents\.original\.(recorded|corrected)$/
 const ofItem = /^committee\.agenda-item\.(changed|recused|recusal-found|carried-over)$/
 const ofFile = /^files\.file\.(attached|removed)$/
 const ofOwner = /^committee\.resolution\.task-/
@@ -30,7 +31,7 @@ export const followUpChanges =
       ...[...decided, ...carried].map(({committeeId}) => committeeId),
       ...(await committeesOf(db, 'meeting', idsOf(ofMeeting))),
       ...(await committeesOf(db, 'resolution', idsOf(ofResolution))),
-      ...(await committeesOf(db, 'oversightProject', idsOf(ofProject))),
+      ...(await committeesOf(db, 'oversightProject', [...idsOf(ofProject), ...idsOf(ofOriginal)])),
     ])
     for (const id of committeeIds) await followUp(tx, id)
     const withAnswers = new Set([

@@ -4,8 +4,8 @@ import type {Day} from '#thai'
 import {itemSubject, secrecies} from '../agenda/agenda-item.ts'
 import {groupedTasks, letterSubject, shortened} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
-import {addresseeName} from '../oversight/letter.page.ts'
-import type {OversightLetterTable} from '../oversight/tables.ts'
+import {addresseeName, signerCaveat} from '../oversight/letter.page.ts'
+import type {LetterWithDocument} from '../oversight/letter.ts'
 import {decidedIn, type Wording} from '../resolution/decided.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 
@@ -94,13 +94,15 @@ export function resolutionWording({item, itemNumber, meeting, resolution, tasks}
   }
 }
 
-export type FollowedLetter = OversightLetterTable & {projectName: string; agency: string}
+export type FollowedLetter = LetterWithDocument & {projectName: string; agency: string}
 
 export function letterWording(row: FollowedLetter, meetsOn: Day) {
   const {letter, projectName: project, answeredOn} = row
-  const to = addresseeName(row.addressee, row, translator('th'))
+  const to = addresseeName(row, row, translator('th'))
+  const caveat = signerCaveat(row, translator('th'))
   const lines = [
     thai('sent', {letter, to, day: row.sentOn, text: shortened(row.text, 3000)}),
+    ...(caveat ? [shortened(caveat, 3000)] : []),
     ...(answeredOn ? [thai('answer', {answer: shortened(row.answer ?? '', 3000)})] : []),
   ]
   const summary = answeredOn ? thai('answered', {day: answeredOn}) : thai('noAnswer') + dueText(row.dueOn, meetsOn)

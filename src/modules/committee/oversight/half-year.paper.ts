@@ -1,8 +1,8 @@
 // รายงานผลการสอดส่องรอบ 6 เดือน: the half-yearly report of a committee of good governance, drawn from its records.
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {addresseeName} from './letter.page.ts'
-import {untold} from './letter.ts'
+import {addresseeName, signerCaveat} from './letter.page.ts'
+import {type LetterWithDocument, untold} from './letter.ts'
 import type {Plan} from './oversight.page.ts'
 import {namesIn, yearPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
@@ -18,7 +18,12 @@ function halfOf(year: number, half: Half): {from: Day; to: Day} {
 }
 
 /** `projects`, `visits` and `letters` are those of the whole committee; the report picks those of its half year. */
-export type HalfYear = Omit<Plan, 'years'> & {half: Half; chair: string | null; today: Day}
+export type HalfYear = Omit<Plan, 'years' | 'letters'> & {
+  letters: readonly LetterWithDocument[]
+  half: Half
+  chair: string | null
+  today: Day
+}
 
 const long = (day: Day) => formatDay(day, 'th', 'long')
 
@@ -78,10 +83,11 @@ function describeVisit(visit: OversightVisitTable, letters: readonly OversightLe
   }
 }
 
-const describeLetter = (row: OversightLetterTable, project: OversightProjectTable) => ({
+const describeLetter = (row: LetterWithDocument, project: OversightProjectTable) => ({
   head:
-    `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row.addressee, project, thai)} ` +
+    `${thai(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one')} ถึง${addresseeName(row, project, thai)} ` +
     `หนังสือที่ ${row.letter} ลงวันที่ ${long(row.sentOn)}`,
   text: row.text,
+  caveat: signerCaveat(row, thai),
   answer: row.answeredOn === null ? 'ยังไม่ได้รับคำตอบภายในรอบนี้' : `คำตอบวันที่ ${long(row.answeredOn)}: ${row.answer}`,
 })

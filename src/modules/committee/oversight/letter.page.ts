@@ -1,26 +1,38 @@
-import type {Translate} from '#core'
+import {type Translate, translator} from '#core'
 import {assignedLetterPath} from '../assignment/assignment.ts'
-import {oversightLetterPath} from './letter.ts'
+import {type LetterWithDocument, letterPrintPath, oversightLetterPath} from './letter.ts'
 import {projectPath} from './oversight.ts'
-import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
+import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
-type Addressee = OversightLetterTable['addressee']
+export const agencyHead = ({agency}: {agency: string}, t: Translate): string =>
+  `${t('oversight.addressee.agency')} (${agency})`
 
-export function addresseeName(addressee: Addressee, {agency}: {agency: string}, t: Translate): string {
-  const name = t(`oversight.addressee.${addressee}`)
-  return addressee === 'agency' ? `${name} (${agency})` : name
+/** Names the addressee of the printed letter. A letter without a document went to the project's agency or the governor. */
+export function addresseeName(
+  {addressee, document}: LetterWithDocument,
+  project: {agency: string},
+  t: Translate,
+): string {
+  if (addressee === 'governor') return t('oversight.addressee.governor')
+  return !document || document.to === agencyHead(project, translator('th')) ? agencyHead(project, t) : document.to
 }
 
+/** Returns the sentence that must accompany the recorded text if the signer changed the letter by hand. */
+export const signerCaveat = ({document}: LetterWithDocument, t: Translate): string | null =>
+  document?.signerChanges ? t('original.note.changed', {changes: document.signerChanges}) : null
+
 /** A letter as the project's page shows it. */
-export function letterShown(row: OversightLetterTable, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+export function letterShown(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
   const path = oversightLetterPath(row)
   return {
     id: row.id,
     title: t(row.visitId ? 'oversight.notice.one' : 'oversight.advice.one'),
-    to: addresseeName(row.addressee, project, t),
+    to: addresseeName(row, project, t),
     letter: row.letter,
     sentOn: row.sentOn,
     text: row.text,
+    caveat: signerCaveat(row, t),
+    print: row.document ? letterPrintPath(row) : null,
     dueOn: row.dueOn,
     href: assignedLetterPath(row.id),
     answer: row.answeredOn === null ? null : {on: row.answeredOn, letter: row.answerLetter, text: row.answer},
@@ -32,15 +44,15 @@ export function letterShown(row: OversightLetterTable, project: OversightProject
 }
 
 /** A draft as the project's page shows it. */
-export function draftShown(row: OversightLetterTable, project: OversightProjectTable, canEdit: boolean, t: Translate) {
+export function draftShown(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {
   const {id, title, to, text, edit} = letterShown(row, project, canEdit, t)
-  return {id, title, to, text, edit, print: `${oversightLetterPath(row)}/print`}
+  return {id, title, to, text, edit, print: letterPrintPath(row)}
 }
 
 type ProjectLetters = {
   project: OversightProjectTable
-  letters: readonly OversightLetterTable[]
-  drafts: readonly OversightLetterTable[]
+  letters: readonly LetterWithDocument[]
+  drafts: readonly LetterWithDocument[]
 }
 
 /**
@@ -56,7 +68,7 @@ export function dutyOf(
   const notice = letters.find(({visitId}) => visitId === visit.id)
   const draft = drafts.find(({visitId}) => visitId === visit.id)
   const href = draft ? oversightLetterPath(draft) : `${projectPath(project.id)}/visits/${visit.id}/notice`
-  const sent = notice && {to: addresseeName(notice.addressee, project, t), on: notice.sentOn}
+  const sent = notice && {to: addresseeName(notice, project, t), on: notice.sentOn}
   return {
     outcome: sent ? 'met' : 'due',
     sentence: `${t(`oversight.found.${visit.found}`)} ${sent ? t('oversight.duty.done', sent) : t('oversight.duty.due')}`,

@@ -3,16 +3,16 @@
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, editionsOf, shippedBody, shownDocument} from '#services/documents'
+import {type DocumentTemplate, shippedBody, shownDocument} from '#services/documents'
 import {type Day, formatDay, typedBlocks} from '#thai'
 import {seatedName} from '../committee/chair.ts'
 import {afterWord, secretariatOf} from '../committee/committee.ts'
-import {addresseeName} from './letter.page.ts'
+import {agencyHead} from './letter.page.ts'
 import {type LetterWithProject, letterWithProject} from './letter.store.ts'
-import {isDraftLetter, oversightLetterPath} from './letter.ts'
+import {isDraftLetter, type LetterWithDocument, letterDocumentKind, letterPrintPath} from './letter.ts'
 import {projects} from './oversight.store.ts'
 import {projectPath, projectSubject} from './oversight.ts'
-import type {OversightLetterTable} from './tables.ts'
+import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
 const thai = translator('th')
 const longDay = (day: Day): string => formatDay(day, 'th', 'long')
@@ -51,14 +51,18 @@ function letterBody({letter, project, committee, visit}: LetterWithProject) {
 }
 
 /** Returns the post that the letter is addressed to. The title of an outside agency's head is not recorded. */
-async function addresseePost(deps: Deps, db: Reader, {letter, project}: LetterWithProject): Promise<string> {
+async function addresseePost(
+  deps: Deps,
+  db: Reader,
+  {letter, project}: Pick<LetterWithProject, 'letter' | 'project'>,
+): Promise<string> {
   const names = await officeNames(deps, db, letter.ownerUnitId ?? project.unitId)
   if (letter.addressee === 'governor') return postOf('governor', names)
-  return letter.ownerUnitId ? postOf('unit-head', names) : addresseeName('agency', project, thai)
+  return letter.ownerUnitId ? postOf('unit-head', names) : agencyHead(project, thai)
 }
 
 export const oversightLetter: DocumentTemplate = {
-  name: 'oversight-letter',
+  name: letterDocumentKind,
   view: 'committee/resolution/letter',
   async draw(deps, db, id) {
     const found = await letterWithProject(db, id)
@@ -88,7 +92,7 @@ export const oversightLetter: DocumentTemplate = {
     const {unitId} = await projects.require(db, ability, letter.projectId, 'edit')
     return {
       record: {subject: projectSubject, subjectId: letter.projectId, unitId},
-      href: `${oversightLetterPath(letter)}/print`,
+      href: letterPrintPath(letter),
       stage: isDraftLetter(letter) && committee.closedOn === null ? 'draft' : 'frozen',
     }
   },
@@ -96,10 +100,11 @@ export const oversightLetter: DocumentTemplate = {
   unkept: async () => [],
 }
 
-/** Returns the ids of the letters that have a document: the drafts and the archived letters. */
-export async function printableLetterIds(db: Reader, letters: readonly OversightLetterTable[]): Promise<Set<string>> {
-  const ids = new Set<string>()
-  for (const letter of letters)
-    if (isDraftLetter(letter) || (await editionsOf(db, oversightLetter.name, letter.id)).length > 0) ids.add(letter.id)
-  return ids
+/** Adds to a draft the addressee that its print page shows. */
+export async function draftWithDocument(
+  deps: Deps,
+  letter: OversightLetterTable,
+  project: OversightProjectTable,
+): Promise<LetterWithDocument> {
+  return {...letter, document: {to: await addresseePost(deps, deps.db, {letter, project}), signerChanges: null}}
 }

@@ -1,8 +1,9 @@
 import type {Deps} from '#core'
-import {notFound, orNotFound} from '#lib'
+import {notFound} from '#lib'
 import {
   draftCallout,
   duplicateNumberQuestions,
+  lastEdition,
   type OriginalInput,
   originalFields,
   showIssued,
@@ -10,18 +11,19 @@ import {
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Ctx, loadEntry, type Routes, withdrawalForm} from '#web'
+import {type Ctx, idParam, loadEntry, type Routes, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
-import {letterSubject} from '../assignment/assignment.ts'
+import {ownLetter} from '../assignment/assignment.store.ts'
+import {assignedLetterPath, letterSubject} from '../assignment/assignment.ts'
 import {ownerFinder, unitsAround} from '../assignment/owner.ts'
 import {answerWithdrawal, changeLetter, recordAnswer, recordLetter} from './letter.actions.ts'
-import {addresseeName} from './letter.page.ts'
-import {oversightLetter, printableLetterIds} from './letter.paper.ts'
+import {oversightLetter} from './letter.paper.ts'
 import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
-import {addressees, isDraftLetter, oversightLetterPath} from './letter.ts'
+import {addressees, isDraftLetter, letterPrintPath} from './letter.ts'
+import {wasReaddressed} from './letter-document.ts'
 import {answerFields, type LetterInput, letterFields} from './oversight.fields.ts'
-import {editableProjectOf, projectForms, projectWithCommittee} from './oversight.routes.ts'
-import {visitsOf} from './oversight.store.ts'
+import {editableProjectOf, projectForms} from './oversight.routes.ts'
+import {visibleProject, visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
@@ -42,10 +44,10 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       path: `${one}/${path}`,
       load: (ctx) => letterToWrite(ctx, deps),
       fields: {...letterFields, ...originalFields},
-      widgets: ({units, letter, ...project}, t) => ({
+      widgets: ({units, letter}, t) => ({
         ...(isSent(letter) && {scan: null, signerChanges: null}),
         ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
-        addressee: {options: addressees.map((value) => ({value, label: addresseeName(value, project, t)}))},
+        addressee: {options: addressees.map((value) => ({value, label: t(`oversight.addressee.${value}`)}))},
       }),
       values({letter, visit}) {
         if (!letter) return visit ? {} : {addressee: 'agency'}
@@ -57,7 +59,7 @@ export function letterRoutes(router: Routes, deps: Deps): void {
               title: t('oversight.draft.title'),
               lead: t('oversight.draft.lead'),
               verb: t('oversight.draft.submit'),
-              callout: draftCallout(t, oversightLetter.name, letter.id, `${oversightLetterPath(letter)}/print`),
+              callout: draftCallout(t, oversightLetter.name, letter.id, letterPrintPath(letter)),
             }
           : {},
       questions: async ({letter}, input) =>
@@ -118,11 +120,18 @@ function checkNumberAndDate(
   ]
 }
 
+/** The readers of a project open its letters and drafts. An addressee opens only the letter that was sent to them. */
 async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const {project} = await projectWithCommittee(ctx, deps)
-  const letter = orNotFound((await lettersAndDraftsOf(deps.db, [project.id])).find(({id}) => id === ctx.params.letter))
-  if (!(await printableLetterIds(deps.db, [letter])).has(letter.id)) throw notFound()
-  await showIssued(ctx, deps, oversightLetter, letter.id)
+  const {db} = deps
+  const {ability} = ctx.state.caller
+  const project = await visibleProject(db, ability, idParam(ctx))
+  const letter = project
+    ? (await lettersAndDraftsOf(db, [project.id])).find(({id}) => id === ctx.params.letter)
+    : await ownLetter(db, ability, String(ctx.params.letter))
+  if (!letter || letter.projectId !== idParam(ctx)) throw notFound()
+  if (!isDraftLetter(letter) && (await lastEdition(db, oversightLetter.name, letter.id)) === 0) throw notFound()
+  const options = project ? {} : {back: assignedLetterPath(letter.id), latestOnly: await wasReaddressed(db, letter.id)}
+  await showIssued(ctx, deps, oversightLetter, letter.id, options)
 }
 
 /** The unit that the project's agency is, if it is a known one. */

@@ -13,6 +13,16 @@ export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): b
 export const oversightLetterPath = ({id, projectId}: Pick<OversightLetterTable, 'id' | 'projectId'>): string =>
   `${projectPath(projectId)}/letters/${id}`
 
+export const letterPrintPath = (letter: Pick<OversightLetterTable, 'id' | 'projectId'>): string =>
+  `${oversightLetterPath(letter)}/print`
+
+export const letterDocumentKind = 'oversight-letter'
+
+/** `document` is null for a letter that was written outside the program and never archived. */
+export type LetterDocument = {document: {to: string; signerChanges: string | null} | null}
+
+export type LetterWithDocument = OversightLetterTable & LetterDocument
+
 type Found = Pick<OversightVisitTable, 'id' | 'found'>
 
 /** The visits among these that found neglect or corruption which was not reported yet. */

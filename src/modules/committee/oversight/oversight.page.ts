@@ -5,7 +5,7 @@ import {confirmButton, fact, type PageReader, type PersonalReader, pageHead} fro
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {draftShown, dutyOf, letterShown} from './letter.page.ts'
-import {oversightLetterPath, untold} from './letter.ts'
+import {type LetterWithDocument, untold} from './letter.ts'
 import {remarkSubject, remarksOf} from './oversight.store.ts'
 import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 import {mayTakeBack} from './remark.actions.ts'
@@ -98,9 +98,8 @@ type ProjectRead = {
   committee: CommitteeTable
   project: OversightProjectTable
   visits: readonly OversightVisitTable[]
-  letters: readonly OversightLetterTable[]
-  drafts: readonly OversightLetterTable[]
-  printableIds: ReadonlySet<string>
+  letters: readonly LetterWithDocument[]
+  drafts: readonly LetterWithDocument[]
   pictures: ReadonlyMap<string, ShownFile[]>
   remarksOn: RemarksShown
   history: History
@@ -153,10 +152,7 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       edit: canEdit ? `${path}/visits/${visit.id}` : null,
     })),
     drafts: drafts.map((draft) => draftShown(draft, project, canEdit, t)),
-    letters: letters.map((letter) => ({
-      ...letterShown(letter, project, canEdit, t),
-      print: read.printableIds.has(letter.id) ? `${oversightLetterPath(letter)}/print` : null,
-    })),
+    letters: letters.map((letter) => letterShown(letter, project, canEdit, t)),
     reason: project.reason,
     facts: [
       fact(t('oversight.field.fiscalYear'), String(project.fiscalYear)),

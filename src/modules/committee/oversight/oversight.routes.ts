@@ -25,9 +25,10 @@ import {committeeCrumbs} from '../committee/committee.ts'
 import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
-import {printableLetterIds} from './letter.paper.ts'
+import {draftWithDocument} from './letter.paper.ts'
 import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
 import {isDraftLetter} from './letter.ts'
+import {withDocuments} from './letter-document.ts'
 import {
   changeVisit,
   chooseProject,
@@ -188,7 +189,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
     today: deps.clock.today(),
     projects,
     visits: await visitsOf(deps.db, ability, ids),
-    letters: await lettersOf(deps.db, ids),
+    letters: await withDocuments(deps.db, await lettersOf(deps.db, ids)),
     chair: members.find(({capacity}) => capacity === 'chair')?.name ?? null,
   }
   await showDocument(ctx, deps, 'committee/oversight/half-year', halfYearSheet(details))
@@ -224,9 +225,11 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
     project,
     committee,
     visits,
-    letters: written.filter((letter) => !isDraftLetter(letter)),
-    drafts: written.filter(isDraftLetter),
-    printableIds: await printableLetterIds(deps.db, written),
+    letters: await withDocuments(
+      deps.db,
+      written.filter((letter) => !isDraftLetter(letter)),
+    ),
+    drafts: await Promise.all(written.filter(isDraftLetter).map((draft) => draftWithDocument(deps, draft, project))),
     pictures: await filesForMany(deps, visitSubject, ids, reader.t),
     remarksOn: await remarksShown(deps, committee, project.id, reader),
     history: await timelineFor(deps, ctx.state.caller, projectSubject, project.id, reader.lang),

@@ -1,0 +1,36 @@
+// The facts of a letter's document that pages and reports show beside its recorded text.
+import type {Reader} from '#core'
+import {editionOf, editionsOf, lastModel, originalOf} from '#services/documents'
+import {type LetterDocument, letterDocumentKind} from './letter.ts'
+
+/** As on the print page, a corrected edition without an original refers to the last edition that has one. */
+async function signerChangesOf(db: Reader, letterId: string): Promise<string | null> {
+  for (const {id} of (await editionsOf(db, letterDocumentKind, letterId)).toReversed()) {
+    const original = await originalOf(db, id)
+    if (original?.fileId || original?.signerChanges) return original.signerChanges
+  }
+  return null
+}
+
+/** Adds the facts of its archived document to a sent letter. */
+export async function withDocument<Letter extends {id: string}>(
+  db: Reader,
+  letter: Letter,
+): Promise<Letter & LetterDocument> {
+  const model = await lastModel<{to: string}>(db, letterDocumentKind, letter.id)
+  return {...letter, document: model && {to: model.to, signerChanges: await signerChangesOf(db, letter.id)}}
+}
+
+export async function withDocuments<Letter extends {id: string}>(db: Reader, letters: readonly Letter[]) {
+  const result: (Letter & LetterDocument)[] = []
+  for (const letter of letters) result.push(await withDocument(db, letter))
+  return result
+}
+
+/** Whether a correction has changed the addressee of a letter. */
+export async function wasReaddressed(db: Reader, letterId: string): Promise<boolean> {
+  const addressees = new Set<string>()
+  for (const {edition} of await editionsOf(db, letterDocumentKind, letterId))
+    addressees.add(JSON.parse((await editionOf(db, letterDocumentKind, letterId, edition)).model).to)
+  return addressees.size > 1
+}
