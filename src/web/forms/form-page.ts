@@ -23,7 +23,7 @@ export type FormPlace = {
   /** The action cannot be undone. */
   grave?: true
   /** What to know before filling it in. */
-  callout?: {tone: string; title: string; text: string | null; items: {text: string; href: string}[]} | null
+  callout?: {tone: string; title: string; text: string | null; items: {text: string; href: string | null}[]} | null
 }
 
 /** The view model of the form. Values in `given` take precedence over `values`, which are those of the record. */
