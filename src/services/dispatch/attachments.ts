@@ -1,13 +1,33 @@
 // Makes the files that are attached to a mail: PDFs where LibreOffice can make them, and otherwise Word files.
 import type {Deps} from '#core'
 import {type Enclosure, enclosureInWord, fileName, wordType, write} from '#services/documents'
+import {type FileTable, fileName as storedName, unlessUnreadable, wholeFile} from '#services/files'
 
-type Attachment = {name: string; type: string; bytes: Buffer}
+export type Attachment = {name: string; type: string; bytes: Buffer}
 
 /** The files that were already made, by their content. Most recipients of a document get the same file. */
 export type AttachmentCache = Map<string, Attachment>
 
 const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, write(main), imprint])
+
+/** The title under which a registry files an attachment: the letter's number comes first. */
+export const numberedTitle = ({title, number}: Enclosure): string =>
+  number && !title.includes(number) ? `${number} ${title}` : title
+
+/** Returns null if the file cannot be read. */
+export async function storedAttachment(
+  deps: Deps,
+  file: FileTable,
+  cache: AttachmentCache,
+): Promise<Attachment | null> {
+  const cached = cache.get(file.id)
+  if (cached) return cached
+  const content = await wholeFile(deps, file.id).catch(unlessUnreadable)
+  if (!content) return null
+  const attachment = {name: storedName(deps, file), type: file.mediaType, bytes: Buffer.from(content.buffer)}
+  cache.set(file.id, attachment)
+  return attachment
+}
 
 /** Converts enclosures to PDF. Each takes seconds, so this must not run in a transaction. */
 export async function convertEnclosures(
@@ -24,7 +44,7 @@ export async function convertEnclosures(
       // The sender is waiting, and the next conversion would probably fail too.
       break
     }
-    cache.set(key, {name: fileName(enclosure.title, 'pdf'), type: 'application/pdf', bytes: pdf})
+    cache.set(key, {name: fileName(numberedTitle(enclosure), 'pdf'), type: 'application/pdf', bytes: pdf})
   }
   return cache
 }
@@ -32,7 +52,7 @@ export async function convertEnclosures(
 /** Returns the PDF that was made of exactly this content, or else a Word file. */
 export async function attachmentOf(deps: Deps, enclosure: Enclosure, cache: AttachmentCache): Promise<Attachment> {
   const key = cacheKey(enclosure)
-  const name = fileName(enclosure.title)
+  const name = fileName(numberedTitle(enclosure))
   const attachment = cache.get(key) ?? {name, type: wordType, bytes: await enclosureInWord(deps, enclosure)}
   cache.set(key, attachment)
   return attachment

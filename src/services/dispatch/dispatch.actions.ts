@@ -14,11 +14,10 @@ import {
 } from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {entryForMail} from '#services/calendar'
-import {type Enclosure, isSecret} from '#services/documents'
-import {type FileTable, fileName as storedName, wholeFile} from '#services/files'
 import {planJob} from '#services/jobs'
-import {addressesOf, hasMail, mailLink, mostMailBytes, queueMail, stopMail} from '#services/mail'
-import {type AttachmentCache, attachmentOf, convertEnclosures} from './attachments.ts'
+import {addressesOf, hasMail, mailLink, queueMail, stopMail} from '#services/mail'
+import {attachmentsOf, mailable} from './attachment-plan.ts'
+import {type AttachmentCache, convertEnclosures} from './attachments.ts'
 import {type Delivery, deliveriesOf, insertDispatch, settle} from './dispatch.store.ts'
 import {type Content, followJob, type Of, type Outgoing} from './dispatch.ts'
 import {dispatchingOf, outgoingOf} from './outgoing.ts'
@@ -79,24 +78,15 @@ export async function sendByMail(
   const addressees = await addresseesOf(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
-  const fileOf = (enclosure: Enclosure) => attachmentOf(deps, enclosure, cache)
-  const storedFile = async (file: FileTable) => ({
-    name: storedName(deps, file),
-    type: file.mediaType,
-    bytes: Buffer.from((await wholeFile(deps, file.id)).buffer),
-  })
   for (const {name: recipient, address, accountId, content} of addressees) {
-    const {enclosures, files: stored = []} = content
-    if (stored.reduce((sum, {size}) => sum + size, 0) > mostMailBytes) throw conflict('dispatch.problem.large')
-    const attachments = await Promise.all([...enclosures.map(fileOf), ...stored.map(storedFile)])
-    if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
-      throw conflict('dispatch.problem.large')
+    const attachments = await attachmentsOf(deps, content, cache)
+    const urgency = content.enclosures[0]?.urgency
     const from = deps.config.mail?.from.address ?? 'mukda@localhost'
     const entry = content.entry && (await entryForMail(deps, content.entry, {from, to: address}))
     const id = await queueMail(tx, deps, {
       to: accountId ? {accountId} : {address},
-      subject: content.subject,
-      text: textOf(deps, content, accountId !== null, tx.actor.name),
+      subject: urgency ? `${urgency} ${content.subject}` : content.subject,
+      text: textOf(deps, content, attachments.length, accountId !== null, tx.actor.name),
       attachments,
       ...(entry && {calendar: {method: entry.method, text: entry.content}}),
       once: `dispatch ${of.id} ${name} ${stand}`,
@@ -164,24 +154,17 @@ async function addresseesOf(deps: Deps, paper: Outgoing, {accounts, addresses}: 
   return found
 }
 
-/** The content without its secret enclosures; null when nothing is left. */
-function mailable(content: Content | null): Content | null {
-  const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
-  if (!content || (enclosures.length === 0 && !content.entry)) return null
-  // the files may belong to what was left out
-  return {...content, enclosures, ...(enclosures.length < content.enclosures.length && {files: []})}
-}
-
 const textOf = (
   deps: Deps,
-  {subject, text, enclosures, files = [], href}: Content,
+  {subject, text, href}: Content,
+  attachmentCount: number,
   signsIn: boolean,
   sender: string,
 ): string =>
   [
     subject,
     text,
-    enclosures.length > 0 && thai('dispatch.text.enclosed', {count: enclosures.length + files.length}),
+    attachmentCount > 0 && thai('dispatch.text.enclosed', {count: attachmentCount}),
     signsIn && href && `${thai('dispatch.text.open')}\n${mailLink(deps, href)}`,
     thai('dispatch.text.sender', {sender}),
   ]

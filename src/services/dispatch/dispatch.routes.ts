@@ -5,6 +5,7 @@ import {addressesOf} from '#services/mail'
 import {sealTrail} from '#services/seals'
 import {type Ctx, callerOf, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
+import {attachmentsCallout, mailable} from './attachment-plan.ts'
 import {documentToSend, ownDelivery, preparePdfs, sendByMail, standOf, withdrawDispatch} from './dispatch.actions.ts'
 import {deliveryRow, isOfEdition, lastDeliveries} from './dispatch.page.ts'
 import {type Delivery, deliveriesOf, isUnderWay} from './dispatch.store.ts'
@@ -54,6 +55,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {
         above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
         lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
+        callout: await attachmentsCallout(deps, mailable(await paper.contentFor(null)), t),
         verb: t('dispatch.send'),
         back,
         hidden: [{name: 'stand', value: standOf(paper, links)}],

@@ -1,17 +1,36 @@
 // Documents as files that leave the program.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
-import {type DocumentElement, isMarked} from './elements.ts'
+import {type DocumentElement, elementsIn, hasClass, isMarked, textOf} from './elements.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {blankStationery, printableSheet, renderSheet, usesThaiDigits} from './layout/stationery.ts'
 import {originalOf} from './original/original.store.ts'
-import {withOriginalFacts} from './original/original.ts'
+import {mayOpenScan, numbersIn, withOriginalFacts} from './original/original.ts'
 import {readSheet, written} from './sheet-html.ts'
 import {type DocumentPage, wordFile} from './show-document.ts'
-import {type Fill, filled, readBy} from './withheld.ts'
+import {documentTemplates} from './template.ts'
+import {type Fill, filled, passagesIn, readBy} from './withheld.ts'
 
-export type Enclosure = {title: string; main: DocumentElement; imprint?: Imprint | null; issuedOn?: Day}
+export type Enclosure = {
+  title: string
+  main: DocumentElement
+  imprint?: Imprint | null
+  issuedOn?: Day
+  /** The registry's number and the mark of urgency, as the head shows them. */
+  number?: string | undefined
+  urgency?: string | undefined
+  /** Some passages are withheld from this copy. */
+  isRedacted?: boolean
+  /**
+   * The signed original of an archived document. A private original has no `scanId`. The scans of an approval request
+   * are never used, because they include the internal routing slip.
+   */
+  original?: {scanId: string | null; isPrivate: boolean; isChanged: boolean}
+}
+
+const urgencyMarksIn = (node: DocumentElement): string[] =>
+  hasClass(node, 'urgency') ? [textOf(node)] : elementsIn(node).flatMap(urgencyMarksIn)
 
 /** Whether it bears a mark of secrecy. */
 export const isSecret = ({main}: Enclosure): boolean => isMarked(main)
@@ -37,10 +56,26 @@ export async function issuedEnclosure(
 ): Promise<Enclosure> {
   const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
   const {title} = JSON.parse(row.model) as DocumentPage
-  const sheet = readSheet(readBy(filled(row.sheet, fill, written), may))
-  const main = withOriginalFacts(sheet, await originalOf(deps.db, row.id))
+  const sheet = filled(row.sheet, fill, written)
+  const original = await originalOf(deps.db, row.id)
+  const main = withOriginalFacts(readSheet(readBy(sheet, may)), original)
+  const template = (await documentTemplates(deps)).find(({name}) => name === kind)
+  const isPrivate = !template || !mayOpenScan(template, row, null)
   const imprint = await imprintOf(deps, row, main, {site: deps.config.mail?.site, withSeal})
-  return {title: readBy(filled(title, fill), may), main, imprint, issuedOn: row.issuedOn}
+  return {
+    title: readBy(filled(title, fill), may),
+    main,
+    imprint,
+    issuedOn: row.issuedOn,
+    number: numbersIn(main)[0]?.trim(),
+    urgency: urgencyMarksIn(main)[0],
+    isRedacted: passagesIn(sheet).some(({name}) => !may(name)),
+    original: {
+      scanId: isPrivate ? null : (original?.fileId ?? null),
+      isPrivate,
+      isChanged: Boolean(original?.signerChanges),
+    },
+  }
 }
 
 /** For a document that its record stores itself, outside the archive. */

@@ -1,0 +1,98 @@
+// Decides for each document of a mail whether its signed scan, Mukda's copy or both are attached.
+import {extname} from 'node:path'
+import type {Deps, Translate} from '#core'
+import {conflict} from '#lib'
+import {type Enclosure, fileName, isSecret} from '#services/documents'
+import {fileById, fileName as storedName} from '#services/files'
+import {mostMailBytes} from '#services/mail'
+import {type Attachment, type AttachmentCache, attachmentOf, numberedTitle, storedAttachment} from './attachments.ts'
+import type {Content} from './dispatch.ts'
+
+type NoScanReason = 'unarchived' | 'private' | 'missing' | 'redacted' | 'large' | 'unreadable'
+type PlannedDocument = {enclosure: Enclosure; scan: Attachment | NoScanReason}
+
+/** The room that is reserved for each copy, because the form describes the attachments before the copies are made. */
+const copyBytes = 1024 * 1024
+
+const storedBytes = ({files = []}: Content): number => files.reduce((sum, {size}) => sum + size, 0)
+const isChanged = ({enclosure}: PlannedDocument): boolean => enclosure.original?.isChanged ?? false
+
+/** Only the scan has the signed wording, and the sender can replace a scan that is too large or unreadable. */
+const needsNewScan = (planned: PlannedDocument): boolean =>
+  isChanged(planned) && (planned.scan === 'large' || planned.scan === 'unreadable')
+
+/** The content without its secret enclosures; null when nothing is left. */
+export function mailable(content: Content | null): Content | null {
+  const enclosures = content?.enclosures.filter((each) => !isSecret(each)) ?? []
+  if (!content || (enclosures.length === 0 && !content.entry)) return null
+  if (enclosures.length === content.enclosures.length) return content
+  // The files and the scans may include what was left out.
+  return {...content, enclosures: enclosures.map((each) => ({...each, isRedacted: true})), files: []}
+}
+
+async function planDocuments(deps: Deps, content: Content, cache: AttachmentCache): Promise<PlannedDocument[]> {
+  const {enclosures} = content
+  let room = mostMailBytes - storedBytes(content) - enclosures.length * copyBytes
+  async function scanOf(enclosure: Enclosure): Promise<PlannedDocument['scan']> {
+    const {original} = enclosure
+    if (!original) return 'unarchived'
+    if (original.isPrivate) return 'private'
+    if (!original.scanId) return 'missing'
+    // A letter is often scanned together with its enclosures.
+    if (enclosures.some(({isRedacted}) => isRedacted)) return 'redacted'
+    const file = await fileById(deps.db, original.scanId)
+    if (file && file.size > room) return 'large'
+    const scan = file && (await storedAttachment(deps, file, cache))
+    if (!scan) return 'unreadable'
+    room -= scan.bytes.length
+    return {...scan, name: fileName(`ต้นฉบับ ${numberedTitle(enclosure)}`, extname(scan.name).slice(1))}
+  }
+  const plan: PlannedDocument[] = []
+  for (const enclosure of enclosures) plan.push({enclosure, scan: await scanOf(enclosure)})
+  return plan
+}
+
+/** Makes all attachments of one mail. @throws Refusal conflict: a necessary file is too large or unreadable */
+export async function attachmentsOf(deps: Deps, content: Content, cache: AttachmentCache): Promise<Attachment[]> {
+  if (storedBytes(content) > mostMailBytes) throw conflict('dispatch.problem.large')
+  const attachments: Attachment[] = []
+  for (const planned of await planDocuments(deps, content, cache)) {
+    const {enclosure, scan} = planned
+    if (needsNewScan(planned)) throw conflict('dispatch.problem.scanNeeded')
+    if (typeof scan !== 'string') attachments.push(scan)
+    if (typeof scan === 'string' || !isChanged(planned)) attachments.push(await attachmentOf(deps, enclosure, cache))
+  }
+  for (const file of content.files ?? []) {
+    const attachment = await storedAttachment(deps, file, cache)
+    if (!attachment) throw conflict('dispatch.problem.unreadable')
+    attachments.push(attachment)
+  }
+  if (attachments.reduce((sum, {bytes}) => sum + bytes.length, 0) > mostMailBytes)
+    throw conflict('dispatch.problem.large')
+  return attachments
+}
+
+function describe(planned: PlannedDocument, t: Translate): string {
+  const {scan} = planned
+  if (typeof scan !== 'string') return t(`dispatch.attached.${isChanged(planned) ? 'scan' : 'both'}`)
+  if (scan === 'unarchived') return t('dispatch.attached.copy')
+  const reason = t(`dispatch.noScan.${scan}`)
+  if (needsNewScan(planned)) return `${reason} ${t('dispatch.problem.scanNeeded')}`
+  return `${t(`dispatch.attached.${isChanged(planned) ? 'outdatedCopy' : 'copy'}`)} ${reason}`
+}
+
+/** Tells the sender what a mail with this content will carry. */
+export async function attachmentsCallout(deps: Deps, content: Content | null, t: Translate) {
+  if (!content?.enclosures.length) return null
+  const plan = await planDocuments(deps, content, new Map())
+  const lines = [
+    ...plan.map((planned) => `${numberedTitle(planned.enclosure)}: ${describe(planned, t)}`),
+    ...(content.files ?? []).map((file) => storedName(deps, file)),
+  ]
+  return {
+    tone: plan.some((planned) => isChanged(planned) && typeof planned.scan === 'string') ? 'attention' : 'info',
+    title: t('dispatch.attached.title'),
+    text: plan.some(({scan}) => typeof scan !== 'string') ? t('dispatch.attached.checkScan') : null,
+    items: lines.map((text) => ({text, href: null})),
+  }
+}
