@@ -73,6 +73,8 @@ type IssuedQuery = {
   withSeal?: boolean
   /** That of `DocumentPage`, also for what was issued without one. */
   secretTitle?: string
+  /** The days that a recurring report covers, in Thai. */
+  period?: string
 }
 
 /**
@@ -94,6 +96,7 @@ export async function showIssued(
     latestOnly,
     withSeal = false,
     secretTitle,
+    period,
   }: IssuedQuery = {},
 ): Promise<void> {
   const editions = (await editionsOf(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
@@ -114,7 +117,7 @@ export async function showIssued(
       orNotFound(await form.draw(deps, deps.db, subjectId)),
     )
     if (form.isNeverArchived) {
-      const sheet = {view: form.view, model: shown(drawn.model), notes: since, isDraft: drafting}
+      const sheet = {view: form.view, model: shown(drawn.model), notes: since, isDraft: drafting, period}
       return showWithSignedCopies(ctx, deps, form, subjectId, sheet)
     }
     const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []

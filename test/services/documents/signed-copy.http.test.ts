@@ -6,6 +6,7 @@ import {idIn} from '../../support/audit/audit-plans.ts'
 import {engagementOffice} from '../../support/audit/engagement-walk.ts'
 import {editorLinkedFrom} from '../../support/audit/rewording.ts'
 import {onBoth} from '../../support/database.ts'
+import {meant} from '../../support/html.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {reword} from '../../support/services/wording.ts'
 
@@ -70,4 +71,14 @@ test('a remark in a follow-up report ends with its signed copy, and the unit’s
     t.notRegex(text, /ถ้อยคำนี้แก้ไขไว้เมื่อ|ไตรมาสนี้/)
     t.regex(text, /ถ้อยคำประจำ/)
   }
+})
+
+test('a signed copy is listed with the period of the report that was printed', async (t) => {
+  const {client} = (await engagementOffice(t)).chief
+  const print = await client.get('/audit/findings/report?from=1/10/2569&to=31/12/2569')
+  const [link = ''] = /\/documents\/[\w/-]+\/signed-copies[^"]*/.exec(meant(print.text)) ?? []
+  const {action, form} = (await client.getJson(link)).json()
+  await client.post(action, {letter: 'มห 900', signedOn: '4/1/2570', period: form.fields.period.value})
+  const next = await client.get('/audit/findings/report?from=1/1/2570&to=15/1/2570')
+  t.regex(next.text, /1 ต\.ค\. 2569 – 31 ธ\.ค\. 2569: ต้นฉบับที่ลงนาม ที่ มห 900/)
 })

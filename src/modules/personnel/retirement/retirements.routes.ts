@@ -159,7 +159,7 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
   const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
   const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
-  const sheet = {view: 'personnel/official/retirement-notice', model: notice}
+  const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
   await showWithSignedCopies(ctx, deps, editableNotice, unitId, sheet)
 }
 

@@ -27,10 +27,15 @@ export async function loadSignedCopy(deps: Deps, db: Reader, caller: Caller, add
 }
 
 /** Records a signed copy. The next copy of a recurring document starts from the unit's wording. @throws Refusal not-found, forbidden, invalid */
-export async function addSignedCopy(tx: Tx, deps: Deps, address: DocumentAddress, input: CopyInput): Promise<void> {
+export async function addSignedCopy(
+  tx: Tx,
+  deps: Deps,
+  address: DocumentAddress,
+  input: CopyInput & {period: string | null},
+): Promise<void> {
   const {name, subjectId, record, recurringKind} = await loadSignedCopies(deps, tx.db, tx.caller, address)
   const {letter, signedOn, scan} = input
-  const id = await insertSignedCopy(tx, name, subjectId, signedOn)
+  const id = await insertSignedCopy(tx, name, subjectId, input)
   await saveOriginal(tx, deps, id, record, {scan, numbered: {letter, signedOn}})
   const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
   if (!own) return

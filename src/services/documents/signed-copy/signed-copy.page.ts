@@ -2,15 +2,20 @@
 
 import type {Deps, Translate} from '#core'
 import {bangkokDay} from '#thai'
-import {type Ctx, translatorFor} from '#web'
+import {type Ctx, translatorFor, withQuery} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
 import {type Note, type Sheet, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {ownWording} from '../wording/wording.store.ts'
 import {type SignedCopy, signedCopiesOf} from './signed-copy.store.ts'
 
-export const signedCopyLabel = ({letter, signedOn: day}: SignedCopy, t: Translate): string =>
-  letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})
+export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: Translate): string {
+  const label = letter ? t('original.copy.numbered', {letter, day}) : t('original.copy.unnumbered', {day})
+  return period ? `${period}: ${label}` : label
+}
+
+/** `period` names the year or the days that this print covers. The form for a signed copy proposes it. */
+type ShownSheet = Sheet & {notes?: Note[]; isDraft?: boolean; period?: string | undefined}
 
 /**
  * Shows the document with a list of its signed copies. Its authors get links to the scans, to the wording editor and to the
@@ -21,7 +26,7 @@ export async function showWithSignedCopies(
   deps: Deps,
   {name, requireAuthor, recurringKind}: Pick<DocumentTemplate, 'name' | 'requireAuthor' | 'recurringKind'>,
   subjectId: string,
-  {view, model, notes = [], isDraft = false}: Sheet & {notes?: Note[]; isDraft?: boolean},
+  {view, model, notes = [], isDraft = false, period}: ShownSheet,
 ): Promise<void> {
   const t = translatorFor(ctx)
   const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
@@ -35,7 +40,7 @@ export async function showWithSignedCopies(
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
   const actions = [
     ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, subjectId)}] : []),
-    ...(author ? [{label: t('original.form.addCopy.title'), href: copiesPath}] : []),
+    ...(author ? [{label: t('original.form.addCopy.title'), href: withQuery(copiesPath, {period})}] : []),
   ]
   await sendDocument(ctx, deps, view, model, {notes: [...notes, ...reworded, ...caveat, ...copies], actions, isDraft})
 }

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {type Ctx, field, formGroup, type Routes} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {originalFields} from '../original/original.fields.ts'
 import {sendScanFile} from '../original/original.page.ts'
@@ -34,7 +34,8 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
   })
   form('addCopy', {
     path,
-    fields: copyFields,
+    fields: {...copyFields, period: field.text(120, {optional: true})},
+    suggest: (_, ctx) => ({period: queryOf(ctx).period}),
     page({name, subjectId, copies}, t) {
       const items = copies.map((copy) => ({
         text: signedCopyLabel(copy, t),

@@ -18,7 +18,7 @@ export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
   db
     .selectFrom('issuedPaper')
     .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
-    .select(['issuedPaper.id', 'edition', 'letter', 'signedOn', 'fileId', 'version'])
+    .select(['issuedPaper.id', 'edition', 'reason as period', 'letter', 'signedOn', 'fileId', 'version'])
     .where('subjectId', '=', subjectId)
     .where('kind', '=', archiveKind(name))
     .where('signedOn', 'is not', null)
@@ -27,8 +27,13 @@ export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
     .orderBy('edition', 'desc')
     .execute()
 
-/** Adds the archive's entry for a further copy, and returns its id. */
-export async function insertSignedCopy(tx: Tx, name: string, subjectId: string, signedOn: Day): Promise<string> {
+/** Adds the archive's entry for a further copy, and returns its id. The copy's period is the reason for the entry. */
+export async function insertSignedCopy(
+  tx: Tx,
+  name: string,
+  subjectId: string,
+  {signedOn, period}: {signedOn: Day; period: string | null},
+): Promise<string> {
   const id = newId()
   const kind = archiveKind(name)
   await insertIssued(tx.db, {
@@ -37,7 +42,7 @@ export async function insertSignedCopy(tx: Tx, name: string, subjectId: string, 
     subjectId,
     edition: (await editionsOf(tx.db, kind, subjectId)).length + 1,
     issuedOn: signedOn,
-    reason: null,
+    reason: period,
     afterwards: 0,
     model: '{}',
     sheet: emptySheet,
