@@ -3,6 +3,7 @@
 import {type Deps, readAreas, recordKinds, translator} from '#core'
 import {once} from '#lib'
 import {describeDifference, describeEntryPayload, readableNationalId, servesElsewhere} from '#modules/personnel'
+import {approvalKinds} from '#services/approvals'
 import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#services/history'
 import type {Lang} from '#thai'
 import {type CopiedTable, copiedTables, type Row} from './copy.store.ts'
@@ -137,7 +138,14 @@ function listIn(value: unknown): unknown {
 }
 
 /** The columns that only their own module can put into words, and those words. */
-async function valuesByModule({db}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Row): Promise<[string[], string[][]]> {
+  if (table === 'mandate' && row.matters) {
+    const t = translator('th')
+    const kinds = await approvalKinds(modules)
+    const matters: string[] = JSON.parse(String(row.matters))
+    const labels = matters.map((matter) => t(kinds.get(matter)?.label ?? 'mandate.unknownMatter'))
+    return [['matters'], [[t('mandate.matters'), labels.join(', ')]]]
+  }
   if (table === 'officialEntry') return [['kind'], await describeEntryPayload(String(row.kind), String(row.details))]
   if (table !== 'difference') return [[], []]
   return [['name', 'about', 'ours', 'theirs'], await describeDifference(db, row as never)]
