@@ -1,15 +1,13 @@
 // Ethics in the example province.
 
-import {console as consoleActor, type Deps, transact} from '#core'
-import {clockOn} from '#lib'
+import type {Deps} from '#core'
 import type {DutyTable} from '#modules/duties/duty.ts'
 import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
 import {breaches} from '#modules/duties/ethics/ethics.store.ts'
 import {standardsOn} from '#modules/duties/ethics/ethics.ts'
 import {actorNamed} from '#services/accounts'
-import {changeSetting} from '#services/settings'
-import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerOf, hasCome} from '../acting.ts'
+import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {hasCome} from '../acting.ts'
 import {actingOn, exampleYears} from './years.ts'
 
 const activities = [
@@ -18,16 +16,7 @@ const activities = [
   [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
 ] as const
 
-/** Without this setting, last year's report would say that the records begin on the day the example was built. */
-async function declareFirstRecordedDay(deps: Deps): Promise<void> {
-  const value = fiscalYearStart(fiscalYearOf(deps.clock.today()) - 1)
-  const change = {value, reason: 'เริ่มบันทึกงานจริยธรรมในระบบ', from: null, to: null, version: 0}
-  const caller = await callerOf(deps, consoleActor('demo'))
-  await transact({...deps, clock: clockOn(value)}, caller, (tx) => changeSetting(tx, 'records.ethics', change))
-}
-
 export async function ethicsDemo(all: Deps): Promise<void> {
-  await declareFirstRecordedDay(all)
   const hr = actingOn(all, 'hr-officer')
   const official = actingOn(all, 'official')
   const today = all.clock.today()
