@@ -25,10 +25,11 @@ const badgeOf = (row: MandateRow, {today, t}: Reading) => {
 
 export function mandatesPage(rows: MandateRow[], reading: Reading) {
   const {caller, t} = reading
+  const mayRecord = canSome(caller.ability, 'record', 'Mandate')
   return {
     ...pageHead(t('mandate.title')),
     lead: t('mandate.lead'),
-    add: canSome(caller.ability, 'record', 'Mandate') ? `${mandatesPath}/new` : null,
+    add: mayRecord ? `${mandatesPath}/new` : null,
     items: rows.map((row) => ({
       id: row.id,
       href: mandatePath(row.id),
@@ -43,7 +44,7 @@ export function mandatesPage(rows: MandateRow[], reading: Reading) {
     })),
     next: null,
     total: rows.length,
-    empty: {why: t('mandate.none'), todo: t('mandate.noneTodo'), action: null},
+    empty: {why: t('mandate.none'), todo: t(mayRecord ? 'mandate.noneTodo' : 'mandate.noneAsk'), action: null},
   }
 }
 
