@@ -213,9 +213,10 @@ export async function updateRequest(tx: Tx, deps: Deps, id: string, state: 'open
 
 /** The new request is that of whoever takes the differences over, which must not free its author to sign it. */
 async function assertAuthorStaysOut(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
-  for (const {office, unitId, matter, proposedBy} of steps) {
+  for (const step of steps) {
+    const {proposedBy} = step
     if (proposedBy === null || proposedBy === tx.actor.accountId) continue
-    const holders = await penHolders(deps, tx.db, {office, unitId, matter, amount: null, proposedBy: null}, tx.today)
+    const holders = await penHolders(deps, tx.db, {...step, amount: null, proposedBy: null}, tx.today)
     if (holders.some(({accountId}) => accountId === proposedBy))
       throw new Refusal('conflict', {key: 'decision.problem.authorSigns', values: {name: decision.proposedByName}})
   }

@@ -10,12 +10,18 @@ export type Entitled = {
   name: string
   capacity: Capacity
   mandate: Mandate | null
+  /** The mandate covers the units that the document concerns, but not the unit that owns the request. */
+  isByConcernedUnits?: true
 }
 
 type EntitledDeps = Pick<Deps, 'abilityOf'>
 
 /** The part of a step that decides who may sign it. */
-export type Signed = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'>
+export type Signed = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'> &
+  Partial<Pick<DecisionStepTable, 'decisionId' | 'kind'>> & {concernedUnits?: ConcernedUnits | undefined}
+
+/** The units that a document of the province concerns. With 'any', a mandate for any agency of the province counts. */
+export type ConcernedUnits = readonly string[] | 'any'
 
 /** In what capacity the actor may sign this step; null when he may not. Being the holder comes before any mandate. */
 export async function entitlement(
@@ -30,7 +36,20 @@ export async function entitlement(
   if (await may({...actor, mandates: []})) return {...who, capacity: 'holder', mandate: null}
   for (const mandate of actor.mandates)
     if (await may({...actor, grants: [], mandates: [mandate]})) return {...who, capacity: mandate.kind, mandate}
+  for (const mandate of actor.mandates) {
+    const unitIds = await unitsToCover(db, step, mandate)
+    if (unitIds.length === 0) continue
+    const ability = await abilityOf({...actor, grants: [], mandates: [mandate]}, db)
+    if (unitIds.every((unitId) => can(ability, 'decide', 'DecisionStep', {...step, unitId})))
+      return {...who, capacity: mandate.kind, mandate, isByConcernedUnits: true}
+  }
   return null
+}
+
+async function unitsToCover(db: Reader, {unitId, concernedUnits = []}: Signed, {agencyIds}: Mandate) {
+  if (concernedUnits !== 'any') return concernedUnits
+  const units = await db.selectFrom('unit').select('id').where('provinceId', '=', unitId).execute()
+  return agencyIds.filter((agencyId) => units.some(({id}) => id === agencyId))
 }
 
 /** Everybody who may sign this step on a day. */

@@ -2,7 +2,8 @@
 import type {Actor, Deps, Mandate, Office, Reader} from '#core'
 import {withoutDeparted} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
-import {accountOfOfficial} from './decision.store.ts'
+import {accountOfOfficial, decisionById} from './decision.store.ts'
+import {approvalKinds} from './decision.ts'
 import {type Entitled, entitled, entitledSince, entitlement, type Signed} from './entitled.ts'
 import type {DecisionStepTable} from './tables.ts'
 
@@ -29,12 +30,26 @@ export type PenHolder = Omit<Entitled, 'accountId'> & {
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
 /** Everybody who may sign this step on a day. */
-export const penHolders = async (deps: HoldersDeps, db: Reader, step: Signed, day: Day): Promise<PenHolder[]> =>
-  withRegister(deps, db, step, {from: day, to: day}, await entitled(deps, db, step, day))
+export async function penHolders(deps: HoldersDeps, db: Reader, step: Signed, day: Day): Promise<PenHolder[]> {
+  const signed = await withConcernedUnits(deps, db, step)
+  return withRegister(deps, db, signed, {from: day, to: day}, await entitled(deps, db, signed, day))
+}
 
 /** Everybody who could sign on some day since the request reached this step. */
-export const penHoldersSince = async (deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) =>
-  withRegister(deps, db, step, {from: step.sinceOn ?? today, to: today}, await entitledSince(deps, db, step, today))
+export async function penHoldersSince(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {
+  const signed = await withConcernedUnits(deps, db, step)
+  const accounts = await entitledSince(deps, db, signed, today)
+  return withRegister(deps, db, signed, {from: step.sinceOn ?? today, to: today}, accounts)
+}
+
+/** Adds the units that the request concerns to a deciding step, if the kind of request names them. */
+async function withConcernedUnits<S extends Signed>({modules}: HoldersDeps, db: Reader, step: S): Promise<S> {
+  if (!step.decisionId || step.kind === 'opinion') return step
+  const kind = (await approvalKinds(modules)).get(step.matter)
+  if (!kind?.concernedUnits) return step
+  const decision = await decisionById(db, step.decisionId)
+  return decision ? {...step, concernedUnits: await kind.concernedUnits(db, decision.subjectId)} : step
+}
 
 async function withRegister(
   deps: HoldersDeps,
@@ -45,14 +60,14 @@ async function withRegister(
 ): Promise<PenHolder[]> {
   const {office, unitId} = step
   const serving = await withoutDeparted(deps, db, accounts, days.from)
-  const found: PenHolder[] = serving.map((each) => ({...each, id: each.accountId, onScreen: true}))
+  const found: PenHolder[] = serving.map((each) => ({...each, id: each.accountId, onScreen: !each.isByConcernedUnits}))
   for (const module of deps.modules)
     for (const holder of (await module.officeHolders?.(db, {office, unitId, ...days})) ?? []) {
       const accountId = await accountOfOfficial(db, holder.officialId)
       const id = accountId ?? holder.officialId
       if (found.some(({officialId}) => officialId === holder.officialId)) continue
       // an account that is not tied to its file is the same person under the same name
-      if (found.some((each) => each.onScreen && isSameName(each.name, holder.name))) continue
+      if (serving.some((each) => isSameName(each.name, holder.name))) continue
       const as = await entitlement(deps, db, actorOf(holder, id, office, days.from), step)
       if (as) found.push({...as, id, accountId, onScreen: false})
     }

@@ -150,6 +150,8 @@ export type ApprovalKind = {
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
+  /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */
+  concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
   /** Who has an interest in it, for a signature that is recorded from paper. */
   stake?(typing: Typing, subjectId: string): Promise<Stake>
   /** Brings the record into the state that follows from the decision. */

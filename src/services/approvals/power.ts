@@ -4,19 +4,29 @@ import {anyTable, type Office, type Table} from '#core'
 import type {ActedOn, Holder, Power, Stake, Typing} from '#services/from-paper'
 import {addYears} from '#thai'
 import {approvalKind} from './decision.ts'
+import type {ConcernedUnits} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {type DocumentBody, shownDocument} from './paper.ts'
 
-/** `matter` and `amount` decide which delegations count. */
-type Sought = {offices: readonly Office[]; unitId: string | null; matter: string; amount?: number | null}
+/** `matter`, `amount` and `concernedUnits` decide which delegations count. */
+type Sought = {
+  offices: readonly Office[]
+  unitId: string | null
+  matter: string
+  amount?: number | null
+  concernedUnits?: ConcernedUnits
+}
 
 /** Whoever holds one of these offices over a unit, by post, role, acting order or delegation. */
-export const officePower = (typing: Typing, {offices, unitId, matter, amount = null}: Sought): Power => ({
+export const officePower = (
+  typing: Typing,
+  {offices, unitId, matter, amount = null, concernedUnits}: Sought,
+): Power => ({
   agencyId: (offices.includes('unit-head') && unitId) || undefined,
   async holders(day) {
     const found: Holder[] = []
     for (const office of new Set(offices)) {
-      const step = {office, unitId: unitId ?? '', matter, amount, proposedBy: null}
+      const step = {office, unitId: unitId ?? '', matter, amount, concernedUnits, proposedBy: null}
       for (const holder of await penHolders(typing, typing.db, step, day)) found.push({...holder, office})
     }
     return found

@@ -7,8 +7,11 @@ import {peopleNamedIn} from './signer.store.ts'
 
 export type Person = {name: string; accountId?: string | null; officialId?: string | null}
 
-/** `id`: that of his account, or else of his file. `mandate`: present if he only acts for the office. */
-export type Holder = Person & {id: string | null; office?: Office; mandate?: object | null}
+/**
+ * `id`: that of his account, or else of his file. `mandate`: present if he only acts for the office.
+ * `isByConcernedUnits`: the mandate covers only some agencies, so it does not show who held the office.
+ */
+export type Holder = Person & {id: string | null; office?: Office; mandate?: object | null; isByConcernedUnits?: true}
 
 /** Who types, and what he reads through: inside a transaction `db` is the transaction's. */
 export type Typing = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
@@ -75,7 +78,8 @@ export async function identifySigner(typing: Typing, power: Power, typed: string
   const meant: Person[] = holder ? [holder, ...known] : known
   const isHe = (person: Person) => (!exact && isNamed(person)) || meant.some((each) => isSamePerson(each, person))
   // records that begin after that day cannot say that today's holder was not in office then
-  const tookOfficeUnseen = holders.length === 0 && (await power.holders(clock.today())).some(isNamed)
+  const tookOfficeUnseen =
+    holders.every((each) => each.isByConcernedUnits) && (await power.holders(clock.today())).some(isNamed)
   const problem = barOf(actor, {...power, ...(!holder && !tookOfficeUnseen && {allowsTypist: false})}, isHe)
   if (problem) return {problem}
   if (holder) return {holder}

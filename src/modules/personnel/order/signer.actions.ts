@@ -19,6 +19,7 @@ import {
 import {nameLetters} from '#thai'
 import {namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
+import {unitsOfOrder} from './concerned-units.store.ts'
 import {linesOfFolder} from './folder.store.ts'
 import {linesOf, orderById} from './order.store.ts'
 import {givesPower, orderMatter, undoes, writtenOrder} from './order.ts'
@@ -65,27 +66,40 @@ export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, 
   if (isOwnMatter(actor, {listed: (await peopleIn(db, order)).changed})) throw forbidden('paperRecord.signer.concerned')
 }
 
-export const provincePower = (typing: Typing, unitId: string): Power =>
-  officePower(typing, {offices: ['governor'], unitId, matter: orderMatter})
+/** Until the people of an order are known, the delegate for any agency may be its signer. */
+export const provincePower = (typing: Typing, unitId: string, concernedUnits: string[] | 'any' = 'any'): Power =>
+  officePower(typing, {offices: ['governor'], unitId, matter: orderMatter, concernedUnits})
 
 /** The register does not say whom another authority lets sign: it may be the head of its agency here. */
-async function orderPower(typing: Typing, {id, unitId, issuer, orderedBy, signedByPost}: OrderTable): Promise<Power> {
+async function orderPower(typing: Typing, order: OrderTable): Promise<Power> {
+  const {id, unitId, issuer, orderedBy, signedByPost} = order
   const province = nameLetters((await directoryOn(typing.db)).get(unitId)?.name ?? '')
   const isOutside =
     orderedBy !== 'governor' &&
     !['', 'คำสั่ง', 'ผู้ว่าราชการ'].some((before) => nameLetters(issuer) === nameLetters(before) + province) &&
     !signedByPost?.includes('ผู้ว่าราชการจังหวัด')
-  return {...provincePower(typing, unitId), ...(await orderStake(typing, id)), isOutside, allowsPowerless: isOutside}
+  const units = await unitsOfOrder(typing.db, order)
+  const isUnfilled = units.length === 0 && order.state === 'draft' && order.correctsOrderId === null
+  const power = provincePower(typing, unitId, isUnfilled ? 'any' : units)
+  return {...power, ...(await orderStake(typing, id)), isOutside, allowsPowerless: isOutside}
+}
+
+async function signerProblem(tx: Tx, deps: Deps, id: string) {
+  const order = await orderById(tx.db, id)
+  if (!order?.signedByName || !order.orderedOn) return undefined
+  const typing = typingIn(tx, deps)
+  return (await identifySigner(typing, await orderPower(typing, order), order.signedByName, order.orderedOn)).problem
 }
 
 /** Checks the stored signer without listing him, as for a draft. @throws Refusal invalid */
-export async function assertSigner(tx: Tx, deps: Deps, id: string): Promise<void> {
-  const order = await orderById(tx.db, id)
-  if (!order?.signedByName || !order.orderedOn) return
-  const typing = typingIn(tx, deps)
-  const {problem} = await identifySigner(typing, await orderPower(typing, order), order.signedByName, order.orderedOn)
-  if (problem) throw invalid([{field: 'signedByName', message: problem}])
+export async function assertSigner(tx: Tx, deps: Deps, id: string, field = 'signedByName'): Promise<void> {
+  const message = await signerProblem(tx, deps, id)
+  if (message) throw invalid([{field, message}])
 }
+
+/** Whether the stored signer may sign the order as it stands. A correction must not take it beyond the signer's agencies. */
+export const hasValidSigner = async (tx: Tx, deps: Deps, id: string): Promise<boolean> =>
+  !(await signerProblem(tx, deps, id))
 
 /** Lines change without a new version, so they belong to what the second person confirms. */
 async function toCompare({db}: Tx, {modules}: Deps, order: OrderTable, stake: Stake): Promise<Stake> {

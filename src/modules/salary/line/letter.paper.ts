@@ -101,7 +101,9 @@ export const editableLetters: EditableDocument = {
 async function successorOf(deps: Deps, unitId: string, signerName: string | null, orderedOn: Day | null, day: Day) {
   const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
   const maySign = async (on: Day) =>
-    (await penHolders(deps, deps.db, step, on)).some(({name}) => isSameName(name, signerName ?? ''))
+    (await penHolders(deps, deps.db, {...step, concernedUnits: 'any'}, on)).some(({name}) =>
+      isSameName(name, signerName ?? ''),
+    )
   if ((await maySign(day)) || !(await maySign(orderedOn ?? day))) return null
   return {
     signerName: (await holderOn(deps, deps.db, 'governor', unitId, day))?.name ?? null,

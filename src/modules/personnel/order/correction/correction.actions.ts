@@ -28,7 +28,7 @@ import {applyOrdersJob, backOn, givesPower, type LineProblem, undoes, writtenOrd
 import {restingOnRenewals} from '../renewal/renewal.actions.ts'
 import {renewalOf} from '../renewal/renewal.ts'
 import {sealScans} from '../secret-scans.ts'
-import {noteOrderSigner} from '../signer.actions.ts'
+import {assertSigner, hasValidSigner, noteOrderSigner} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {transferQuestions} from '../transfer/transfer.store.ts'
 import {freeIds, isBeingUndone} from './correction.store.ts'
@@ -148,6 +148,7 @@ export async function correctHeading(tx: Tx, deps: Deps, id: string, input: Orde
   const next = {...order, ...changes}
   await assertMovable(tx, order, next)
   if (order.issuer !== next.issuer || writtenOrder(order) !== writtenOrder(next)) await renumber(tx, deps, order, next)
+  const checksUnits = order.effectiveOn !== next.effectiveOn && (await hasValidSigner(tx, deps, id))
   await orders.change(tx, order, changes, 'heading-changed', {reason})
   if (signature.some((column) => order[column] !== next[column])) await noteOrderSigner(tx, deps, next)
   if (heading.secret) await sealScans(tx, deps.keys, order)
@@ -159,6 +160,7 @@ export async function correctHeading(tx: Tx, deps: Deps, id: string, input: Orde
     {order: next, wasApplied: order.state === 'applied', wrong: lines, right: lines, reason},
     () => 'effectiveOn',
   )
+  if (checksUnits) await assertSigner(tx, deps, id, 'effectiveOn')
 }
 
 /** What an order has undone does not come back: neither the other order, nor the power that it gave. */
@@ -185,6 +187,7 @@ async function linesConcerned({db}: Tx, order: OrderTable, next: OrderTable): Pr
  */
 export async function correctLine(
   tx: Tx,
+  deps: Deps,
   id: string,
   lineId: string | null,
   input: LineInput | null,
@@ -199,6 +202,7 @@ export async function correctLine(
   const [added] = row && row.officialId !== line?.officialId ? await namedOfficials(tx.db, [row.officialId]) : []
   if (added && mentionsName(order.signedByName ?? '', added.name))
     throw invalidField('officialId', 'paperRecord.signer.concerned')
+  const hadValidSigner = await hasValidSigner(tx, deps, id)
   const more = {unitId: order.unitId, reason}
   if (line && row) {
     if (!differs(line, row)) throw unchanged()
@@ -209,6 +213,7 @@ export async function correctLine(
   const wrong = line ? [line] : []
   const right = row ? [row] : []
   await follow(tx, {order, wasApplied: order.state === 'applied', wrong, right, reason}, fieldOfLine)
+  if (row && hadValidSigner) await assertSigner(tx, deps, id, 'officialId')
 }
 
 async function rowOf(

@@ -36,7 +36,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     base: correctionPath,
     isCorrection: true,
     requireOpen,
-    write: (tx, {id, line}, input, reasoned) => correctLine(tx, id, line?.id ?? null, input, reasoned),
+    write: (tx, {id, line}, input, reasoned) => correctLine(tx, deps, id, line?.id ?? null, input, reasoned),
   })
   form('removal', {
     path: `${one}/lines/:line/removal`,
@@ -50,7 +50,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
       verb: t('order.line.remove'),
       grave: true,
     }),
-    run: (tx, {id, line}, {reason}, {version}) => correctLine(tx, id, line.id, null, {reason, version}),
+    run: (tx, {id, line}, {reason}, {version}) => correctLine(tx, deps, id, line.id, null, {reason, version}),
     redirect: backToLine,
     flash: 'order.said.lineRemoved',
   })

@@ -18,6 +18,7 @@ import {officialNames} from '../../official/official-records.store.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {unitLetterheads} from '../../unit/unit-directory.ts'
 import {powerOf, powerText} from '../acting/acting.ts'
+import {unitsOfRequest} from '../concerned-units.store.ts'
 import {onEveOf} from '../eve.store.ts'
 import {folderOf} from '../folder.store.ts'
 import {hidesPay, memoWithoutPay} from '../hidden-pay.ts'
@@ -62,6 +63,7 @@ export const orderApproval: ApprovalKind = {
   outdated: outdatedOrder,
   proposeAnew: proposeOrderAnew,
   stake: orderStake,
+  concernedUnits: unitsOfRequest,
   async parents(db, id) {
     const roundId = (await orderById(db, id))?.salaryRoundId
     return roundId ? [{subject: 'SalaryRound', id: roundId}] : []
