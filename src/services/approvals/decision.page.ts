@@ -14,6 +14,7 @@ import {contentOf, currentRound, currentStep, decisionPath, decisionsPath, outco
 import type {Entitled} from './entitled.ts'
 import type {PenHolder} from './holders.ts'
 import {shownBlocks, shownDocument} from './paper.ts'
+import {isSupersededBySigner, type MarkedRequest, signedRequestIdOf} from './signer-changes.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
 export type {Known}
@@ -47,6 +48,27 @@ export const stateBadge = (state: DecisionTable['state'], t: Translate) => ({
   tone: stateTones[state],
   label: t(`decision.state.${state}`),
 })
+
+/** Returns the badge of a request that the signer changed by hand or that holds those changes, and otherwise null. */
+export function signerChangesBadge(request: MarkedRequest, t: Translate): {tone: Tone; label: string} | null {
+  const isSuperseded = isSupersededBySigner(request)
+  if (!signedRequestIdOf(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
+  return isSuperseded
+    ? {tone: 'neutral', label: t('decision.byHand.correctedAgain')}
+    : {tone: 'good', label: t('decision.byHand.facts')}
+}
+
+function signerChangesNotice(decision: Known, t: Translate) {
+  const signedId = signedRequestIdOf(decision)
+  if (!signedId) return isSupersededBySigner(decision) ? callout('info', null, t('decision.byHand.signedText')) : null
+  const items = [{text: t('decision.byHand.openSigned'), href: decisionPath(signedId)}]
+  return {tone: 'info', title: t('decision.byHand.factsText'), text: null, items}
+}
+
+/** Nobody proposed or signed the sentences around corrected facts, so only their tables are shown. */
+function correctedFacts(decision: Known) {
+  return {opening: '', blocks: contentOf(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
+}
 
 type Route = {steps: readonly DecisionStepTable[]; able: readonly PenHolder[]; readable: boolean; noteOn: SignerNotes}
 
@@ -147,18 +169,25 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable, noteOn: read.noteOn}, today, t)
+  const isCorrection = signedRequestIdOf(decision) !== undefined
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {
     ...pageHead(decision.title, {label: t('decision.nav'), href: decisionsPath}),
-    lead: t('decision.lead', {kind: read.kindLabel, name: decision.proposedByName, day: decision.proposedOn}),
-    badge: stateBadge(decision.state, t),
+    lead: t(isCorrection ? 'decision.byHand.lead' : 'decision.lead', {
+      kind: read.kindLabel,
+      name: decision.proposedByName,
+      day: decision.proposedOn,
+    }),
+    badge: signerChangesBadge(decision, t) ?? stateBadge(decision.state, t),
+    signerChanges: signerChangesNotice(decision, t),
+    documentTitle: t(isCorrection ? 'decision.byHand.facts' : 'decision.document'),
     since:
       read.since.length > 0
         ? {tone: 'attention', title: t('decision.changedAfter'), text: null, items: read.since}
         : null,
     note: decision.readable ? decision.note : null,
-    document: decision.readable ? shownDocument(contentOf(decision)) : null,
+    document: decision.readable ? shownDocument(isCorrection ? correctedFacts(decision) : contentOf(decision)) : null,
     attached: decision.readable ? shownBlocks(contentOf(decision).attached ?? []) : [],
     subjectHref: read.subjectHref,
     hash: decision.contentHash.slice(0, 16),

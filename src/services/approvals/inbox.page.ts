@@ -2,7 +2,7 @@
 import {type Caller, canSome, type Translate} from '#core'
 import {newId} from '#lib'
 import {pageHead, pagerOf, withQuery} from '#web'
-import {outcomeTones, stateBadge} from './decision.page.ts'
+import {outcomeTones, signerChangesBadge, stateBadge} from './decision.page.ts'
 import {type approvalKinds, decisionPath, decisionsPath, folderPath} from './decision.ts'
 import {perPage} from './inbox.store.ts'
 import type {RequestedAct} from './paper.ts'
@@ -17,6 +17,7 @@ export type ListedRow = Pick<DecisionTable, 'id' | 'matter' | 'title' | 'state' 
   office: string | null
   kind: RequestedAct | null
   sinceOn: string | null
+  names?: string | null
   stepId?: string
   outcome?: Outcome | null
   signedOn?: string | null
@@ -100,8 +101,10 @@ function itemOf(
 }
 
 /** In an inbox the badge says what is asked of the reader; elsewhere it shows his answer, or the request's state. */
-function badgeFor({kind, outcome, state}: ListedRow, list: ListName, t: Translate) {
+function badgeFor({kind, outcome, state, names = null}: ListedRow, list: ListName, t: Translate) {
   if (list === 'waiting' && kind) return {tone: 'attention', label: t(`decision.kind.${kind}`)}
+  const changed = signerChangesBadge({state, names}, t)
+  if (changed && (!outcome || outcome === 'approve')) return changed
   if (outcome) return {tone: outcomeTones[outcome], label: t(`decision.outcome.${outcome}`)}
   return stateBadge(state, t)
 }

@@ -89,6 +89,7 @@ export const proposedByOffice = (db: Reader, ability: Ability, after: string | n
       join.onRef('step.decisionId', '=', 'decision.id').on('step.state', '=', 'current'),
     )
     .select(listed)
+    .select('decision.names')
     .where(withoutIndex(ownRequests(db, ability)))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
@@ -108,7 +109,7 @@ export const signedBy = (db: Reader, {accountId, ability}: Asker, after: string 
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(listed)
-    .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper'])
+    .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper', 'decision.names'])
     .where('step.signedBy', '=', accountId)
     .where(({or}) =>
       withoutIndex(or((['read', 'follow'] as const).map((action) => visible(ability, action, 'DecisionStep', 'step')))),

@@ -38,6 +38,7 @@ type PrintPageData = {
   origin: string
   letter: string | null
   datedOn: string
+  isChangedBySigner: boolean
   warnings: string[]
   particulars: DocumentBlock[]
 }
@@ -51,6 +52,7 @@ export function printPage({
   origin,
   letter,
   datedOn,
+  isChangedBySigner,
   warnings,
   particulars,
 }: PrintPageData) {
@@ -72,6 +74,7 @@ export function printPage({
     signer: decision.proposedByName,
     signerPost: frozen?.proposerPost || 'ผู้เสนอ',
     covers: frozen?.covers ?? null,
+    isChangedBySigner,
     warnings,
     // Only the scan shows which warnings were on a signed printout.
     warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',

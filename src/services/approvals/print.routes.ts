@@ -6,20 +6,21 @@ import {type Note, reconstructAppearance, type Sheet, showTogether, showWithAppe
 import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import type {Known} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
-import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
+import {approvalKinds, currentRound, decisionPath, isIssuedState, namesOf} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
-import {requestOf, sinceDecided} from './request-forms.ts'
+import {memorandumRequestOf, sinceDecided} from './request-forms.ts'
 import {printedWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
 import {signedSnapshotOf} from './signed-snapshot.ts'
+import {isSupersededBySigner} from './signer-changes.ts'
 import {likelySigner} from './signers.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const decision = await requestOf(ctx, deps)
+  const decision = await memorandumRequestOf(ctx, deps)
   if (!decision.readable) throw notFound()
   const {sheets, outdated, others} = await sheetsOf(ctx, deps, decision)
   const notes = [...outdated, ...(await sinceDecided(ctx, deps, decision))]
@@ -67,6 +68,9 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const {letter, datedOn} = await readMemorandumNumber(deps, deps.db, decision)
   const model = printPage({
     datedOn,
+    isChangedBySigner:
+      isSupersededBySigner(decision) ||
+      (isIssuedState(state) && (await kind?.isChangedBySigner?.(deps.db, subjectId)) === true),
     warnings,
     particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
     letter: letter ?? (await kind?.memorandumNumber?.(deps.db, subjectId)) ?? null,

@@ -31,6 +31,7 @@ import type {ApprovalKind} from './paper.ts'
 import {requestWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
+import {signedRequestIdOf} from './signer-changes.ts'
 
 export const requestView = 'approvals/paper/show'
 
@@ -65,6 +66,13 @@ export const mayRecall = (decision: Known): boolean => decision.state === 'open'
 /** The request named in the path, if this reader may know of it. */
 export async function requestOf(ctx: Ctx, deps: Deps): Promise<Known> {
   return orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
+}
+
+/** Returns the request that has the memorandum for the path. Corrected facts have no memorandum of their own. */
+export async function memorandumRequestOf(ctx: Ctx, deps: Deps): Promise<Known> {
+  const decision = await requestOf(ctx, deps)
+  const signedId = signedRequestIdOf(decision)
+  return signedId ? orNotFound(await knownDecision(deps.db, ctx.state.caller.ability, signedId)) : decision
 }
 
 async function panelsBeside(

@@ -6,6 +6,7 @@ import {type Appearance, readAppearance} from '#services/documents'
 import {namesOf} from './decision.ts'
 import {currentWarnings, type Warnings} from './request-warnings.ts'
 import {isSecretRequest} from './secret-paper.ts'
+import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 type SignedSnapshot = {appearance: Appearance; warnings: Warnings}
@@ -31,11 +32,14 @@ export async function namesWithSnapshot(
     appearance: await readAppearance(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
   }
-  return JSON.stringify({...namesOf(decision), signedSnapshot: JSON.stringify(snapshot)})
+  // Corrected facts that were reopened and signed on screen are a signed memorandum of their own.
+  const names = {...namesOf(decision), ...(!onPaper && {signedRequestId: undefined})}
+  return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }
 
 /** Returns null unless a signature has ended the request. A signature that was taken back leaves an unused snapshot. */
 export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
   const stored = namesOf(decision)?.signedSnapshot
-  return stored && decision.state !== 'open' && decision.state !== 'recalled' ? JSON.parse(stored) : null
+  const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'
+  return stored && isSigned ? JSON.parse(stored) : null
 }

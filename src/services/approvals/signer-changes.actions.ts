@@ -6,18 +6,19 @@ import {type Stake, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {lockKnownDecision, stepsOf, updateDecision, updateStep} from './decision.store.ts'
-import {approvalKind, currentStep} from './decision.ts'
+import {approvalKind, currentStep, namesOf} from './decision.ts'
 import {penHolders} from './holders.ts'
 import {asNamedOn} from './office-names.ts'
 import {type Pen, recordTrip, typedSigner} from './on-paper.actions.ts'
 import {stakeIn} from './pen-signature.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {penApproval} from './signed-day.actions.ts'
+import {signedRequestIdOf} from './signer-changes.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /**
- * Recalls a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
+ * Sets aside a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
  * caller returns its record to a draft. @throws Refusal forbidden unless the actor may withdraw that signature
  */
 export async function withdrawPaperApproval(tx: Tx, id: string, reason: string): Promise<void> {
@@ -25,8 +26,9 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
   const step = await penApproval(tx.db, tx.ability, decision)
   if (!step || !decision.isOwn) throw forbidden()
   await withdrawSignatures(tx, {subjectId: id, partId: step.id})
-  await updateDecision(tx.db, decision, {state: 'recalled', differences: null, toAmendSince: null})
-  tx.record({...eventOf('recalled', decision), reason})
+  const names = JSON.stringify({...namesOf(decision), supersededOn: tx.today})
+  await updateDecision(tx.db, decision, {state: 'recalled', names, differences: null, toAmendSince: null})
+  tx.record({...eventOf('changed-by-signer', decision), reason})
 }
 
 /** Returns a stored approval as the input of the form that records signatures from paper. */
@@ -64,7 +66,8 @@ export async function repeatPaperApproval(
   // A second person is shown only the files that are sent with the form.
   if (!scan && stake.isOwnMatter) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
-  await updateDecision(tx.db, request, {proposedOn: withdrawn.proposedOn})
+  const names = JSON.stringify({...namesOf(request), signedRequestId: signedRequestIdOf(withdrawn) ?? withdrawnId})
+  await updateDecision(tx.db, request, {names, proposedOn: withdrawn.proposedOn})
   await updateStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 
   const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)

@@ -66,9 +66,10 @@ export {
   type Named,
   type RequireAuthor,
 } from './template.ts'
-export {filledIn, modelReadBy, withheld} from './withheld.ts'
+export {filledIn, modelReadBy, readBy, withheld} from './withheld.ts'
 export {rewordedBody} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
+export {amountWithholder} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
 export {type Fact, shippedBody, type Wording} from './wording/wording.ts'
 

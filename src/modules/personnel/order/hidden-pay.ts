@@ -2,9 +2,11 @@
 
 import {type Ability, can, type Reader, translator} from '#core'
 import type {ApprovalKind, DocumentBlock} from '#services/approvals'
+import {amountWithholder, linesOfBlock, readBy} from '#services/documents'
 import {actsAs} from './acting/acting.ts'
 import {payLabels} from './increase/increase.proposal.ts'
 import {linesOf, officialsByIds, orderById} from './order.store.ts'
+import {concernedOfficialIds, payAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /** An annex lists everybody's present pay. Another authority's order usually names it, unless it only gives a power. */
@@ -21,10 +23,23 @@ async function seesPay(db: Reader, ability: Ability, order: OrderTable, official
   return [...people.values()].every((row) => can(ability, 'read', 'Official', row, 'salary'))
 }
 
+/** Returns a function that removes the old and new pay of an order's people from a text. */
+async function payRemover(db: Reader, order: OrderTable | undefined): Promise<(text: string) => string> {
+  const withhold = amountWithholder(order ? await payAmounts(db, order) : [])
+  return (text) => readBy(withhold(text), () => false)
+}
+
+/** Returns the reason for an order without the pay that this reader may not see. */
+export async function preambleSeenBy(db: Reader, ability: Ability, order: OrderTable) {
+  if (!order.preamble || (await seesPay(db, ability, order, await concernedOfficialIds(db, order))))
+    return order.preamble
+  return (await payRemover(db, order))(order.preamble)
+}
+
 /** Whether the order's paper shows pay that this reader may not see. */
 export async function hidesPay({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
   const order = await orderById(db, id)
-  if (!order) return true
+  if (!order || (await preambleSeenBy(db, ability, order)) !== order.preamble) return true
   const lines = await linesOf(db, id)
   const people = lines.map(({officialId}) => officialId)
   return showsPay(order, lines) && !(await seesPay(db, ability, order, people))
@@ -38,15 +53,19 @@ const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,
 /** It works on the frozen text, because the lines of a returned order may have changed since. */
 export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
-  const people = [...Object.keys(names), ...(await linesOf(db, id)).map(({officialId}) => officialId)]
+  const people = [...Object.keys(names), ...(order ? await concernedOfficialIds(db, order) : [])]
   if (order && (await seesPay(db, ability, order, people))) return null
-  const rows = document.blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
-  if (!order?.salaryRoundId && rows.length <= 1 && !rows.flat().some(({text}) => text.match(amounts))) return null
+  const {opening, blocks, closing, attached} = document
+  const withoutPay = await payRemover(db, order)
+  const texts = [opening, ...[...blocks, ...(attached ?? [])].flatMap(linesOfBlock), closing]
+  const rows = blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  const listsPay = order?.salaryRoundId || rows.length > 1 || rows.flat().some(({text}) => text.match(amounts))
+  if (!listsPay && texts.every((text) => withoutPay(text) === text)) return null
   const hidden = translator('th')('print.withheld')
   // in a salary round, the last column also tells who got no increase
   const cellText = (text: string, isLast: boolean) =>
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
-  const prose = (text: string) => text.replace(amountsInProse, hidden)
+  const prose = (text: string) => withoutPay(text.replace(amountsInProse, hidden))
   const redact = (block: DocumentBlock): DocumentBlock => {
     if (block.kind === 'labelled' && payLabels.some((label) => label === block.label)) return {...block, text: hidden}
     if (block.kind === 'text' && names.warnings?.includes(block.text)) return {...block, text: hidden}
@@ -57,7 +76,6 @@ export const memoWithoutPay: ApprovalKind['redacted'] = async (db, ability, id, 
       rows: block.rows.map((row) => row.map((cell) => ({...cell, text: cellText(cell.text, cell === row.at(-1))}))),
     }
   }
-  const {opening, blocks, closing, attached} = document
   return {
     ...document,
     opening: prose(opening),

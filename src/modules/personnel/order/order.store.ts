@@ -54,6 +54,8 @@ export const orders = entity('personnelOrder', {
     'salaryRoundId',
     'terms',
     'folderId',
+    // The reason may state somebody's pay, which the trail never holds.
+    'preamble',
   ],
 })
 

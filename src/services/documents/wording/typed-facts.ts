@@ -13,6 +13,8 @@ const fixedText = (wording: string): string => comparable(wording.replace(/\{[^{
 const textsOf = (wording: Wording): string[] =>
   [...factsOf(wording).values()].flatMap((fact) => (typeof fact === 'string' ? fact : fact.flatMap(linesOfBlock)))
 
+const privateTextsOf = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...textsOf(wording)]
+
 /** Shorter values occur in any text by chance. */
 const minLength = 4
 
@@ -31,19 +33,24 @@ export function typedAmong(values: string[], text: string, {shipped}: Wording): 
  * that the writer may read are compared, because a refusal would confirm a guess.
  */
 export function typedWithheldValues(text: string, wording: Wording, may: MayRead, fill: Fill): string[] {
-  const passages = textsOf(wording).flatMap(passagesIn)
+  const passages = privateTextsOf(wording).flatMap(passagesIn)
   const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
   return typedAmong(readable, text, wording)
 }
 
 /** Withholds the amounts that were typed into a text before they were recorded, so that saving could not refuse them. */
-export function withholdTypedAmounts(text: string, wording: Wording): string {
-  const passages = textsOf(wording).flatMap(passagesIn)
+export const withholdTypedAmounts = (text: string, wording: Wording): string =>
+  amountWithholder(privateTextsOf(wording))(text)
+
+/** Returns a function that withholds, in Arabic or Thai digits, every amount that is withheld in the sources. */
+export function amountWithholder(sources: readonly string[]): (text: string) => string {
+  const passages = sources.flatMap(passagesIn)
   const names = new Map(passages.map(({name, text: value}) => [comparable(value), name]))
-  return text.replace(/[\d๐-๙][\d๐-๙,]{2,}[\d๐-๙](\.[\d๐-๙]+)?/g, (amount) => {
-    const name = names.get(comparable(amount).replace(/\.0+$/, ''))
-    return name === undefined ? amount : withheld(name, amount)
-  })
+  return (text) =>
+    text.replace(/[\d๐-๙][\d๐-๙,]{2,}[\d๐-๙](\.[\d๐-๙]+)?/g, (amount) => {
+      const name = names.get(comparable(amount).replace(/\.0+$/, ''))
+      return name === undefined ? amount : withheld(name, amount)
+    })
 }
 
 const datesAndFigures = /\d{1,2} [ก-๎]+ (?:พ\.ศ\. )?\d{4}|\d{1,3}(?:,\d{3})+|\d+\/\d+/g

@@ -17,6 +17,8 @@ export type Wording = {
   required: Readonly<Record<string, Fact>>
   /** The facts that a wording may leave out. */
   optional?: Readonly<Record<string, Fact>>
+  /** Amounts, each made with `withheld`, that a wording must not reveal although no fact prints them. */
+  privateAmounts?: readonly string[]
   /** Each edition is proposed anew, so its draft takes the unit's latest default although an earlier edition is archived. */
   followsDefault?: boolean
 }

@@ -11,7 +11,7 @@ import {annexColumns, annexesPath} from '../annex/annex.ts'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {problemsBefore} from '../effect/effect.ts'
 import {printedEveOf} from '../eve.store.ts'
-import {hidesPay} from '../hidden-pay.ts'
+import {hidesPay, preambleSeenBy} from '../hidden-pay.ts'
 import {lineWarnings} from '../line/line.warnings.ts'
 import {powerLimits} from '../line-terms.ts'
 import {isAboutOneself, mayDraft} from '../order.actions.ts'
@@ -243,7 +243,7 @@ export async function orderShown(
     warnedStates.includes(order.state) && !order.terms ? await lineWarnings(db, order, await linesOf(db, order.id)) : []
   const named = [...lines, ...problems.slice(0, problemsShown), ...warnings].map(({officialId}) => officialId)
   const read: OrderRead = {
-    order,
+    order: {...order, preamble: (await preambleSeenBy(db, ability, order)) ?? null},
     asked: params,
     lines,
     count: (await countLines(db, [order.id])).get(order.id) ?? 0,

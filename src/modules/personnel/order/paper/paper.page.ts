@@ -7,8 +7,10 @@ import {
   applyWording,
   type DocumentTemplate,
   type Drawn,
+  editionsOf,
   modelReadBy,
   type Named,
+  originalOf,
   type RequireAuthor,
   rewordedBody,
   type Sheet,
@@ -32,6 +34,7 @@ import {lineWarnings, warningText} from '../line/line.warnings.ts'
 import {currentLineTerms, frozenLineTerms} from '../line-terms.ts'
 import {linesOf, officialsByIds, orderById, orders} from '../order.store.ts'
 import {isDiscipline, orderKinds, orderPath} from '../order.ts'
+import {concernedOfficialIds, payAmounts} from '../pay-amounts.ts'
 import {reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {legacyText} from './paper.legacy.ts'
@@ -43,8 +46,8 @@ import {orderBody} from './paper.wording.ts'
 const t = translator('th')
 
 /** The files of the people in an order, by each id under which its paper may name them. */
-async function filesIn(db: Reader, {id}: OrderTable) {
-  const ids = (await linesOf(db, id)).map(({officialId}) => officialId)
+async function filesIn(db: Reader, order: OrderTable) {
+  const ids = await concernedOfficialIds(db, order)
   const people = await officialsByIds(db, ids)
   // a paper that went out before a merger names the file that has ended
   for (const former of await mergedInto(db, ids)) {
@@ -102,6 +105,15 @@ export const orderForm: DocumentTemplate = {
   },
   requireAuthor: requireOrderAuthor,
   unkept: unarchivedIn('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
+}
+
+/** Whether handwritten changes are recorded for any of the orders that were proposed with this one. */
+export async function isChangedBySigner(db: Reader, id: string): Promise<boolean> {
+  const first = await orderById(db, id)
+  for (const order of first ? await folderOf(db, first) : [])
+    for (const edition of await editionsOf(db, orderForm.name, order.id))
+      if ((await originalOf(db, edition.id))?.signerChanges) return true
+  return false
 }
 
 /** A sheet with the warnings that have arisen since the memorandum was frozen, if there are any. */
@@ -187,7 +199,14 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: Drawing = 
     [...names].map(([id, name]) => ({kind, id, name}))
   const cited = order.kind === 'special-pay' ? await orderById(db, termsOf(order)?.waitsFor[0] ?? '') : undefined
   const {text, ...figures} = order.salaryRoundId ? increasePaper(order, people, cited) : {text: null, increases: []}
-  return {people, original, roundResult: text, figures, named: [...named('Official', names), ...named('Unit', units)]}
+  return {
+    people,
+    original,
+    roundResult: text,
+    privateAmounts: await payAmounts(db, order),
+    figures,
+    named: [...named('Official', names), ...named('Unit', units)],
+  }
 }
 
 async function drawOrder(db: Reader, order: OrderTable, drawing: Drawing = {}): Promise<Drawn> {

@@ -32,7 +32,7 @@ import {renewalText} from '../renewal/renewal.ts'
 import {orderStake} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {legacyMemo, memoBody, plainRequest} from './paper.memo.ts'
-import {frozenRequestOf, orderToSign, proposedText, requireOrderAuthor} from './paper.page.ts'
+import {frozenRequestOf, isChangedBySigner, orderToSign, proposedText, requireOrderAuthor} from './paper.page.ts'
 import {moveVerb} from './paper.people.ts'
 import {joined, newPost} from './paper.text.ts'
 
@@ -67,6 +67,7 @@ export const orderApproval: ApprovalKind = {
     return roundId ? [{subject: 'SalaryRound', id: roundId}] : []
   },
   redacted: memoWithoutPay,
+  isChangedBySigner,
   toSign: orderToSign,
   doubt: warningsBeside,
   ended: orderEnded,

@@ -1,5 +1,5 @@
 // The shipped wording of each kind of order: reason, power, command and effective day.
-import {shippedBody} from '#services/documents'
+import {amountWithholder, shippedBody} from '#services/documents'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {roundVariant} from '../increase/increase.ts'
 import {type orderActions, writtenOrder} from '../order.ts'
@@ -58,7 +58,12 @@ const citation = (order: OrderTable): string =>
   )
 
 /** `original`: the order that this one corrects or cancels. `roundResult`: what an order of a salary round gives. */
-export type Content = {people: OrderedPerson[]; original: OrderTable | undefined; roundResult: string | null}
+export type Content = {
+  people: OrderedPerson[]
+  original: OrderTable | undefined
+  roundResult: string | null
+  privateAmounts: string[]
+}
 
 /** An amendment of a round replaces the results of its own people only. A correction replaces the whole earlier order. */
 function commandOf(order: OrderTable, {original, roundResult}: Content): {variant: string; command: string} {
@@ -87,7 +92,7 @@ const remedy = 'หากไม่เห็นด้วยกับคำสั�
 /** `frozenText` is the order's text in its approval request. An order that was proposed without the remedy stays so. */
 export function orderBody(order: OrderTable, content: Content, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order
-  const {people, original, roundResult} = content
+  const {people, original, roundResult, privateAmounts} = content
   const {variant, command} = commandOf(order, content)
   const power = joined(citedPower(order), resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`)
   const {probation, ...ofPeople} = commandFacts(people)
@@ -98,8 +103,9 @@ export function orderBody(order: OrderTable, content: Content, frozenText?: stri
     kind: `order-${variant}`,
     unitId: order.unitId,
     shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}${hasRemedy ? `\n${remedy}` : ''}`,
+    privateAmounts,
     required: {
-      เหตุที่ออกคำสั่ง: preambleText(order),
+      เหตุที่ออกคำสั่ง: amountWithholder(privateAmounts)(preambleText(order)),
       อำนาจที่อ้าง: power,
       ...used({...ofPeople, คำสั่งเดิม: original ? citation(original) : '', ผลการพิจารณา: roundResult ?? ''}),
       วันที่มีผล: periodText(order, people),

@@ -25,7 +25,7 @@ export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan
   const approval = await pendingApproval(tx.db, order)
   if (!approval) throw conflict('order.signerChanges.notBegun')
   // Opinions were given on the earlier text, so they stay with the earlier request.
-  const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: t('order.signerChanges.reason')})
+  const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: null})
   const effectiveOn = {key: 'paperComparison.day', values: {day: order.effectiveOn}}
   const facts = [{label: 'order.effectiveOn', value: effectiveOn, isPublic: true}]
   await repeatPaperApproval(tx, deps, {withdrawnId: approval.requestId, requestId, scan, facts})

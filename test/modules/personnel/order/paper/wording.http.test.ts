@@ -83,8 +83,10 @@ test('a reworded order and opinion reach the signer, and one form records number
     t.notRegex(text, /ไม่พบข้อขัดข้อง|เงินเดือน เงินเดือน/)
   }
   await approve(request)
+  t.notRegex(await printedText(hr, `${request}/print`), /แก้ไขคำสั่งด้วยลายมือ/)
   t.is((await withScan(`${at}/issue`, {manner: 'external', number: '138', signerChanges: 'แก้คำสะกด'})).status, 303)
   t.regex(await printedText(hr, `${at}/print`), new RegExp(`138/2570.*26,000.*${sentence}`, 's'))
+  t.regex(await printedText(hr, `${request}/print`), /แก้ไขคำสั่งด้วยลายมือ/)
   const files = await deps.db.selectFrom('file').select('id').execute()
   t.is(files.length, 1)
   const deputy = await as({roles: ['deputy-governor']})
@@ -182,3 +184,34 @@ test('a removal after probation states the remedy, unless it was proposed withou
     .execute()
   t.notRegex(await printedText(hr, `${at}/print`), remedy)
 })
+
+for (const [kind, line] of [
+  ['salary', {toSalary: '26000'}],
+  ['probation-passed', {}],
+] as const)
+  test(`the old pay is refused in the wording and withheld in the reason of a ${kind} order`, async (t) => {
+    const {deps, hr, as, drafted, propose, governor, send} = await office(t)
+    await deps.db.updateTable('officialSalary').set({salary: 2_513_000}).execute()
+    const head = await as({roles: ['head-of-office']})
+    const preamble = 'เดิมได้รับ 25130 หรือ ๒๕,๑๓๐'
+    const {at, id} = await drafted(kind, line, {preamble})
+    const editor = wordingPath('order', id)
+    for (const pay of ['25,130', '๒๕๑๓๐']) t.is((await reword(hr, editor, (text) => `${text} ${pay}`)).status, 422)
+    t.is((await reword(hr, editor, extended)).status, 303)
+    async function assertWithheld(...paths: string[]) {
+      for (const path of paths) {
+        t.regex(await printedText(hr, path), /เดิมได้รับ 25130/, path)
+        t.regex(await printedText(head, path), /เดิมได้รับ ไม่แสดง/, path)
+        for (const {text} of [await head.get(path), await head.getJson(path)]) t.notRegex(text, /25,?130|๒๕,?๑๓๐/, path)
+      }
+    }
+    const request = await propose(at, 'head-of-office')
+    await assertWithheld(request, `${request}/print`)
+    await head.post(`${request}/signature`, {outcome: 'agree', version: '1'})
+    await governor.post(`${request}/signature`, {outcome: 'approve', version: '2'})
+    t.is((await send(`${at}/issue`, {})).status, 303)
+    await assertWithheld(at, `${at}/print`)
+    const cancellation = {kind: 'cancel', subject: 'ยกเลิก', effectiveOn: '1/2/2570', correctsOrderId: id, preamble}
+    const {location} = await hr.post('/personnel/orders', cancellation)
+    await assertWithheld(`${await propose(location?.split('?')[0] ?? '', 'head-of-office')}/print`)
+  })

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {decisionsOf, stepsOf} from '#services/approvals'
+import {signedSnapshotOf} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../../../support/html.ts'
@@ -130,4 +131,35 @@ test('changes to an order that names the typist count only after a second person
   await changeSalary('26500')
   t.is(await confirm(), 303)
   t.is((await page(order)).issue, `${order}/issue`)
+})
+
+test('every request prints the memorandum that was signed, also after two rounds of changes', async (t) => {
+  const {hr, governor, request, begin, complete, send, page, requests, signOnPaper, changeSalary} =
+    await proposedOrder(t)
+  t.is((await send(`${request}/number`, {letter: 'มห 0017.5/41'})).status, 303)
+  await signOnPaper()
+  const signed = await page(`${request}/print`)
+  t.like(signed, {letter: 'มห 0017.5/41', isChangedBySigner: false})
+  for (const salary of ['25800', '25700']) {
+    await hr.post(begin, {})
+    await changeSalary(salary)
+    t.is((await hr.post(complete, {})).status, 303)
+  }
+  const all = await requests()
+  t.is(all.length, 3)
+  for (const each of all) {
+    const path = `/decisions/${each.id}`
+    t.truthy(signedSnapshotOf(each))
+    t.deepEqual(await page(`${path}/print`), {...signed, isChangedBySigner: true})
+    t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขคำสั่งด้วยลายมือ/s)
+    const {text} = await hr.get(path)
+    t.notRegex(text, /เรียกคืน/)
+    t.deepEqual(await htmlProblems(text), [])
+  }
+  t.notRegex((await hr.get('/decisions/proposed')).text, /เรียกคืนแล้ว/)
+  const corrected = `/decisions/${all[0]?.id}`
+  t.regex(await printedText(hr, corrected), /ข้อมูลตามที่ผู้ลงนามแก้ไข.*25,700/s)
+  t.notRegex(await printedText(hr, corrected), /เห็นควร|จึงเรียนมา/)
+  t.is((await send(`${corrected}/number`, {letter: 'มห 0017.5/42', reason: 'พิมพ์ผิด'})).status, 303)
+  t.is((await page(`${request}/print`)).letter, 'มห 0017.5/42')
 })

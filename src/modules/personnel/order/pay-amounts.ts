@@ -1,0 +1,32 @@
+// The pay that a writer might type into the reason, the wording or the memorandum of an order.
+import type {Reader} from '#core'
+import {withheld} from '#services/documents'
+import {formatBaht} from '#thai'
+import {printedEveOf} from './eve.store.ts'
+import {linesOf, orderById} from './order.store.ts'
+import type {OrderTable} from './tables.ts'
+
+/** An amendment of a salary round concerns only its own people, and not everybody in the earlier order. */
+async function withUndoneOrder(db: Reader, order: OrderTable): Promise<OrderTable[]> {
+  const undone = order.correctsOrderId && !order.salaryRoundId ? await orderById(db, order.correctsOrderId) : undefined
+  return undone ? [undone, order] : [order]
+}
+
+/** Returns the ids of the people in an order and in the order that it corrects or cancels. */
+export async function concernedOfficialIds(db: Reader, order: OrderTable): Promise<string[]> {
+  const lines = await Array.fromAsync(await withUndoneOrder(db, order), ({id}) => linesOf(db, id))
+  return [...new Set(lines.flat().map(({officialId}) => officialId))]
+}
+
+/** Returns the old and new pay of the same people, each as a passage that is withheld under the official's id. */
+export async function payAmounts(db: Reader, order: OrderTable): Promise<string[]> {
+  const amounts: string[] = []
+  for (const each of await withUndoneOrder(db, order)) {
+    const lines = await linesOf(db, each.id)
+    const {salaries} = await printedEveOf(db, lines, each)
+    for (const {officialId, toSalary} of lines)
+      for (const satang of [salaries.get(officialId)?.salary, toSalary])
+        if (typeof satang === 'number') amounts.push(withheld(officialId, formatBaht(satang)))
+  }
+  return amounts
+}
