@@ -54,7 +54,7 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
   if (!template) throw invalidField('route', 'form.choiceUnknown')
   const head = await headNames(deps, tx.db, drawn.unitId, earlier?.doneOn)
   // The person who records an earlier approval need not have written its memorandum.
-  const cover = earlier ? {} : {...(await proposerNames(tx, deps, kind, head)), covers: kind.covers}
+  const cover = earlier ? {} : {...(await proposerNames(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
   const decision: DecisionTable = {
     id: newId(),
     matter,

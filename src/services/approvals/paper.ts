@@ -32,6 +32,8 @@ export type ApprovalRequest = {
   asks?: 'information' | 'orders'
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
   names?: Readonly<Record<string, string>>
+  /** Takes the place of the kind's `covers`, if only some requests of the kind need covering sentences. */
+  covers?: string
 }
 
 /**

@@ -55,7 +55,7 @@ export const proposedStep: ApprovalKind = {
     const document = paper.forSigner
       ? {opening: paper.forSigner, blocks: [heading('คำสั่งที่เสนอให้ลงนาม'), text(opening), ...blocks], closing}
       : {opening, blocks, closing, ...(urgency && {urgency})}
-    return {...request, document}
+    return {...request, document, ...(form === 'letter' && {covers: 'ร่างหนังสือ'})}
   },
   secrecy: 'ลับ',
   printed: stepTemplate,
