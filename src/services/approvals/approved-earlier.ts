@@ -161,7 +161,7 @@ export async function archiveCorrected(
   // with its day a template draws what was issued, and not the record as it is by now
   const asIssued = {...printed, draw: () => printed.draw(deps, tx.db, decision.subjectId, issued.on)}
   const number = await registryNumberOf(tx.db, printed.name, decision.subjectId)
-  await archiveIssued(tx, deps, asIssued, decision.subjectId, issued)
+  await archiveIssued(tx, deps, asIssued, decision.subjectId, {...issued, isSamePaper: true})
   if (number) await registerApproved(tx, deps, decision, {letter: number.letter})
 }
 

@@ -43,6 +43,7 @@ export {
   type Registration,
   registerOriginal,
   registryNumberOf,
+  signerChangesOf,
   takesRegistryNumber,
 } from './original/registration.ts'
 export {originalPath, wordingPath} from './paths.ts'

@@ -12,7 +12,7 @@ import {hasSameContent} from './layout/same-content.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet} from './layout/stationery.ts'
 import {originalNotes, sendScan} from './original/original.page.ts'
-import {originalOf} from './original/original.store.ts'
+import {copyOriginal, originalOf} from './original/original.store.ts'
 import {isRewordable, mayOpenScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
 import {readSheet, write, written} from './sheet-html.ts'
@@ -22,8 +22,15 @@ import type {IssuedDocumentTable} from './tables.ts'
 import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
-/** `isAnew`: it is a further edition even if it reads like the last. */
-type Issued = {on: Day; reason?: string | null; afterwards?: boolean; isAnew?: boolean}
+type Issued = {
+  on: Day
+  reason?: string | null
+  afterwards?: boolean
+  /** The document becomes a further edition even if it reads like the last. */
+  isAnew?: boolean
+  /** Nobody signs the further edition, so it keeps the scan and the signer's changes of the last one. */
+  isSamePaper?: boolean
+}
 
 /**
  * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
@@ -38,8 +45,9 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
   const before = last && !issued.isAnew && (await editionOf(tx.db, form.name, subjectId, last.edition))
   if (before && hasSameContent(readSheet(before.sheet), main)) return
+  const id = newId()
   await insertIssued(tx.db, {
-    id: newId(),
+    id,
     kind: form.name,
     subjectId,
     edition: (last?.edition ?? 0) + 1,
@@ -53,6 +61,7 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   })
+  if (last && issued.isSamePaper) await copyOriginal(tx.db, last.id, id)
 }
 
 type IssuedQuery = {

@@ -172,7 +172,8 @@ export const numberCorrection = meetings.correction({
     await meetings.change(tx, row, {number}, 'changed', {reason})
     await renumberConfirmations(tx, row, number)
     if (row.state === 'called')
-      for (const paper of [invitation, agenda]) await archiveIssued(tx, deps, paper, row.id, {on: tx.today, reason})
+      for (const paper of [invitation, agenda])
+        await archiveIssued(tx, deps, paper, row.id, {on: tx.today, reason, isSamePaper: true})
   },
 })
 

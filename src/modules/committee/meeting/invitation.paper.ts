@@ -57,7 +57,7 @@ async function numberPostponement(
   if (row.state === 'called' && signedOn > last && row.urgentReason === null)
     throw invalidField('signedOn', 'meeting.problem.signedLate', {last})
   await meetings.change(tx, row, {noticeLetter: letter, noticeSentOn: signedOn})
-  await archiveIssued(tx, deps, invitation, id, {on: signedOn})
+  await archiveIssued(tx, deps, invitation, id, {on: signedOn, isSamePaper: true})
 }
 
 const ending = `

@@ -154,7 +154,7 @@ export const noticeCorrection = meetings.correction({
       reason,
     })
     if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
-    else await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason})
+    else await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason, isSamePaper: true})
     return isMoved
   },
 })

@@ -78,7 +78,8 @@ export async function changeLetter(
   if (!row) throw notFound()
   assertUnchanged(row, version)
   await letters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
-  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges})
+  const isSamePaper = row.sentOn !== null && sameText(row.text, input.text)
+  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges, isSamePaper})
 }
 
 /** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
@@ -110,13 +111,17 @@ export async function redraftLetters(tx: Tx, before: readonly ResolutionTaskTabl
   }
 }
 
-type Sent = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null}
+type Sent = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {reason?: string | null; isSamePaper?: boolean}
 type LetterIds = {id: string; resolutionId: string; unitId: string}
 
 /** A letter with a date was sent. Changed afterwards, it is a further edition of it, with the reason. */
 async function archiveIfSent(tx: Tx, deps: Deps, {id, resolutionId, unitId}: LetterIds, sent: Sent): Promise<void> {
   if (sent.sentOn === null) return
-  await archiveIssued(tx, deps, resolutionLetter, id, {on: sent.sentOn, reason: sent.reason ?? null})
+  await archiveIssued(tx, deps, resolutionLetter, id, {
+    on: sent.sentOn,
+    reason: sent.reason ?? null,
+    isSamePaper: sent.isSamePaper ?? false,
+  })
   const record = {subject: resolutionSubject, subjectId: resolutionId, unitId}
   await attachOriginal(tx, deps, {kind: resolutionLetter.name, subjectId: id, record}, sent)
 }

@@ -283,7 +283,8 @@ export const reportSigned: PaperAct = {
     if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
     await reports.change(tx, report, signedAs(report, facts))
     await correctEarlierApproval(tx, deps, entry, facts)
-    for (const form of [1, 4, 5] as const) await archiveIssued(tx, deps, reportSheets[form], report.id, {on})
+    for (const form of [1, 4, 5] as const)
+      await archiveIssued(tx, deps, reportSheets[form], report.id, {on, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
     const report = await reports.locked(tx, entry.subjectId, null)

@@ -186,7 +186,7 @@ export const disputeCorrection = disputes.correction({
     for (const name of ['evidence', 'agreement', 'referral'] as const) {
       const on = changes[stepColumns[name][0]]
       if (on && stepColumns[name].some((column) => before[column] !== changes[column]))
-        await archiveIssued(tx, deps, disputeTemplates[name], before.id, {on, reason})
+        await archiveIssued(tx, deps, disputeTemplates[name], before.id, {on, reason, isSamePaper: true})
     }
   },
 })
@@ -215,7 +215,7 @@ export const meetingCorrection = mediations.correction({
       await disputes.change(tx, dispute, {unsettledKnownOn: heldOn, unsettledWhy: 'failed'}, 'unsettled')
     else await disputes.update(tx, dispute, {})
     if (differs(meeting, invitation))
-      await archiveIssued(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason})
-    await archiveIssued(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason})
+      await archiveIssued(tx, deps, disputeTemplates.invitation, meeting.id, {on: invitedOn, reason, isSamePaper: true})
+    await archiveIssued(tx, deps, disputeTemplates.record, meeting.id, {on: heldOn, reason, isSamePaper: true})
   },
 })

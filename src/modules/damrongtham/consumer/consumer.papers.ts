@@ -109,7 +109,7 @@ const evidence: DocumentTemplate = {
     assertSignedBetween((await matters.lockForUpdate(tx, id, 'edit', null)).receivedOn, signedOn)
     const dispute = await disputes.locked(tx, id, null)
     await disputes.change(tx, dispute, {evidenceLetter: letter, evidenceAskedOn: signedOn}, 'changed', {reason})
-    await archiveIssued(tx, deps, evidence, id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, evidence, id, {on: signedOn, reason, isSamePaper: true})
   },
 }
 
@@ -122,7 +122,7 @@ const invitation: DocumentTemplate = {
     assertSignedBetween(receivedOn, signedOn, meeting.plannedOn)
     await mediations.change(tx, meeting, {letter, invitedOn: signedOn}, 'meeting-corrected', {unitId, reason})
     await disputes.update(tx, await disputes.locked(tx, disputeId, null), {})
-    await archiveIssued(tx, deps, invitation, id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, invitation, id, {on: signedOn, reason, isSamePaper: true})
   },
 }
 
@@ -133,7 +133,7 @@ const referral: DocumentTemplate = {
     const dispute = await disputes.locked(tx, id, null)
     assertSignedBetween(dispute.unsettledKnownOn, signedOn, dispute.decidedOn)
     await disputes.change(tx, dispute, {letter, referredOn: signedOn}, 'changed', {reason})
-    await archiveIssued(tx, deps, referral, id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, referral, id, {on: signedOn, reason, isSamePaper: true})
   },
 }
 

@@ -167,6 +167,6 @@ export const signedDayCorrection = links.correction({
     if (earlier) throw invalidField('signedOn', 'link.problem.afterNews', {day: earlier.onDay})
     await links.change(tx, link, {sentOn: signedOn}, 'corrected', {reason})
     await recomputeLink(tx, deps, link.id, reason)
-    await archiveIssued(tx, deps, letterForm, link.id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, letterForm, link.id, {on: signedOn, reason, isSamePaper: true})
   },
 })

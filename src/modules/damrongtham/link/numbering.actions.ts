@@ -22,7 +22,11 @@ async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, i
   const current = orNotFound(await template.draw(deps, tx.db, id)).model
   const archived = await lastModel<object>(tx.db, template.name, id)
   const model = {...current, isOfficeLetter: false, ...archived, letter, date: formatDay(signedOn, 'th', 'long')}
-  await archiveIssued(tx, deps, {...template, draw: async () => ({model, named: []})}, id, {on: signedOn, reason})
+  await archiveIssued(tx, deps, {...template, draw: async () => ({model, named: []})}, id, {
+    on: signedOn,
+    reason,
+    isSamePaper: true,
+  })
 }
 
 /** The deadlines follow the new date. @throws Refusal invalid: a date before the signature, or after a reply or reminder */

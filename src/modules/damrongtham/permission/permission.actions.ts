@@ -132,9 +132,9 @@ export const requestCorrection = requests.correction({
       ...(contact && {contactSealed: seal(deps.keys, contactPurpose(id), contact)}),
     }
     await requests.change(tx, request, changes, 'corrected', {reason})
-    await archiveIssued(tx, deps, requestTemplates.note, id, {on: input.receivedOn, reason})
+    await archiveIssued(tx, deps, requestTemplates.note, id, {on: input.receivedOn, reason, isSamePaper: true})
     if (input.toldOn && hasResultLetter(request))
-      await archiveIssued(tx, deps, requestTemplates.result, id, {on: input.toldOn, reason})
+      await archiveIssued(tx, deps, requestTemplates.result, id, {on: input.toldOn, reason, isSamePaper: true})
   },
 })
 
@@ -145,7 +145,7 @@ export const delayCorrection = delays.correction({
   async apply(tx, delay, {reason, ...input}: DelayCorrection, {deps, parent: request}) {
     await delays.change(tx, delay, input, 'corrected', {unitId: request.unitId, reason})
     await requests.update(tx, request, {})
-    await archiveIssued(tx, deps, requestTemplates.delay, delay.id, {on: input.explainedOn, reason})
+    await archiveIssued(tx, deps, requestTemplates.delay, delay.id, {on: input.explainedOn, reason, isSamePaper: true})
   },
 })
 

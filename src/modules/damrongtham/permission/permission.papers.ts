@@ -98,7 +98,7 @@ const resultTemplate: DocumentTemplate = {
     const request = await requests.lockForUpdate(tx, id, 'edit', null)
     assertSignedBetween(request.decidedOn, signedOn)
     await requests.change(tx, request, {letter, toldOn: signedOn}, 'corrected', {reason})
-    await archiveIssued(tx, deps, resultTemplate, id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, resultTemplate, id, {on: signedOn, reason, isSamePaper: true})
   },
   hasPrivateScan: true,
   unkept: unarchivedIn('permission-result', 'permissionRequest', 'toldOn', {
@@ -135,7 +135,7 @@ const delayTemplate: DocumentTemplate = {
     const changes = {letter, explainedOn: signedOn}
     await delays.change(tx, orNotFound(all[at]), changes, 'corrected', {unitId: request.unitId, reason})
     await requests.update(tx, request, {})
-    await archiveIssued(tx, deps, delayTemplate, id, {on: signedOn, reason})
+    await archiveIssued(tx, deps, delayTemplate, id, {on: signedOn, reason, isSamePaper: true})
   },
   hasPrivateScan: true,
   unkept: unarchivedIn('permission-delay', 'permissionDelay', 'explainedOn'),

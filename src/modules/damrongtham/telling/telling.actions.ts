@@ -188,7 +188,7 @@ async function correctTelling(tx: Tx, deps: Deps, own: TellingTable, input: Tell
     await changeTelling(tx, each, {telling, note: {onDay}, verb: 'telling-corrected', reason})
   }
   if (own.way === 'letter' && (onDay !== own.onDay || letter !== own.letter))
-    await archiveIssued(tx, deps, tellingLetter, own.id, {on: onDay, reason})
+    await archiveIssued(tx, deps, tellingLetter, own.id, {on: onDay, reason, isSamePaper: true})
 }
 
 /** Records the number and date that a letter got after it was signed. @throws Refusal forbidden; conflict; invalid */

@@ -89,7 +89,7 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await steps.change(tx, row, {...(await columnsOf(tx, at, step)), accusedId}, 'step-corrected', {unitId})
   if (isOrder(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   // the accused reads the note on an edition, so it does not give the officer's reason
-  if (step.paper) await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด'})
+  if (step.paper) await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
 
   const record = {subjectId: id, unitId}
   await removeScans(tx, stepSubject, id, correction)

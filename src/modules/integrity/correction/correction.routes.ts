@@ -1,13 +1,13 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
-import {attachOriginal, duplicateNumberQuestions, originalFields} from '#services/documents'
+import {attachOriginal, duplicateNumberQuestions, originalFields, signerChangesOf} from '#services/documents'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formModel, type Routes, translatorFor, widgetsOf} from '#web'
 import {stepById} from '../docket/docket.store.ts'
 import {docketRecord, stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms, staysOpen, unlessShutOut} from '../docket/docket-form.ts'
-import {openDocket} from '../docket/lock.ts'
+import {lockDocket, openDocket} from '../docket/lock.ts'
 import {kindOf} from '../kinds.ts'
 import {orderNumberQuestions} from '../step/order-number.ts'
 import {stepTemplate} from '../step/paper.ts'
@@ -85,7 +85,11 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       reason: field.omissible(correctionReason),
     },
     adapt: ({row}) => (row.letter !== null && mayNumber(row) ? {} : {reason: null}),
-    values: ({row}) => ({letter: row.letter, signedOn: row.onDay}),
+    values: async ({row}) => ({
+      letter: row.letter,
+      signedOn: row.onDay,
+      signerChanges: await signerChangesOf(deps.db, stepTemplate.name, row.id),
+    }),
     // The register of orders refuses a number that is taken.
     questions: ({row, ...at}, {letter, signedOn}) =>
       kindOf(row.kind)?.isOrder
@@ -95,8 +99,10 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
             subjectId: row.id,
           }),
     async run(tx, {row, docket}, input) {
-      await recordNumberAndDate(tx, deps, row.id, input)
+      await lockDocket(tx, row.docketId)
+      // The edition that was signed gets the original first, and the numbered edition takes it over.
       await attachOriginal(tx, deps, {kind: stepTemplate.name, subjectId: row.id, record: docketRecord(docket)}, input)
+      await recordNumberAndDate(tx, deps, row.id, input)
       return staysOpen(tx, row.docketId)
     },
   })

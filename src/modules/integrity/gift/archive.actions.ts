@@ -8,7 +8,7 @@ import {giftById} from './gift.store.ts'
 import {giftSubject} from './gift.ts'
 import {isIssued} from './stage.ts'
 
-type Archiving = OriginalInput & {on?: Day; reason?: string; letter?: string | null}
+type Archiving = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
 
 /** Returns the number and date of an edition. A report that was recorded from paper begins with the number typed there. */
 async function registeredAs({db}: Tx, id: string, editionId: string | undefined) {
@@ -25,12 +25,12 @@ async function registeredAs({db}: Tx, id: string, editionId: string | undefined)
  * registry's number. The caller has checked the permission.
  */
 export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archiving: Archiving = {}): Promise<void> {
-  const {on = tx.today, reason = null, letter, ...original} = archiving
+  const {on = tx.today, reason = null, letter, isSamePaper = false, ...original} = archiving
   const gift = await giftById(tx.db, id)
   if (!isIssued(gift)) return
   const kind = giftMemorandum.name
   const earlier = await editionsOf(tx.db, kind, id)
-  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason})
+  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason, isSamePaper})
   const isNewEdition = (await editionsOf(tx.db, kind, id)).length > earlier.length
   const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await registeredAs(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}

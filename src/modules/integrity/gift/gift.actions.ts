@@ -132,7 +132,13 @@ export async function recordRuling(tx: Tx, deps: Deps, id: string, ruling: Paper
   await rule(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
   await noteSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {field: 'decidedByName'})
-  await archiveGiftReport(tx, deps, id, {on: input.decidedOn, letter, scan, signerChanges})
+  await archiveGiftReport(tx, deps, id, {
+    on: input.decidedOn,
+    letter,
+    scan,
+    signerChanges,
+    isSamePaper: gift.sentUpOn !== null,
+  })
   await attach(tx, gift, files)
 }
 
@@ -144,7 +150,7 @@ export async function settleGift(
 ): Promise<void> {
   const gift = await lockFor(tx, 'settlement', id, version)
   await gifts.change(tx, gift, {...input, state: gift.state === 'decided' ? 'closed' : gift.state}, 'settled')
-  await archiveGiftReport(tx, deps, id)
+  await archiveGiftReport(tx, deps, id, {isSamePaper: true})
   await attach(tx, gift, files)
 }
 
@@ -174,7 +180,7 @@ export const reportCorrection = gifts.correction({
     if (!wrongScans.every((fileId) => attached.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
     await removeScans(tx, giftSubject, gift.id, {wrongScans, reason})
     await gifts.change(tx, gift, columns, 'changed', {reason})
-    await archiveGiftReport(tx, deps, gift.id, {reason})
+    await archiveGiftReport(tx, deps, gift.id, {reason, isSamePaper: true})
     await attach(tx, gift, input.files)
   },
 })
@@ -211,7 +217,7 @@ export const stepWithdrawal = gifts.withdrawal({
     const {ruling, outcome} = {...gift, ...changes}
     const state = ruling === null ? 'reported' : outcome === null ? 'decided' : 'closed'
     await gifts.change(tx, gift, {...changes, state}, 'taken-back', {reason})
-    await archiveGiftReport(tx, deps, gift.id, {reason})
+    await archiveGiftReport(tx, deps, gift.id, {reason, isSamePaper: step !== 'sending'})
     if (step === 'ruling') await withdrawSignatures(tx, {subjectId: gift.id})
   },
 })
@@ -257,13 +263,13 @@ export const giftReported: PaperAct = {
     if (doneOn < countsFrom(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: countsFrom(gift)})
     if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})
-    await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber})
+    await archiveGiftReport(tx, deps, subjectId, {letter: paperNumber, isSamePaper: true})
   },
   async withdraw(tx, {subjectId}, reason, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
     if (gift.ruling && !(await isRuledOnPaper(tx.db, subjectId))) throw conflict('gift.problem.rulingFirst')
     await gifts.change(tx, gift, {state: 'withdrawn'}, 'withdrawn', {reason})
-    await archiveGiftReport(tx, deps, subjectId, {reason})
+    await archiveGiftReport(tx, deps, subjectId, {reason, isSamePaper: true})
   },
 }
 

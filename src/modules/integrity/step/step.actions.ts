@@ -174,5 +174,5 @@ export async function numberStep(tx: Tx, deps: Deps, {id, docketId, kind}: StepT
     await registerOrderNumber(tx, at, id, letter)
   }
   await steps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
-  await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today})
+  await archiveIssued(tx, deps, stepTemplate, id, {on: tx.today, isSamePaper: true})
 }

@@ -127,6 +127,6 @@ export const agreementCorrection: TextCorrection = {
     const row = await agreements.locked(tx, id, null)
     await acceptTerms(tx, row)
     await settleReports(tx, row)
-    await archiveIssued(tx, deps, agreementSheet, id, {on: row.signedOn ?? tx.today, reason})
+    await archiveIssued(tx, deps, agreementSheet, id, {on: row.signedOn ?? tx.today, reason, isSamePaper: true})
   },
 }

@@ -111,7 +111,7 @@ export const signatureCorrection = agreements.correction({
     await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
     await noteReceiver(tx, deps, row, row.id, input)
     const latest = (await changesOf(tx.db, row.id)).find(({state}) => state === 'signed')
-    await archiveIssued(tx, deps, agreementSheet, row.id, {on: latest?.signedOn ?? signedOn, reason})
+    await archiveIssued(tx, deps, agreementSheet, row.id, {on: latest?.signedOn ?? signedOn, reason, isSamePaper: true})
   },
 })
 
@@ -125,6 +125,6 @@ export const changeSignatureCorrection = changes.correction({
     const receiverName = input.receiverName ?? (await paperSigner(tx.db, row.id, change.id))
     if (receiverName) await noteReceiver(tx, deps, row, change.id, {...input, receiverName})
     if (change.edition === row.edition)
-      await archiveIssued(tx, deps, agreementSheet, row.id, {on: signedOn, reason: input.reason})
+      await archiveIssued(tx, deps, agreementSheet, row.id, {on: signedOn, reason: input.reason, isSamePaper: true})
   },
 })

@@ -144,7 +144,7 @@ export const agreementReported: PaperAct = {
     if (!report) throw notFound()
     assertAfterEnd(report, doneOn)
     await reports.change(tx, report, {sentOn: doneOn}, 'reported', {unitId, after: {period: report.period}})
-    await archiveIssued(tx, deps, reportSheet, report.id, {on: doneOn})
+    await archiveIssued(tx, deps, reportSheet, report.id, {on: doneOn, isSamePaper: true})
   },
 }
 

@@ -242,7 +242,7 @@ export const roundAnnounced: PaperAct = {
     const days = {approvedOn: doneOn, announcedOn: doneOn}
     await rounds.change(tx, round, {...days, announcementNumber: paperNumber}, 'announcement-corrected')
     await correctEarlierApproval(tx, deps, entry, facts)
-    await archiveIssued(tx, deps, announcement, round.id, {on: doneOn})
+    await archiveIssued(tx, deps, announcement, round.id, {on: doneOn, isSamePaper: true})
   },
   async withdraw(tx, entry, reason) {
     const round = await rounds.locked(tx, entry.subjectId, null)

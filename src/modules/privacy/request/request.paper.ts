@@ -63,7 +63,7 @@ export const answerTemplate: DocumentTemplate = {
     if (signedOn < row.receivedOn) throw invalidField('signedOn', 'privacy.notBefore', {day: row.receivedOn})
     await requests.change(tx, row, {letter})
     const dated = {...answerTemplate, draw: () => drawAnswer(deps, tx.db, id, signedOn)}
-    await archiveIssued(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม'})
+    await archiveIssued(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม', isSamePaper: true})
   },
   unkept: async () => [],
 }

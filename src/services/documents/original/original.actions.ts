@@ -6,7 +6,7 @@ import {editionOf, editionsOf} from '../issued.store.ts'
 import {readSheet} from '../sheet-html.ts'
 import {type Authorship, documentTemplates} from '../template.ts'
 import {type OriginalInput, scanKinds} from './original.fields.ts'
-import {insertOriginal, originalOf, updateOriginal} from './original.store.ts'
+import {insertOriginal, originalOf, replaceScan, updateOriginal} from './original.store.ts'
 import {hasBlankNumber, mayOpenScan} from './original.ts'
 
 type Numbered = {letter: string | null; signedOn: Day | null}
@@ -41,6 +41,7 @@ export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Aut
 /**
  * Stores the input of `originalFields` with the last edition of a document. A form that issues the document calls this
  * after `archiveIssued`, and has checked the permission. `numbered` is for a document whose record has no number.
+ * An empty field leaves the stored scan or changes as they are.
  */
 export async function attachOriginal(
   tx: Tx,
@@ -50,7 +51,13 @@ export async function attachOriginal(
 ): Promise<void> {
   if (!scan && !signerChanges && !numbered?.letter) return
   const {id} = orNotFound((await editionsOf(tx.db, kind, subjectId)).at(-1))
-  await saveOriginal(tx, deps, id, record, {scan, signerChanges, ...(numbered?.letter && {numbered})})
+  const stored = (await originalOf(tx.db, id))?.signerChanges
+  if (!scan && !numbered?.letter && signerChanges === stored) return
+  await saveOriginal(tx, deps, id, record, {
+    scan,
+    signerChanges: signerChanges ?? stored,
+    ...(numbered?.letter && {numbered}),
+  })
 }
 
 export type EditionAddress = {kind: string; subjectId: string; edition: number}
@@ -81,9 +88,13 @@ export async function recordOriginal(
 ): Promise<void> {
   const {template, row, record, original, takesNumber} = await loadEdition(deps, tx.db, tx.caller, address)
   if (version !== (original?.version ?? 0)) throw conflict('refusal.changed')
-  if (takesNumber && template.recordNumber && letter && signedOn) {
-    await template.recordNumber(tx, deps, address.subjectId, {letter, signedOn})
-    return attachOriginal(tx, deps, {...address, record}, changes)
-  }
-  await saveOriginal(tx, deps, row.id, record, {...changes, numbered: {letter, signedOn: letter && signedOn}})
+  const forRecord = takesNumber && template.recordNumber && letter && signedOn ? {letter, signedOn} : null
+  const saved = forRecord
+    ? {...changes, signerChanges: changes.signerChanges ?? original?.signerChanges}
+    : {...changes, numbered: {letter, signedOn: letter && signedOn}}
+  if (!forRecord || original || saved.scan || saved.signerChanges) await saveOriginal(tx, deps, row.id, record, saved)
+  if (original?.fileId && (changes.scan || changes.removeScan))
+    await replaceScan(tx.db, original.fileId, (await originalOf(tx.db, row.id))?.fileId ?? null)
+  // The number comes last, so that both the edition that was signed and the numbered edition have the original.
+  if (forRecord) await template.recordNumber?.(tx, deps, address.subjectId, forRecord)
 }

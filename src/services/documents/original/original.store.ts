@@ -12,6 +12,17 @@ export const insertOriginal = (db: Writer, row: SignedOriginalTable) =>
 export const updateOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
   db.updateTable('signedOriginal').set(row).where('id', '=', id).execute()
 
+/** Gives a further edition the scan and the signer's changes of an earlier one. Both editions refer to one file. */
+export async function copyOriginal(db: Writer, fromId: string, id: string): Promise<void> {
+  const {fileId = null, signerChanges = null} = (await originalOf(db, fromId)) ?? {}
+  if (fileId || signerChanges)
+    await insertOriginal(db, {id, letter: null, signedOn: null, signerChanges, fileId, version: 1})
+}
+
+/** Replaces or removes a scan in all editions that share it. */
+export const replaceScan = (db: Writer, oldFileId: string, fileId: string | null) =>
+  db.updateTable('signedOriginal').set({fileId}).where('fileId', '=', oldFileId).execute()
+
 export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedOriginal').where('id', '=', id).execute()
 
 /** In the check for duplicates, the kind of a number that is stored under the id of a record and not of an edition. */

@@ -64,3 +64,9 @@ export async function archivedMemorandumId(
   const main = readSheet((await editionOf(db, template.name, subjectId, last.edition)).sheet)
   return elementsIn(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
 }
+
+/** Returns what the signer changed in a document's last edition. The caller has checked that the reader is an author. */
+export async function signerChangesOf(db: Reader, kind: string, subjectId: string): Promise<string | null> {
+  const last = (await editionsOf(db, kind, subjectId)).at(-1)
+  return (last && (await originalOf(db, last.id)))?.signerChanges ?? null
+}

@@ -127,7 +127,7 @@ export const engagementCorrection = engagements.correction({
       const isChanged = differs(entry, {letter, sentOn})
       if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
       if (template && (isChanged || changes.title || changes.responseDueOn))
-        await archiveIssued(tx, deps, template, row.id, {on: tx.today, reason})
+        await archiveIssued(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
     }
   },
 })

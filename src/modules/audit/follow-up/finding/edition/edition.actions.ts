@@ -148,7 +148,11 @@ export async function numberLetter(
   if (signedOn && signedOn < edition.proposedOn)
     throw invalidField('signedOn', 'engagement.problem.beforeLastStep', {day: edition.proposedOn})
   await editions.change(tx, edition, {letter}, 'edition-numbered', {unitId: finding.unitId, ...(reason && {reason})})
-  await archiveIssued(tx, deps, editionLetterOn(signedOn), id, {on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ'})
+  await archiveIssued(tx, deps, editionLetterOn(signedOn), id, {
+    on: tx.today,
+    reason: reason ?? 'ลงเลขที่หนังสือ',
+    isSamePaper: true,
+  })
   await attachOriginal(tx, deps, {kind: editionLetter.name, subjectId: id, record: findingRecord(finding)}, original)
 }
 

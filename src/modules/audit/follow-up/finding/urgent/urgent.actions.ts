@@ -38,6 +38,10 @@ export async function reportUrgently(
   )
   // drawn anew after an amendment, the letter would say what the governor was never told
   if (!reason || row.edition === null)
-    await archiveIssued(tx, deps, urgentLetter, id, {on: reportedOn, reason: reason ?? null})
+    await archiveIssued(tx, deps, urgentLetter, id, {
+      on: reportedOn,
+      reason: reason ?? null,
+      isSamePaper: Boolean(reason),
+    })
   await attachOriginal(tx, deps, {kind: urgentLetter.name, subjectId: id, record: findingRecord(row)}, original)
 }
