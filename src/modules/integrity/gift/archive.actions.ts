@@ -30,7 +30,7 @@ export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archivin
   if (!isIssued(gift)) return
   const kind = giftMemorandum.name
   const earlier = await editionsOf(tx.db, kind, id)
-  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason, isSamePaper})
+  await archiveIssued(tx, deps, giftMemorandum, id, {on, reason, isSamePaper, isAnew: !isSamePaper})
   const isNewEdition = (await editionsOf(tx.db, kind, id)).length > earlier.length
   const numbered = letter ? {letter, signedOn: null} : isNewEdition && (await registeredAs(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
