@@ -138,7 +138,7 @@ export type ApprovalKind = {
   printed?: DocumentTemplate
   /** The number of a record that is itself the memorandum. It is printed unless the request has a number of its own. */
   memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
-  /** Whether handwritten changes were recorded when the order was numbered. The printed request then says so. */
+  /** For a kind without `printed`: whether handwritten changes were recorded when the order was numbered. The printed request then says so. */
   isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
   /** The order or letter itself, clean and with these lines under the signature. It is printed behind the open request. */
   toSign?(

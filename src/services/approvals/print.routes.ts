@@ -6,7 +6,7 @@ import {type Note, reconstructAppearance, type Sheet, showTogether, showWithAppe
 import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import type {Known} from './decision.page.ts'
 import {stepsOf} from './decision.store.ts'
-import {approvalKinds, currentRound, decisionPath, isIssuedState, namesOf} from './decision.ts'
+import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
@@ -15,8 +15,8 @@ import {memorandumRequestOf, sinceDecided} from './request-forms.ts'
 import {printedWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {postOf, signatureLines, withoutName} from './signature.ts'
+import {isChangedBySigner} from './signed-original.ts'
 import {signedSnapshotOf} from './signed-snapshot.ts'
-import {isSupersededBySigner} from './signer-changes.ts'
 import {likelySigner} from './signers.ts'
 
 export async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -68,9 +68,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const {letter, datedOn} = await readMemorandumNumber(deps, deps.db, decision)
   const model = printPage({
     datedOn,
-    isChangedBySigner:
-      isSupersededBySigner(decision) ||
-      (isIssuedState(state) && (await kind?.isChangedBySigner?.(deps.db, subjectId)) === true),
+    isChangedBySigner: await isChangedBySigner(deps.db, kind, decision),
     warnings,
     particulars: (await kind?.particulars?.(deps.db, ctx.state.caller.ability, decision)) ?? [],
     letter: letter ?? (await kind?.memorandumNumber?.(deps.db, subjectId)) ?? null,

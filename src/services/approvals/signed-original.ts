@@ -1,11 +1,14 @@
 // Connects an approval request to the signed original of the document that was archived when it was approved.
-import {type Ability, type Deps, type Module, type Tx, translator} from '#core'
-import {type Registration, registerOriginal} from '#services/documents'
+
+import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
+import {editionsOf, originalOf, type Registration, registerOriginal} from '#services/documents'
 import {filesSeenBy} from '#services/files'
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import {readableRecords} from '#services/history'
 import {decisionsOf, knownDecision, stepsOf} from './decision.store.ts'
 import {approvalKind, approvalKinds, isIssuedState} from './decision.ts'
+import type {ApprovalKind} from './paper.ts'
+import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
@@ -14,6 +17,16 @@ export async function registerApproved(tx: Tx, deps: Deps, decision: DecisionTab
   const {printed: template} = await approvalKind(deps.modules, matter)
   const record = {subject: 'Decision', subjectId: id, unitId}
   if (template) await registerOriginal(tx, deps, {template, subjectId, record}, registration)
+}
+
+/** Whether the signer changed the request's document by hand. The changes of a later request's edition do not count. */
+export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
+  const {id, state, matter, subject, subjectId} = decision
+  if (!isIssuedState(state)) return isSupersededBySigner(decision)
+  if (!kind?.printed) return (await kind?.isChangedBySigner?.(db, subjectId)) ?? false
+  const next = (await decisionsOf(db, subject, subjectId)).findLast((each) => each.matter === matter && each.id > id)
+  const edition = (await editionsOf(db, kind.printed.name, subjectId)).findLast((each) => !next || each.id < next.id)
+  return Boolean(edition && (await originalOf(db, edition.id))?.signerChanges)
 }
 
 /** An edition belongs to the last request before it. An edition that was drawn afterwards belongs to the last approved one. */

@@ -72,6 +72,7 @@ export {rewordedBody} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {amountWithholder} from './wording/typed-facts.ts'
 export {copyWording} from './wording/wording.actions.ts'
+export {ownWording} from './wording/wording.store.ts'
 export {type Fact, shippedBody, type Wording} from './wording/wording.ts'
 
 export const documents: Module = {

@@ -41,7 +41,10 @@ async function issueMemorandum(
   const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
   t.is((await auditor.client.get(form)).status, 403)
   t.is((await read(chief, print)).letter, null)
-  await sendWithScan(t, chief, form, {letter: 'มห 0017.6/4321', signedOn: '14/1/2570'}, print)
+  t.notRegex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
+  const signed = {letter: 'มห 0017.6/4321', signedOn: '14/1/2570', signerChanges: 'ตัดย่อหน้าสุดท้าย'}
+  await sendWithScan(t, chief, form, signed, print)
+  t.regex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
   for (const address of [print, `${request}/print`])
     t.like(await read(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})

@@ -18,7 +18,7 @@ import {nationalIdsSeen, orderForm, paysSeen} from './paper/paper.page.ts'
 import {orderApproval} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, updateOrder} from './proposal.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
-import {signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
+import {requestBeforeChanges, signerChangesObstacle, signerChangesOffer} from './signer-changes/signer-changes.ts'
 import type {OrderTable} from './tables.ts'
 
 const one = orderPath(':id')
@@ -83,9 +83,11 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     async widgets(order, t, _, {refused, values}) {
       const year = registerYear((await approvalDay(deps.db, order.decisionId)) ?? deps.clock.today())
       const next = writtenNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
+      const otherChanges = {label: 'order.signerChanges.other', help: 'order.signerChanges.otherHelp'}
       return {
         manner: {options: issueManners.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
         together: await together(order),
+        signerChanges: (await requestBeforeChanges(deps.db, order)) ? otherChanges : {},
         asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
       }
     },

@@ -1,16 +1,18 @@
 // The announcement (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
 import {can, type Reader} from '#core'
 import {notFound} from '#lib'
-import {type EditableDocument, rewordedBody, shippedBody} from '#services/documents'
-import {addDays, fiscalYearEnd, formatDay, fullName} from '#thai'
+import {type EditableDocument, ownWording, rewordedBody, shippedBody} from '#services/documents'
+import {addDays, bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, formatDay, fullName} from '#thai'
 import {withQuery} from '#web'
 import {civilServant, postName} from '../official/official.ts'
 import {paragraphsOf} from '../paragraphs.ts'
 import {type Directory, directoryOn} from '../unit/unit-directory.ts'
-import {retirementsPath} from './retirement-filter.ts'
+import {retirementsPath, yearsFrom} from './retirement-filter.ts'
 import type {Retirement} from './retirements.store.ts'
 
 export const noticePath = `${retirementsPath}/notice`
+
+const noticeKind = 'retirement-notice'
 
 const shipped = `
   ด้วยข้าราชการและเจ้าหน้าที่ในสังกัดส่วนราชการของ{จังหวัด} จำนวน {จำนวน} ราย ครบเกษียณอายุ และจะพ้นจากราชการเมื่อสิ้นปีงบประมาณ พ.ศ. {ปีงบประมาณ} ดังบัญชีรายชื่อแนบท้ายประกาศนี้
@@ -21,7 +23,7 @@ type Facts = Record<'year' | 'count' | 'civil', number | string> & {province: st
 
 const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts) =>
   shippedBody({
-    kind: 'retirement-notice',
+    kind: noticeKind,
     unitId,
     shipped,
     required: {จำนวน: String(count), ปีงบประมาณ: String(year), วันที่พ้นจากราชการ: since},
@@ -34,20 +36,42 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
     },
   })
 
-/** The announcement has no record, so its wording and its signed copies belong to the province. */
+/** An announcement has no record. The id of its wording is the province's id with the year as its last four characters. */
+const idOfYear = (provinceId: string, year: number): string => `${provinceId.slice(0, -4)}${year}`
+
+/** Returns the id of a year's wording. A wording that was saved under the province's own id serves the year of its saving. */
+export async function noticeWordingId(db: Reader, provinceId: string, year: number): Promise<string> {
+  const id = idOfYear(provinceId, year)
+  if (await ownWording(db, noticeKind, id)) return id
+  const ofProvince = await ownWording(db, noticeKind, provinceId)
+  return ofProvince && fiscalYearOf(bangkokDay(ofProvince.recordedAt)) === year ? provinceId : id
+}
+
+/** @throws Refusal not-found unless the id is that of a province, or of one of its coming years */
+async function provinceAndYear(db: Reader, id: string, today: Day) {
+  for (const province of (await directoryOn(db)).values()) {
+    if (province.parentId !== null) continue
+    const year =
+      id === province.id ? fiscalYearOf(today) : yearsFrom(today).find((each) => idOfYear(province.id, each) === id)
+    if (year) return {unitId: province.id, province: province.name, year}
+  }
+  throw notFound()
+}
+
+/** Each year has its own wording. The signed copies belong to the province, so that those of past years stay in reach. */
 export const editableNotice: EditableDocument = {
-  name: 'retirement-notice',
+  name: noticeKind,
   isNeverArchived: true,
-  recurringKind: 'retirement-notice',
-  async requireAuthor(_, db, {ability}, unitId) {
-    if ((await directoryOn(db)).get(unitId)?.parentId !== null || !can(ability, 'draft', 'Order', {unitId}))
-      throw notFound()
-    return {record: {subject: 'Unit', subjectId: unitId, unitId}, href: noticePath, stage: 'draft'}
+  async requireAuthor({clock}, db, {ability}, id) {
+    const {unitId, year} = await provinceAndYear(db, id, clock.today())
+    if (!can(ability, 'draft', 'Order', {unitId})) throw notFound()
+    const href = id === unitId ? noticePath : `${noticePath}?year=${year}`
+    return {record: {subject: 'Unit', subjectId: unitId, unitId}, href, stage: 'draft'}
   },
-  async draft(_, db, unitId) {
-    const province = (await directoryOn(db)).get(unitId)?.name ?? ''
-    const {wording} = noticeBody(unitId, {year: '…', count: '…', civil: '…', province, since: 'ตั้งแต่วันที่ …'})
-    return {title: 'ประกาศผู้พ้นจากราชการเพราะครบเกษียณอายุ', wording, names: [], takesUrgency: false}
+  async draft({clock}, db, id) {
+    const {unitId, province, year} = await provinceAndYear(db, id, clock.today())
+    const {wording} = noticeBody(unitId, {year, count: '…', civil: '…', province, since: 'ตั้งแต่วันที่ …'})
+    return {title: `ประกาศผู้พ้นจากราชการเพราะครบเกษียณอายุ ปีงบประมาณ พ.ศ. ${year}`, wording, names: [], takesUrgency: false}
   },
 }
 
@@ -71,7 +95,7 @@ export async function retirementNotice(db: Reader, {unitId, year, rows, director
     ]),
     head: `ประกาศ${province}`,
     subject,
-    text: paragraphsOf((await rewordedBody(db, wording, unitId)) ?? document),
+    text: paragraphsOf((await rewordedBody(db, wording, await noticeWordingId(db, unitId, year))) ?? document),
     given: 'ประกาศ ณ วันที่ ................................................',
     signature,
     isUsual,

@@ -10,7 +10,7 @@ import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
-import {editableNotice, noticePath, retirementNotice} from './notice.paper.ts'
+import {editableNotice, noticePath, noticeWordingId, retirementNotice} from './notice.paper.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
 import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
 import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
@@ -160,7 +160,8 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const [signer] = await signersOf(deps, deps.db, {offices: ['governor'], unitId, matter: 'retirement-notice'})
   const notice = await retirementNotice(deps.db, {unitId, year, rows, directory, signature: signer?.lines ?? []})
   const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
-  await showWithSignedCopies(ctx, deps, editableNotice, unitId, sheet)
+  const wordingId = await noticeWordingId(deps.db, unitId, year)
+  await showWithSignedCopies(ctx, deps, editableNotice, unitId, {...sheet, wordingId})
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

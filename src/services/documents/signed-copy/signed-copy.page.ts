@@ -14,8 +14,14 @@ export function signedCopyLabel({letter, signedOn: day, period}: SignedCopy, t: 
   return period ? `${period}: ${label}` : label
 }
 
-/** `period` names the year or the days that this print covers. The form for a signed copy proposes it. */
-type ShownSheet = Sheet & {notes?: Note[]; isDraft?: boolean; period?: string | undefined}
+type ShownSheet = Sheet & {
+  notes?: Note[]
+  isDraft?: boolean
+  /** The year or the days that this print covers. The form for a signed copy proposes it. */
+  period?: string | undefined
+  /** The id under which this print is reworded, if each period has a wording of its own. */
+  wordingId?: string
+}
 
 /**
  * Shows the document with a list of its signed copies. Its authors get links to the scans, to the wording editor and to the
@@ -26,7 +32,7 @@ export async function showWithSignedCopies(
   deps: Deps,
   {name, requireAuthor, recurringKind}: Pick<DocumentTemplate, 'name' | 'requireAuthor' | 'recurringKind'>,
   subjectId: string,
-  {view, model, notes = [], isDraft = false, period}: ShownSheet,
+  {view, model, notes = [], isDraft = false, period, wordingId = subjectId}: ShownSheet,
 ): Promise<void> {
   const t = translatorFor(ctx)
   const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
@@ -39,7 +45,7 @@ export async function showWithSignedCopies(
   const own = recurringKind && (await ownWording(deps.db, recurringKind, subjectId))
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
   const actions = [
-    ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, subjectId)}] : []),
+    ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, wordingId)}] : []),
     ...(author ? [{label: t('original.form.addCopy.title'), href: withQuery(copiesPath, {period})}] : []),
   ]
   await sendDocument(ctx, deps, view, model, {notes: [...notes, ...reworded, ...caveat, ...copies], actions, isDraft})

@@ -83,10 +83,10 @@ test('a reworded order and opinion reach the signer, and one form records number
     t.notRegex(text, /ไม่พบข้อขัดข้อง|เงินเดือน เงินเดือน/)
   }
   await approve(request)
-  t.notRegex(await printedText(hr, `${request}/print`), /แก้ไขคำสั่งด้วยลายมือ/)
+  t.notRegex(await printedText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   t.is((await withScan(`${at}/issue`, {manner: 'external', number: '138', signerChanges: 'แก้คำสะกด'})).status, 303)
   t.regex(await printedText(hr, `${at}/print`), new RegExp(`138/2570.*26,000.*${sentence}`, 's'))
-  t.regex(await printedText(hr, `${request}/print`), /แก้ไขคำสั่งด้วยลายมือ/)
+  t.regex(await printedText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   const files = await deps.db.selectFrom('file').select('id').execute()
   t.is(files.length, 1)
   const deputy = await as({roles: ['deputy-governor']})
@@ -152,7 +152,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   const certificate = issue.replace(/issue$/, 'print')
   const editors = {
     [certificate]: wordingPath('certificate', issue.split('/').at(-2) ?? ''),
-    '/personnel/officials/retirements/notice': wordingPath('retirement-notice', province),
+    '/personnel/officials/retirements/notice': wordingPath('retirement-notice', `${province.slice(0, -4)}2570`),
     [`${handoverPath(official.id)}/print`]: wordingPath('work-handover', official.id),
   }
   for (const [print, editor] of Object.entries(editors)) {
@@ -162,7 +162,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
     t.true((await printedText(hr, print)).includes(sentence))
     if (print === certificate) continue
     await recordSignedCopy(t, hr, auditor, print)
-    t.false((await printedText(hr, print)).includes(sentence))
+    t.is((await printedText(hr, print)).includes(sentence), print.endsWith('/notice'), 'a year keeps its wording')
   }
   t.is((await withScan(issue, {number: '45', issuedOn: '16/1/2570'})).status, 422)
   t.is((await withScan(issue, {number: '45', issuedOn: '14/1/2570'})).status, 303)
@@ -215,3 +215,14 @@ for (const [kind, line] of [
     const {location} = await hr.post('/personnel/orders', cancellation)
     await assertWithheld(`${await propose(location?.split('?')[0] ?? '', 'head-of-office')}/print`)
   })
+
+test('each year has its own retirement announcement, and the province’s id rewords the present year', async (t) => {
+  const {hr, province} = await office(t)
+  const print = (year: number) => `/personnel/officials/retirements/notice?year=${year}`
+  const [editor = ''] = /\/documents\/[\w/-]+\/wording/.exec((await hr.get(print(2571))).text) ?? []
+  t.is((await reword(hr, editor, (text) => `${text}\nพิธีปีหน้า`)).location, print(2571))
+  await reword(hr, wordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
+  const added = async (year: number) => (await printedText(hr, print(year))).match(/พิธี\S+/g)?.join()
+  t.deepEqual(await Array.fromAsync([2570, 2571, 2572], added), ['พิธีปีนี้', 'พิธีปีหน้า', undefined])
+  t.is((await hr.get(editor.replace('2571/', '2500/'))).status, 404)
+})

@@ -151,7 +151,7 @@ test('every request prints the memorandum that was signed, also after two rounds
     const path = `/decisions/${each.id}`
     t.truthy(signedSnapshotOf(each))
     t.deepEqual(await page(`${path}/print`), {...signed, isChangedBySigner: true})
-    t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขคำสั่งด้วยลายมือ/s)
+    t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขเอกสารด้วยลายมือ/s)
     const {text} = await hr.get(path)
     t.notRegex(text, /เรียกคืน/)
     t.deepEqual(await htmlProblems(text), [])
