@@ -73,6 +73,14 @@ test('a remark in a follow-up report ends with its signed copy, and the unit’s
   }
 })
 
+test('recording an older copy keeps the remark for the next report', async (t) => {
+  const {chief, client, form, engagement} = await signedReport(t)
+  const print = `${engagement}/follow-up/print`
+  await reword(client, await editorLinkedFrom(chief, print), (text) => `${text}\nไตรมาสนี้ขอให้กำชับ`)
+  t.is((await client.post(form, {letter: 'มห 800', signedOn: '5/10/2569'})).status, 303)
+  t.regex((await client.get(print)).text, /ไตรมาสนี้/)
+})
+
 test('a signed copy is listed with the period of the report that was printed', async (t) => {
   const {client} = (await engagementOffice(t)).chief
   const print = await client.get('/audit/findings/report?from=1/10/2569&to=31/12/2569')

@@ -10,7 +10,7 @@ export async function recordSignedCopy(t: ExecutionContext, author: Client, othe
   const [form = ''] = /\/documents\/[\w/-]+\/signed-copies/.exec((await author.get(print)).text) ?? []
   t.not(form, '', print)
   const record = (client: Client) =>
-    client.upload(form, {letter: 'มห 901', signedOn: '8/1/2570'}, pdfNamed('signed.pdf', 'scan'))
+    client.upload(form, {letter: 'มห 901', signedOn: '15/1/2570'}, pdfNamed('signed.pdf', 'scan'))
   t.true([403, 404].includes((await record(other)).status), print)
   t.is((await record(author)).status, 303, print)
   const scan = `${form}/1/scan`

@@ -1,6 +1,6 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {conflict, newId, notFound, orNotFound} from '#lib'
-import type {Day} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import type {Upload} from '#web'
 import {saveOriginal} from '../original/original.actions.ts'
 import {editableDocuments} from '../wording/editable.ts'
@@ -38,7 +38,8 @@ export async function addSignedCopy(
   const id = await insertSignedCopy(tx, name, subjectId, input)
   await saveOriginal(tx, deps, id, record, {scan, numbered: {letter, signedOn}})
   const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
-  if (!own) return
+  // A copy that is recorded late may be older than the wording, which is then meant for the next copy.
+  if (!own || signedOn < bangkokDay(own.recordedAt)) return
   const ended = {wording: null, urgency: null, recordedAt: tx.now, recordedByName: tx.actor.name}
   await insertWording(tx.db, {...own, ...ended, id: newId()})
   tx.record({type: 'documents.wording.changed', ...record, after: {contentHash: null}})
