@@ -4,6 +4,7 @@ import {conflict, forbidden} from '#lib'
 import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
 import {approvalKind} from './decision.ts'
 import {driftOf, maxDifferences, textDifferences} from './differences.ts'
+import {maskedReason} from './remarks.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
@@ -37,5 +38,9 @@ export async function recordAmendment(tx: Tx, deps: Deps, id: string, reason: st
   const {label} = await approvalKind(deps.modules, decision.matter)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
   const alert = {key: 'decision.alert.amended', values: {kind: {key: label}}}
-  tx.record({...eventOf('amended', decision), reason, ...(!isSecret && {alert})})
+  tx.record({
+    ...eventOf('amended', decision),
+    reason: await maskedReason(tx, deps, decision, reason),
+    ...(!isSecret && {alert}),
+  })
 }

@@ -19,6 +19,7 @@ import {assertNoDifferences, differencesOf} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {headNames, namesOn, officeNames, proposerNames} from './office-names.ts'
+import {maskedReason} from './remarks.ts'
 import {drawRequest} from './request-wording.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
@@ -145,12 +146,13 @@ export async function recallRequest(
   tx: Tx,
   deps: Deps,
   id: string,
-  {reason, version}: {reason: string; version: number},
+  {reason: typed, version}: {reason: string; version: number},
 ): Promise<void> {
   const decision = await lockKnownDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== 'open' || decision.version !== version) throw conflict('decision.problem.movedOn')
   await close(tx, decision, 'recalled', tx.today)
+  const reason = await maskedReason(tx, deps, decision, typed)
   tx.record({...eventOf('recalled', decision), reason})
   const ended = {decisionId: id, state: 'recalled' as const, on: tx.today, office: null, words: reason}
   const kind = await approvalKind(deps.modules, decision.matter)

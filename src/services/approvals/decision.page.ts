@@ -155,6 +155,7 @@ type DecisionPageData = {
   next: {title: string; href: string} | null
   may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean}
   kindLabel: string
+  wordsHelp?: string | undefined
   subjectHref: string | null
   files: object[]
   /** What other modules show beside the record while it waits, such as results of the rules. */
@@ -224,11 +225,15 @@ const typedIn = (values: FormState['values']) => [values?.words, values?.reason]
 function signForm(
   mine: Entitled,
   step: DecisionStepTable,
-  {decision, steps, formState}: DecisionPageData,
+  {decision, steps, formState, wordsHelp}: DecisionPageData,
   t: Translate,
 ) {
   const {outcome, returnTo} = signatureWidgets(step, steps, t)
-  const changes = {outcome: {...outcome, label: `decision.form.${step.kind}`}, returnTo}
+  const changes = {
+    outcome: {...outcome, label: `decision.form.${step.kind}`},
+    returnTo,
+    words: wordsHelp ? {help: wordsHelp} : {},
+  }
   const fields = widgetsOf(signatureFields, 'decision', t, changes).visible
   const definition = {fields, submission: newId(), version: decision.version}
   return {

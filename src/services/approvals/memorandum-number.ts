@@ -5,6 +5,7 @@ import {conflict, forbidden} from '#lib'
 import {archivedMemorandumId, deleteOriginal, originalOf, saveOriginal, unarchivedKind} from '#services/documents'
 import {decisionsOf, lockKnownDecision} from './decision.store.ts'
 import {approvalKinds, isIssuedState} from './decision.ts'
+import {maskedReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Returns the id under which the number is stored, and the document as the check for duplicates knows it. */
@@ -48,7 +49,8 @@ export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, inp
   if (!decision.isOwn) throw forbidden()
   const {ownerId, version} = await readMemorandumNumber(deps, tx.db, decision)
   if (version !== input.version) throw conflict('refusal.changed')
-  await saveNumber(tx, deps, decision, ownerId, input)
+  const reason = input.reason && (await maskedReason(tx, deps, decision, input.reason))
+  await saveNumber(tx, deps, decision, ownerId, {...input, reason})
 }
 
 /** Gives a memorandum that has just been archived the number that was recorded while its request was open. */

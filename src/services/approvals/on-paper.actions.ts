@@ -25,6 +25,7 @@ import {type PenHolder, penHolders} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {asNamedOn} from './office-names.ts'
 import {listSignature, stakeIn, stepPower} from './pen-signature.ts'
+import {maskedReason} from './remarks.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import {type Signing, settle} from './settle.ts'
 import {registerApproved} from './signed-original.ts'
@@ -173,7 +174,8 @@ export async function addScan(tx: Tx, deps: Deps, id: string, {scan, ...wrong}: 
   const {concerned = []} = await stakeIn(tx, deps, decision)
   if (wrong.wrongScans.length > 0 && isOwnMatter(tx.actor, {concerned}))
     throw invalid([{field: 'wrongScans', message: {key: 'decision.problem.ownScan'}}])
-  await removeScans(tx, 'Decision', id, wrong)
+  const reason = wrong.reason && (await maskedReason(tx, deps, decision, wrong.reason))
+  await removeScans(tx, 'Decision', id, {...wrong, reason})
   await storeScan(tx, deps, decision, scan)
 }
 

@@ -57,14 +57,20 @@ export function onPaperRoutes(form: RequestForms, deps: Deps): void {
       ...(!takesNumber && {letter: null}),
       ...(!printed && {signerChanges: null}),
     }),
-    async widgets({steps, stops, needsScan}, t, ctx) {
+    async widgets({decision, steps, stops, needsScan}, t, ctx) {
+      const help = (await approvalKinds(deps.modules)).get(decision.matter)?.remarks?.help
       const offices = stops.map(async (stop) => {
         const named = namedAt(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
         const signer = await signerWidgets(ctx, deps, stop, named)
         // a later office may not have signed yet
         const optional = stop !== stops[0]
-        return {...signer, [named('outcome')]: {...outcome, optional}, [named('returnTo')]: returnTo}
+        return {
+          ...signer,
+          [named('outcome')]: {...outcome, optional},
+          [named('returnTo')]: returnTo,
+          [named('words')]: help ? {help} : {},
+        }
       })
       const scan = needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}
       return Object.assign({scan}, ...(await Promise.all(offices)))

@@ -80,6 +80,8 @@ export type Ended = {
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
+/** A masked text confirms a guessed name, so `mayRead` is true only for those who may reveal the names. */
+type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 type Routing = {route: string | null; note: string | null}
 
 /** One kind of approval request, by its matter in `Module.approvalKinds`. */
@@ -132,6 +134,11 @@ export type ApprovalKind = {
    * nobody with this ability needs to reveal the name first.
    */
   scanReaders?(deps: {db: Reader; clock: Deps['clock']}, ability: Ability, subjectId: string): Promise<string[] | 'all'>
+  /** For a record with sealed names, which must stay out of comments and reasons. `help` is the comment field's message key. */
+  remarks?: {
+    help: string
+    filter(deps: {db: Reader; keys: Deps['keys']}, ability: Ability, subjectId: string): Promise<RemarkFilter>
+  }
   /** Facts that are printed after the memorandum's opening but are not frozen, because they may be withheld later. */
   particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
   /** The template of the document that is archived when the request is approved or noted. */

@@ -58,11 +58,12 @@ export async function listSignature(
   {signer, stake, field = 'signer'}: Signed,
 ): Promise<void> {
   const {id: partId, office, outcome, words, signedOn: doneOn, unitId} = step
+  const {remarks} = await approvalKind(deps.modules, decision.matter)
   const facts = [
     {label: `decision.office.${office}`, value: {key: `decision.outcome.${outcome}`}, isPublic: true},
     {label: 'decision.record', value: decision.title, isPublic: true},
     ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
-    ...(words ? [{label: 'decision.paper.words', value: words}] : []),
+    ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
   ]
   const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document: wholeDocument(contentOf(decision))}
   const holder = 'id' in signer ? {...signer, office} : undefined

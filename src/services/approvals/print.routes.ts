@@ -1,16 +1,16 @@
 // What is printed of a request: the memorandum with its slip and, while it waits, the paper that is to be signed.
 
-import type {Deps} from '#core'
+import {type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {type Note, reconstructAppearance, type Sheet, showTogether, showWithAppearance} from '#services/documents'
 import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import type {Known} from './decision.page.ts'
-import {stepsOf} from './decision.store.ts'
 import {approvalKinds, currentRound, decisionPath, namesOf} from './decision.ts'
 import {type PenHolder, penHolders} from './holders.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {letterheadOf, officeNames} from './office-names.ts'
 import {printPage} from './print.page.ts'
+import {stepsSeenBy} from './remarks.ts'
 import {memorandumRequestOf, sinceDecided} from './request-forms.ts'
 import {printedWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
@@ -49,7 +49,7 @@ export async function sheetsOf(ctx: Ctx, deps: Deps, decision: Known) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
   const frozen = namesOf(decision)
   const now = await officeNames(deps, deps.db, unitId)
-  const steps = await stepsOf(deps.db, id)
+  const steps = await stepsSeenBy(deps, ctx.state.caller.ability, decision, translator('th'))
   const kind = (await approvalKinds(deps.modules)).get(matter)
   const signers = new Map<string, PenHolder | undefined>()
   for (const step of state === 'open' ? currentRound(steps) : []) {

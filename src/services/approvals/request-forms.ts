@@ -21,13 +21,14 @@ import {
 } from '#web'
 import {noteReading} from './decision.actions.ts'
 import {decisionPage, type Known} from './decision.page.ts'
-import {hasRead, isAbout, knownDecision, stepsOf} from './decision.store.ts'
+import {hasRead, isAbout, knownDecision} from './decision.store.ts'
 import {approvalKinds, currentStep, decisionPath, decisionsPath, isIssuedState} from './decision.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {waiting} from './inbox.store.ts'
 import {mayAddScan, mayRecord} from './on-paper.actions.ts'
 import type {ApprovalKind} from './paper.ts'
+import {stepsSeenBy} from './remarks.ts'
 import {requestWarnings} from './request-warnings.ts'
 import {requestSeenBy} from './secret-paper.ts'
 import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
@@ -94,7 +95,7 @@ async function panelsBeside(
 export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formState: FormState) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const steps = await stepsOf(deps.db, decision.id)
+  const steps = await stepsSeenBy(deps, caller.ability, decision, t)
   const step = currentStep(steps)
   const today = deps.clock.today()
   const entitled = step ? await entitlement(deps, deps.db, caller.actor, step) : null
@@ -123,6 +124,7 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
         takeBack: withdrawableSignatures(caller.ability, decision, steps).length > 0,
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
+      wordsHelp: kind?.remarks?.help,
       subjectHref:
         kind && subjects && (await isAbout(deps.db, decision.id, subjects)) ? kind.href(decision.subjectId) : null,
       files: decision.readable

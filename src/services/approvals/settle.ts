@@ -14,6 +14,7 @@ import type {Entitled} from './entitled.ts'
 import {moveNumberToArchive} from './memorandum-number.ts'
 import {officeNames} from './office-names.ts'
 import type {Ending} from './paper.ts'
+import {remarkFilterOf} from './remarks.ts'
 import {postOf, signatureLines} from './signature.ts'
 import {namesWithSnapshot} from './signed-snapshot.ts'
 import {eventOf, moveOn, newStep} from './steps.ts'
@@ -41,7 +42,9 @@ const endings: Partial<Record<Outcome, Ending>> = {
  */
 export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found, input: Signature, pen: Pen) {
   const kind = await approvalKind(deps.modules, decision.matter)
-  const {outcome, words: text} = input
+  const {outcome, words} = input
+  const filter = await remarkFilterOf({...deps, db: tx.db}, tx.ability, decision)
+  const text = words && filter ? filter.mask(words) : words
   const refuses = outcome === 'return' || endings[outcome] === 'rejected'
   if (!refuses && !pen.onPaper) assertNoDifferences(await differencesOf(deps, tx.db, decision))
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
@@ -68,7 +71,8 @@ export async function settle(tx: Tx, deps: Deps, {decision, steps, step}: Found,
     ...eventOf(onPaper ? 'signed-on-paper' : 'signed', decision),
     ...(signer.capacity === 'holder' ? {} : {actingFor: postOf(step.office, names)}),
     after: {office: step.office, outcome, signedBy: signer.name, capacity: signer.capacity, signedOn},
-    ...(text === null ? {} : {reason: text}),
+    // The trail has readers who may not read a filtered comment.
+    ...(text === null || filter ? {} : {reason: text}),
   })
   const all = outcome === 'sign' && comingUp(steps).length === 0
   const ended = returnedTo === 0 ? ('returned' as const) : all ? ('approved' as const) : endings[outcome]

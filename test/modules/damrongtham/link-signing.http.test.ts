@@ -149,3 +149,45 @@ test('a name in a wording is refused without its surname, unless it has the surn
     t.is(await add(words), 422, words)
   for (const words of ['นางบัวลา ใจดี', 'นางบัวลาวัลย์ ใจดี ได้ทุกวัน']) t.is(await add(words), 303, words)
 })
+
+test('a comment from paper is stored and shown without the name of the petitioner', async (t) => {
+  const {deps, link, officer, chief} = await signedByPen(t, {words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'})
+  const page = `/decisions/${(await link.paper()).id}`
+  for (const {name} of await deps.db.introspection.getTables())
+    t.notRegex(
+      JSON.stringify(
+        await deps.db
+          .selectFrom(name as 'decision')
+          .selectAll()
+          .execute(),
+      ),
+      /บัวลา/,
+      name,
+    )
+  t.regex(await printedText(officer, `${page}/print`), /ให้แจ้งนาง\[ปกปิด\] ด้วย/)
+  // Earlier releases stored a comment as it was typed.
+  await deps.db.updateTable('decisionStep').set({words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'}).execute()
+  for (const who of [officer, chief])
+    for (const path of [page, `${page}/print`]) t.notRegex((await who.getJson(path)).text, /บัวลา/)
+})
+
+test('a comment on screen does not tell its signer which name is that of the petitioner', async (t) => {
+  const {sorted, officer, chief} = await linkOffice(t)
+  const link = await (await sorted()).proposed()
+  const page = `/decisions/${(await link.paper()).id}`
+  t.regex((await chief.get(page)).text, /โปรดอย่าพิมพ์ชื่อ/)
+  t.regex((await officer.get(`${page}/paper`)).text, /โปรดอย่าพิมพ์ชื่อ/)
+  await link.sign({outcome: 'return', returnTo: '0', words: 'นางบัวลา ผาสุข หรือนางคำมี ใจดี'})
+  for (const path of [page, `${page}/print`, link.address]) {
+    t.regex((await officer.getJson(path)).text, /นาง\[ปกปิด\] หรือนางคำมี/, path)
+    t.notRegex((await chief.getJson(path)).text, /บัวลา|คำมี/, path)
+  }
+  t.regex((await chief.get(page)).text, /อ่านได้เฉพาะหน่วยงานผู้เสนอ/)
+})
+
+test('a comment on a recall reaches the trail without the name of the petitioner', async (t) => {
+  const {sorted, officer} = await linkOffice(t)
+  const {id, version} = await (await (await sorted()).proposed()).paper()
+  await officer.post(`/decisions/${id}/recall`, {version: String(version), reason: 'นางบัวลา ผาสุข ขอแก้ไข'})
+  t.regex((await officer.getJson(`/decisions/${id}`)).text, /นาง\[ปกปิด\] ขอแก้ไข/)
+})

@@ -23,6 +23,7 @@ import type {Entered, EntryCorrection} from './link.fields.ts'
 import {entries, entriesOf, links, linksOf, originOf} from './link.store.ts'
 import {entrySubject, isEarlierLetter, isLive, isSameBody, linkSubject} from './link.ts'
 import {enter, lockLink, recalled, restand} from './lock.ts'
+import {letterRemarks} from './remarks.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
 
 /** Enters what the agency says of a link, or what the centre makes of it. @throws Refusal forbidden, conflict, invalid */
@@ -157,9 +158,10 @@ export const signedDayCorrection = links.correction({
     tx.require('edit', linkSubject, link)
     return link
   },
-  async apply(tx, link, {signedOn, reason}: Reasoned & {signedOn: Day}, {deps}) {
+  async apply(tx, link, {signedOn, reason: typed}: Reasoned & {signedOn: Day}, {deps}) {
     const [paper] = await decisionsOf(tx.db, linkSubject, link.id)
     if (!paper || !(await penApproval(tx.db, tx.ability, paper))) throw conflict('link.problem.notByPen')
+    const reason = (await letterRemarks.filter({db: tx.db, keys: deps.keys}, tx.ability, link.id)).mask(typed)
     await correctSignedDay(tx, deps, paper.id, signedOn, reason)
     const earlier = (await entriesOf(tx.db, [link.id])).findLast(
       ({kind, onDay}) => isAct(kind) && acts[kind].by === 'answer' && onDay < signedOn,

@@ -37,6 +37,7 @@ import {headOf} from './letter.ts'
 import {letterBody, letterKinds, reminderBody, requestBody} from './letter.wording.ts'
 import {entriesOf, entryById, linkById, links, originOf} from './link.store.ts'
 import {enclosedIn, isEarlierLetter, letterFill, linkMatter, linkPath, linkSubject, namesInformant} from './link.ts'
+import {letterRemarks} from './remarks.ts'
 import {signatureInMatter, signingOf} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -283,6 +284,7 @@ export const proposedLetter: ApprovalKind = {
     const link = await links.one(deps.db, ability, id)
     return link ? scanReadersOf(deps, ability, await originOf(deps.db, link)) : []
   },
+  remarks: letterRemarks,
   async drifted(deps, db, {subjectId, names, proposedOn}, on) {
     const link = await linkById(db, subjectId)
     const isChanged = link && names?.draftCode && names.draftCode !== markOf(link, names.letterWording)

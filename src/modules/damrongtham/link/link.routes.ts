@@ -43,6 +43,7 @@ import {entrySubject, linkBadge, linkEntryPath, linkMatter, linkPath, linkSubjec
 import {loadList} from './list.routes.ts'
 import {linkCrumbs, openLink} from './opened.ts'
 import {showLetter, showReminder, tellsAgency} from './print.routes.ts'
+import {letterRemarks} from './remarks.ts'
 import {pendingApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
@@ -202,7 +203,9 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
       href: `${linkPath(id)}/signed-day`,
       next: false,
     })
-  const returned = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
+  const remarks = paper && link.state === 'returned' ? await lastRemarks(db, paper.id) : null
+  const filter = remarks ? await letterRemarks.filter(deps, caller.ability, id) : null
+  const returned = remarks && filter?.mayRead ? filter.mask(remarks) : null
   const remindOn = link.state === 'sent' ? clock.nextReminder(link.lastNewsOn, link.reminders) : null
   const canReadApproval = paper && can(caller.ability, 'read', 'Decision', paper)
   show(ctx, deps, 'damrongtham/link/show', {
