@@ -8,13 +8,17 @@ import {isSecretRequest} from './secret-paper.ts'
 import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
+/** Differences that an earlier version stored have no column headings, and are still the same differences. */
+const withoutHeadings = (differences: string | null): string =>
+  JSON.stringify(JSON.parse(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
+
 /** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
 export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {
   const found = await textDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
   found.unshift(...(await driftOf(deps, tx.db, decision, on)))
   const differences = JSON.stringify(found.slice(0, maxDifferences))
-  if (found.length === 0 || differences === decision.differences) return
+  if (found.length === 0 || withoutHeadings(differences) === withoutHeadings(decision.differences)) return
   await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
   tx.record(eventOf('signed-with-differences', decision))
 }

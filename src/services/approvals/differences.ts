@@ -15,6 +15,33 @@ type Paper = DocumentBody & {title?: string}
 const linesOf = ({title = '', opening, blocks, attached = [], closing}: Paper) =>
   new Set([title, opening, ...[...blocks, ...attached].flatMap(linesOfBlock), closing])
 
+/** Returns the rows of a table with the column heading before each cell that is not empty. */
+function labelledRows(block: DocumentBlock): string[] {
+  if (block.kind !== 'table') return []
+  const labelled = (text: string, heading?: string) => (heading ? `${heading}: ${text}` : text)
+  return block.rows.map((row) =>
+    row.flatMap(({text}, at) => (text ? labelled(text, block.head[at]?.text) : [])).join(' · '),
+  )
+}
+
+/** Returns a message for each line. The value `text` is compared; a table row also has `labelled`, which is shown. */
+function quotedLines(
+  key: string,
+  lines: Iterable<string>,
+  {blocks, attached = []}: Pick<Paper, 'blocks' | 'attached'>,
+) {
+  const labelledByText = new Map(
+    [...blocks, ...attached].flatMap((block) => {
+      const texts = linesOfBlock(block)
+      return labelledRows(block).map((row, at) => [texts[at], row] as const)
+    }),
+  )
+  return [...lines].map((text): Message => {
+    const labelled = labelledByText.get(text)
+    return labelled ? {key, values: {text, labelled}} : {key, values: {text}}
+  })
+}
+
 /** The lines that only one of two papers has, in pairs; none if they read the same. */
 export function changedLines(frozen: Paper, now: Paper): Message[] {
   const whole = ({title = '', opening, blocks, attached = [], closing}: Paper) => ({
@@ -25,8 +52,8 @@ export function changedLines(frozen: Paper, now: Paper): Message[] {
   if (readsTheSame(whole(frozen), whole(now))) return []
   const before = linesOf(frozen)
   const after = linesOf(now)
-  const removed = [...before.difference(after)].map((text) => ({key: 'decision.difference.onPaper', values: {text}}))
-  const added = [...after.difference(before)].map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
+  const removed = quotedLines('decision.difference.onPaper', before.difference(after), frozen)
+  const added = quotedLines('decision.difference.inRecords', after.difference(before), now)
   const pairs = Array.from({length: Math.max(removed.length, added.length)}, (_, at) => [removed[at], added[at]])
   return pairs.flat().filter((each) => each !== undefined)
 }
@@ -45,7 +72,7 @@ export function missingLines(frozen: DocumentBody, parts: DocumentBlock[]): Mess
   const missing = parts
     .flatMap(linesOfBlock)
     .filter((text) => !whole.includes(unspaced(text)) && !wasInOtherColumns(text.split(' · ')))
-  return missing.map((text) => ({key: 'decision.difference.inRecords', values: {text}}))
+  return quotedLines('decision.difference.inRecords', missing, {blocks: parts})
 }
 
 /** Names that have changed are no difference. Null: its record is gone, or its text is not the one that was frozen. */
@@ -99,7 +126,7 @@ export function differencesNotice(differences: readonly Message[], notice: Notic
   return {
     title: t(`decision.difference.${state}.title`),
     text: t(`decision.difference.${state}.text`),
-    items: showsItems ? shown.map(({key, values}) => t(key, values)) : [],
+    items: showsItems ? shown.map(({key, values}) => t(key, values?.labelled ? {text: values.labelled} : values)) : [],
     update: action ? confirmButton({action, label, what: label, version}, t) : null,
   }
 }
