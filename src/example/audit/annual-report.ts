@@ -11,6 +11,7 @@ import {sign} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
 import type {Deed} from './engagement-deeds.ts'
+import {torts} from './torts.ts'
 
 /** Does nothing if the days for it are still in the future. */
 export function annualReport(deps: Deps, year: number): Deed[] {
@@ -30,6 +31,8 @@ export function annualReport(deps: Deps, year: number): Deed[] {
       sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
     )
   return [
+    // The proposal freezes the figures, so the tort cases must be up to date before it.
+    {on: sent, does: () => torts(deps, sent)},
     {on: sent, does: propose},
     {on: decided, does: note},
   ]

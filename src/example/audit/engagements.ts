@@ -37,7 +37,7 @@ export async function engagements(deps: Deps): Promise<void> {
   for (const {does} of deeds.toSorted((one, other) => (one.on < other.on ? -1 : one.on > other.on ? 1 : 0)))
     await does()
   await otherFindings(deps)
-  await torts(deps)
+  await torts(deps, today)
   await expert(deps)
 }
 

@@ -6,8 +6,8 @@ import {addReferral} from '#modules/audit/follow-up/referral/referral.actions.ts
 import type {StepKind} from '#modules/audit/follow-up/tort/tables.ts'
 import {recordStep} from '#modules/audit/follow-up/tort/tort.actions.ts'
 import {stepFieldsOf} from '#modules/audit/follow-up/tort/tort.routes.ts'
-import {caseOf, type Tort, tortsOf} from '#modules/audit/follow-up/tort/tort.store.ts'
-import {addDays, formatBaht, formatDay} from '#thai'
+import {caseOf, stepsOf, tortsOf} from '#modules/audit/follow-up/tort/tort.store.ts'
+import {addDays, type Day, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
 import {actingOn} from '../acting.ts'
 import {textFile} from './text-file.ts'
@@ -15,7 +15,7 @@ import {textFile} from './text-file.ts'
 /** A step: its kind, how many days after the finding's issue, and what its form says. */
 type DemoTortStep = [kind: StepKind, after: number, form: Record<string, string>]
 
-function storyOf({amount}: Tort, day: (after: number) => string): DemoTortStep[] {
+function storyOf(amount: number, day: (after: number) => string): DemoTortStep[] {
   const liable = {amount: formatBaht(amount / 2), persons: 'ประธานและกรรมการตรวจรับพัสดุ รวม 3 คน คนละส่วนเท่ากัน'}
   return [
     ['reported', 6, {letter: 'มห 0017.6/701', amount: formatBaht(amount), occurredOn: day(-210)}],
@@ -31,9 +31,11 @@ function storyOf({amount}: Tort, day: (after: number) => string): DemoTortStep[]
   ]
 }
 
-/** Large damage takes every step that its age allows. Small damage was made good, or has only just been found. */
-export async function torts(deps: Deps): Promise<void> {
-  const today = deps.clock.today()
+/**
+ * Records the steps that have happened by `today` and are not recorded yet. Large damage takes every step that its age
+ * allows. Small damage was made good, or has only just been found.
+ */
+export async function torts(deps: Deps, today: Day): Promise<void> {
   await actingOn(deps, today)('chief-auditor', async (tx) => {
     for (const tort of await tortsOf(tx.db, tx.ability, 'open', today)) {
       const finding = await findings.one(tx.db, tx.ability, tort.id)
@@ -42,7 +44,10 @@ export async function torts(deps: Deps): Promise<void> {
       const madeGood: DemoTortStep[] = [
         ['closed', 60, {words: 'เรียกคืนจากคู่สัญญาหรือผู้รับเงินได้ หัวหน้าหน่วยงานเห็นว่าไม่ได้เกิดจากการกระทำของเจ้าหน้าที่'}],
       ]
-      for (const [kind, after, form] of tort.amount >= 500_000_00 ? storyOf(tort, day) : madeGood) {
+      const damage = tort.damage ?? 0
+      const story = damage >= 500_000_00 ? storyOf(damage, day) : madeGood
+      const recorded = tort.caseId ? await stepsOf(tx.db, tort.caseId) : []
+      for (const [kind, after, form] of story.slice(recorded.length)) {
         if (addDays(issuedOn, after) > today) break
         const version = (await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0
         const input = parseFields(stepFieldsOf(kind), {...form, onDay: day(after)})
