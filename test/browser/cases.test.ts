@@ -128,7 +128,7 @@ async function office(t: ExecutionContext) {
 }
 
 /** The secretary calls the province's อ.ก.พ. for today, and it resolves on the matter that waits. */
-async function resolve(t: ExecutionContext, accused: string, text: string): Promise<void> {
+async function resolve(t: ExecutionContext, accused: string, text: string, letter: string): Promise<void> {
   const page = await house().as('secretary')
   await page.goto('/meetings/new')
   await page.getByLabel('คณะกรรมการ', {exact: true}).selectOption({label: 'อ.ก.พ.จังหวัดมุกดาหาร'})
@@ -140,7 +140,7 @@ async function resolve(t: ExecutionContext, accused: string, text: string): Prom
   await page.goto(meeting)
   await link(page, 'บันทึกการส่งหนังสือเชิญ')
   await page.getByLabel('แจ้งนัดในการประชุมครั้งก่อนแล้ว').check()
-  await submit(page, {letter: 'มห 0017/ว 90'})
+  await submit(page, {letter})
 
   const member = await house().as('member')
   await member.goto(meeting)
@@ -198,7 +198,7 @@ test.serial('a finding of ป.ป.ช. leads to dismissal without an inquiry', a
   await enter({channel: 'nacc', letter: 'ปช 0040/12', ...matter, accused, signed: 'no'})
   await take('finding-received', {offence: 'corruption', section: 'มาตรา 85 (1)', words: 'รับเงินแล้วไม่นำส่งคลัง'})
   await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
-  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ')
+  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ', 'มห 0017/ว 90')
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   await take('penalty-ordered', {words: 'รับค่าธรรมเนียมแล้วไม่นำส่งคลัง'})
   const {file, record} = await fileOf(accused)
@@ -255,7 +255,7 @@ test.serial('an anonymous letter leads to dismissal; the appeal is won, and he i
   await take('inquiry-reported', {found: 'หักเงินจริง', words: 'คำชี้แจงไม่มีหลักฐาน', ...opinion}, investigator)
 
   await take('sent-to-committee', {words: 'เห็นควรลงโทษไล่ออก'})
-  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ')
+  await resolve(t, accused, 'ให้ลงโทษไล่ออกจากราชการ', 'มห 0017/ว 91')
   await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
   t.notRegex((await fileOf(accused)).record, /ไล่ออก/, 'nothing stands in his file before the order')
   await take('penalty-ordered', {words: 'หักเงินอุดหนุนไว้เป็นของตน'})
