@@ -10,7 +10,7 @@ import {eventOf} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Differences that an earlier version stored have no column headings, and are still the same differences. */
-const withoutHeadings = (differences: string | null): string =>
+const withoutHeadings = (differences: string | null | undefined): string =>
   JSON.stringify(JSON.parse(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
 
 /** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
