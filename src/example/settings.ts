@@ -1,7 +1,7 @@
 import {console as consoleActor, type Deps, transact} from '#core'
 import {clockOn} from '#lib'
 import {changeSetting} from '#services/settings'
-import {addYears, fiscalYearOf, fiscalYearStart} from '#thai'
+import {addYears} from '#thai'
 import {callerOf} from './acting.ts'
 
 export const places = [
@@ -31,8 +31,4 @@ export async function demo(deps: Deps): Promise<void> {
     for (const [key, value, reason] of exampleSettings)
       await changeSetting(tx, key, {value, reason, from: null, to: null, version: 0})
   })
-  // Without this setting, last year's ethics report would say that the records begin on the day the example was built.
-  const value = fiscalYearStart(fiscalYearOf(deps.clock.today()) - 1)
-  const change = {value, reason: 'เริ่มบันทึกงานจริยธรรมในระบบ', from: null, to: null, version: 0}
-  await transact({...deps, clock: clockOn(value)}, caller, (tx) => changeSetting(tx, 'records.ethics', change))
 }
