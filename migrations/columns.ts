@@ -18,7 +18,7 @@ type Meaning =
   | 'hash'
   | 'version'
 
-type Column = {meaning: Meaning; nullable?: true; primary?: true; references?: string}
+type Column = {meaning: Meaning; nullable?: true; primary?: true; references?: string; emptyByDefault?: true}
 
 const column =
   (meaning: Meaning) =>
@@ -148,7 +148,12 @@ function columnLine(server: boolean, label: string, it: Column): string {
   // MySQL reserves more words, such as `system`
   const quoted = server ? `\`${label}\`` : label
   const check = (server ? checks : embeddedChecks)[it.meaning]?.(quoted)
-  const constraints = [!it.nullable && 'not null', it.primary && 'primary key', check && `check (${check})`]
+  const constraints = [
+    !it.nullable && 'not null',
+    it.emptyByDefault && "default ''",
+    it.primary && 'primary key',
+    check && `check (${check})`,
+  ]
   return [quoted, type, ...constraints].filter(Boolean).join(' ')
 }
 
@@ -170,13 +175,12 @@ export async function appendOnly(db: AnyDatabase, table: string, key: string, op
   ).execute(db)
 }
 
-/** Adds a nullable column unless that is done already, so that an interrupted migration can simply run again. */
+/** Adds a column that is nullable or has a default. An interrupted migration can simply run again. */
 export async function addColumn(db: AnyDatabase, table: string, label: string, it: Column) {
   if (await hasColumn(db, table, label)) return
   await raw(`alter table ${table} add column ${columnLine(onServer(db), label, it)}`).execute(db)
 }
 
-/** The embedded database has to copy the table for this, so no other table may refer to it. */
 export async function allowNull(db: AnyDatabase, table: string, label: string, it: Column): Promise<void> {
   const line = columnLine(onServer(db), label, {...it, nullable: true})
   if (onServer(db)) {
@@ -184,13 +188,30 @@ export async function allowNull(db: AnyDatabase, table: string, label: string, i
     await raw(`alter table ${table} ${drops.join('')}modify ${line}`).execute(db)
     return
   }
+  await copyEmbeddedTable(db, table, (definition) => definition.replace(columnLine(false, label, it), line))
+}
+
+/** Gives a unique key other columns. */
+export async function replaceUnique(db: AnyDatabase, table: string, label: string, on: string[]): Promise<void> {
+  const columns = `(${on.join(', ')})`
+  if (onServer(db)) {
+    await raw(`alter table ${table} drop index ${label}, add unique key ${label} ${columns}`).execute(db)
+    return
+  }
+  const former = new RegExp(`(?<=constraint ${label} unique )\\([^)]*\\)`)
+  await copyEmbeddedTable(db, table, (definition) => definition.replace(former, columns))
+}
+
+/** The embedded database cannot alter a constraint, so the table is created again with an edited definition. */
+async function copyEmbeddedTable(db: AnyDatabase, table: string, edit: (definition: string) => string): Promise<void> {
   const schema = db.selectFrom('sqlite_schema').select('sql').where('sql', 'is not', null)
   const definitions = await schema.where('tbl_name', '=', table).orderBy('rowid').execute()
   await db.transaction().execute(async (tx) => {
     const run = (statement: string) => raw(statement).execute(tx)
+    await run('pragma defer_foreign_keys = on')
     await run(`create table ${table}_copy as select * from ${table}`)
     await run(`drop table ${table}`)
-    for (const each of definitions) await run(each.sql.replace(columnLine(false, label, it), line))
+    for (const each of definitions) await run(edit(each.sql))
     await run(`insert into ${table} select * from ${table}_copy`)
     await run(`drop table ${table}_copy`)
   })

@@ -19,6 +19,12 @@ export function leavesOf(condition: Condition): Leaf[] {
   return [condition]
 }
 
+/** Answers a condition from the given answers to its comparisons. */
+export function holdsWith(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {
+  if ('all' in condition) return condition.all.every((each) => holdsWith(each, answer))
+  return 'any' in condition ? condition.any.some((each) => holdsWith(each, answer)) : answer(condition)
+}
+
 export const isReference = (operand: Operand): operand is Reference =>
   typeof operand === 'object' && operand !== null && 'fact' in operand
 

@@ -11,6 +11,7 @@ export {
   type Argument,
   type Condition,
   factsOf,
+  holdsWith,
   isParameter,
   isReference,
   type Leaf,
@@ -22,6 +23,7 @@ export {
 export {percentRoundedDown} from './decimal.ts'
 export type {Evaluation, Missing, Reason} from './evaluation.ts'
 export type {LawNumbers} from './law-numbers.ts'
+export {type Occurrence, occurrenceFacts} from './occurrence.ts'
 export {
   authorities,
   type Certainty,
@@ -42,7 +44,14 @@ export {
   stepsOf,
   type Version,
 } from './rule.ts'
-export {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from './rule-subject.ts'
+export {
+  fullBatch,
+  type MendContext,
+  type ResolvingForm,
+  type RuleRecord,
+  type RuleSubject,
+  type TurningDay,
+} from './rule-subject.ts'
 export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {

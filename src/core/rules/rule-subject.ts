@@ -1,8 +1,9 @@
 // How a module gives its records to the rules.
 
 import type {Expression} from 'kysely'
-import type {Ability, Batch, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
+import type {Ability, Batch, Caller, Deps, EventFilter, Permissions, Reader, Recorded, Role} from '#core'
 import type {Day} from '#thai'
+import type {Occurrence} from './occurrence.ts'
 import type {Facts, Subject} from './subject.ts'
 
 /** A subject judged by the rules of law, with its facts. They are read for many records at once, never one by one. */
@@ -19,9 +20,9 @@ export interface RuleSubject {
    * are those of today or, with `on`, of another day, as far as the records tell.
    */
   facts(deps: Deps, which: Batch, on?: Day | null): Promise<RuleRecord[]>
-  /** The path of the page on which a fact can be corrected. */
-  mend(subjectId: string, fact: string): string
-  /** Whether to offer that page to a reader; the page checks for itself. Left out: the action `correct` on `record`. */
+  /** Finds the form that resolves a result. `fact` is the first fact that is missing or fails the rule. */
+  mend(subjectId: string, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
+  /** Whether the reader keeps the record. The default is the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
   /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
@@ -45,6 +46,23 @@ export interface RuleSubject {
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly Recorded[]): Promise<string[]>}
 }
 
+export type MendContext = {
+  deps: Deps
+  caller: Caller
+  ruleId: string
+  unitId: string | null
+  /** The key of the result's occurrence, or an empty text. */
+  occurrence: string
+  /** The act is over, so only a correction of the record could change the result. */
+  isPast: boolean
+}
+
+/**
+ * The path of a form. A plain path is offered to readers who pass `mayMend`, and others are referred to the `keeper`.
+ * A form with other permissions states whether the reader may send it, and the role that may.
+ */
+export type ResolvingForm = string | {href: string; isAllowed: boolean; role?: Role}
+
 /** `id` null: of every record. */
 export type TurningDay = {id: string | null; day: Day}
 
@@ -55,6 +73,8 @@ export type RuleRecord = {
   /** Another unit that owes what these rules (or all) demand, and so has the results. Null: a body outside the register. */
   owedBy?: {unitId: string | null; rules?: readonly string[]}
   facts: Facts
+  /** For each rule that the record may owe several times, its occurrences, oldest first. Each gets its own result. */
+  occurrences?: Readonly<Record<string, readonly Occurrence[]>>
 }
 
 /** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */

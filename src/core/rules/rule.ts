@@ -75,6 +75,12 @@ export const ruleSchema = z.strictObject({
   id: text,
   subject: text,
   title: labels,
+  /** What went wrong, as the heading of a breach. An office's own rules may have none. */
+  breachTitle: labels.optional(),
+  /** How Mukda's forms or calculations keep this rule. The statement of compliance lists such rules separately. */
+  enforced: labels.optional(),
+  /** The duty cannot be made up after its deadline, so a breach is not open work. */
+  lapses: z.literal(true).optional(),
   /** The rule in one sentence. An office's rules from earlier releases have none. */
   summary: labels.optional(),
   severity: z.enum(severities),

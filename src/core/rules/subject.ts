@@ -33,9 +33,14 @@ type Kind =
 
 /**
  * `confidential`: the value never appears in a stored result or in a sentence. `valueKeys`: the messages that name
- * coded values.
+ * coded values. `ofOccurrence`: only the occurrences of a duty have the fact, so an office's own rule cannot use it.
  */
-export type Fact = Kind & {label: Bilingual; confidential?: true; valueKeys?: Readonly<Record<string, string>>}
+export type Fact = Kind & {
+  label: Bilingual
+  confidential?: true
+  ofOccurrence?: true
+  valueKeys?: Readonly<Record<string, string>>
+}
 
 /** What an argument refers to: one fact (or another term), several facts, or a parameter of the version. */
 export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}

@@ -10,7 +10,7 @@ import type {RuleResultOfDayTable} from './tables.ts'
 export const storedOfDay = (db: Reader, day: Day, {subject, rules, stretch}: ResultScope) =>
   db
     .selectFrom('ruleResultOfDay')
-    .select(['id', 'subjectId', 'ruleId', 'digest'])
+    .select(['id', 'subjectId', 'ruleId', 'occurrence', 'digest'])
     .where('day', '=', day)
     .where('subject', '=', subject)
     .where('ruleId', 'in', rules)
@@ -28,13 +28,15 @@ export async function writeDay(db: Writer, day: Day, {added, differing, gone}: D
 
 const rowOf = (
   day: Day,
-  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest}: Found,
+  {subject, subjectId, ruleId, unitId, label, outcome, missed, countsOn, urgency, digest, occurrence, late}: Found,
 ): RuleResultOfDayTable => ({
   id: newId(),
   day,
   subject,
   subjectId,
   ruleId,
+  occurrence,
+  late,
   unitId,
   label,
   outcome,

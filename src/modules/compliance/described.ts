@@ -45,6 +45,10 @@ export const lists: Record<string, DescribedList> = {
       assignee: maybeText.describe('Who has still to see to it; null if nobody.'),
       exceptedUntil: day.nullable().describe('The last day of its exception; null without one.'),
       isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
+      isLate: z.boolean().describe('A breach by a duty that was done after its deadline.'),
+      occurrence: z
+        .string()
+        .describe('Tells apart the results of a duty that one record owes several times. Otherwise empty.'),
       since: day.describe('Since when the checks have found this outcome.'),
       dueOn: day.nullable().describe('The deadline; null without one.'),
       nextOn: day.nullable().describe('When a recurring duty is next due; else null.'),

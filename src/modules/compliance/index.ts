@@ -34,6 +34,8 @@ export {
   periodId,
   sinceLastTime,
 } from './calendar-duty/calendar-duty.ts'
+export {intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
+export {beginningOfRecords} from './calendar-duty/periods.ts'
 export {calendarDuty} from './calendar-duty/rule-subject.ts'
 export {shippedCatalogue as loadRules} from './catalogue.ts'
 export {refreshOfficeLaw} from './change/office-law.ts'

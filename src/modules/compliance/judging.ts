@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import type {Outcome, Rule, RuleRecord, RuleSubject} from '#core/rules'
+import type {Outcome, Rule, RuleSubject} from '#core/rules'
 import {
   type Catalogue,
   evaluateByClosures,
@@ -14,6 +14,7 @@ import {
 } from '#core/rules/engine'
 import {type Calendar, type Day, isDay} from '#thai'
 import {againOn, nextEvent, standingOf} from './again-on.ts'
+import {type JudgedRecord, splitByOccurrence} from './occurrences.ts'
 import {asUnrecorded} from './records-begin.ts'
 import {type Found, foundOf, undecidable} from './result.ts'
 
@@ -30,12 +31,29 @@ export type Law = {
 
 type Judging = Law & {deps: Pick<Deps, 'log'>}
 
-/** Judges records by some rules of their subject. A rule that fails on a record leaves only that result undecided. */
+/** Judges records by some rules of their subject. Each occurrence of a duty gets its own result. */
 export async function judge(
   check: Judging,
   ruleSubject: RuleSubject,
   rules: readonly Rule[],
-  records: readonly RuleRecord[],
+  records: readonly JudgedRecord[],
+): Promise<Found[]> {
+  const recurring = rules.filter(({id}) => records.some(({occurrences}) => occurrences?.[id]))
+  const single = rules.filter((rule) => !recurring.includes(rule))
+  const found = single.length > 0 ? [await judgeSafely(check, ruleSubject, single, records)] : []
+  for (const rule of recurring) {
+    const occurrences = records.flatMap((record) => splitByOccurrence(rule, record))
+    found.push(await judgeSafely(check, ruleSubject, [rule], occurrences))
+  }
+  return found.flat()
+}
+
+/** A rule that fails on a record leaves only that result undecided. */
+async function judgeSafely(
+  check: Judging,
+  ruleSubject: RuleSubject,
+  rules: readonly Rule[],
+  records: readonly JudgedRecord[],
 ): Promise<Found[]> {
   try {
     return await judgeTogether(check, ruleSubject, rules, records)
@@ -68,11 +86,12 @@ async function judgeTogether(
   check: Judging,
   {subject}: RuleSubject,
   rules: readonly Rule[],
-  records: readonly RuleRecord[],
+  records: readonly JudgedRecord[],
 ): Promise<Found[]> {
   const {catalogue, asOf, calendar, numbers: officeParameters} = check
   const params = {asOf, calendar, officeParameters, rules: rules.map(({id}) => id)}
-  const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, records, params)
+  const subjects = records.map((record) => ({id: evaluationId(record), facts: record.facts}))
+  const {evaluations, refused} = await evaluateMany(catalogue, (rules[0]?.subject ?? subject).name, subjects, params)
   for (const {id, problems} of refused) {
     const facts = problems.map(({field}) => field)
     check.deps.log.error({subject: subject.name, id, facts}, 'facts that cannot be')
@@ -84,18 +103,20 @@ async function judgeTogether(
   return found
 }
 
+const evaluationId = ({id, occurrence}: JudgedRecord): string => (occurrence ? `${id} ${occurrence.key}` : id)
+
 const isNoDay = (day: string | null) => day !== null && !isDay(day)
 
 function findingsOf(
   {asOf, calendar, periods, catalogue, recordsBegin}: Law,
   subject: RuleSubject['subject'],
   evaluations: readonly SubjectEvaluation[],
-  records: readonly RuleRecord[],
+  records: readonly JudgedRecord[],
 ): Found[] {
   const known = new Map(
     records.map((record) => {
       const standing = standingOf(subject, record.facts, asOf, calendar)
-      return [record.id, {record, standing, event: standing && nextEvent(subject, standing)}]
+      return [evaluationId(record), {record, standing, event: standing && nextEvent(subject, standing)}]
     }),
   )
   return evaluations.flatMap((evaluation) => {

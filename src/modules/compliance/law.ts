@@ -7,7 +7,7 @@ export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficePa
   new Map(rules.map((rule) => [rule.id, periodsOf(rule, numbers)]))
 
 /** Raised when results store more than before, so that the first check after an upgrade fills them all. */
-const resultFormat = 2
+const resultFormat = 3
 
 /**
  * A fingerprint for each rule of everything its results depend on besides the facts: its periods, the holidays, what
@@ -20,7 +20,7 @@ export function lawOf(
   office: object,
 ): Record<string, string> {
   const holidays = holidaysOf(calendar)
-  const law = rules.map(({id, severity, citation: {certainty, numbers}, sentences}) => {
+  const law = rules.map(({id, severity, citation: {certainty, numbers}, sentences, lapses}) => {
     const dated = periods.get(id)?.map(({from, to, fingerprint}) => ({from, to, fingerprint}))
     return [
       id,
@@ -32,6 +32,7 @@ export function lawOf(
         severity,
         certainty,
         numbers,
+        lapses,
         breached: sentences.breached,
       }),
     ]

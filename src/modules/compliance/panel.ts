@@ -3,7 +3,8 @@ import {awaitsCheck} from './check.store.ts'
 import {marksOf} from './follow-up/follow-up.store.ts'
 import {recordsOnPage} from './page-records.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
-import {citationOf, mendOf} from './result.page.ts'
+import {findResolution} from './resolving-form.ts'
+import {citationOf} from './result.page.ts'
 import {pressing} from './result.ts'
 import {mostOfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -15,7 +16,8 @@ const fewOthers = 6
  * The results of a record, for its own page: first those that need action; those that do not concern it are left out.
  * Results of other records on the page, such as the people in an order, appear with their names.
  */
-export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
+export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
+  const {ability} = caller
   const {db, modules} = deps
   const ruleSubjects = ruleSubjectsOf(modules)
   const {own, queries} = await recordsOnPage(deps, ability, of)
@@ -26,7 +28,15 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   const reading = readingOf(deps, ability, lang)
   const breaches = rows.filter(({outcome}) => outcome === 'breached')
   const marks = await marksOf(db, breaches, deps.clock.today())
-  const items = rows.map((row) => ({...panelItem(reading, row, own), exceptedUntil: marks(row).exceptedUntil}))
+  const pageHref = reading.records.get(of.subject)?.href?.(of.id)
+  const items = await Array.fromAsync(rows, async (row) => {
+    const {mend} = await findResolution(deps, caller, reading, row)
+    return {
+      ...panelItem(reading, row, own),
+      mend: mend?.href === pageHref ? null : mend,
+      exceptedUntil: marks(row).exceptedUntil,
+    }
+  })
   // on another record's page, only results that need action
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = items.filter(({outcome, of: whom, record}) =>
@@ -51,26 +61,17 @@ export const resultsPanel: PanelsFor = async (deps, {ability}, of, lang) => {
   return [{view: 'compliance/result/_panel', model, tab: 'overview'}]
 }
 
-/**
- * Results that need action show their source and where to correct the record; what is in order is summed up in one
- * sentence.
- */
+/** Results that need action show their source. A result that is in order is one sentence. */
 export function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
   const item = resultItem(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)
   const open = rule !== undefined && pressing.includes(row.outcome)
   const {instrument, clause} = rule && open ? citationOf(rule, reading) : {instrument: null, clause: null}
-  const mend = open ? mendOf(reading, rule, row).mend : null
-  // Subjects with `mayMend` are corrected by the buttons of their own page, where a link to that page adds nothing.
-  const {mayMend, duty} = reading.judged.get(row.subject) ?? {}
-  const leadsToThisPage =
-    own.includes(row.subject) && mayMend && (duty ? duty.recordHref === null : mend?.href === item.record.href)
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,
     isMet: row.outcome === 'met',
     said: item.sentence ?? item.rule.title,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
-    mend: leadsToThisPage ? null : mend,
   }
 }

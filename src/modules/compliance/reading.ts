@@ -3,9 +3,10 @@ import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Day, Lang} from '#thai'
 import {paths} from './addresses.ts'
+import {periodOfId} from './calendar-duty/calendar-duty.ts'
 import {catalogueOf, catalogueOn, type LawDeps} from './catalogue.ts'
 import {readGrounds} from './grounds.ts'
-import {openBreach, recordUnitOf} from './result.ts'
+import {isPastBreach, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {shownFacts} from './rule-facts.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -31,6 +32,10 @@ export function readingOf(deps: LawDeps, ability: Ability, lang: Lang, day?: Day
     records: recordKinds(deps),
   }
 }
+
+/** The heading of a rule's breach. A rule's title states what is required, and would read as if it had been done. */
+export const breachTitleOf = ({breachTitle, title}: Rule, {lang, t}: Pick<Reading, 'lang' | 't'>): string =>
+  breachTitle?.[lang] ?? t('compliance.result.notMet', {title: title[lang]})
 
 /** An uncertainty that must be shown with the result; null where the law itself was read. */
 export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
@@ -59,7 +64,7 @@ export const outcomeOf = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed
 
 export function recordHref({judged, records}: Reading, row: Pick<ResultRow, 'subject' | 'subjectId'>): string | null {
   const subject = judged.get(row.subject)
-  if (subject?.duty) return subject.mend(row.subjectId, '')
+  if (subject?.duty) return subject.duty.href(periodOfId(subject.duty, row.subjectId))
   return records.get(subject?.record ?? '')?.href?.(row.subjectId) ?? null
 }
 
@@ -73,7 +78,9 @@ export function resultItem(reading: Reading, row: ResultRow) {
     id: row.id,
     href: paths.result(row.id),
     ...outcomeOf(row),
-    isPast: sees && row.outcome === 'breached' && row.urgency !== openBreach,
+    isPast: sees && isPastBreach(row),
+    isLate: sees && row.late === 1,
+    occurrence: row.occurrence,
     severity: rule.severity,
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     record: {

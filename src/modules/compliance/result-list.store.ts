@@ -164,6 +164,7 @@ const mostUrgent = (db: Reader, {subjects, visible}: Knowable) =>
     .orderBy('ruleResult.urgency')
     .orderBy('ruleResult.subjectId')
     .orderBy('ruleResult.ruleId')
+    .orderBy('ruleResult.dueOn')
     .limit(sql.lit(mostOfRecords))
 
 const ofOne = cachedQuery((db, {id, ...known}: Knowable & {id: string}) =>
@@ -190,14 +191,15 @@ export const unitNames = cached(async (db, ids: readonly string[]): Promise<Read
   return new Map(rows.map(({id, name}) => [id, name]))
 })
 
-/** Earlier results of a rule for a record, latest first. */
-export const pastResults = (db: Reader, {subject, subjectId, ruleId}: RuleResultTable, limit: number) =>
+/** Earlier results of an occurrence, and of its record before that had occurrences, latest first. */
+export const pastResults = (db: Reader, {subject, subjectId, ruleId, occurrence}: RuleResultTable, limit: number) =>
   db
     .selectFrom('ruleResultPast')
     .selectAll()
     .where('subject', '=', subject)
     .where('subjectId', '=', subjectId)
     .where('ruleId', '=', ruleId)
+    .where('occurrence', 'in', [occurrence, ''])
     .orderBy('id', 'desc')
     .limit(sql.lit(limit))
     .execute()

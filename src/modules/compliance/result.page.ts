@@ -1,4 +1,3 @@
-import {can} from '#core'
 import {
   type Evaluation,
   type Fact,
@@ -10,12 +9,11 @@ import {
   type Rule,
   type Version,
 } from '#core/rules'
-import {newHolidayYearPath} from '#services/settings'
-import {buddhistOffset, type Day} from '#thai'
+import type {Day} from '#thai'
 import {paths} from './addresses.ts'
 import {citationOn, type LawDeps} from './catalogue.ts'
 import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
-import {pressing, recordUnitOf} from './result.ts'
+import {pressing} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
 import {parameterLabel, reasonDemand} from './text.ts'
@@ -44,7 +42,6 @@ export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past
     law: evaluation ? lawOf(rule, evaluation, reading) : null,
     citedThen: formerCitation(deps, rule, row.since),
     remedy: asksForDeed ? rule.remedy[lang] : null,
-    ...(asksForDeed ? mendOf(reading, rule, row) : {mend: null, ask: null}),
     history: past.map((each) => ({
       id: each.id,
       ...outcomeOf(each),
@@ -80,7 +77,7 @@ type Part = 'applies' | 'requires' | 'deadline'
 /**
  * Finds the part by the order of the comparisons: whom the rule concerns, what it demands, how its deadline is found.
  */
-function partOf(rule: Rule, {version: from}: Evaluation, place: number): Part {
+export function partOf(rule: Rule, {version: from}: Evaluation, place: number): Part {
   const version = rule.versions.find((each) => each.from === from)
   const applies = version?.applies ? leavesOf(version.applies).length : 0
   if (place < applies) return 'applies'
@@ -145,40 +142,4 @@ export function numberOf(
     setting: version.settings.includes(name),
     href: paths.parameter(rule.id, name),
   }
-}
-
-/**
- * Where to correct the first fact that speaks against the result. Readers who may not correct it are told whom to ask.
- */
-export function mendOf(reading: Reading, rule: Rule, row: ResultRow) {
-  const {ability, judged, t} = reading
-  const subject = judged.get(row.subject)
-  if (!subject) return {mend: null, ask: null}
-  const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
-  const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
-  if (year) return holidayRemedy(reading, year + buddhistOffset)
-  const fact = evaluation && firstOpen(rule, evaluation)
-  const record = {id: row.subjectId, unitId: recordUnitOf(row)}
-  const may = subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
-  if (may && fact)
-    return {mend: {label: t('compliance.result.mend'), href: subject.mend(row.subjectId, fact)}, ask: null}
-  const whom = subject.keeper ? t(`role.${subject.keeper}`) : null
-  return {mend: null, ask: whom === null ? t('compliance.result.askKeeper') : t('compliance.result.ask', {whom})}
-}
-
-/** Nothing is wrong with the record when only a table of holidays is missing. */
-const holidayRemedy = ({ability, t}: Reading, year: number) =>
-  can(ability, 'change', 'Holiday', {})
-    ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
-    : {mend: null, ask: t('compliance.result.askHolidays')}
-
-/**
- * The first fact that is missing or does not meet what is demanded; when only time does not, the first fact it runs
- * from.
- */
-function firstOpen(rule: Rule, evaluation: Evaluation): string | null {
-  const {reasons, missing} = evaluation
-  const demanded = reasons.filter(({fact}, place) => fact !== 'asOf' && partOf(rule, evaluation, place) === 'requires')
-  const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
-  return missing.facts[0] ?? against?.fact ?? null
 }

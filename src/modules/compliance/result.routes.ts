@@ -13,6 +13,7 @@ import {followUpModel} from './follow-up/follow-up.page.ts'
 import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.store.ts'
 import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
+import {findResolution} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
 import {countOf, knownCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
@@ -76,8 +77,10 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
   const {subject} = orNotFound(await subjectOfResult(deps.db, id))
   const row = orNotFound(await resultById(deps.db, visibleResults(deps.db, deps, ability, [subject]), id))
   const past = await pastResults(deps.db, row, mostPast)
+  const reading = readingOf(deps, ability, ctx.state.lang)
   show(ctx, deps, 'compliance/result/show', {
-    ...resultPage(deps, readingOf(deps, ability, ctx.state.lang), row, past),
+    ...resultPage(deps, reading, row, past),
+    ...(await findResolution(deps, ctx.state.caller, reading, row)),
     ...(await followUpModel(deps, ctx.state.caller, row, ctx.state.lang)),
   })
 }

@@ -24,7 +24,7 @@ export type Stretch = {ids: readonly string[]} | {after: string | null; through:
 export const storedResults = (db: Reader, subject: string, stretch: Stretch, rules: readonly string[]) =>
   db
     .selectFrom('ruleResult')
-    .select(['id', 'subjectId', 'ruleId', 'digest'])
+    .select(['id', 'subjectId', 'ruleId', 'occurrence', 'dueOn', 'digest'])
     .where('subject', '=', subject)
     .where('ruleId', 'in', rules)
     .where((where) => where.and(within(stretch)))
@@ -52,7 +52,9 @@ export async function writeDifference(db: Writer, {added, differing, gone}: Diff
   for (const row of before) {
     const found = differing.get(row.id)
     const same = found !== undefined && isSameResult(row, found)
-    if (!same) past.push(pastOf(row, found?.outcome ?? null, at))
+    const occurrence = found?.occurrence ?? row.occurrence
+    if (occurrence !== row.occurrence) await moveToOccurrence(db, row, occurrence)
+    if (!same) past.push(pastOf({...row, occurrence}, found?.outcome ?? null, at))
     if (same) replaced.push(rowOf(row.id, found, row))
     else if (found)
       replaced.push(rowOf(row.id, found, standing(at, row.outcome === found.outcome ? row.since : at.asOf)))
@@ -69,6 +71,21 @@ export async function writeDifference(db: Writer, {added, differing, gone}: Diff
   return added.length + past.length
 }
 
+/** Lets the follow-up and the findings of a result stay with the result when its occurrence gets another key. */
+async function moveToOccurrence(db: Writer, row: RuleResultTable, occurrence: string): Promise<void> {
+  const {subject, subjectId, ruleId} = row
+  for (const table of ['resultFollowUp', 'resultFinding'] as const) {
+    const rows = await db
+      .selectFrom(table)
+      .select(['id', 'occurrence'])
+      .where((where) => where.and({subject, subjectId, ruleId}))
+      .execute()
+    const own = idsOf(rows.filter((each) => each.occurrence === row.occurrence))
+    if (own.length > 0 && !rows.some((each) => each.occurrence === occurrence))
+      await db.updateTable(table).set({occurrence}).where('id', 'in', own).execute()
+  }
+}
+
 type At = {asOf: Day; now: string}
 type Standing = Pick<RuleResultTable, 'since' | 'asOf' | 'judgedAt'>
 
@@ -80,6 +97,8 @@ const rowOf = (id: string, found: Found, {since, asOf, judgedAt}: Standing): Rul
   subject: found.subject,
   subjectId: found.subjectId,
   ruleId: found.ruleId,
+  occurrence: found.occurrence,
+  late: found.late,
   unitId: found.unitId,
   recordUnitId: found.recordUnitId,
   label: found.label,
@@ -109,9 +128,9 @@ export function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promi
 /** A result that is no longer current. `became` is the outcome after it, null when the record is no longer judged. */
 function pastOf(row: RuleResultTable, became: Outcome | null, {asOf, now}: At): RuleResultPastTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
-  const {dueOn, nextOn, countsOn, urgency, grounds, asOf: foundOn} = row
+  const {dueOn, nextOn, countsOn, urgency, grounds, occurrence, late, asOf: foundOn} = row
   const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, countsOn, urgency, grounds}
-  const copied = {subject, subjectId, ruleId, unitId, label, ...evaluated, asOf: foundOn}
+  const copied = {subject, subjectId, ruleId, unitId, label, occurrence, late, ...evaluated, asOf: foundOn}
   return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }
 

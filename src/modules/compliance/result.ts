@@ -1,8 +1,9 @@
 import {hash} from 'node:crypto'
-import type {Evaluation, Facts, Outcome, Rule, RuleRecord} from '#core/rules'
-import {nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
+import type {Evaluation, Facts, Outcome, Rule} from '#core/rules'
+import {breachState, nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
 import {writeGrounds} from './grounds.ts'
+import {type JudgedRecord, maxLabelLength, occurrenceKey} from './occurrences.ts'
 import {demandedFacts} from './rule-facts.ts'
 import type {RuleResultTable} from './tables.ts'
 
@@ -36,18 +37,6 @@ function countsOn(rule: Rule, evaluation: Evaluation, facts: Facts): Day | null 
   return inTime.sort().at(-1) ?? ownDay ?? dueOn
 }
 
-/** An act that is still owed, or a state that is still wrong. What was done late, or done wrongly, is past. */
-function isOpenBreach(rule: Rule, evaluation: Evaluation, facts: Facts, asOf: Day): boolean {
-  const version = versionOf(rule, evaluation)
-  if (evaluation.outcome !== 'breached' || !version) return false
-  const [ownDay] = daysAmong([facts[version.onDay ?? '']])
-  if (evaluation.dueOn === null) return ownDay === undefined || ownDay > asOf
-  return !evaluation.reasons.some(
-    ({fact, operator, actual, holds}) =>
-      holds === false && ['onOrBefore', 'before'].includes(operator) && actual !== null && isEvent(rule, fact),
-  )
-}
-
 /** Outcomes in the order in which they concern people. */
 export const byUrgency: readonly Outcome[] = ['breached', 'undecided', 'due', 'met', 'not-applicable']
 
@@ -58,6 +47,10 @@ export const urgenciesOf = (outcome: Outcome): number[] => [
   ...(outcome === 'breached' ? [openBreach] : []),
   byUrgency.indexOf(outcome),
 ]
+
+/** Whether a breach is over: the duty was done late or wrongly, or can no longer be done. */
+export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: number | null}): boolean =>
+  outcome === 'breached' && urgency === 0
 
 /** The unit by which permissions on a result's record go. */
 export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
@@ -72,23 +65,26 @@ export type Found = Omit<RuleResultTable, 'id' | 'since' | 'asOf' | 'judgedAt'>
 /** Turns the evaluation of a record into what is stored; for `againOn` see `again-on.ts`. */
 export function foundOf(
   rule: Rule,
-  record: RuleRecord,
+  record: JudgedRecord,
   evaluation: SubjectEvaluation,
   againOn: Day | null,
   missed: boolean,
   standing: Standing | null = null,
 ): Found {
   const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
-  const isOpen = standing && isOpenBreach(rule, evaluation, standing.facts, standing.asOf)
+  const state = standing && breachState(rule, evaluation, standing)
+  const isOpen = state === 'open' && !record.occurrence?.hasLapsed
   const found = {
     subject: rule.subject.name,
     subjectId: record.id,
     ruleId: evaluation.rule,
+    occurrence: occurrenceKey(record),
     unitId: (other ?? record).unitId,
     recordUnitId: other && record.unitId,
-    label: record.label.slice(0, 255).trimEnd(),
+    label: record.label.slice(0, maxLabelLength).trimEnd(),
     outcome: evaluation.outcome,
     missed: missed ? 1 : null,
+    late: state === 'late' ? 1 : null,
     urgency: isOpen ? openBreach : byUrgency.indexOf(evaluation.outcome),
     countsOn: standing && countsOn(rule, evaluation, standing.facts),
     versionFrom: evaluation.version,
@@ -117,7 +113,7 @@ const digestOf = ({
 }: Omit<Found, 'digest'>) =>
   hash(
     'sha1',
-    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.countsOn}|${label}|${grounds}`,
+    `${unitId}|${outcomeName(outcome, missed)}|${versionFrom}|${fingerprint}|${dueOn}|${nextOn}|${againOn}|${more.recordUnitId}|${more.urgency}|${more.late}|${more.countsOn}|${label}|${grounds}`,
     'base64url',
   )
 
@@ -137,7 +133,9 @@ export const undecidable = (id: string, rules: readonly Rule[], facts: readonly 
   }))
 
 /** The part of a stored result that shows whether a new one is the same. */
-export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'digest'>
+export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'occurrence' | 'digest'> & {
+  dueOn?: Day | null
+}
 
 /** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
 export type Difference = {added: Found[]; differing: Map<string, Found>; gone: string[]}
@@ -153,11 +151,35 @@ export function differenceOf(stored: readonly StoredResult[], found: readonly Fo
     if (!row) difference.added.push(each)
     else if (row.digest !== each.digest) difference.differing.set(row.id, each)
   }
-  difference.gone.push(...[...before.values()].map(({id}) => id))
-  return difference
+  const unmatched = Map.groupBy(before.size > 0 ? difference.added : [], recordAndRule)
+  for (const row of before.values()) {
+    const successor = successorOf(row, unmatched.get(recordAndRule(row)) ?? [])
+    if (successor) {
+      difference.differing.set(row.id, successor)
+      unmatched.delete(recordAndRule(row))
+    } else difference.gone.push(row.id)
+  }
+  const matched = new Set(difference.differing.values())
+  return {...difference, added: difference.added.filter((each) => !matched.has(each))}
 }
 
-const keyOf = ({subjectId, ruleId}: Pick<Found, 'subjectId' | 'ruleId'>) => `${subjectId} ${ruleId}`
+/**
+ * Finds the result that continues a stored result when a record gets its first occurrences or loses its last. The
+ * stored result thus keeps its address, assignment and exception, also across an upgrade.
+ */
+function successorOf(row: StoredResult, candidates: readonly Found[]): Found | undefined {
+  if (row.occurrence !== '') return candidates.find(({occurrence}) => occurrence === '')
+  return (
+    candidates.find(({dueOn}) => dueOn === row.dueOn) ??
+    candidates.find(({urgency}) => urgency === openBreach) ??
+    candidates.at(-1)
+  )
+}
+
+const recordAndRule = ({subjectId, ruleId}: Pick<Found, 'subjectId' | 'ruleId'>) => `${subjectId} ${ruleId}`
+
+const keyOf = (result: Pick<Found, 'subjectId' | 'ruleId' | 'occurrence'>) =>
+  `${recordAndRule(result)} ${result.occurrence}`
 
 /** Whether the result is the same, even if the record's name or unit, or the day of the next check, has changed. */
 export const isSameResult = (row: RuleResultTable, found: Found): boolean =>

@@ -17,9 +17,12 @@ declare module '#core' {
 
 /**
  * A result and the law it was judged by; `grounds` is JSON, see `grounds.ts`. `missed` is 1 when the outcome is
- * `breached` but no law is broken, and otherwise null.
+ * `breached` but no law is broken, and otherwise null. `late` is 1 when a breached duty was done after its deadline.
  */
 type Judged = {
+  /** The key of the occurrence. It is empty where a record owes the rule only once. */
+  occurrence: string
+  late: number | null
   outcome: Outcome
   missed: number | null
   since: string
@@ -81,6 +84,8 @@ export type RuleResultOfDayTable = {
   ruleId: string
   unitId: string | null
   label: string
+  occurrence: string
+  late: number | null
   outcome: Outcome
   missed: number | null
   countsOn: string | null
@@ -92,7 +97,7 @@ export type RuleResultOfDayTable = {
 export type OfResult = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
 
 /** The first day on which a record will breach a rule, if nothing is done. */
-export type RuleForecastTable = OfResult & {missed: number | null; breachedOn: string}
+export type RuleForecastTable = OfResult & {occurrence: string; missed: number | null; breachedOn: string}
 
 /** A day that was checked separately, and when that was last done. */
 export type CheckedDayTable = {day: string; checkedAt: string}

@@ -83,7 +83,7 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
       // to change the law puts nothing right
       sql`not exists (select 1 from removed_breach as removed where removed.subject_id = rule_result.subject_id
         and removed.rule_id = rule_result.rule_id and removed.removed_on = rule_result.ended_on
-        and removed.cause in (${sql.join([...lawCauses])}))`,
+        and removed.occurrence = rule_result.occurrence and removed.cause in (${sql.join([...lawCauses])}))`,
     ],
   },
 ]
@@ -117,6 +117,7 @@ async function list(db: Reader, visible: Expression<SqlBool>, arms: Arm[], {on, 
       select rule_result.rule_id, rule_result.label, ${on} as ${sql.ref('on')}, ${became} as became, now.id as result_id
       from ${from} left join rule_result as now on now.subject = rule_result.subject
         and now.subject_id = rule_result.subject_id and now.rule_id = rule_result.rule_id
+        and now.occurrence = rule_result.occurrence
       where ${sql.join([...where, visible], sql` and `)} order by ${order} limit ${sql.lit(limit)}`
     found.push(...(await query.execute(db as Kysely<Database>)).rows)
   }

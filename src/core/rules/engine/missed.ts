@@ -1,8 +1,8 @@
 // Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
 import {
-  type Condition,
   type Evaluation,
   fittingSentence,
+  holdsWith,
   isUnsure,
   type Leaf,
   leavesOf,
@@ -42,13 +42,8 @@ function failsOnlyBy(own: string[], {applies, requires, dueOn, parameters}: Vers
   const passes = (leaf: Leaf) => reasons[leaves.indexOf(leaf)]?.holds !== false
   // what has no time limit of its own is late only by the rule's deadline
   const mayWait = (leaf: Leaf) => usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
-  if (applies && !holds(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
-  return holds(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
-}
-
-function holds(condition: Condition, answer: (leaf: Leaf) => boolean): boolean {
-  if ('all' in condition) return condition.all.every((each) => holds(each, answer))
-  return 'any' in condition ? condition.any.some((each) => holds(each, answer)) : answer(condition)
+  if (applies && !holdsWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
+  return holdsWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }
 
 /** The name under which people see an outcome: that of its message in `outcome.json` and of its badge. */

@@ -24,6 +24,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
   'comptroller-general/charter-reviewed-yearly': ['585b3eea2ed018b5'],
+  'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
   'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26'],
@@ -77,6 +78,24 @@ const byLatestAct = (subject: string, fact: string): FormerFacts => ({
   conditions: {requires: doneWithinMonths(fact), nextOn: monthsAfter(fact)},
 })
 
+/** A finding's recurring duty that was judged by its latest act, before each interval got a result of its own. */
+const byLatestOfFinding = (startsOn: string, latest: string): FormerFacts => {
+  const next = {than: latest, days: 'days'}
+  return {
+    subject: 'audit-finding',
+    replacedBy: ['countsFrom', 'doneOn'],
+    conditions: {
+      applies: {all: [known(startsOn), known('closedOn', false)]},
+      requires: {all: [known(latest), onOrBefore('asOf', later(next))]},
+      dueOn: [
+        {when: {all: [known(latest)]}, ...next},
+        {than: startsOn, days: 'days'},
+      ],
+      nextOn: next,
+    },
+  }
+}
+
 /** A finding that was judged by the date of its closure, before the completion got a date of its own. */
 const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
   subject: 'audit-finding',
@@ -112,6 +131,7 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
       },
     },
   ],
+  'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [
     {

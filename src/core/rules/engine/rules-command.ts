@@ -1,8 +1,9 @@
 // The answers of the commands `rules list`, `rules test` and `rules eval`, without arguments, files or exit status.
 
-import type {Bilingual, Certainty, Evaluation, Severity} from '#core/rules'
+import type {Bilingual, Certainty, Evaluation, Facts, Severity} from '#core/rules'
 import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
+import {breachState} from './breach-state.ts'
 import {type CasesResult, runCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
 import {ruleForFacts} from './compatibility.ts'
@@ -28,8 +29,8 @@ export type RuleListing = {
   }[]
 }
 
-/** `missed` is there when the outcome is `breached` but no law is broken. */
-export type MadeEvaluation = Evaluation & {missed?: true}
+/** `missed` is there when the outcome is `breached` but no law is broken, and `late` when the duty was done late. */
+export type MadeEvaluation = Evaluation & {missed?: true; late?: true}
 
 /** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
 export type RefusedEvaluation = {rule: string | null; error: string}
@@ -98,7 +99,8 @@ async function answered(
       facts,
       calendar: shippedCalendar(),
     })
-    return isMissed(applicable, evaluation) ? {...evaluation, missed: true} : evaluation
+    const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
+    return {...evaluation, ...(isMissed(applicable, evaluation) && {missed: true}), ...(isLate && {late: true})}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     return {rule, error: error.problems.map(({message}) => formatMessage(message)).join(' ')}

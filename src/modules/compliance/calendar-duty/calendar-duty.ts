@@ -1,6 +1,6 @@
 // A duty that the calendar brings. Each of its periods is judged, whether or not anybody has begun a record.
 import type {Action, Deps, Permissions, Reader} from '#core'
-import type {Bilingual, Facts, Subject} from '#core/rules'
+import type {Bilingual, Facts, MendContext, ResolvingForm, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
 
 declare module '#core/rules' {
@@ -8,7 +8,7 @@ declare module '#core/rules' {
     /** Its records are the periods of this duty. */
     duty?: CalendarDuty
     /** What a record owes within its fiscal year, and stands on Today like a duty. */
-    yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'>
+    yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'> & {href(id: string): string}
   }
 }
 
@@ -42,6 +42,8 @@ export type CalendarDuty<Row = DutyRow> = {
   hasNoGaps?: true
   /** Where the work is begun. */
   href(period: DutyPeriod): string
+  /** The form that resolves the period's result. The default is `href`. */
+  form?(period: DutyPeriod, fact: string, context: MendContext): ResolvingForm | Promise<ResolvingForm>
   /** The page of a begun record, to which the task then leads; null where the module has a task of its own for it. */
   recordHref?: ((id: string) => string) | null
   /** The message of its task on Today. */

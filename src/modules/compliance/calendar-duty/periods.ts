@@ -28,6 +28,14 @@ function* periodsBetween(duty: CalendarDuty, days: Day[]) {
     yield each
 }
 
+/** The date on which the office says that a subject's records begin, if any, and the date of the first check. */
+export async function beginningOfRecords({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
+  const {asOf, firstOn} = await checkState(db)
+  // In a check of another day the clock shows that day, but today's settings apply.
+  const today = on ? (asOf ?? officeLaw.today) : clock.today()
+  return {named: (await recordsBeginOf(db, modules, today)).get(subject) ?? null, firstOn}
+}
+
 /** The periods that have a record, and those that fall due since the records begin, or else since the first check. */
 export async function owedPeriods(
   deps: Deps,
@@ -36,14 +44,11 @@ export async function owedPeriods(
   which: Parameters<RuleSubject['facts']>[1],
   on: Day | null = null,
 ): Promise<RuleRecord[]> {
-  const {db, clock, modules, officeLaw} = deps
+  const {db, clock, modules} = deps
   const owners = await ownersOf(db, duty).selectAll().execute()
   if (owners.length === 0) return []
   const day = on ?? clock.today()
-  // in a check of another day, the clock shows that day
-  const {asOf, firstOn} = await checkState(db)
-  const today = on ? (asOf ?? officeLaw.today) : day
-  const named = (await recordsBeginOf(db, modules, today)).get(subject.name)
+  const {named, firstOn} = await beginningOfRecords(deps, subject.name, on)
   const beginsOn = named ?? firstOn ?? day
   // until the office is set up, nobody has said which modules the province uses
   const isInUse = named || duty.owedBy !== 'province' || (await isSettingStored(db, 'office.name'))

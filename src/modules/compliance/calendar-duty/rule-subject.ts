@@ -16,7 +16,7 @@ export function calendarDuty<Row extends DutyRow, S extends keyof Permissions>(
     ...{subject, record, keeper, leaves, duty},
     ...(name && {borrows: [duty.rule]}),
     facts: (deps, which, on) => owedPeriods(deps, subject, duty, which, on),
-    mend: (id) => duty.href(periodOfId(duty, id)),
+    mend: (id, fact, context) => (duty.form ?? duty.href)(periodOfId(duty, id), fact, context),
     mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
     // periods are few, and what is no id marks them all
     touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},

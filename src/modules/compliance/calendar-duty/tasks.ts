@@ -2,7 +2,7 @@ import {type Caller, can, type Deps, hasRole, modulesFor} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
 import {marksOf} from '../follow-up/follow-up.store.ts'
-import {readGrounds} from '../grounds.ts'
+import {isPastBreach} from '../result.ts'
 import {dutiesOf} from '../rule-subject.ts'
 import {openPeriods} from './calendar-duty.store.ts'
 import {isIn, periodOf, periodOfId} from './calendar-duty.ts'
@@ -18,10 +18,7 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)
   const results = (await openPeriods(db, subjects, rules, addYears(today, -1), addDays(today, daysAhead()))).filter(
-    ({ruleId, outcome, grounds, asOf}) =>
-      outcome === 'due' ||
-      own.some(({yearsWork}) => yearsWork?.rule === ruleId) ||
-      readGrounds(grounds, asOf).reasons.some(({actual}) => actual === null),
+    (result) => !isPastBreach(result),
   )
   const marks = await marksOf(
     db,
@@ -32,12 +29,15 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     const {subjectId: id, unitId, dueOn} = result
     const found = own.find(({subject}) => subject.name === result.subject)
     if (!found || !unitId || marks(result).exceptedUntil) return []
-    const {duty, work, record, mend, keeper} = found
+    const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
     // the keeper's calendar has the coming days of the law
     const due = {dueOn, hasCalendarEntry: result.outcome === 'due' && keeper !== undefined && hasRole(actor, keeper)}
-    if (!duty) return [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: mend(id, ''), ...due}]
+    if (!duty)
+      return yearsWork
+        ? [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: yearsWork.href(id), ...due}]
+        : []
     const period = periodOfId(duty, id)
     const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((each) => isIn(period, each))
     const href = row ? duty.recordHref?.(row.id) : duty.href(period)

@@ -88,9 +88,13 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
     const replaced = beneath ?? rule
     if (replaced && !hasConditionsOf(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
-    return replaced?.summary
-      ? readOneRule(shipped, ruleId, {...read.file, summary: replaced.summary}, read.cases)
-      : read
+    if (!replaced?.summary) return read
+    // These parts describe the conditions and the program, which an import does not change.
+    const {summary, enforced, lapses} = replaced
+    const breachTitle = read.breachTitle ?? replaced.breachTitle
+    const inherited = Object.entries({summary, enforced, lapses, breachTitle}).filter(([, value]) => value)
+    const {enforced: _enforced, lapses: _lapses, ...imported} = read.file
+    return readOneRule(shipped, ruleId, {...imported, ...Object.fromEntries(inherited)}, read.cases)
   }
   if (!rule) throw invalidField('', 'ruleChange.problem.noRule')
   const hasBegun = fromDay <= today

@@ -10,7 +10,7 @@ export const patternParameters = {within: 'days', 'at-most': 'maximum', 'at-leas
 export const isOfDays = (pattern: Pattern): boolean => pattern === 'within' || pattern === 'every'
 
 const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
-  Object.entries(facts).filter(([, fact]) => !fact.confidential && fits(fact))
+  Object.entries(facts).filter(([, fact]) => !fact.confidential && !fact.ofOccurrence && fits(fact))
 
 export const dateFacts = (subject: Subject) => factsWhere(subject, ({type}) => type === 'date')
 

@@ -56,7 +56,8 @@ export const exceptionsOf = (db: Reader, followUpIds: string[]) =>
   db.selectFrom('resultException').selectAll().where('followUpId', 'in', followUpIds).orderBy('id', 'desc').execute()
 
 const sameResult = sql<SqlBool>`result_follow_up.subject_id = rule_result.subject_id
-  and result_follow_up.subject = rule_result.subject and result_follow_up.rule_id = rule_result.rule_id`
+  and result_follow_up.subject = rule_result.subject and result_follow_up.rule_id = rule_result.rule_id
+  and result_follow_up.occurrence = rule_result.occurrence`
 
 /** Assignments of unsettled results to accounts that are closed or have lost their roles, as on leaving. */
 export const leftBehind = cachedQuery((db: Reader, {today}: {today: Day}) =>
@@ -99,7 +100,7 @@ export const approvedExceptions = cached((db) =>
     .innerJoin('resultFollowUp', 'resultFollowUp.id', 'resultException.followUpId')
     .innerJoin('unit', 'unit.id', 'resultException.unitId')
     .selectAll('resultException')
-    .select(['subject', 'subjectId', 'ruleId', 'provinceId'])
+    .select(['subject', 'subjectId', 'ruleId', 'occurrence', 'provinceId'])
     .where('state', '=', 'approved')
     .orderBy('untilOn', 'desc')
     .orderBy('resultException.id')
@@ -120,7 +121,7 @@ async function progressOf(db: Reader, followUps: FollowUp[]) {
   const past = await db
     .selectFrom('resultFollowUp')
     .innerJoin('ruleResultPast as ruleResult', (join) => join.on(sameResult))
-    .select(['resultFollowUp.id as followUpId', 'outcome', 'nextOn', 'asOf'])
+    .select(['resultFollowUp.id as followUpId', 'outcome', 'nextOn', 'asOf', 'late'])
     .where('resultFollowUp.id', 'in', ids)
     .where(sql<SqlBool>`(assigned_after is null or rule_result.id > assigned_after)`)
     .orderBy('ruleResult.id')

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {recordUnitOf} from '../result.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import type {Exception, FollowUp, ResultKey} from './tables.ts'
+import type {Exception, FollowUp, RecordAndRule, ResultKey} from './tables.ts'
 
 export const followUpSubject = 'ResultFollowUp'
 /** What an approval request is about. The events and files of an exception are those of its follow-up. */
@@ -19,7 +19,7 @@ export const followUps = withEvents('resultFollowUp', {
   subject: followUpSubject,
   event: 'compliance.follow-up',
   own: ['version'],
-  unlogged: ['subject', 'subjectId', 'ruleId', 'fact', 'assigneeId', 'assignedAfter'],
+  unlogged: ['subject', 'subjectId', 'ruleId', 'occurrence', 'fact', 'assigneeId', 'assignedAfter'],
 })
 
 export const exceptions = withEvents('resultException', {
@@ -30,10 +30,16 @@ export const exceptions = withEvents('resultException', {
   unlogged: ['ruleTitle', 'recordLabel'],
 })
 
-export const keyOf = ({subject, subjectId, ruleId}: ResultKey): ResultKey => ({subject, subjectId, ruleId})
-export const keyText = ({subject, subjectId, ruleId}: ResultKey): string => `${subject} ${subjectId} ${ruleId}`
+export const keyOf = ({subject, subjectId, ruleId, occurrence}: ResultKey): ResultKey => ({
+  subject,
+  subjectId,
+  ruleId,
+  occurrence,
+})
+export const keyText = ({subject, subjectId, ruleId, occurrence}: RecordAndRule & {occurrence?: string}): string =>
+  `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
 
-export const ruleSubjectOf = (modules: readonly Module[], {subject}: ResultKey) =>
+export const ruleSubjectOf = (modules: readonly Module[], {subject}: RecordAndRule) =>
   ruleSubjectsOf(modules).find((each) => each.subject.name === subject)
 
 /** For a result that the reader may know of: those who keep its record assign it, and those who lead the province. */
@@ -48,9 +54,9 @@ export function mayDirect(modules: readonly Module[], ability: Ability, result: 
 export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: FollowUp | undefined): boolean =>
   actor.accountId !== null && followUp?.assigneeId === actor.accountId
 
-type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf'>
+type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'late'>
 
-const isFine = ({outcome}: Stage) => outcome === 'met' || outcome === 'not-applicable'
+const isFine = ({outcome, late}: Stage) => outcome === 'met' || outcome === 'not-applicable' || late === 1
 
 /**
  * The day on which the records showed an assignment as done, given what the result was then and has been since. A duty

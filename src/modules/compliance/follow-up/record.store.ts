@@ -5,7 +5,7 @@ import {filesOfRecord} from '#services/files'
 import {paperEntriesOf, scansOf} from '#services/from-paper'
 import {followUpById} from './follow-up.store.ts'
 import {followUpSubject, ruleSubjectOf} from './follow-up.ts'
-import type {ResultKey} from './tables.ts'
+import type {RecordAndRule} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}
 
@@ -28,7 +28,7 @@ const secretWholes: Partial<Record<Subject, (db: Reader, id: string) => {execute
 }
 
 /** Such a result goes into no paper that others read: no approval request, no finding, no mail. */
-export async function isSecretResult({db, modules}: Source, result: ResultKey): Promise<boolean> {
+export async function isSecretResult({db, modules}: Source, result: RecordAndRule): Promise<boolean> {
   const subject = ruleSubjectOf(modules, result)
   if (!subject || subject.secret) return true
   const {record} = subject
@@ -50,7 +50,7 @@ const personal: Partial<Record<Subject, Table>> = {
 }
 
 /** The official whom a result is about, with his account if he has one. A file, and an auditor, bear his own id. */
-export function officialConcerned({db, modules}: Source, result: ResultKey) {
+export function officialConcerned({db, modules}: Source, result: RecordAndRule) {
   const record = ruleSubjectOf(modules, result)?.record
   const table = (record && personal[record]) as 'officialLeave' | undefined
   const id = table ? db.selectFrom(table).select('officialId').where('id', '=', result.subjectId) : result.subjectId

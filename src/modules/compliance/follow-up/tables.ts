@@ -13,7 +13,10 @@ declare module '#core' {
   }
 }
 
-export type ResultKey = {subject: string; subjectId: string; ruleId: string}
+export type ResultKey = {subject: string; subjectId: string; ruleId: string; occurrence: string}
+
+/** The record and the rule of a result, whichever occurrence it is about. */
+export type RecordAndRule = Omit<ResultKey, 'occurrence'>
 
 export type FollowUp = ResultKey & {
   id: string

@@ -40,7 +40,8 @@ export const storedForecast = cached((db, visible: SqlCondition, after: Day, unt
       join
         .onRef('now.subject', '=', 'ruleResult.subject')
         .onRef('now.subjectId', '=', 'ruleResult.subjectId')
-        .onRef('now.ruleId', '=', 'ruleResult.ruleId'),
+        .onRef('now.ruleId', '=', 'ruleResult.ruleId')
+        .onRef('now.occurrence', '=', 'ruleResult.occurrence'),
     )
     .selectAll('ruleResult')
     .select(['unit.name as unitName', 'now.id as resultId'])

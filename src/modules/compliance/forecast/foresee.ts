@@ -7,6 +7,7 @@ import {againOn, nextEvent, type Recorded, standingOf} from '../again-on.ts'
 import {rulesOf} from '../catalogue.ts'
 import {advance, type Check, countedFor, factsFor, stopped} from '../check-steps.ts'
 import {judge, quickOutcome} from '../judging.ts'
+import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
 import type {Stretch} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
@@ -88,8 +89,8 @@ export async function* foresee(check: Check, ruleSubject: RuleSubject, until: Da
     const breaches: Foreseen[] = []
     for (const spans of ahead.spans)
       for (const rule of rulesThatMayChange(check, ruleSubject, rules, spans, until)) {
-        const breach = await firstBreach(check, ruleSubject, rule, spans, until)
-        if (breach && breach.breachedOn > check.asOf) breaches.push(breach)
+        const breach = await nextBreach(check, ruleSubject, rule, spans, until)
+        if (breach) breaches.push(breach)
       }
     const stretch: Stretch = some ?? {after, through: ahead.through}
     yield {stretch, breaches}
@@ -112,6 +113,7 @@ function rulesThatMayChange(
   if (!standing) return []
   const event = nextEvent(subject, standing)
   return rules.filter((rule) => {
+    if (first.record?.occurrences?.[rule.id]?.length) return true
     // a recurring duty that is undecided for want of earlier records ends on a day that only `judge` knows
     if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
     const day = nextDay(check, rule, standing, event)
@@ -126,6 +128,21 @@ function nextDay({periods}: Check, rule: Rule, standing: Recorded, event: Day | 
     // the check has logged this rule's failure, and left its result undecided
     return null
   }
+}
+
+/** The earliest breach among the occurrences of a record that are not breached yet. */
+async function nextBreach(check: Check, ruleSubject: RuleSubject, rule: Rule, spans: Span[], until: Day) {
+  const split = spans.map(({from, record}) => ({from, occurrences: record ? splitByOccurrence(rule, record) : []}))
+  const coming: Foreseen[] = []
+  for (const key of new Set(split.flatMap(({occurrences}) => occurrences.map(occurrenceKey)))) {
+    const own = split.map(({from, occurrences}) => ({
+      from,
+      record: occurrences.find((each) => occurrenceKey(each) === key),
+    }))
+    const breach = await firstBreach(check, ruleSubject, rule, own, until)
+    if (breach && breach.breachedOn > check.asOf) coming.push(breach)
+  }
+  return coming.sort((a, b) => a.breachedOn.localeCompare(b.breachedOn))[0]
 }
 
 async function firstBreach(
@@ -143,8 +160,8 @@ async function firstBreach(
       const isSuspect = quickOutcome(check, rule, standing) === 'breached'
       const [found] = isSuspect ? await judge({...check, asOf: day}, ruleSubject, [rule], [record]) : []
       if (found?.outcome === 'breached') {
-        const {subject, subjectId, ruleId, unitId, label, missed} = found
-        return {subject, subjectId, ruleId, unitId, label, missed, breachedOn: day}
+        const {subject, subjectId, ruleId, unitId, label, missed, occurrence} = found
+        return {subject, subjectId, ruleId, unitId, label, missed, occurrence, breachedOn: day}
       }
       const next = found ? found.againOn : nextDay(check, rule, standing, nextEvent(ruleSubject.subject, standing))
       if (next === null) break

@@ -11,9 +11,10 @@ export type View = (typeof views)[number]
 type Compared = Omit<OfResult, 'id' | 'unitId'> & Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 
 const name = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
-const key = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.label`
+const key = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label`
 const isOpen = sql`rule_result.outcome in ('breached', 'undecided', 'due')`
-const sameResult = sql`rule_result.subject = pair.subject and rule_result.subject_id = pair.subject_id and rule_result.rule_id = pair.rule_id`
+const sameResult = sql`rule_result.subject = pair.subject and rule_result.subject_id = pair.subject_id
+  and rule_result.rule_id = pair.rule_id and rule_result.occurrence = pair.occurrence`
 
 const shown = {
   differences: sql`coalesce(known_then, '') <> coalesce(known_now, '')`,
@@ -36,8 +37,9 @@ export function comparedResults(
   const outcomeIn = (source: typeof current) => sql`(select ${name} from ${source} and ${sameResult} limit 1)`
   const query = sql<Compared>`select * from (
       select pair.*, coalesce(${outcomeIn(current)}, ${outcomeIn(past)}) as known_then, ${outcomeIn(anew)} as known_now
-      from (select subject, subject_id, rule_id, max(label) as label
-        from (${sql.join(open, sql` union all `)}) as rule_result where ${visible} group by subject, subject_id, rule_id) as pair
-    ) as compared where ${shown[view]} order by rule_id, subject_id limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
+      from (select subject, subject_id, rule_id, occurrence, max(label) as label
+        from (${sql.join(open, sql` union all `)}) as rule_result where ${visible}
+        group by subject, subject_id, rule_id, occurrence) as pair
+    ) as compared where ${shown[view]} order by rule_id, subject_id, occurrence limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
   return cachedRows(db, {compile: () => query.compile(db)})
 }

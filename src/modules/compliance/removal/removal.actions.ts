@@ -14,10 +14,22 @@ export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Di
   const secret = secretSubjects(check.deps.modules)
   const rows: RemovedBreach[] = []
   for (const breach of await resultsById(db, [...differing.keys(), ...gone], 'breached')) {
-    const {id, subject, subjectId, ruleId, unitId, label, missed} = breach
+    const {id, subject, subjectId, ruleId, unitId, label, missed, occurrence} = breach
     if (secret.includes(subject) || stillCounts(breach, differing.get(id))) continue
     const why = await explain(db, check, breach, differing.get(id))
-    if (why) rows.push({id: newId(), subject, subjectId, ruleId, unitId, label, missed, removedOn: check.asOf, ...why})
+    if (why)
+      rows.push({
+        id: newId(),
+        subject,
+        subjectId,
+        ruleId,
+        unitId,
+        label,
+        missed,
+        occurrence,
+        removedOn: check.asOf,
+        ...why,
+      })
   }
   await insertMany(db, 'removedBreach', rows)
 }
@@ -41,7 +53,7 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, found:
   if (!check.subjects.some((each) => each.subject.name === subject)) return byLaw('setting')
   const editor = await recordChangedBy(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
-  const isPeriod = check.subjects.some((each) => each.duty && each.subject.name === subject)
+  const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
   // which periods are owed, and from when, follows the day on which the records begin
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
   const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)

@@ -63,11 +63,13 @@ export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: D
     .select(
       sql<Day | null>`(select now.since from rule_result as now where now.subject = rule_result.subject
         and now.subject_id = rule_result.subject_id and now.rule_id = rule_result.rule_id
-        and now.outcome = 'breached' and (now.missed is null or rule_result.missed = 1))`.as('againSince'),
+        and now.occurrence = rule_result.occurrence and now.outcome = 'breached' and (now.missed is null or rule_result.missed = 1))`.as(
+        'againSince',
+      ),
     )
     .where('removedOn', '>=', from)
     .where(sql<SqlBool>`(rule_result.removed_on <= ${to} or exists (select 1 from rule_result_past as past
       where past.subject = rule_result.subject and past.subject_id = rule_result.subject_id
       and past.rule_id = rule_result.rule_id and past.ended_on = rule_result.removed_on
-      and past.since > ${to} and past.counts_on between ${from} and ${to}))`)
+      and past.occurrence = rule_result.occurrence and past.since > ${to} and past.counts_on between ${from} and ${to}))`)
     .execute()

@@ -21,6 +21,7 @@ export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded'
 
 /** `changedBy`: the account that last changed the record, rule or setting, if that is known. */
 export type RemovedBreach = OfResult & {
+  occurrence: string
   missed: number | null
   cause: Cause
   removedOn: Day

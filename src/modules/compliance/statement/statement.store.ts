@@ -35,7 +35,7 @@ function conditionsOn(table: string, isSeparate: boolean, {year, asOf}: Period) 
 }
 
 const sameResult = sql`other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
-  and other.rule_id = rule_result.rule_id`
+  and other.rule_id = rule_result.rule_id and other.occurrence = rule_result.occurrence`
 
 const narrowed = (arms: Arm[], ...more: Expression<SqlBool>[]): Arm[] =>
   arms.map(({from, where}) => ({from, where: [...where, ...more]}))

@@ -40,7 +40,7 @@ export const findingCollectors = {
   // counted from the last follow-up of each open finding, or from its issue when there was none
   followedUp: ({conduct, dueOn}) =>
     sort('finding', conduct.open, ({lookedOn, issuedOn}) => {
-      const last = issuedOn && dueOn('followUp', {issuedOn, lastFollowedUpOn: lookedOn})
+      const last = issuedOn && dueOn('followUp', {countsFrom: lookedOn ?? issuedOn})
       if (!last) return null
       return conduct.day <= last ? (lookedOn === null ? null : true) : false
     }),

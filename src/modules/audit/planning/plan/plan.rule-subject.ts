@@ -73,7 +73,12 @@ export const planRuleSubject: RuleSubject = {
   record: 'AnnualAuditPlan',
   changesBack: true,
   keeper: 'chief-auditor',
-  yearsWork: {rule: 'comptroller-general/annual-plan-carried-out', action: 'draft', task: 'calendarDuty.task.audits'},
+  yearsWork: {
+    href: planPath,
+    rule: 'comptroller-general/annual-plan-carried-out',
+    action: 'draft',
+    task: 'calendarDuty.task.audits',
+  },
   async facts({db, clock}, which, on) {
     const rows = await planFacts(db, which, on ?? clock.today())
     return rows.map(({plan, unitName, ...found}) => ({

@@ -62,6 +62,10 @@ export const followUpDays = (db: Reader, after: Day) =>
     .unionAll(db.selectFrom('sourceReply').select(['findingId as id', 'sentOn as day']).where('sentOn', '>', after))
     .execute()
 
+/** A verification counts as a follow-up, whatever its result. */
+export const isFollowUp = ({kind}: FollowUpFacts): boolean =>
+  kind === 'followed-up' || kind === 'verified' || kind === 'not-verified'
+
 type Standing = {
   dueOn: Day | null | undefined
   lastFollowedUpOn: Day | null
@@ -82,7 +86,7 @@ export const standingOf = ({dueOn, lastFollowedUpOn, closedOn, closureVerified}:
  */
 export function standingThen(now: Followed, followUps: readonly FollowUpFacts[], day: Day): Standing {
   const then = followUps.filter(({onDay}) => onDay <= day)
-  const looked = then.findLast(({kind}) => kind === 'followed-up' || kind === 'verified' || kind === 'not-verified')
+  const looked = then.findLast(isFollowUp)
   const turns = followUps.filter(({kind}) => kind === 'closed' || kind === 'reopened')
   const turn = turns.findLast(({onDay}) => onDay <= day)
   const closed = turns.length === 0 ? now.closedOn : turn?.kind === 'closed' ? turn.onDay : null

@@ -1,5 +1,7 @@
-import type {RuleSubject, Subject} from '#core/rules'
+import {can} from '#core'
+import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
+import {beginningOfRecords, deadlines, intervalOccurrences} from '#modules/compliance'
 import {findingPath} from '../finding.ts'
 import {type Completion, earliest} from '../follow-up/follow-up.ts'
 import {repliesTo} from '../others/others.store.ts'
@@ -10,6 +12,7 @@ import {
   findingFacts,
   followUpDays,
   followUpsOf,
+  isFollowUp,
   standingOf,
   standingThen,
 } from './rule-subject.store.ts'
@@ -18,6 +21,7 @@ const auditFinding: Subject = {
   name: 'audit-finding',
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
   facts: {
+    ...occurrenceFacts,
     foundBy: {
       type: 'text',
       values: ['unit', 'other-body'],
@@ -53,6 +57,8 @@ const auditFinding: Subject = {
   },
 }
 
+const followUpRule = 'comptroller-general/finding-followed-up'
+
 const owedByAgency = [
   'comptroller-general/finding-responded',
   'internal-auditors/agreed-action-on-time',
@@ -65,30 +71,53 @@ export const findingRuleSubject: RuleSubject = {
   subject: auditFinding,
   record: 'Finding',
   keeper: 'chief-auditor',
-  async facts({db}, which, on = null) {
+  async facts(deps, which, on = null) {
+    const {db} = deps
     const rows = await findingFacts(db, which)
-    const followUps = on === null ? null : await followUpsOf(db, idsOf(rows))
+    if (rows.length === 0) return []
+    const followUps = await followUpsOf(db, idsOf(rows))
     const demands = rows.filter(isDemand).map(({id}) => id)
     const replies = (await repliesTo(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
-    return rows.map((row) => ({
-      id: row.id,
-      unitId: row.unitId,
-      owedBy: {unitId: row.agencyId, rules: owedByAgency},
-      label: `${nameOf(row)} ${row.title}`,
-      facts: {
-        foundBy: isOfOthers(row) ? 'other-body' : 'unit',
-        ...partsOf(row),
-        issuedOn: issuedOn(row, on),
-        respondedOn: row.respondedOn,
-        demandReceivedOn: isDemand(row) ? row.receivedOn : null,
-        demandRepliedOn: lastReply(replies.filter(({findingId}) => findingId === row.id))?.sentOn ?? null,
-        ...(on === null ? standingOf(row) : standingThen(row, followUps?.get(row.id) ?? [], on)),
-        ...completionFacts(on === null ? row : completionThen(row, followUps?.get(row.id) ?? [], on)),
-      },
-    }))
+    const {dueOn} = await deadlines(deps, db, {followUp: followUpRule})
+    const {named: recordsBeginOn} = await beginningOfRecords(deps, auditFinding.name, on)
+    const today = on ?? deps.clock.today()
+    return rows.map((row) => {
+      const steps = followUps.get(row.id) ?? []
+      const standing = on === null ? standingOf(row) : standingThen(row, steps, on)
+      return {
+        id: row.id,
+        unitId: row.unitId,
+        owedBy: {unitId: row.agencyId, rules: owedByAgency},
+        label: `${nameOf(row)} ${row.title}`,
+        facts: {
+          foundBy: isOfOthers(row) ? 'other-body' : 'unit',
+          ...partsOf(row),
+          issuedOn: issuedOn(row, on),
+          respondedOn: row.respondedOn,
+          demandReceivedOn: isDemand(row) ? row.receivedOn : null,
+          demandRepliedOn: lastReply(replies.filter(({findingId}) => findingId === row.id))?.sentOn ?? null,
+          ...standing,
+          ...completionFacts(on === null ? row : completionThen(row, steps, on)),
+        },
+        occurrences: {
+          [followUpRule]: intervalOccurrences({
+            startsOn: row.issuedOn ?? today,
+            acts: steps.filter(isFollowUp).map(({onDay}) => onDay),
+            endedOn: standing.closedOn,
+            today,
+            recordsBeginOn,
+            deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
+          }),
+        },
+      }
+    })
   },
   turningDays: followUpDays,
-  mend: findingPath,
+  mend(id, _fact, {caller, ruleId, unitId, isPast}) {
+    if (ruleId !== followUpRule || isPast) return findingPath(id)
+    const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
+    return {href: `${findingPath(id)}/follow-ups`, isAllowed, role: 'auditor'}
+  },
 }
 
 /** The agency's report dates the completion, but meets no rule before it is verified: until then that is undecided. */

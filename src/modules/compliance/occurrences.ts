@@ -1,0 +1,24 @@
+// Turns a record into the matters that a rule judges: the record itself, or each occurrence of its duty.
+import type {Occurrence, Rule, RuleRecord} from '#core/rules'
+
+/** A record with the facts and the label of one occurrence. */
+export type JudgedRecord = RuleRecord & {occurrence?: Occurrence}
+
+export const maxLabelLength = 255
+
+/** A record without any occurrence is judged once, with no date to count from. */
+export function splitByOccurrence(rule: Rule, record: JudgedRecord): JudgedRecord[] {
+  const occurrences = record.occurrences?.[rule.id]
+  if (!occurrences || record.occurrence) return [record]
+  if (occurrences.length === 0) {
+    const dates = Object.entries(rule.subject.facts).filter(([, fact]) => fact.ofOccurrence && fact.type === 'date')
+    return [{...record, facts: {...Object.fromEntries(dates.map(([name]) => [name, null])), ...record.facts}}]
+  }
+  return occurrences.map((occurrence) => {
+    const suffix = occurrence.name && ` (${occurrence.name})`
+    const label = record.label.slice(0, maxLabelLength - suffix.length) + suffix
+    return {...record, label, occurrence, facts: {...record.facts, ...occurrence.facts}}
+  })
+}
+
+export const occurrenceKey = ({occurrence}: JudgedRecord): string => occurrence?.key ?? ''

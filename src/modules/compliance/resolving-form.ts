@@ -1,0 +1,62 @@
+// Finds the form that resolves a result, or says who can resolve it.
+import {type Caller, can, type Deps} from '#core'
+import type {Evaluation, Rule} from '#core/rules'
+import {newHolidayYearPath} from '#services/settings'
+import {buddhistOffset} from '#thai'
+import {evaluationOf, type Reading, seesValues} from './reading.ts'
+import {partOf} from './result.page.ts'
+import {isPastBreach, pressing, recordUnitOf} from './result.ts'
+import type {ResultRow} from './result-list.store.ts'
+
+/** `mend` is the link for a reader who may send the form. `ask` tells any other reader who may. */
+export type Resolution = {mend: {label: string; href: string} | null; ask: string | null}
+
+export async function findResolution(
+  deps: Deps,
+  caller: Caller,
+  reading: Reading,
+  row: ResultRow,
+): Promise<Resolution> {
+  const {ability, catalogue, judged, t} = reading
+  const {subjectId, ruleId, occurrence} = row
+  const subject = judged.get(row.subject)
+  const rule = catalogue.rules.get(ruleId)
+  if (!subject || !rule || !pressing.includes(row.outcome)) return {mend: null, ask: null}
+  const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
+  const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
+  if (year) return holidayRemedy(reading, year + buddhistOffset)
+  const record = {id: subjectId, unitId: recordUnitOf(row)}
+  const isPast = evaluation !== null && isPastBreach(row)
+  const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
+  const found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
+  const keepsRecord = () => subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
+  const form = typeof found === 'string' ? {href: found, isAllowed: keepsRecord(), role: subject.keeper} : found
+  if (form?.isAllowed)
+    return {
+      mend: {label: t(isPast ? 'compliance.result.correct' : 'compliance.result.mend'), href: form.href},
+      ask: null,
+    }
+  const role = form?.role ?? subject.keeper
+  if (!role) return {mend: null, ask: t('compliance.result.askKeeper')}
+  return {
+    mend: null,
+    ask: t(isPast ? 'compliance.result.ask' : 'compliance.result.whoResolves', {whom: t(`role.${role}`)}),
+  }
+}
+
+/** Nothing is wrong with the record when only a table of holidays is missing. */
+const holidayRemedy = ({ability, t}: Reading, year: number) =>
+  can(ability, 'change', 'Holiday', {})
+    ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
+    : {mend: null, ask: t('compliance.result.askHolidays')}
+
+/**
+ * The first fact that is missing or does not meet what is demanded; when only time does not, the first fact it runs
+ * from.
+ */
+function firstOpen(rule: Rule, evaluation: Evaluation): string | null {
+  const {reasons, missing} = evaluation
+  const demanded = reasons.filter(({fact}, place) => fact !== 'asOf' && partOf(rule, evaluation, place) === 'requires')
+  const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
+  return missing.facts[0] ?? against?.fact ?? null
+}

@@ -1,0 +1,61 @@
+import {existsSync, readdirSync} from 'node:fs'
+import test from 'ava'
+import {modules} from '#app/modules.ts'
+import type {Rule} from '#core/rules'
+import {idsOf} from '#lib'
+import {loadRules} from '#modules/compliance'
+import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
+import type {Rows} from './row.ts'
+
+const rules = [...loadRules({modules}).rules.values()]
+const files = readdirSync(new URL('rows', import.meta.url))
+const tables: Rows[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
+const deadlines = tables.flatMap((table) => table.deadlines)
+
+const hasDeadline = ({versions}: Rule) => versions.some(({dueOn, nextOn}) => dueOn.length + nextOn.length > 0)
+const withoutRow = (some: Rule[], rows: {rule: string}[]) =>
+  idsOf(some).filter((id) => !rows.some(({rule}) => rule === id))
+
+test('every rule with a deadline has a row', (t) => {
+  t.deepEqual(withoutRow(rules.filter(hasDeadline), deadlines), [])
+})
+
+test('every calendar duty has a row with a second period', (t) => {
+  const recurring = rules.filter(({id}) => ruleSubjectsOf(modules).some(({duty}) => duty?.rule === id))
+  t.deepEqual(
+    withoutRow(
+      recurring,
+      deadlines.filter(({secondDueOn}) => secondDueOn),
+    ),
+    [],
+  )
+})
+
+test('every other rule is shown to be breachable, or is declared and shown to be enforced', (t) => {
+  const breachable = rules.filter((rule) => !hasDeadline(rule) && !rule.enforced)
+  t.deepEqual(
+    withoutRow(
+      breachable,
+      tables.flatMap(({breaches}) => breaches),
+    ),
+    [],
+  )
+  const proven = tables.flatMap(({enforced}) => enforced.flatMap((row) => row.rules))
+  t.deepEqual(new Set(proven), new Set(idsOf(rules.filter(({enforced}) => enforced))))
+})
+
+test('every file of rows has a test file that runs it', (t) => {
+  t.deepEqual(
+    files.filter((file) => !existsSync(new URL(file.replace('.ts', '.http.test.ts'), import.meta.url))),
+    [],
+  )
+})
+
+test('every rule has a breach title of its own, without a number that the office can change', (t) => {
+  const isUnfit = ({breachTitle, title, versions}: Rule) => {
+    if (!breachTitle || breachTitle.th === title.th || breachTitle.en === title.en) return true
+    const numbers: string[] = `${breachTitle.th} ${breachTitle.en}`.match(/\d+/g) ?? []
+    return versions.some(({parameters}) => Object.values(parameters).some((value) => numbers.includes(String(value))))
+  }
+  t.deepEqual(idsOf(rules.filter(isUnfit)), [])
+})

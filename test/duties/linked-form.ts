@@ -1,0 +1,37 @@
+import type {ExecutionContext} from 'ava'
+import {formsIn} from '../compare/html.ts'
+import type {Answer, Client} from '../support/app.ts'
+
+type Typed = Record<string, string | string[]>
+
+export type LinkedForm = {
+  href: string
+  /** Opens the page, types over some of its fields, and sends the form as a browser would. */
+  send(typed?: Typed, files?: Parameters<Client['upload']>[2]): Promise<Answer>
+}
+
+/** The form on a page. Sending fails if the page's main part has no form with all the typed fields. */
+export const formAt = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
+  href,
+  async send(typed = {}, files = []) {
+    const [path = ''] = href.split('#')
+    const page = await client.get(path)
+    if (page.location) return formAt(t, client, page.location).send(typed, files)
+    t.is(page.status, 200, href)
+    const form = formsIn(page.text.slice(page.text.indexOf('<main')), path).find(
+      ({method, controls}) =>
+        method === 'POST' && Object.keys(typed).every((name) => controls.some((each) => each.name === name)),
+    )
+    if (!form) throw new Error(`${href} has no form with the fields ${Object.keys(typed)}`)
+    const shown = [...Map.groupBy(form.fields, ({name}) => name)].map(([name, fields]) => [
+      name,
+      fields.map(({value}) => value),
+    ])
+    const body = {...Object.fromEntries(shown), ...typed}
+    const answer = await (form.multipart ? client.upload(form.action, body, files) : client.post(form.action, body))
+    t.is(answer.status, 303, `${form.action}: ${mainText(answer).slice(0, 600)}`)
+    return answer
+  },
+})
+
+const mainText = ({text}: Answer) => text.slice(text.indexOf('<main')).replace(/(<[^>]*>|\s)+/g, ' ')

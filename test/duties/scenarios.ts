@@ -1,0 +1,108 @@
+// The scenarios that every row of the table goes through.
+import type {ExecutionContext, TestFn} from 'ava'
+import type {Deps} from '#core'
+import {clockOn} from '#lib'
+import {checkAll, loadRules} from '#modules/compliance'
+import {isPastBreach} from '#modules/compliance/result.ts'
+import {addDays, type Day} from '#thai'
+import {formAt} from './linked-form.ts'
+import type {BreachRow, DeadlineRow, Rows, Situation} from './row.ts'
+
+export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, clockOn(day))
+
+/** Runs the check that follows a change, and returns a rule's results by deadline. `state` tells breaches apart. */
+export async function checkedResults(
+  {deps, subjectId}: Omit<Situation, 'owner'>,
+  rule: string,
+  options: {full?: true} = {},
+) {
+  await checkAll(deps, options)
+  const rows = await deps.db.selectFrom('ruleResult').selectAll().where('ruleId', '=', rule).orderBy('dueOn').execute()
+  return rows
+    .filter((row) => subjectId === undefined || row.subjectId === subjectId)
+    .map((row) => {
+      const breach = row.late ? 'late' : isPastBreach(row) ? 'past' : 'open'
+      return {...row, state: row.outcome === 'breached' ? breach : row.outcome}
+    })
+}
+
+async function linkedForm(t: ExecutionContext, {owner}: Situation, resultId: string) {
+  const {mend, ask} = (await owner.getJson(`/compliance/results/${resultId}`)).json()
+  t.truthy(mend, `the owner is offered no form: ${ask}`)
+  return formAt(t, owner, mend.href)
+}
+
+/** Arranges a duty and checks it on its last day. */
+async function onLastDay(t: ExecutionContext, {rule, arrange}: DeadlineRow) {
+  const duty = await arrange(t)
+  setToday(duty.deps, duty.dueOn)
+  const results = await checkedResults(duty, rule)
+  const result = results.find(({dueOn, state}) => dueOn === duty.dueOn && state === 'due')
+  if (!result)
+    throw new Error(`nothing is due on ${duty.dueOn}: ${results.map(({state, dueOn}) => `${state} ${dueOn}`)}`)
+  const lapses = loadRules(duty.deps).rules.get(rule)?.lapses
+  return {
+    duty,
+    overdue: lapses ? 'past' : 'open',
+    late: lapses ? 'past' : 'late',
+    form: () => linkedForm(t, duty, result.id),
+    state: async (options?: {full: true}) =>
+      (await checkedResults(duty, rule, options)).find(({id}) => id === result.id)?.state,
+  }
+}
+
+function testDeadline(test: TestFn, row: DeadlineRow): void {
+  const {rule, step, secondDueOn} = row
+  const name = step ? `${rule} (${step})` : rule
+
+  test(`${name}: done on the last day and typed a week later is met`, async (t) => {
+    const {duty, state, form, overdue} = await onLastDay(t, row)
+    setToday(duty.deps, addDays(duty.dueOn, 7))
+    t.is(await state(), overdue)
+    await duty.perform(duty.dueOn, await form())
+    t.is(await state(), 'met')
+  })
+
+  for (const isChecked of [true, false])
+    test(`${name}: done a day late stays late, ${isChecked ? 'with' : 'without'} a nightly check in between`, async (t) => {
+      const {duty, state, form, overdue, late} = await onLastDay(t, row)
+      const dayAfter = addDays(duty.dueOn, 1)
+      setToday(duty.deps, dayAfter)
+      if (isChecked) t.is(await state({full: true}), overdue)
+      await duty.perform(dayAfter, await form())
+      t.is(await state(), late)
+      if (!isChecked) return
+      t.true((await duty.owner.get((await form()).href)).status < 400, 'the link for correcting the date opens')
+      setToday(duty.deps, addDays(dayAfter, 400))
+      t.is(await state({full: true}), late)
+    })
+
+  if (secondDueOn)
+    test(`${name}: one act after two skipped periods answers only one of them`, async (t) => {
+      const {duty, state, form, overdue, late} = await onLastDay(t, row)
+      const dayAfter = addDays(secondDueOn, 1)
+      setToday(duty.deps, dayAfter)
+      t.is(await state(), overdue)
+      await duty.perform(dayAfter, await form())
+      t.is(await state(), late)
+      t.is((await checkedResults(duty, rule)).find(({dueOn}) => dueOn === secondDueOn)?.state, overdue)
+    })
+}
+
+function testBreach(test: TestFn, {rule, arrange}: BreachRow): void {
+  test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
+    const breach = await arrange(t)
+    const failing = async (...outcomes: string[]) =>
+      (await checkedResults(breach, rule)).filter(({outcome}) => outcomes.includes(outcome))
+    const [result] = await failing('breached')
+    if (!result) return t.fail('the rule is not breached')
+    await breach.resolve(await linkedForm(t, breach, result.id))
+    t.false((await failing('breached', 'undecided')).some(({id}) => id === result.id))
+  })
+}
+
+export function testRows(test: TestFn, {deadlines, breaches, enforced}: Rows): void {
+  for (const row of deadlines) testDeadline(test, row)
+  for (const row of breaches) testBreach(test, row)
+  for (const {rules, prove} of enforced) test(`Mukda enforces ${rules.join(', ')}`, prove)
+}
