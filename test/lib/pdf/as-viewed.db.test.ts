@@ -52,10 +52,12 @@ async function draft() {
 }
 const fileOf = async (parts: Parts) => (await draft()).save(parts)
 
+/** Without poppler these tests are reported as skipped. In CI on Unix they fail instead. */
+const withPoppler = !isWindows && (installed('pdftoppm') || process.env.CI === 'true') ? test : test.skip
+
 /** Of the dots that poppler inks for a file, at most this share may differ on its page of the book. */
 async function looksAlike(t: ExecutionContext, files: Uint8Array[], share: number) {
   const whole = await bound(...files)
-  if (isWindows || !installed('pdftoppm')) return t.pass()
   const dots = (input: Uint8Array, page: number, top: number) =>
     execFileSync('pdftoppm', `-r 72 -f ${page} -l ${page} -y ${top} -W 400 -H 700 -`.split(' '), {input})
   for (const [at, file] of files.entries()) {
@@ -66,7 +68,8 @@ async function looksAlike(t: ExecutionContext, files: Uint8Array[], share: numbe
   }
 }
 
-test('a file that is locked only against editing is bound, with its strings and its packed objects', async (t) => {
+/** Returns a file for each kind of encryption, and asserts that encrypted strings can be read. */
+async function lockedFiles(t: ExecutionContext) {
   const value = 'a) \\n 1,250'
   const files: Uint8Array[] = []
   for (const pdfVersion of ['1.3', '1.4', '1.7', '1.7ext3'] as const) {
@@ -81,8 +84,13 @@ test('a file that is locked only against editing is bound, with its strings and 
     pdf.encrypt({ownerPassword: 'owner', algorithm, allowWeakCryptography: true})
     files.push(await save())
   }
+  return files
+}
+
+test('a file that is locked only against editing is bound, with its strings and its packed objects', async (t) => {
+  const files = await lockedFiles(t)
   for (const found of await examined(...files)) t.deepEqual(found, {outcome: 'pages', pages: 1, text: 'Amount:\f'})
-  await looksAlike(t, files, 0.02)
+  t.is((await pagesIn(await bound(...files))).length, files.length)
 })
 
 quick(test)('a locked stream of unknown length keeps its end, whatever its last byte', async (t) => {
@@ -138,7 +146,7 @@ quick(test)(
   },
 )
 
-test('highlights, ink and shapes without a stored look are drawn as a viewer draws them', async (t) => {
+withPoppler('highlights, ink and shapes without a stored look are drawn as a viewer draws them', async (t) => {
   const QuadPoints = [60, 720, 380, 720, 60, 695, 380, 695]
   const points = [70, 500, 200, 650, 350, 520]
   const marks = [
@@ -203,7 +211,10 @@ test('hidden layers are neither printed nor found, each file by its own settings
     ['Awhole', 'BNotApart'],
   )
   t.deepEqual((await pagesIn(await bound(...files))).map(words), ['Awhole', 'BNotApartstamp'])
-  await looksAlike(t, files, 0.02)
+})
+
+withPoppler('locked files and files with hidden layers look in the book as they do in a viewer', async (t) => {
+  await looksAlike(t, [...(await lockedFiles(t)), await layered('A'), await layered('B')], 0.02)
 })
 
 quick(test)('no string, comment or picture ends a hidden layer, and what is outside it stays', (t) => {
