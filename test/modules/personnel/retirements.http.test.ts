@@ -179,6 +179,11 @@ test('the notice of a fiscal year names everybody who leaves at its end, and cit
   t.regex(text[1], /ข้าราชการ 1 ราย .*มาตรา 19/)
   t.regex(text[2], /ตั้งแต่วันที่ 1 ตุลาคม พ\.ศ\. 2570 เป็นต้นไป/)
   t.deepEqual(names((await head.getJson(`${notice}?year=2571`)).json()), ['นายสอง ใจดี'])
+  for (const year of ['2569', '2580', 'x']) {
+    const refused = await head.get(`${notice}?year=${year}`)
+    t.is(refused.status, 409)
+    t.true(refused.text.includes(`href="${notice}"`))
+  }
   t.is((await head.get(`${notice}?year=2571&as=word`)).status, 200)
   t.is((await (await sign(['governor'])).get(notice)).status, 404)
 })

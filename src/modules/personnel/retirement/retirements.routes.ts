@@ -1,10 +1,10 @@
 import {canSome, type Deps, translator} from '#core'
-import {idsOf, notFound} from '#lib'
+import {conflict, idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
 import {listRoutes, type Sheet} from '#services/lists'
-import {formatDay, fullName} from '#thai'
+import {arabicDigits, formatDay, fullName} from '#thai'
 import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
@@ -153,7 +153,13 @@ const inNotice = 20_000
 async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()
-  const year = years.find((each) => String(each) === queryOf(ctx).year) ?? filter.from
+  const requested = queryOf(ctx).year
+  const year = requested ? Number(arabicDigits(requested)) : filter.from
+  // The list has only people who are still in service, so the announcement of a past year would be incomplete.
+  if (!years.includes(year))
+    throw conflict('personnel.retirement.yearNotOffered', {
+      remedy: {label: 'personnel.retirement.openCurrentNotice', href: noticePath},
+    })
   const reading = {...params, span: spanOf(year), may: 'read' as const}
   const rows = await retirements(deps.db, ability, reading, {after: null, limit: inNotice})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
