@@ -32,6 +32,13 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
   ]
 }
 
+/** The signer's changes may quote any part of the paper, so their text is shown only to those who may open its scan. */
+function signerChangesFacts(form: StoredForm | null, seesPaper: boolean, t: Translate) {
+  const changes = form?.body.signerChanges
+  if (typeof changes !== 'string' || changes.trim() === '') return []
+  return [fact(t('original.field.signerChanges'), seesPaper ? changes : t('print.withheld'))]
+}
+
 async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<string> {
   const {state, closedByName, closedOn, reason} = row
   if (state !== 'waiting')
@@ -48,11 +55,13 @@ export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) 
   const files = await Promise.all((form && seesPaper ? scanIds(form) : []).map((each) => fileById(deps.db, each)))
   const path = comparisonPath(id)
   const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
+  const claims = (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)}))
+  claims.at(-1)?.facts.push(...signerChangesFacts(form, seesPaper, t))
   return {
     lead: t('paperRecord.panel.recorded', {day: row.recordedOn, name: row.recordedByName}),
     badge: comparisonBadge(row, t),
     status: callout('info', null, await statusText(deps, row, t)),
-    claims: (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)})),
+    claims,
     document: (seesPaper && form?.claims.at(-1)?.document) || null,
     files: files.flatMap((file) => (file ? {...shownFile(deps, file, t), href: `${path}/files/${file.id}`} : [])),
     needsOriginal: state === 'waiting' && row.mayCompare && files.every((file) => !file),

@@ -163,3 +163,21 @@ test('every request prints the memorandum that was signed, also after two rounds
   t.is((await send(`${corrected}/number`, {letter: 'มห 0017.5/42', reason: 'พิมพ์ผิด'})).status, 303)
   t.is((await page(`${request}/print`)).letter, 'มห 0017.5/42')
 })
+
+test('a second person reads the signer’s changes only if the scan is open to that person', async (t) => {
+  const {as, official, order, page, signOnPaper} = await proposedOrder(t)
+  const typist = await as({roles: ['hr-officer'], officialId: official.id, name: 'นายสมชาย ใจดี'})
+  await signOnPaper()
+  const typed = {signedByName: 'นายอำนาจ มาแทน', signerChanges: 'ตัดคำหลัง 26,000'}
+  const fields = {...(asShown((await page(`${order}/issue`)).form) as Fields), ...typed}
+  const sent = await typist.upload(`${order}/issue`, fields, scan)
+  t.true(awaitsComparison(sent))
+  for (const [role, name, seesPay] of [
+    ['governor', 'นางปราณี ปกครอง', true],
+    ['head-of-office', 'นายมานะ ดูแล', false],
+  ] as const) {
+    const {text} = await (await as({roles: [role], name})).get(sent.location ?? '')
+    t.regex(text, /ถ้อยคำที่ผู้ลงนามแก้ไข/)
+    t.is(text.includes(typed.signerChanges), seesPay, role)
+  }
+})
