@@ -1,7 +1,9 @@
 import test from 'ava'
 import {wordingPath} from '#services/documents'
+import {asShown, type Fields} from '../../support/personnel/official-form.ts'
 import {fitting, model, salaryOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
+import {pdfNamed} from '../../support/services/stored-files.ts'
 import {printedText, reword} from '../../support/services/wording.ts'
 
 test('HR rewords the order, memorandum, announcement and letters of a round until each has gone out', async (t) => {
@@ -22,4 +24,24 @@ test('HR rewords the order, memorandum, announcement and letters of a round unti
     t.true((await printedText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
   for (const editor of editors) t.is((await hr.get(editor)).status, 409)
   await recordSignedCopy(t, hr, people.เอก.client, `${round}/letters/print`)
+})
+
+test('a round’s order records the signer’s changes, and leads HR to the amendment of each result', async (t) => {
+  const {deps, hr, governor, answered, save, settle} = await salaryOffice(t)
+  const {round, pool} = await answered()
+  await save(pool, fitting)
+  const [, order = ''] = await settle(round)
+  const request = (await hr.post(`${order}/proposal`, {route: 'governor'})).location?.split('?')[0]
+  const signature = {
+    ...(asShown((await model(hr, `${request}/paper`)).form) as Fields),
+    outcome: 'approve',
+    signedOn: deps.clock.today(),
+  }
+  t.is((await hr.upload(`${request}/paper`, signature, pdfNamed('signed.pdf', 'scan'))).status, 303)
+  t.regex((await hr.get(`${order}/issue`)).text, /ให้ออกคำสั่งนี้แยกจากฉบับอื่น/)
+  await save(`${order}/issue`, {signerChanges: 'แก้ร้อยละของลำดับที่ 1'})
+  t.regex((await hr.get(`${order}/print`)).text, /แก้ร้อยละของลำดับที่ 1/)
+  const [amendment = ''] = /[\w/-]+\/amendment(?=")/.exec((await hr.get(order)).text) ?? []
+  t.truthy((await model(hr, amendment)).form.fields.ownPercent)
+  t.is((await model(governor, order)).roundAmendment, null)
 })

@@ -65,6 +65,16 @@ export async function linesOfPeople(db: Reader, roundId: string, officialIds: st
 export const linesInOrders = (db: Reader, orderIds: string[]) =>
   db.selectFrom('salaryLine').selectAll().where('orderId', 'in', orderIds).execute()
 
+/** Returns the results of an issued order that no amendment has replaced, in the order of their names. */
+export const currentLinesOfOrder = (db: Reader, orderId: string) =>
+  namedLines(db)
+    .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
+    .select('salaryPool.name as poolName')
+    .where('salaryLine.orderId', '=', orderId)
+    .where('salaryLine.state', '=', 'ordered')
+    .orderBy('official.sortKey')
+    .execute()
+
 /** Only what the arithmetic needs, since it runs over a whole pool for each figure that is typed. */
 export const figuresIn = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
   db

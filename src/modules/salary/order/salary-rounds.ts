@@ -19,6 +19,7 @@ import {changedValues, differences} from '../round/changes.page.ts'
 import {changesSinceBegun, earlierRound, ordersOfRound, roundById, statesOfOrders} from '../round/round.store.ts'
 import {daysOf, roundName} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
+import {amendmentLinks} from './amendment-links.ts'
 import {figuresOfResult, isGivenUp, isIssued, screeningText} from './order.ts'
 import {orderedLines, salariesBeingAmended} from './pay.store.ts'
 import {arrearsOf, rework} from './rework.ts'
@@ -112,6 +113,8 @@ async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]
 }
 
 export const salaryRounds: SalaryRounds = {
+  amendmentLinks,
+
   async outdated(deps, db, orders) {
     const messages = (await outdatedOrders(deps, db, orders)).map(({message}) => message)
     return [...new Map(messages.map((each) => [JSON.stringify(each), each])).values()]

@@ -1,6 +1,6 @@
 // Orders that a round of salary increases made. Their lines carry how each amount was worked out.
 
-import type {Deps, Reader, Tx} from '#core'
+import type {Ability, Deps, Reader, Tx} from '#core'
 import {conflict, type Message, sum} from '#lib'
 import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -58,6 +58,8 @@ export type SalaryRounds = {
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
   /** What is asked once before an order of this round is issued. */
   questions(db: Reader, roundId: string): Promise<Message[]>
+  /** Returns the links by which this reader can amend the results that an issued order still determines. */
+  amendmentLinks(db: Reader, ability: Ability, orderId: string): Promise<{text: string; href: string}[]>
 }
 
 declare module '#core' {

@@ -28,7 +28,7 @@ import {
 } from '../order.ts'
 import {orderDifferences, requestOf, standsAsSigned} from '../proposal.actions.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
-import {requestBeforeChanges, signerChangesNotice} from '../signer-changes/signer-changes.ts'
+import {requestBeforeChanges, roundAmendmentNotice, signerChangesNotice} from '../signer-changes/signer-changes.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {belongingsAfter} from '../transfer/transfer.store.ts'
 import {type LinesRead, lineItem, seesPayOf} from './line.page.ts'
@@ -271,6 +271,7 @@ export async function orderShown(
   return {
     ...orderPage(read, caller, lang),
     differences: await differencesShown(deps, caller, order, lang),
+    roundAmendment: await roundAmendmentNotice(deps, ability, order, translator(lang)),
     signerChanges: await signerChangesNotice(db, order, translator(lang)),
   }
 }

@@ -1,8 +1,11 @@
 // The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
-import type {Reader, Translate} from '#core'
+import type {Ability, Deps, Reader, Translate} from '#core'
 import {decisionsOf} from '#services/approvals'
+import {signerChangesOf} from '#services/documents'
+import {salaryRounds} from '../increase/increase.ts'
 import {approvingStep} from '../order.store.ts'
 import {orderPath} from '../order.ts'
+import {orderForm} from '../paper/paper.page.ts'
 import type {OrderTable} from '../tables.ts'
 
 export const signerChangesPath = (id: string): string => `${orderPath(id)}/signer-changes`
@@ -33,9 +36,24 @@ export async function requestBeforeChanges(db: Reader, {id, decisionId}: OrderTa
 
 /** The notice on the numbering form that leads to the correction. */
 export async function signerChangesOffer(db: Reader, order: OrderTable, t: Translate) {
+  const offer = {tone: 'info' as const, title: t('order.signerChanges.question')}
+  if (order.salaryRoundId !== null) return {...offer, text: t('order.signerChanges.roundInstructions'), items: []}
   if (await signerChangesObstacle(db, order)) return null
   const items = [{text: t('order.signerChanges.title'), href: signerChangesPath(order.id)}]
-  return {tone: 'info' as const, title: t('order.signerChanges.question'), text: null, items}
+  return {...offer, text: null, items}
+}
+
+/** The notice on an issued order of a salary round that the signer changed. The notice leads to the amendment forms. */
+export async function roundAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
+  if (order.salaryRoundId === null || !(await signerChangesOf(deps.db, orderForm.name, order.id))) return null
+  const items = await (await salaryRounds(deps)).amendmentLinks(deps.db, ability, order.id)
+  if (items.length === 0) return null
+  return {
+    tone: 'attention',
+    title: t('order.signerChanges.roundChanged'),
+    text: t('order.signerChanges.amendResult'),
+    items,
+  }
 }
 
 /** The notice and the main button on the page of an order that is being corrected. */
