@@ -58,7 +58,7 @@ export const documentElements: Readonly<Record<string, readonly string[]>> = {
   img: ['qr', 'emblem'],
 }
 
-/** Attributes without meaning on paper, and those of a picture. */
+/** Attributes without meaning on paper, those of a picture, and the default digits of an archived sheet. */
 export const documentAttributes: ReadonlySet<string> = new Set([
   'class',
   'id',
@@ -67,6 +67,7 @@ export const documentAttributes: ReadonlySet<string> = new Set([
   'scope',
   'data-label',
   'data-file',
+  'data-digits',
   'src',
   'alt',
 ])

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {type DocumentElement, elementsIn, hasClass, isMarked, textOf} from './elements.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
-import {blankStationery, printableSheet, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {blankStationery, defaultsToThaiDigits, printableSheet, renderSheet} from './layout/stationery.ts'
 import {originalOf} from './original/original.store.ts'
 import {mayOpenScan, numbersIn, withOriginalFacts} from './original/original.ts'
 import {readSheet, written} from './sheet-html.ts'
@@ -86,6 +86,6 @@ export const drawnEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: 
 
 /** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
 export async function enclosureInWord(deps: Deps, {title, main, imprint, issuedOn}: Enclosure): Promise<Buffer> {
-  const thaiDigits = await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today())
+  const thaiDigits = await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today())
   return wordFile(deps, await printableSheet(deps, main, thaiDigits), title, imprint)
 }

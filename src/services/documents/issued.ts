@@ -10,11 +10,19 @@ import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
 import {hasSameContent} from './layout/same-content.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
-import {blankStationery, readStationery, renderSheet} from './layout/stationery.ts'
+import {
+  blankStationery,
+  defaultsToThaiDigits,
+  readStationery,
+  renderSheet,
+  usesThaiDigits,
+  withDefaultDigits,
+} from './layout/stationery.ts'
 import {originalNotes, sendScan} from './original/original.page.ts'
 import {copyOriginal, originalOf} from './original/original.store.ts'
 import {isRewordable, mayOpenScan, modelWithRegistryNumber, withOriginalFacts} from './original/original.ts'
 import {originalPath, wordingPath} from './paths.ts'
+import {type Period, periodLabel} from './period.ts'
 import {readSheet, write, written} from './sheet-html.ts'
 import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet, wantsModel} from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
@@ -28,7 +36,7 @@ type Issued = {
   afterwards?: boolean
   /** The document becomes a further edition even if it reads like the last. */
   isAnew?: boolean
-  /** Nobody signs the further edition, so it keeps the scan and the signer's changes of the last one. */
+  /** Nobody signs the further edition, so it keeps the digits, the scan and the signer's changes of the last one. */
   isSamePaper?: boolean
 }
 
@@ -41,10 +49,14 @@ export async function archiveIssued(tx: Tx, deps: Deps, form: DocumentTemplate, 
   const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
   const main = renderSheet(deps, form.view, drawn.model, stationery)
-  const sheet = write(main)
   const last = (await editionsOf(tx.db, form.name, subjectId)).at(-1)
   const before = last && !issued.isAnew && (await editionOf(tx.db, form.name, subjectId, last.edition))
   if (before && hasSameContent(readSheet(before.sheet), main)) return
+  const thaiDigits =
+    before && issued.isSamePaper
+      ? await defaultsToThaiDigits(tx.db, readSheet(before.sheet), before.issuedOn)
+      : await usesThaiDigits(tx.db, issued.on)
+  const sheet = write(withDefaultDigits(main, thaiDigits))
   const id = newId()
   await insertIssued(tx.db, {
     id,
@@ -82,8 +94,8 @@ type IssuedQuery = {
   withSeal?: boolean
   /** That of `DocumentPage`, also for what was issued without one. */
   secretTitle?: string
-  /** The days that a recurring report covers, in Thai. */
-  period?: string
+  /** The days that a recurring report covers. */
+  period?: Period
 }
 
 /**
@@ -126,8 +138,12 @@ export async function showIssued(
       orNotFound(await form.draw(deps, deps.db, subjectId)),
     )
     if (form.isNeverArchived) {
-      const sheet = {view: form.view, model: shown(drawn.model), notes: since, isDraft: drafting, period}
-      return showWithSignedCopies(ctx, deps, form, subjectId, sheet)
+      const sheet = {view: form.view, model: shown(drawn.model), notes: since, isDraft: drafting}
+      return showWithSignedCopies(ctx, deps, form, subjectId, {
+        ...sheet,
+        period: period && periodLabel(period),
+        wordingPeriod: period,
+      })
     }
     const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {

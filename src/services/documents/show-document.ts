@@ -8,7 +8,13 @@ import type {Imprint} from './imprint.ts'
 import {hasSignature, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
 import {withOwnPageNumbers} from './layout/page-numbers.ts'
 import {type Note, withSignerNotes} from './layout/signer-notes.ts'
-import {blankStationery, printableSheet, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {
+  blankStationery,
+  defaultsToThaiDigits,
+  printableSheet,
+  readStationery,
+  renderSheet,
+} from './layout/stationery.ts'
 import {withSheet} from './sheet-html.ts'
 
 export type {Note}
@@ -96,7 +102,7 @@ const secretTitle = 'เอกสารลับ'
 type Extras = {
   /** The template of the page around the sheet, which may have buttons of its own. */
   view?: string
-  /** An archived document keeps the digits that were the default on this day. */
+  /** An edition that was archived without its default digits follows the setting of this day. */
   issuedOn?: Day
   /** The default that was stored with the document, in place of the setting. */
   thaiDigits?: boolean
@@ -136,7 +142,7 @@ export async function sendSheet(
   {view = 'issued', notes, imprint = null, actions = [], issuedOn, thaiDigits}: Extras,
 ): Promise<void> {
   const {as, digits} = queryOf(ctx)
-  const thaiByDefault = thaiDigits ?? (await usesThaiDigits(deps.db, issuedOn ?? deps.clock.today()))
+  const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await printableSheet(deps, main, thai)
   // A title outlives the visit, in the browser's history and the folder of downloads, and a secret one may accuse.

@@ -4,6 +4,7 @@ import {type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {shownDocument} from './body.ts'
 import {editionsOf, type Sent} from './issued.store.ts'
+import type {Period} from './period.ts'
 import type {DocumentPage} from './show-document.ts'
 import type {Fill} from './withheld.ts'
 import {rewordedBody} from './wording/current-wording.ts'
@@ -72,6 +73,8 @@ export type DocumentTemplate = {
   isNeverArchived?: boolean
   /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
   recurringKind?: string | undefined
+  /** For a report whose reader chooses the days: returns the template with which the wording editor shows those days. */
+  forPeriod?(period: Period, caller: Caller): DocumentTemplate
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor
   /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */

@@ -26,7 +26,10 @@ onceOf(test)(
     const archived = '<main>\n<h3>เรื่อง</h3>\n\n<p class="paper-text">หนึ่ง\nสอง</p>\n</main>'
     t.is(await editionsAfter(archived), 1)
     t.is(await editionsAfter('<main><h3>เรื่อง</h3><p class="paper-text">หนึ่ง\nสอง</p></main>'), 1)
-    t.is((await editionOf(deps.db, template.name, id, 1)).sheet, archived)
+    t.is(
+      (await editionOf(deps.db, template.name, id, 1)).sheet,
+      archived.replace('<main', '<main data-digits="arabic"'),
+    )
     t.is(
       await editionsAfter('<main><h3>เรื่อง</h3><p class="paper-text">หนึ่งสอง</p></main>'),
       2,

@@ -75,6 +75,24 @@ test('the setting for Thai digits applies to print and mail, and a reader can as
   t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), /๐๐๑๗.๖\/๑/)
 })
 
+for (const [atIssue, later, number] of [
+  ['off', 'on', /0017.6\/1/],
+  ['on', 'off', /๐๐๑๗.๖\/๑/],
+] as const)
+  test(`a letter keeps its digits when Thai digits are switched ${later} later on its day of issue`, async (t) => {
+    const {deps, client, print, issue, mailForm} = await draftNotice(t)
+    const setDigits = (value: 'on' | 'off') =>
+      past(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))
+    if (atIssue === 'on') await setDigits(atIssue)
+    await issue()
+    await setDigits(later)
+    t.regex(await printedText(client, print), number)
+    const smtp = await withMail(t, deps)
+    await client.post(mailForm, {addresses: 'a@example.go.th'})
+    const [mail] = await smtp.deliver()
+    t.regex(await documentOf(mail?.attachments[0]?.content ?? Buffer.of()), number)
+  })
+
 withShell('a letter is mailed as a PDF where it can be converted, and otherwise as a Word file', async (t) => {
   const {deps, client, issue, mailForm} = await draftNotice(t)
   await issue()

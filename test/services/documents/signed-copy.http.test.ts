@@ -90,3 +90,26 @@ test('a signed copy is listed with the period of the report that was printed', a
   const next = await client.get('/audit/findings/report?from=1/1/2570&to=15/1/2570')
   t.regex(next.text, /1 ต\.ค\. 2569 – 31 ธ\.ค\. 2569: ต้นฉบับที่ลงนาม ที่ มห 900/)
 })
+
+test('a signed copy says that the signer changed it, and only authors read the changes', async (t) => {
+  const {client, auditor, form, engagement} = await signedReport(t)
+  const page = async (reader = client) => (await reader.get(`${engagement}/follow-up/print`)).text
+  const copy = {letter: 'มห 900', signedOn: '4/1/2570'}
+  await client.post(form, {...copy, signerChanges: 'ตัดย่อหน้าท้าย'})
+  t.regex(await page(auditor.client), /ผู้ลงนามได้แก้ไขถ้อยคำ/)
+  t.notRegex(await page(auditor.client), /ตัดย่อหน้าท้าย/)
+  t.is((await client.post(`${form}/2`, {...copy, letter: 'มห 902', reason: 'พิมพ์ผิด', version: '1'})).status, 303)
+  t.regex(await page(), /ผู้ลงนามได้แก้ไขถ้อยคำ.*ตัดย่อหน้าท้าย/)
+  await client.post(`${form}/2`, {...copy, signerChanges: '', reason: 'ผิดฉบับ', version: '2'})
+  t.notRegex(await page(), /ผู้ลงนามได้แก้ไขถ้อยคำ/)
+})
+
+test('the wording editor shows the period of the printed report, and returns to that report', async (t) => {
+  const {client} = (await engagementOffice(t)).chief
+  const print = '/audit/findings/report?from=2026-04-01&to=2026-06-30'
+  const [editor = ''] = /\/documents\/[\w/-]+\/wording[^"]*/.exec(meant((await client.get(print)).text)) ?? []
+  const {shippedHref} = (await client.getJson(editor)).json()
+  for (const path of [editor, shippedHref]) t.regex((await client.get(path)).text, /30 มิถุนายน/)
+  t.is((await reword(client, editor, (text) => `${text}\nขอให้กำชับ`)).location, print)
+  for (const end of ['x', '2026-03-31']) t.is((await client.get(editor.replace('2026-06-30', end))).status, 404)
+})

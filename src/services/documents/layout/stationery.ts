@@ -29,6 +29,18 @@ export const readStationery = async (db: Reader, today: Day): Promise<Stationery
 export const usesThaiDigits = async (db: Reader, day: Day): Promise<boolean> =>
   (await readSetting(db, 'office.thaiDigits', day)) === 'on'
 
+/** Stores the default digits in a sheet that is being archived. The text keeps its digits, so a reader can choose either kind. */
+export const withDefaultDigits = (main: DocumentElement, thaiDigits: boolean): DocumentElement => ({
+  ...main,
+  attributes: {...main.attributes, 'data-digits': thaiDigits ? 'thai' : 'arabic'},
+})
+
+/** Returns the default that is stored in a sheet. Drafts and editions of earlier releases follow the setting of `day`. */
+export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, day: Day): Promise<boolean> {
+  const stored = main.attributes['data-digits']
+  return stored ? stored === 'thai' : usesThaiDigits(db, day)
+}
+
 /** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
 export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
   const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
@@ -43,7 +55,8 @@ const emblemIdIn = (node: DocumentElement): string | undefined =>
 export async function printableSheet(deps: Deps, main: DocumentElement, thaiDigits: boolean): Promise<DocumentElement> {
   const emblemId = emblemIdIn(main)
   const src = emblemId && (await emblemSource(deps, emblemId))
-  const printable = replaceElements(main, (node) => {
+  const {'data-digits': _, ...attributes} = main.attributes
+  const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []
     // An empty paragraph would stay with the signature in place of the last lines of text.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []

@@ -9,7 +9,7 @@ import {insertSignedCopy, signedCopiesOf} from './signed-copy.store.ts'
 
 type DocumentAddress = {name: string; subjectId: string}
 type CopyAddress = DocumentAddress & {edition: number}
-type CopyInput = {letter: string | null; signedOn: Day; scan: Upload | null}
+type CopyInput = {letter: string | null; signedOn: Day; scan: Upload | null; signerChanges: string | null}
 
 /** Loads the signed copies of a document for one of its authors. @throws Refusal not-found, forbidden */
 export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {name, subjectId}: DocumentAddress) {
@@ -34,9 +34,9 @@ export async function addSignedCopy(
   input: CopyInput & {period: string | null},
 ): Promise<void> {
   const {name, subjectId, record, recurringKind} = await loadSignedCopies(deps, tx.db, tx.caller, address)
-  const {letter, signedOn, scan} = input
+  const {letter, signedOn, scan, signerChanges} = input
   const id = await insertSignedCopy(tx, name, subjectId, input)
-  await saveOriginal(tx, deps, id, record, {scan, numbered: {letter, signedOn}})
+  await saveOriginal(tx, deps, id, record, {scan, signerChanges, numbered: {letter, signedOn}})
   const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
   // A copy that is recorded late may be older than the wording, which is then meant for the next copy.
   if (!own || signedOn < bangkokDay(own.recordedAt)) return
@@ -54,9 +54,9 @@ export async function correctSignedCopy(
 ): Promise<void> {
   const {id, record, version} = await loadSignedCopy(deps, tx.db, tx.caller, address)
   if (input.version !== version) throw conflict('refusal.changed')
-  const {letter, signedOn, scan, reason} = input
+  const {letter, signedOn, scan, signerChanges, reason} = input
   const changes = input.withdraw
     ? {removeScan: true, numbered: {letter: null, signedOn: null}}
-    : {scan, numbered: {letter, signedOn}}
+    : {scan, signerChanges, numbered: {letter, signedOn}}
   await saveOriginal(tx, deps, id, record, {...changes, reason})
 }

@@ -4,6 +4,7 @@ import type {Deps, Translate} from '#core'
 import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
 import {signedCopiesPath, wordingPath} from '../paths.ts'
+import {type Period, periodQuery} from '../period.ts'
 import {type Note, type Sheet, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {ownWording} from '../wording/wording.store.ts'
@@ -21,31 +22,38 @@ type ShownSheet = Sheet & {
   period?: string | undefined
   /** The id under which this print is reworded, if each period has a wording of its own. */
   wordingId?: string
+  /** The days whose facts the wording editor shows. */
+  wordingPeriod?: Period | undefined
 }
 
 /**
  * Shows the document with a list of its signed copies. Its authors get links to the scans, to the wording editor and to the
- * form for a further copy. Other readers get no scan, because an author's print may show more than theirs.
+ * form for a further copy. Other readers get neither the scan nor the text of the signer's changes, because an author's
+ * print may show more than theirs.
  */
 export async function showWithSignedCopies(
   ctx: Ctx,
   deps: Deps,
   {name, requireAuthor, recurringKind}: Pick<DocumentTemplate, 'name' | 'requireAuthor' | 'recurringKind'>,
   subjectId: string,
-  {view, model, notes = [], isDraft = false, period, wordingId = subjectId}: ShownSheet,
+  {view, model, notes = [], isDraft = false, period, wordingId = subjectId, wordingPeriod}: ShownSheet,
 ): Promise<void> {
   const t = translatorFor(ctx)
   const author = await requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)
   const copiesPath = signedCopiesPath(name, subjectId)
-  const copies = (await signedCopiesOf(deps.db, name, subjectId)).map((copy) => ({
-    text: signedCopyLabel(copy, t),
-    href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null,
-  }))
+  const copies = (await signedCopiesOf(deps.db, name, subjectId)).flatMap((copy) => {
+    const text = signedCopyLabel(copy, t)
+    const entry = {text, href: author && copy.fileId ? `${copiesPath}/${copy.edition}/scan` : null}
+    if (!copy.signerChanges) return [entry]
+    const changes = author ? copy.signerChanges : t('print.withheld')
+    return [entry, {text: t('original.copy.changed', {day: copy.signedOn, changes}), href: null}]
+  })
   const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
   const own = recurringKind && (await ownWording(deps.db, recurringKind, subjectId))
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
+  const editor = withQuery(wordingPath(name, wordingId), periodQuery(wordingPeriod))
   const actions = [
-    ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: wordingPath(name, wordingId)}] : []),
+    ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: editor}] : []),
     ...(author ? [{label: t('original.form.addCopy.title'), href: withQuery(copiesPath, {period})}] : []),
   ]
   await sendDocument(ctx, deps, view, model, {notes: [...notes, ...reworded, ...caveat, ...copies], actions, isDraft})

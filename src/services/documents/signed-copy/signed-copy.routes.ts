@@ -13,7 +13,7 @@ import {signedCopyLabel} from './signed-copy.page.ts'
 const copyFields = {
   letter: field.text(120, {optional: true, help: true}),
   signedOn: field.date({usualWithin: 330}),
-  scan: originalFields.scan,
+  ...originalFields,
 }
 
 const addressOf = ({params: {kind = '', id = '', edition}}: Ctx) => ({
@@ -55,12 +55,16 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
     path: `${path}/:edition`,
     load: loadCopy,
     fields: {...copyFields, withdraw: field.checkbox(), reason: field.text(500)},
-    values: ({letter, signedOn}) => ({letter, signedOn}),
+    values: ({letter, signedOn, signerChanges}) => ({letter, signedOn, signerChanges}),
     version: ({version}) => version,
     check: ({signedOn}) => dateProblems(signedOn),
     questions: (copy, {letter, signedOn}) =>
       letter === copy.letter ? [] : duplicateNumberQuestions(deps.db, letter, signedOn),
-    run: (tx, copy, input, {version}) => correctSignedCopy(tx, deps, copy, {...input, version}),
+    run(tx, copy, input, {version, ctx}) {
+      // An empty field removes the signer's changes. A request without the field keeps them.
+      const {signerChanges} = ctx.state.body.signerChanges === undefined ? copy : input
+      return correctSignedCopy(tx, deps, copy, {...input, signerChanges, version})
+    },
   })
   router.get(`${path}/:edition/scan`, async (ctx) => sendScanFile(ctx, deps, orNotFound((await loadCopy(ctx)).fileId)))
 }

@@ -18,7 +18,16 @@ export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
   db
     .selectFrom('issuedPaper')
     .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
-    .select(['issuedPaper.id', 'edition', 'reason as period', 'letter', 'signedOn', 'fileId', 'version'])
+    .select([
+      'issuedPaper.id',
+      'edition',
+      'reason as period',
+      'letter',
+      'signedOn',
+      'fileId',
+      'signerChanges',
+      'version',
+    ])
     .where('subjectId', '=', subjectId)
     .where('kind', '=', archiveKind(name))
     .where('signedOn', 'is not', null)

@@ -3,6 +3,7 @@ import type {Caller, Deps, Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {editionsOf} from '../issued.store.ts'
 import {isRewordable} from '../original/original.ts'
+import type {Period} from '../period.ts'
 import {type DocumentTemplate, documentTemplates, type RequireAuthor} from '../template.ts'
 import {chooseWording} from './current-wording.ts'
 import {wordingVersions} from './wording.store.ts'
@@ -55,8 +56,17 @@ export async function editableDocuments(deps: Pick<Deps, 'modules'>): Promise<Ed
 export type EditedDocument = Awaited<ReturnType<typeof loadForEditing>>
 
 /** @throws Refusal not-found, forbidden */
-export async function loadForEditing(deps: Deps, db: Reader, caller: Caller, name: string, subjectId: string) {
-  const editable = orNotFound((await editableDocuments(deps)).find((each) => each.name === name))
+export async function loadForEditing(
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  name: string,
+  subjectId: string,
+  period?: Period,
+) {
+  const listed = orNotFound((await editableDocuments(deps)).find((each) => each.name === name))
+  const ofPeriod = period && listed.template?.forPeriod?.(period, caller)
+  const [editable = listed] = ofPeriod ? fromTemplate(ofPeriod) : []
   const {may = () => false, fill = {}, ...author} = await editable.requireAuthor(deps, db, caller, subjectId)
   const draft = await editable.draft(deps, db, subjectId)
   if (!draft?.wording) throw notFound()
@@ -68,6 +78,7 @@ export async function loadForEditing(deps: Deps, db: Reader, caller: Caller, nam
     ...author,
     name,
     subjectId,
+    period,
     template: editable.template,
     may,
     fill,

@@ -3,6 +3,7 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem} from '#lib'
 import type {Urgency} from '../body.ts'
 import {archiveIssued} from '../issued.ts'
+import type {Period} from '../period.ts'
 import type {Authorship} from '../template.ts'
 import {type EditedDocument, loadForEditing} from './editable.ts'
 import {typedAmong, typedCaseValues, typedWithheldValues} from './typed-facts.ts'
@@ -27,14 +28,20 @@ export function wordingProblems(document: EditedDocument, text: string, asDefaul
 }
 
 /** `version` is the number of versions that the writer saw. */
-type WordingInput = {wording: string; urgency: Urgency | null; asDefault: boolean; version: number}
+type WordingInput = {
+  wording: string
+  urgency: Urgency | null
+  asDefault: boolean
+  version: number
+  period?: Period | undefined
+}
 
 /**
  * Saves a new version of one document's wording and, with `asDefault`, of its unit's wording for that kind.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: string, input: WordingInput) {
-  const document = await loadForEditing(deps, tx.db, tx.caller, name, subjectId)
+  const document = await loadForEditing(deps, tx.db, tx.caller, name, subjectId, input.period)
   if (!document.isOpen) throw conflict('wording.problem.frozen')
   if (input.version !== document.versions.length) throw conflict('refusal.changed')
   const text = normaliseWording(input.wording)

@@ -1,7 +1,9 @@
 // The view model of the wording editor: the preview, the placeholders with their values, and the earlier versions.
 import type {Translate} from '#core'
+import {withQuery} from '#web'
 import {linesOfBlock, shownDocument} from '../body.ts'
 import {wordingPath} from '../paths.ts'
+import {periodQuery} from '../period.ts'
 import {filledIn, modelReadBy} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
 import {factsOf, fillWording, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
@@ -20,10 +22,13 @@ export function startingText({versions, wording, current}: EditedDocument, from:
   return current.saved ?? current.text
 }
 
+/** Returns the editor's address with the period for which the editor was opened. `from` is as in `startingText`. */
+export const editorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
+  withQuery(wordingPath(name, subjectId), {from, ...periodQuery(period)})
+
 export function editorModel(document: EditedDocument, text: string, t: Translate) {
   const wording = seenByAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
-  const path = wordingPath(document.name, document.subjectId)
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {
     preview: isValid ? shownDocument(fillWording(text, wording)) : null,
@@ -35,10 +40,10 @@ export function editorModel(document: EditedDocument, text: string, t: Translate
         isRequired: Object.hasOwn(wording.required, name),
       }
     }),
-    shippedHref: `${path}?from=shipped`,
+    shippedHref: editorPath(document, 'shipped'),
     versions: restorable.slice(0, maxShownVersions).map(({id, subjectId, recordedAt, recordedByName}) => ({
       label: t(subjectId === null ? 'wording.version.office' : 'wording.version.document'),
-      href: `${path}?from=${id}`,
+      href: editorPath(document, id),
       at: recordedAt,
       by: recordedByName,
     })),

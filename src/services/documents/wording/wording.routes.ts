@@ -1,18 +1,42 @@
 import type {Deps} from '#core'
-import {conflict} from '#lib'
-import {field, formGroup, queryOf, type Routes, translatorFor} from '#web'
+import {conflict, notFound, Refusal} from '#lib'
+import {type Ctx, field, formGroup, parseFields, queryOf, type Routes, translatorFor} from '#web'
 import {flag} from '#web/fields'
 import {urgencies} from '../body.ts'
 import {wordingPath} from '../paths.ts'
+import type {Period} from '../period.ts'
 import {type EditedDocument, loadForEditing} from './editable.ts'
 import {saveWording, wordingProblems} from './wording.actions.ts'
-import {editorModel, seenByAuthor, startingText} from './wording.page.ts'
+import {editorModel, editorPath, seenByAuthor, startingText} from './wording.page.ts'
 import {maxWordingLength} from './wording.ts'
+
+const periodFields = {from: field.date(), to: field.date()}
+
+/** Reads the period that a report's print page passes to the editor. @throws Refusal not-found if the days are invalid */
+function requestedPeriod(ctx: Ctx): Period | undefined {
+  const {periodFrom: from, periodTo: to} = queryOf(ctx)
+  if (!from && !to) return undefined
+  try {
+    const period = parseFields(periodFields, {from, to})
+    if (period.from <= period.to) return period
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+  }
+  throw notFound()
+}
 
 export function wordingRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EditedDocument>(router, deps, {
     messages: 'wording',
-    load: ({state, params}) => loadForEditing(deps, deps.db, state.caller, String(params.kind), String(params.id)),
+    load: (ctx) =>
+      loadForEditing(
+        deps,
+        deps.db,
+        ctx.state.caller,
+        String(ctx.params.kind),
+        String(ctx.params.id),
+        requestedPeriod(ctx),
+      ),
     above: (document) => [seenByAuthor({label: document.title, href: document.href}, document)],
   })
   form('edit', {
@@ -32,8 +56,11 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       urgency: document.current.urgency,
     }),
     version: ({versions}) => versions.length,
-    page: ({current}, t) => ({
-      callout: current.isOutdated ? {tone: 'attention', title: t('wording.outdated'), text: null, items: []} : null,
+    page: (document, t) => ({
+      action: editorPath(document),
+      callout: document.current.isOutdated
+        ? {tone: 'attention', title: t('wording.outdated'), text: null, items: []}
+        : null,
     }),
     view: 'documents/wording',
     async model(document, {page, state}, ctx) {
@@ -43,6 +70,7 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
     },
     check: ({wording, asDefault = false}, document) => (wording ? wordingProblems(document, wording, asDefault) : []),
     previewIf: 'preview',
-    run: (tx, {name, subjectId}, input, {version}) => saveWording(tx, deps, name, subjectId, {...input, version}),
+    run: (tx, {name, subjectId, period}, input, {version}) =>
+      saveWording(tx, deps, name, subjectId, {...input, version, period}),
   })
 }

@@ -3,6 +3,7 @@ import {type Ability, can, type Reader} from '#core'
 import {notFound} from '#lib'
 import type {DocumentTemplate} from '#services/documents'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {withQuery} from '#web'
 import {hasGap} from '../../../disposal/gap.store.ts'
 import {isReportedOnPaper} from '../../../fieldwork/engagement/at-report.ts'
 import {engagementRecord, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
@@ -41,8 +42,8 @@ export const engagementFollowUpMemo: DocumentTemplate = {
 }
 
 /**
- * The report of a period belongs to the audit unit, and not to a record of its own. Without a request, as in the wording
- * editor, the report covers the current fiscal year and leaves out the totals of tort cases.
+ * The report of a period belongs to the audit unit, and not to a record of its own. Without a request, the report
+ * covers the current fiscal year and leaves out the totals of tort cases.
  */
 export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
   name: 'follow-up-period-report',
@@ -63,8 +64,10 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
   async requireAuthor(_, db, {ability}, unitId) {
     const units = await ownAuditUnits(db, ability, 'issue', 'Finding')
     if (!units.some(({id}) => id === unitId)) throw notFound()
-    return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href: `${findingsPath}/report`, stage: 'draft'}
+    const href = withQuery(`${findingsPath}/report`, {...request?.period})
+    return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href, stage: 'draft'}
   },
+  forPeriod: (period, {ability}) => periodFollowUpMemo({period, ability}),
   isNeverArchived: true,
   recurringKind: 'follow-up-report',
   unkept: async () => [],

@@ -48,10 +48,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const input = queryOf(ctx)
   const isSubmitted = input.from !== undefined || input.to !== undefined
   const {period, problems} = isSubmitted ? readPeriod(input) : {period: undefined, problems: []}
-  if (period) {
-    const days = [period.from, period.to].map((day) => formatDay(day, 'th', 'short')).join(' – ')
-    return showIssued(ctx, deps, periodFollowUpMemo({period, ability}), unitId, {period: days})
-  }
+  if (period) return showIssued(ctx, deps, periodFollowUpMemo({period, ability}), unitId, {period})
   const fields = [
     {name: 'from', kind: 'date', label: 'followUp.report.from'},
     {name: 'to', kind: 'date', label: 'followUp.report.to'},

@@ -1,0 +1,9 @@
+// The days that a recurring report covers, and their form in the address of the wording editor.
+import {type Day, formatDay} from '#thai'
+
+export type Period = {from: Day; to: Day}
+
+export const periodLabel = ({from, to}: Period): string =>
+  [from, to].map((day) => formatDay(day, 'th', 'short')).join(' – ')
+
+export const periodQuery = (period: Period | undefined) => ({periodFrom: period?.from, periodTo: period?.to})
