@@ -1,5 +1,6 @@
 import {actSubject, calendarDuty} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
+import {appraisalRoundForm, firstAgreementForm} from './resolving-forms.store.ts'
 import {appraisalsPath, roundPath} from './round/round.ts'
 
 const ofProvince = {owedBy: 'province', keeper: 'hr-head'} as const
@@ -26,6 +27,7 @@ export const calendarDuties = [
     facts: ({startsOn, endsOn, beginsOn, row}) =>
       row || startsOn >= beginsOn ? {countsFrom: endsOn, doneOn: row?.toldOn ?? null} : null,
     href: ({fiscalYear}) => `${appraisalsPath}?year=${fiscalYear}`,
+    form: ({endsOn}, _fact, context) => appraisalRoundForm(endsOn, context),
     recordHref: roundPath,
     task: 'calendarDuty.task.appraisal',
   }),
@@ -48,6 +50,7 @@ export const calendarDuties = [
         .execute(),
     facts: ({startsOn, row}) => ({countsFrom: startsOn, doneOn: row?.signedOn ?? null}),
     href: ({fiscalYear}) => `${agreementsPath}?year=${fiscalYear}`,
+    form: ({fiscalYear}, _fact, context) => firstAgreementForm(fiscalYear, context),
     task: 'calendarDuty.task.agreement',
   }),
 ]

@@ -1,7 +1,9 @@
 import type {Reader} from '#core'
+import type {MendContext} from '#core/rules'
 import {actSubject, calendarDuty} from '#modules/compliance'
-import {addDays} from '#thai'
+import {addDays, type Day} from '#thai'
 import {employees, officials, type RoundKey, roundPath, roundsPath} from './round/round.ts'
+import {orderingForm} from './rule-subject/resolving-forms.store.ts'
 
 /** An increase belongs to the period that it rewards, and takes effect on the day after it. */
 const roundsOf = (staffKind: RoundKey['staffKind']) =>
@@ -16,6 +18,8 @@ const roundsOf = (staffKind: RoundKey['staffKind']) =>
       return rows.map((row) => ({...row, day: addDays(row.effectiveOn, -1)}))
     },
     href: () => roundsPath,
+    form: ({endsOn}: {endsOn: Day}, _fact: string, context: MendContext) =>
+      orderingForm({staffKind, effectiveOn: addDays(endsOn, 1)}, context),
     recordHref: roundPath,
   }) as const
 

@@ -1,10 +1,10 @@
 // The rounds of salary increases: who is raised, by how much, within which budget, and the orders that follow.
 
 import {canSome, type Module} from '#core'
-import {leaveEventSubjects} from '#modules/personnel'
 import {tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {planRecheck, recheck} from './amendment/amendment.actions.ts'
+import {sourceSubjects} from './amendment/amendment.store.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {lines} from './line/line.store.ts'
 import {scoresIntake} from './line/scores.actions.ts'
@@ -15,9 +15,6 @@ import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
 import {salaryTasks} from './tasks.ts'
-
-/** What a result is worked out from. Changes of posts, units and rules are found at night. */
-const sources = [...leaveEventSubjects, 'OfficialEntry', 'Order', 'Appraisal', 'AppraisalRound', 'SalaryTable']
 
 export const salary: Module = {
   name: 'salary',
@@ -32,7 +29,7 @@ export const salary: Module = {
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableLetters],
   listeners: [
     {hears: ['Order'], listen: followOrders},
-    {hears: sources, listen: planRecheck},
+    {hears: [...sourceSubjects, 'Order'], listen: planRecheck},
   ],
   jobs: {[recheckJob]: recheck},
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRounds,

@@ -99,7 +99,7 @@ export type SalaryLineTable = {
   specialPay: number | null
   orderId: string | null
   letterSentOn: Day | null
-  /** 1: the records no longer give this result. */
+  /** 1: the records no longer give this result. 0: the records have changed, but give the same result. */
   toAmend?: number | null
   version: number
 }

@@ -1,10 +1,12 @@
 import test from 'ava'
 import {textOf, writeWorkbook} from '#lib/sheets'
 import {roundsPath} from '#modules/salary/round/round.ts'
+import {checkedResults} from '../../duties/scenarios.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {scored, screeningCommittee} from '../../support/integrity/screening.ts'
 import {appraisalOffice, formOf, indicators, levels, openRound, sendNow} from '../../support/performance/appraisals.ts'
+import {model, typeOver} from '../../support/salary/salary.ts'
 
 test('a round of which some were told says how many, and a screening committee can still be named', async (t) => {
   const office = await appraisalOffice(t)
@@ -104,4 +106,27 @@ test('the next step of an announced round is its most prominent button, and a le
     .where('openedAt', 'is not', null)
     .execute()
   t.is(await buttonOf('จัดทำแบบประเมิน'), 'btn btn-primary')
+})
+
+test('results that were told in time and released a week later are in time once HR states the date', async (t) => {
+  const office = await appraisalOffice(t, {today: '2027-06-06'})
+  const {deps, hr, official} = office
+  const round = await openRound(t, office)
+  const path = `${round}/release-date`
+  const result = async () => (await checkedResults(office, 'civil-service/appraisal-round-held'))[0]
+  const correctTo = async (toldOn: string) => (await typeOver(hr, path, {toldOn, reason: 'แจ้งด้วยกระดาษ'})).status
+  t.is((await hr.get(path)).status, 409)
+  await scored(t, office, official.id, '4')
+  await send(t, hr, `${round}/results`)
+  const late = await result()
+  t.is(late?.state, 'late')
+  t.is((await model(hr, `/compliance/results/${late?.id}`)).mend.href, path)
+  t.deepEqual(
+    [await correctTo('30/3/2570'), await correctTo('7/6/2570'), await correctTo('30/5/2570')],
+    [422, 422, 303],
+  )
+  t.is((await result())?.state, 'met')
+  t.is((await formOf(deps, official.id)).form.toldOn, '2027-05-30')
+  await send(t, hr, `${round}/honours`, {publishedOn: '1/6/2570', number: '30/2570', version: '0'})
+  t.deepEqual([await correctTo('2/6/2570'), await correctTo('1/6/2570')], [422, 303])
 })

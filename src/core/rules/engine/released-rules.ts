@@ -17,6 +17,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-budget': ['877250c6e5ff5af4'],
   'civil-service/pay-rise-eligibility': ['eccc12f3ee97d2c2'],
   'civil-service/pay-rise-limit': ['6a5d1eb9f487d749'],
+  'civil-service/pay-rise-results-told': ['5bdbc1ee550e818e'],
   'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
   'civil-service/probation-evaluated': ['1fb100e2604609d0'],

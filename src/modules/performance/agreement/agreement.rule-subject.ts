@@ -3,8 +3,9 @@ import type {RuleSubject, Subject} from '#core/rules'
 import {idsOf} from '#lib'
 import {fiscalYearOf, fiscalYearStart} from '#thai'
 import {hasTargets, weightsTotal} from '../indicator/indicator.ts'
+import {agreementForm} from '../resolving-forms.store.ts'
 import {agreementsToJudge, indicatorsToJudge} from './agreement.store.ts'
-import {agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
+import {agreementSubject, agreementTitle} from './agreement.ts'
 
 const agreementFacts: Subject = {
   name: 'performance-agreement',
@@ -53,6 +54,6 @@ export const agreementRuleSubject: RuleSubject = {
       return {id: row.id, unitId: row.unitId, label: agreementTitle(row), facts}
     })
   },
-  mend: (id) => `${agreementPath(id)}#indicators`,
+  mend: agreementForm,
   mayMend: (ability, record) => can(ability, 'draft', agreementSubject, record),
 }

@@ -14,7 +14,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
     .leftJoin('appraisalHonours as honours', 'honours.roundId', 'round.id')
     .leftJoin('appraisalScreening as screening', 'screening.roundId', 'round.id')
     .select(['round.id', 'round.unitId', 'round.bands', 'round.lateLimit', 'round.announcedOn', 'round.destroyedOn'])
-    .select(['honours.publishedOn as namesPublishedOn', 'screening.committeeId'])
+    .select(['round.toldOn', 'honours.publishedOn as namesPublishedOn', 'screening.committeeId'])
     .where('unit.provinceId', '=', provinceId)
     .where('round.staffKind', '=', staffKind)
     .where('round.endsOn', '=', endsOn)
@@ -30,11 +30,12 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
 }
 
 /** Only results that their officials were told: before that a score may change, and nobody may learn his own. */
-export async function toldScores(db: Reader, roundIds: readonly string[]) {
+export async function toldScores(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
   const rows = await db
     .selectFrom('appraisal')
     .select(['officialId', 'score', 'grade'])
     .where('roundId', 'in', ['', ...roundIds])
+    .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
     .where('state', 'in', ['told', 'acknowledged'])
     .execute()
   return new Map(rows.map((row) => [row.officialId, row]))

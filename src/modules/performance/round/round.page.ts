@@ -16,6 +16,7 @@ import {
   appraisalsPath,
   bandsOf,
   competenciesIn,
+  releaseDatePath,
   roundCode,
   roundName,
   roundPath,
@@ -93,6 +94,9 @@ export function roundPage(read: RoundRead, reader: PageReader) {
       ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
       ...(canEdit && round.announcedOn !== null && round.endsOn <= reader.today
         ? [{label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'}]
+        : []),
+      ...(canEdit && round.toldOn !== null
+        ? [{label: t('appraisalRound.releaseDate.title'), href: releaseDatePath(round.id), icon: 'pencil'}]
         : []),
       ...(round.toldOn !== null && canSome(ability, 'edit', 'SalaryRound')
         ? [{label: t('salaryRound.many'), href: salaryRoundsPath, icon: 'sheet'}]

@@ -10,6 +10,7 @@ import {isSourceConfirmed} from '#services/settings'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
+  correctionReason,
   earlierWork,
   field,
   formGroup,
@@ -33,6 +34,7 @@ import {announcement} from './announcement.paper.ts'
 import {announcementNumberQuestions} from './announcement-number.ts'
 import {latenessWarning, sourceDoubt} from './announcement-warnings.ts'
 import {positionTypes} from './competencies.ts'
+import {assertReleased, correctReleaseDate, paperCorrectionPath} from './release-date.actions.ts'
 import {
   announceRound,
   makeRounds,
@@ -58,6 +60,7 @@ import {
   appraisalsPath,
   bandsOf,
   isOfCivilServants,
+  releaseDatePath,
   roundName,
   roundPath,
   roundSubject,
@@ -158,6 +161,15 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     questions: (round, {paperNumber, doneOn}) => announcementNumberQuestions(deps.db, round, paperNumber, doneOn),
     run: (tx, {id}, input, {version}) => recordAnnouncement(tx, deps, id, {...input, version}),
     flash: 'appraisalRound.said.announced',
+  })
+  form('releaseDate', {
+    path: releaseDatePath(':id'),
+    requireOpen: assertReleased,
+    elsewhere: (round) => paperCorrectionPath(deps.db, round),
+    fields: {toldOn: field.actDay(), reason: correctionReason},
+    values: ({toldOn}) => ({toldOn}),
+    version: (round) => round.version,
+    run: (tx, {id}, input, {version}) => correctReleaseDate(tx, id, {...input, version}),
   })
   form('remove', {
     postTo: `${one}/removal`,

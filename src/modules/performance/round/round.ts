@@ -9,6 +9,7 @@ import {type Band, type Scheme, schemeOn} from './scheme.ts'
 export const appraisalsPath = '/appraisal'
 export const roundsPath = `${appraisalsPath}/rounds`
 export const roundPath = (id: string): string => `${roundsPath}/${id}`
+export const releaseDatePath = (id: string): string => `${roundPath(id)}/release-date`
 
 export const appraisalsCrumb = (t: Translate) => ({label: t('appraisalRound.many'), href: appraisalsPath})
 

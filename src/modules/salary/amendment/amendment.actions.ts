@@ -16,8 +16,8 @@ import {termsOf, totalsOf} from '../pool/pool.ts'
 import {ordersOfRound, pools, rounds} from '../round/round.store.ts'
 import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {flaggedLines, officialsOf, orderedRounds, setFlags} from './amendment.store.ts'
-import {isReady, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
+import {mayChangeResults, officialsOf, orderedRounds, outdatedLines, setFlags} from './amendment.store.ts'
+import {changedResults, isReady, needsAmending, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
 
 const t = translator('th')
 
@@ -160,16 +160,8 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
 /** For more people than this, one pass over everybody is quicker. */
 const maxSingly = 30
 
-/** Where only some events matter. An order that is applied changes its people's files, which have events of their own. */
-const types: Record<string, RegExp> = {
-  Order: /\.(discarded|rejected|cancelled)$/,
-  Appraisal: /\.telling-taken-back$/,
-  AppraisalRound: /\.(results-told|scores-recorded|scores-corrected)$/,
-  OfficialLeave: /(?<!\.asked)$/,
-}
-
 export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<void> {
-  const events = all.filter(({subject, type}) => types[subject]?.test(type) ?? true)
+  const events = all.filter(mayChangeResults)
   if (events.length === 0 || (await orderedRounds(db)).length === 0) return
   const officialIds = events.length > maxSingly ? null : await officialsOf(db, events)
   if (officialIds === null) await planJob(db, {kind: recheckJob, slot: recheckJob})
@@ -178,20 +170,22 @@ export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<v
 
 export const recheck: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
-  const found = (await resultsToAmend(deps, deps.db, {officialIds})).map(({was}) => was)
-  const flagged = await flaggedLines(deps.db)
-    .select(['id', 'roundId'])
+  const found = await changedResults(deps, deps.db, {officialIds})
+  const flagged = await outdatedLines(deps.db)
+    .select(['id', 'roundId', 'toAmend'])
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
     .execute()
-  const wanted = new Set(idsOf(found))
-  const added = found.filter(({toAmend}) => !toAmend)
-  const cleared = flagged.filter(({id}) => !wanted.has(id))
-  if (added.length + cleared.length > 0)
+  const flags = new Map<string, 0 | 1>(found.map((each) => [each.was.id, needsAmending(each) ? 1 : 0]))
+  const changed = [
+    ...found.map(({was}) => was).filter(({id, toAmend}) => toAmend !== flags.get(id)),
+    ...flagged.filter(({id}) => !flags.has(id)),
+  ]
+  if (changed.length > 0)
     await transact(deps, caller, async (tx) => {
-      for (const id of new Set([...added, ...cleared].map(({roundId}) => roundId)))
+      for (const id of new Set(changed.map(({roundId}) => roundId)))
         rounds.tell(tx, await rounds.locked(tx, id, null), 'rechecked')
-      await setFlags(tx.db, idsOf(added), 1)
-      await setFlags(tx.db, idsOf(cleared), null)
+      for (const [flag, ids] of Map.groupBy(idsOf(changed), (id) => flags.get(id) ?? null))
+        await setFlags(tx.db, ids, flag)
     })
   return {}
 }

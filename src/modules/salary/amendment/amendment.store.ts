@@ -1,5 +1,5 @@
 import {inBatches, type Reader, type Recorded, type Writer} from '#core'
-import {officialsOfLeaveEvents} from '#modules/personnel'
+import {leaveEventSubjects, officialsOfLeaveEvents} from '#modules/personnel'
 
 export const orderedRounds = (db: Reader) =>
   db
@@ -14,8 +14,25 @@ export const orderedRounds = (db: Reader) =>
 export const flaggedLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', '=', 1).where('state', 'in', ['ordered', 'open'])
 
-export const setFlags = (db: Writer, ids: string[], toAmend: 1 | null) =>
+/** The lines whose records have changed since their order, whether or not the result has to be amended. */
+export const outdatedLines = (db: Reader) =>
+  db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
+
+export const setFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
+
+/** The records from which a result is calculated. Changes of posts, units and rules are found at night. */
+export const sourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']
+
+/** Where only some events matter. An order that is applied changes its people's files, which have events of their own. */
+const relevantTypes: Record<string, RegExp> = {
+  Order: /\.(discarded|rejected|cancelled)$/,
+  Appraisal: /\.telling-taken-back$/,
+  AppraisalRound: /\.(results-told|scores-recorded|scores-corrected)$/,
+  OfficialLeave: /(?<!\.asked)$/,
+}
+
+export const mayChangeResults = ({subject, type}: Recorded): boolean => relevantTypes[subject]?.test(type) ?? true
 
 /** Whose records these events may have changed; null for anybody's. */
 export async function officialsOf(db: Reader, events: readonly Recorded[]): Promise<string[] | null> {

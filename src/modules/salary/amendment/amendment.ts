@@ -24,7 +24,7 @@ export type ToAmend = Reworked & {
 export const isReady = ({line, lacksRate, waitsFor}: ToAmend): boolean =>
   line.verdict !== 'unanswered' && !lacksRate && !waitsFor
 
-function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ToAmend): boolean {
+export function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ToAmend): boolean {
   if (was.state === 'open') return isOrderedHere(line) || line.verdict === 'unanswered'
   if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
   if (increase.specialPay !== was.specialPay) return true
@@ -59,18 +59,22 @@ async function ofRound(deps: Deps, db: Reader, round: SalaryRoundTable, query: Q
         isRuled: ruled.has(each.line.officialId),
       }),
     )
-    .filter(needsAmending)
+    .filter((each) => each.line.recorded !== each.was.recorded || needsAmending(each))
 }
 
-/** The earliest round first. `officialIds`: null for everybody. */
-export async function resultsToAmend(deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> {
+/** Lists the results whose records have changed or that must be amended, earliest round first. `officialIds`: null for everybody. */
+export async function changedResults(deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> {
   const planned = await salariesBeingAmended(db)
   const found: ToAmend[] = []
   for (const round of await orderedRounds(db))
     for (const each of await ofRound(deps, db, round, query, planned)) {
       found.push(each)
+      if (!needsAmending(each)) continue
       const salaries = isReady(each) ? each.steps.map(({validFrom, due}) => ({validFrom, salary: due})) : []
       planned.getOrInsert(each.line.officialId, []).push(...salaries)
     }
   return found
 }
+
+export const resultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ToAmend[]> =>
+  (await changedResults(deps, db, query)).filter(needsAmending)

@@ -161,6 +161,23 @@ export async function lettersUnsent(db: Reader, roundId: string): Promise<number
   return Number(count)
 }
 
+/** Lists the letter of every result that was issued, with the date of its order. Earlier editions come first. */
+export const issuedLetters = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('salaryLine as line')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+    .select(['line.id', 'line.officialId', 'line.letterSentOn', 'personnelOrder.orderedOn'])
+    .where('line.roundId', '=', roundId)
+    .where('line.state', 'in', ['ordered', 'replaced'])
+    .orderBy('line.edition')
+    .execute()
+
+export type IssuedLetter = Awaited<ReturnType<typeof issuedLetters>>[number]
+
+/** Returns the distinct dates of the letters' orders, earliest first. */
+export const orderDatesOf = (letters: readonly IssuedLetter[]): string[] =>
+  [...new Set(letters.flatMap(({orderedOn}) => orderedOn ?? []))].sort()
+
 export const resultsOf = (db: Reader, ability: Ability, officialId: string) =>
   db
     .selectFrom('salaryLine')

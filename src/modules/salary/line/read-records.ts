@@ -1,5 +1,6 @@
 // What files, leave and appraisal say today about the people of a round.
 import type {Reader} from '#core'
+import {idsOf} from '#lib'
 import {appraisalsEndingOn, toldScores} from '#modules/performance'
 import {
   atWork,
@@ -17,7 +18,7 @@ import type {Planned} from '../order/pay.store.ts'
 import {holdingOn as on} from '../order/pay-plan.ts'
 import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
 import {daysInAMonth, type Recorded} from './line.ts'
-import {type Register, readRegister} from './register.store.ts'
+import {maxListed, type Register, readRegister} from './register.store.ts'
 
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
@@ -89,7 +90,7 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
     return isIn && !isElsewhere ? {...person, unitId: posting.unitId, department} : []
   })
   const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
-  const scores = await toldScores(db, appraisals.ids)
+  const scores = await toldScores(db, appraisals.ids, people.length <= maxListed ? idsOf(people) : null)
   const leave = isOfEmployees(round) ? new Map<string, HalfYearLeave>() : await leaveInHalfYear(db, people, days)
   // without a department of his own he goes with his colleagues, or else under the name of his office
   const names = new Map<string | undefined, string>()

@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 type Which = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
 
 /** For more, all files are read. */
-const maxListed = 500
+export const maxListed = 500
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 

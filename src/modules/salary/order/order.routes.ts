@@ -7,7 +7,7 @@ import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes, translatorFor} from '#web'
 import {amendmentWarnings, editableLetters, lettersOf} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {linesOfRound} from '../line/line.store.ts'
+import {issuedLetters, linesOfRound, orderDatesOf} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
 import {assertOpen} from '../round/round.actions.ts'
 import {poolsOf, roundById, rounds} from '../round/round.store.ts'
@@ -58,9 +58,17 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   form('letters', {
     path: `${one}/letters`,
     requireOpen: assertOrdered,
-    fields: {letterSentOn: field.actDay()},
-    suggest: () => ({letterSentOn: today()}),
-    run: (tx, {id}, {letterSentOn}) => recordLetters(tx, id, letterSentOn),
+    fields: {
+      letterSentOn: field.actDay(),
+      ordersOf: field.text(10, {kind: 'select', optional: true, blank: 'salaryRound.allOrders'}),
+    },
+    async widgets({id}, t) {
+      const days = orderDatesOf(await issuedLetters(deps.db, id))
+      const options = days.map((day) => ({value: day, label: t('salaryRound.ordersOfDay', {day})}))
+      return {ordersOf: options.length > 1 ? {options} : null}
+    },
+    suggest: (_, ctx) => ({letterSentOn: today(), ordersOf: queryOf(ctx).ordersOf}),
+    run: (tx, {id}, {letterSentOn, ordersOf}) => recordLetters(tx, id, letterSentOn, ordersOf),
   })
   form('payer', {
     path: `${one}/payer`,

@@ -51,9 +51,8 @@ function recordedNow(line: NamedLine, now: string | undefined): string {
   return JSON.stringify(after)
 }
 
-/** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */
-export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
-  if (lines.length === 0) return []
+/** Reads the records of these lines again. Returns a function that gives a line's `recorded` as it would be today. */
+export async function readCurrentRecords(db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
   const {people} = await readRecords(
     db,
     round,
@@ -61,11 +60,18 @@ export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, li
     planned,
   )
   const records = new Map(people.map(({officialId, recorded}) => [officialId, recorded]))
+  return (line: NamedLine): string => recordedNow(line, records.get(line.officialId))
+}
+
+/** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */
+export async function rework(deps: Deps, db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
+  if (lines.length === 0) return []
+  const currentRecord = await readCurrentRecords(db, round, lines, planned)
   const judging = await judgingOf(deps, db, round)
   const law = await lawOf(deps, db, round)
   const rates = new Map((await poolsOf(db, round.id)).map((pool) => [pool.id, termsOf(pool).rates]))
   const results = lines.map((was) => {
-    const recorded = recordedNow(was, records.get(was.officialId))
+    const recorded = currentRecord(was)
     const now = judged({recorded, answers: was.answers}, judging)
     const line = {...was, recorded, ...now}
     const percent = line.verdict === 'eligible' ? (line.ownPercent ?? rates.get(line.poolId)?.[cellOf(line)]) : 0

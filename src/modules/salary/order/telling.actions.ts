@@ -1,10 +1,10 @@
 // After the order: the percentages are published, everybody gets his letter, and the payer his list (SR-10).
 
 import type {Deps, Tx} from '#core'
-import {conflict} from '#lib'
+import {conflict, invalidField} from '#lib'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import type {Day} from '#thai'
-import {allEditions, changeLines} from '../line/line.store.ts'
+import {allEditions, changeLines, issuedLetters} from '../line/line.store.ts'
 import {assertBetween} from '../round/round.actions.ts'
 import {ordersOfRound, rounds} from '../round/round.store.ts'
 import {daysOf} from '../round/round.ts'
@@ -38,13 +38,23 @@ export async function publishRates(
   await attachOriginal(tx, deps, {kind: publication.name, subjectId: id, record}, original)
 }
 
-/** For the letters that have not gone out. When all have, it corrects the day of the last ones. */
-export async function recordLetters(tx: Tx, id: string, letterSentOn: Day): Promise<void> {
+/**
+ * Records the date of the letters that have not gone out. If all have, corrects the date of the latest letters.
+ * `ordersOf` limits both to the orders of that date.
+ */
+export async function recordLetters(tx: Tx, id: string, letterSentOn: Day, ordersOf: Day | null = null): Promise<void> {
   const round = await orderedRound(tx, id, 'letterSentOn', letterSentOn)
-  const ordered = (await allEditions(tx.db, id)).filter(({state}) => state === 'ordered')
+  const orderDates = new Map((await issuedLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
+  const all = await allEditions(tx.db, id)
+  const ordered = all.filter((line) => (ordersOf ? orderDates.get(line.id) === ordersOf : line.state === 'ordered'))
+  if (ordersOf && ordered.length === 0) throw invalidField('ordersOf', 'form.choiceUnknown')
+  if (ordersOf) assertBetween(tx, 'letterSentOn', letterSentOn, ordersOf)
   const days = ordered.map((line) => line.letterSentOn)
   const which = days.includes(null) ? null : days.sort().at(-1)
-  const those = ordered.filter((line) => line.letterSentOn === which)
+  const batch = ordered.filter((line) => line.letterSentOn === which)
+  // The letters of an order that was issued after this date did not go out with the earlier letters.
+  const earlier = batch.filter((line) => (orderDates.get(line.id) ?? '') <= letterSentOn)
+  const those = earlier.length > 0 ? earlier : batch
   await changeLines(
     tx.db,
     those.map((line) => [line, {letterSentOn}]),

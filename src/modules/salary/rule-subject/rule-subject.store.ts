@@ -1,17 +1,20 @@
 import {type Batch, type Deps, type Reader, type Recorded, readInBatches, translator, withoutIndex} from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {appraisalsEndingOn} from '#modules/performance'
-import {fullName} from '#thai'
+import {type Day, fullName} from '#thai'
+import {mayChangeResults, officialsOf} from '../amendment/amendment.store.ts'
 import {lawOf} from '../law.ts'
-import {lettersUnsent, type NamedLine, namedLines} from '../line/line.store.ts'
+import {issuedLetters, lettersUnsent, type NamedLine, namedLines} from '../line/line.store.ts'
 import {conditionFacts, standingOf} from '../line/line.ts'
 import {isOrderedHere} from '../order/order.ts'
+import {readCurrentRecords} from '../order/rework.ts'
 import {orderedIncrease} from '../pool/pool.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
 import {daysOf, isOfEmployees, roundName} from '../round/round.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import {type Bases, baseOf, basesOf} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
+import {letterOccurrences, notificationRule} from './letter-occurrences.ts'
 
 const t = translator('th')
 
@@ -29,9 +32,13 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
 
 function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | undefined): Facts {
   const now = standingOf(line, round)
-  const {salary, base, ceiling} = line
+  // An agency's total cannot be less than the approved forms, so the forms count where the two disagree.
+  for (const {figure, recorded} of now.leaveContradictions ?? []) if (figure !== 'daysAway') now[figure] = recorded
+  const {base, ceiling} = line
+  // A draft may build on the amendment of an earlier round, which is not in the personnel file yet.
+  const salary = line.state === 'ordered' ? (now.salary ?? line.salary) : line.salary
   const {percent, raised, specialPay} = orderedIncrease(line)
-  const after = salary === null ? null : salary + raised
+  const after = line.salary === null ? null : line.salary + raised
   const conditions = {...conditionFacts(now, round), ...inBaht({percent, raised}), effectiveOn: round.effectiveOn}
   if (isOfEmployees(round))
     return {...conditions, ...inBaht({wageBefore: salary, groupMaximum: ceiling, wageAfter: after})}
@@ -42,6 +49,19 @@ function lineFacts(line: NamedLine, round: SalaryRoundTable, bases: Bases | unde
     ...inBaht({baseInTable: inTable?.base, ceilingInTable: inTable?.ceiling}),
     retires: line.retires === 1,
   }
+}
+
+/**
+ * Replaces the records that were frozen for the order with the current records. A pass over all lines rereads only
+ * drafts and the lines that the job `salary.recheck` has flagged, because that job has compared all the others.
+ */
+async function refreshRecords(db: Reader, round: SalaryRoundTable, lines: NamedLine[], which: Batch): Promise<void> {
+  const stale = lines.filter(
+    ({roundId, state, toAmend}) => roundId === round.id && ('ids' in which || state === 'drafted' || toAmend !== null),
+  )
+  if (stale.length === 0) return
+  const currentRecord = await readCurrentRecords(db, round, stale)
+  for (const line of stale) line.recorded = currentRecord(line)
 }
 
 export async function lineRecords({db}: Deps, staffKind: string, which: Batch): Promise<RuleRecord[]> {
@@ -61,6 +81,7 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Batch): 
           .where('salaryLine.id', '>', which.after ?? '')
           .limit(which.limit)
           .execute()
+  for (const round of rounds) await refreshRecords(db, round, lines, which)
   const tables = new Map<string, Bases | undefined>()
   for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
     const table = await tableOn(db, unitId, effectiveOn)
@@ -77,7 +98,7 @@ export async function lineRecords({db}: Deps, staffKind: string, which: Batch): 
   })
 }
 
-export async function roundRecords(deps: Deps, which: Batch): Promise<RuleRecord[]> {
+export async function roundRecords(deps: Deps, which: Batch, on: Day | null = null): Promise<RuleRecord[]> {
   const {db} = deps
   const all = await settledRounds(db).execute()
   const rounds =
@@ -91,8 +112,8 @@ export async function roundRecords(deps: Deps, which: Batch): Promise<RuleRecord
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
     const {main} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
     const {publishedOn} = round
-    // an appraisal that was destroyed no longer says when its names were published
-    const namesOn = main && !main.destroyedOn ? main.namesPublishedOn : publishedOn
+    // Without appraisal results, the names are published with the percentages. A destroyed appraisal has lost its date.
+    const namesOn = main?.toldOn && !main.destroyedOn ? main.namesPublishedOn : publishedOn
     const facts = {
       effectiveOn: round.effectiveOn,
       personnelType: round.staffKind,
@@ -101,7 +122,9 @@ export async function roundRecords(deps: Deps, which: Batch): Promise<RuleRecord
       resultsPublishedOn: publishedOn && namesOn && (publishedOn > namesOn ? publishedOn : namesOn),
       lettersUnsent: await lettersUnsent(db, round.id),
     }
-    records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts})
+    const letters = isOfEmployees(round) ? [] : await issuedLetters(db, round.id)
+    const occurrences = {[notificationRule]: letterOccurrences(letters, on)}
+    records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts, occurrences})
   }
   return records
 }
@@ -109,17 +132,32 @@ export async function roundRecords(deps: Deps, which: Batch): Promise<RuleRecord
 const idsOf = (events: readonly Recorded[], types: readonly string[]) =>
   events.filter(({type}) => types.some((each) => type === `salary.${each}`)).map(({subjectId}) => subjectId)
 
-/** A round's lines change only with its orders, and a corrected table may concern those of every round. */
-export async function linesTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {
-  const rounds = idsOf(events, ['round.settled', 'round.reopened', 'round.followed'])
-  const isAll = events.some(({subject}) => subject === 'SalaryTable')
-  if (!isAll && rounds.length === 0) return []
-  const rows = await db
+/** Finds the lines whose orders or source records these events may have changed. */
+export async function linesTouched(db: Reader, staffKind: string, events: readonly Recorded[]): Promise<string[]> {
+  const reordered = idsOf(events, ['round.settled', 'round.reopened', 'round.followed'])
+  const rechecked = idsOf(events, ['round.rechecked'])
+  const corrections = events.filter((event) => event.subject !== 'SalaryRound' && mayChangeResults(event))
+  if (reordered.length + rechecked.length + corrections.length === 0) return []
+  const rounds = await db.selectFrom('salaryRound').select('id').where('staffKind', '=', staffKind).execute()
+  if (rounds.length === 0) return []
+  const lines = db
     .selectFrom('salaryLine')
     .select('id')
-    .$if(!isAll, (query) => query.where('roundId', 'in', rounds))
-    .execute()
-  return rows.map(({id}) => id)
+    .where(
+      'roundId',
+      'in',
+      rounds.map(({id}) => id),
+    )
+  const judged = lines.where('state', 'in', ['drafted', 'ordered'])
+  const officialIds = corrections.length > 0 ? await officialsOf(db, corrections) : []
+  const rows = [
+    await readInBatches(reordered, (batch) => lines.where('roundId', 'in', batch)),
+    await readInBatches(rechecked, (batch) => judged.where('roundId', 'in', batch).where('toAmend', 'in', [0, 1])),
+    await (officialIds
+      ? readInBatches(officialIds, (batch) => judged.where('officialId', 'in', batch))
+      : judged.execute()),
+  ]
+  return rows.flat().map(({id}) => id)
 }
 
 export async function roundsTouched(db: Reader, events: readonly Recorded[]): Promise<string[]> {

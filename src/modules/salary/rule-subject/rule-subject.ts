@@ -2,8 +2,10 @@
 import {can} from '#core'
 import type {Fact, RuleSubject, Subject, Term} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
+import {sourceSubjects} from '../amendment/amendment.store.ts'
 import {type Increase, increaseOf} from '../increase.ts'
-import {employees, linePath, officials, roundPath} from '../round/round.ts'
+import {employees, officials} from '../round/round.ts'
+import {lineForm, roundForm} from './resolving-forms.store.ts'
 import {lineRecords, linesTouched, roundRecords, roundsTouched} from './rule-subject.store.ts'
 
 const number = (th: string, en: string): Fact => ({type: 'number', label: {th, en}})
@@ -86,6 +88,18 @@ const payRiseRound: Subject = {
       label: {th: 'วันที่ประกาศร้อยละและรายชื่อ', en: 'day percentages and names were published'},
     },
     lettersUnsent: count('จำนวนหนังสือแจ้งผลที่ยังไม่ได้ส่ง', 'letters not sent'),
+    lastLetterSentOn: {
+      type: 'date',
+      absent: null,
+      ofOccurrence: true,
+      label: {th: 'วันที่ส่งหนังสือแจ้งผลฉบับล่าสุด', en: 'day the latest letter was sent'},
+    },
+    isLaterOrder: {
+      type: 'flag',
+      absent: false,
+      ofOccurrence: true,
+      label: {th: 'เป็นคำสั่งที่ออกหลังคำสั่งแรกของรอบ', en: 'issued after the first order of the round'},
+    },
   },
 }
 
@@ -111,9 +125,9 @@ const ofLines = (subject: Subject, staffKind: string): RuleSubject => ({
   record: 'SalaryLine',
   keeper: 'hr-head',
   facts: (deps, which) => lineRecords(deps, staffKind, which),
-  mend: linePath,
+  mend: lineForm,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
-  touchedBy: {hears: ['SalaryRound', 'SalaryTable'], ids: linesTouched},
+  touchedBy: {hears: ['SalaryRound', ...sourceSubjects], ids: (db, events) => linesTouched(db, staffKind, events)},
 })
 
 export const ruleSubjects: RuleSubject[] = [
@@ -124,7 +138,7 @@ export const ruleSubjects: RuleSubject[] = [
     record: 'SalaryRound',
     keeper: 'hr-head',
     facts: roundRecords,
-    mend: roundPath,
+    mend: roundForm,
     mayMend: (ability, record) => can(ability, 'edit', 'SalaryRound', record),
     touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: roundsTouched},
   },

@@ -1,0 +1,26 @@
+import type {Reader, Writer} from '#core'
+import type {Day} from '#thai'
+
+/** Returns the date of the earliest act that must follow the round's first release, if there is any. */
+export async function firstActAfterRelease(db: Reader, roundId: string, releasedOn: Day): Promise<Day | undefined> {
+  const forms = await db
+    .selectFrom('appraisal')
+    .leftJoin('appraisalGrievance as grievance', 'grievance.appraisalId', 'appraisal.id')
+    .leftJoin('appraisalHonours as honours', 'honours.roundId', 'appraisal.roundId')
+    .select(['appraisal.toldOn', 'appraisal.acknowledgedOn', 'grievance.filedOn', 'honours.publishedOn'])
+    .distinct()
+    .where('appraisal.roundId', '=', roundId)
+    .execute()
+  return forms
+    .flatMap(({toldOn, ...acts}) => [toldOn === releasedOn ? null : toldOn, ...Object.values(acts)])
+    .filter((day) => day !== null)
+    .sort()[0]
+}
+
+export const moveReleaseDate = (db: Writer, roundId: string, from: Day, to: Day) =>
+  db
+    .updateTable('appraisal')
+    .set((set) => ({toldOn: to, version: set('version', '+', 1)}))
+    .where('roundId', '=', roundId)
+    .where('toldOn', '=', from)
+    .execute()

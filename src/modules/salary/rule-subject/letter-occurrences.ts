@@ -1,0 +1,29 @@
+// The letters of a round are owed once for its first orders, and again for each later order, such as an amendment.
+import {translator} from '#core'
+import type {Occurrence} from '#core/rules'
+import type {Day} from '#thai'
+import {type IssuedLetter, orderDatesOf} from '../line/line.store.ts'
+
+export const notificationRule = 'civil-service/pay-rise-results-told'
+
+/** Returns one occurrence for each date on which orders were issued. A letter that was sent after `on` is unsent. */
+export function letterOccurrences(letters: readonly IssuedLetter[], on: Day | null): Occurrence[] {
+  const nextLetter = new Map<string, Day | null>()
+  const sendingDates = new Map<Day | null, (Day | null)[]>()
+  for (const {officialId, orderedOn, letterSentOn} of letters.toReversed()) {
+    // If a result was amended before its letter went out, the letter of the amendment notifies the official.
+    const sentOn = letterSentOn ?? nextLetter.get(officialId) ?? null
+    nextLetter.set(officialId, sentOn)
+    sendingDates.getOrInsert(orderedOn, []).push(sentOn)
+  }
+  return orderDatesOf(letters).map((orderedOn, index) => {
+    const all = sendingDates.get(orderedOn) ?? []
+    const sent = all.filter((day) => day !== null && (on === null || day <= on)).sort()
+    const isLaterOrder = index > 0
+    return {
+      key: isLaterOrder ? orderedOn : '',
+      name: isLaterOrder ? translator('th')('salaryRound.ordersOfDay', {day: orderedOn}) : '',
+      facts: {orderedOn, isLaterOrder, lettersUnsent: all.length - sent.length, lastLetterSentOn: sent.at(-1) ?? null},
+    }
+  })
+}

@@ -1,0 +1,81 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../../support/app.ts'
+import {agreementOffice, indicators, sent} from '../../support/performance/agreements.ts'
+import {formOf, provinceName} from '../../support/performance/appraisals.ts'
+import {paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {typeOver} from '../../support/salary/salary.ts'
+import {sign} from '../../support/services/paper-office.ts'
+import {formAt, type LinkedForm} from '../linked-form.ts'
+import type {OwedDuty, Rows} from '../row.ts'
+
+/** The governor has signed the province's agreement, and the ministry has not. */
+async function halfSignedAgreement(t: ExecutionContext): Promise<OwedDuty> {
+  const office = await agreementOffice(t, {today: '2026-10-20'})
+  const owner = office.hr.client
+  const path = await office.drafted({kind: 'ministry.province', unitId: office.id(provinceName)})
+  await sent(t, owner, `${path}/indicators`, {...indicators[0], weight: '100'})
+  const request = await sent(t, owner, `${path}/proposal`, {version: String((await office.pageVersion(path)).version)})
+  t.is((await sign(office, office.governor, request, {outcome: 'sign'})).status, 303)
+  return {
+    deps: office.deps,
+    owner,
+    dueOn: '2026-10-31',
+    perform: (signedOn, form) => form.send({signedOn, receiverName: 'นายปลัด กระทรวง'}),
+  }
+}
+
+/** A draft whose only indicator weighs 40. */
+async function underweightDraft(t: ExecutionContext) {
+  const {deps, hr, drafted} = await agreementOffice(t)
+  const path = await drafted()
+  await sent(t, hr.client, `${path}/indicators`, indicators[0])
+  const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
+  return {deps, owner: hr.client, path, resolve: (form: LinkedForm) => form.send({[`weight-${id}`]: '100'})}
+}
+
+async function importScore(t: ExecutionContext, hr: Client, form: LinkedForm, doneOn: string) {
+  const bytes = Buffer.from('ชื่อ-สกุล,คะแนนรวม\nวีระ ขยันยิ่ง,90')
+  const {location} = await form.send({}, {field: 'file', name: 'คะแนน.csv', bytes})
+  t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn})).status, 303)
+}
+
+export const rows: Rows = {
+  deadlines: [
+    {rule: 'public-sector-development/agreement-complete', arrange: halfSignedAgreement},
+    {rule: 'public-sector-development/agreement-made-yearly', secondDueOn: '2027-10-31', arrange: halfSignedAgreement},
+    {
+      rule: 'civil-service/appraisal-round-held',
+      secondDueOn: '2027-11-29',
+      async arrange(t) {
+        const {deps, hr, announce} = await paperRound(t)
+        await announce()
+        return {deps, owner: hr, dueOn: '2027-05-30', perform: (doneOn, form) => importScore(t, hr, form, doneOn)}
+      },
+    },
+  ],
+  breaches: [{rule: 'public-sector-development/agreement-weights', arrange: underweightDraft}],
+  enforced: [
+    {
+      rules: ['public-sector-development/agreement-weights'],
+      async prove(t) {
+        const {owner, path, resolve} = await underweightDraft(t)
+        t.is((await typeOver(owner, `${path}/proposal`)).status, 422)
+        await resolve(formAt(t, owner, `${path}/weights`))
+        t.is((await typeOver(owner, `${path}/proposal`)).status, 303)
+      },
+    },
+    {
+      rules: ['civil-service/appraisal-period', 'civil-service/appraisal-weights', 'civil-service/appraisal-grade'],
+      async prove(t) {
+        const {deps, hr, official, path, announce, row} = await paperRound(t)
+        const weigh = async (resultsWeight: string, behaviourWeight: string) =>
+          (await typeOver(hr, `${path}/edit`, {resultsWeight, behaviourWeight})).status
+        t.deepEqual([await weigh('69', '31'), await weigh('80', '30'), await weigh('80', '20')], [422, 422, 303])
+        await announce()
+        await importScore(t, hr, formAt(t, hr, `${path}/paper-scores`), '2027-04-20')
+        t.like(await row(), {startsOn: '2026-10-01', endsOn: '2027-03-31'})
+        t.like((await formOf(deps, official.id)).form, {grade: 'ดีเด่น', resultsWeight: 8000, behaviourWeight: 2000})
+      },
+    },
+  ],
+}

@@ -1,0 +1,151 @@
+import {correct} from '../../support/personnel/official-form.ts'
+import {
+  approveOrder,
+  draftedRound,
+  employeeRound,
+  type OrderedRound,
+  orderedRound,
+} from '../../support/salary/ordered-round.ts'
+import {fitting, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import type {LinkedForm} from '../linked-form.ts'
+import type {BreachRow, DeadlineRow, Rows} from '../row.ts'
+import {setToday} from '../scenarios.ts'
+
+const ruleId = (name: string) => `civil-service/${name}`
+
+/** One of the three acts that follow the order. The other two are done in time. */
+const notification = (step: string, fields: (day: string) => Record<string, string>): DeadlineRow => ({
+  rule: ruleId('pay-rise-results-told'),
+  step,
+  async arrange(t) {
+    const office = await orderedRound(t)
+    for (const form of ['publication', 'letters']) if (form !== step) await office.save(`${office.round}/${form}`)
+    if (step !== 'names') await office.publishNames()
+    return {...office, dueOn: '2027-06-19', perform: (day, form) => form.send(fields(day))}
+  },
+})
+
+const amendment = {remark: 'ข้อมูลเปลี่ยนไป', funding: 'กรมจัดสรรเพิ่ม'}
+
+const amend =
+  ({issue}: Pick<OrderedRound, 'issue'>) =>
+  async (form: LinkedForm) =>
+    issue((await form.send(amendment)).location?.replace(/\?.*/, '') ?? '')
+
+/** A record is corrected after the order, and an amending order resolves the breach. */
+const afterCorrection = (name: string, change: (office: OrderedRound) => Promise<unknown>): BreachRow => ({
+  rule: ruleId(name),
+  async arrange(t) {
+    const office = await orderedRound(t)
+    await change(office)
+    return {...office, resolve: amend(office)}
+  },
+})
+
+const suspension = {status: 'พักราชการ', statusManner: 'change', statusSince: '1/1/2570'}
+const salarySince = (salary: string, since: string) => ({salary, salaryManner: 'change', salarySince: since})
+
+export const rows: Rows = {
+  deadlines: [
+    notification('publication', (publishedOn) => ({publishedOn})),
+    notification('names', (publishedOn) => ({publishedOn, number: '30/2570'})),
+    notification('letters', (letterSentOn) => ({letterSentOn})),
+    {
+      rule: ruleId('pay-rise-ordered'),
+      secondDueOn: '2027-12-30',
+      async arrange(t) {
+        const office = await draftedRound(t)
+        await approveOrder(t, office, office.order)
+        return {...office, dueOn: '2027-06-30', perform: (orderedOn, form) => form.send({orderedOn})}
+      },
+    },
+    {
+      rule: ruleId('employee-rise-ordered'),
+      secondDueOn: '2027-12-30',
+      async arrange(t) {
+        const office = await employeeRound(t)
+        await approveOrder(t, office, await office.draftOrder())
+        // Only a begun round is owed, and the second round cannot begin before its payroll date.
+        setToday(office.deps, '2027-09-01')
+        await office.begin('2027-10-01-employees')
+        setToday(office.deps, '2026-12-01')
+        return {...office, dueOn: '2026-12-30', perform: (orderedOn, form) => form.send({orderedOn})}
+      },
+    },
+  ],
+  breaches: [
+    afterCorrection('pay-rise-eligibility', ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'})),
+    afterCorrection('pay-rise-times-absent', ({correctLeave}) => correctLeave({lateTimes: '19'})),
+    afterCorrection('pay-rise-suspension-and-sentence', ({hr, people}) => correct(hr, people.เอก.id, suspension)),
+    afterCorrection('pay-rise-arithmetic', ({hr, people}) =>
+      correct(hr, people.เอก.id, salarySince('28500', '1/2/2570')),
+    ),
+    afterCorrection('pay-rise-base-and-ceiling', ({hr, people}) =>
+      correct(hr, people.เอก.id, salarySince('29500', '1/2/2570')),
+    ),
+    {
+      rule: ruleId('employee-rise'),
+      async arrange(t) {
+        const office = await employeeRound(t)
+        await office.issue(await office.draftOrder())
+        await correct(office.hr, office.employee.id, salarySince('19000', '1/8/2569'))
+        return {...office, resolve: amend(office)}
+      },
+    },
+    ...(['pay-rise-budget', 'employee-rise-budget'] as const).map(
+      (name): BreachRow => ({
+        rule: ruleId(name),
+        async arrange(t) {
+          const office = name === 'pay-rise-budget' ? await draftedRound(t) : await employeeRound(t)
+          await office.issue('order' in office ? office.order : await office.draftOrder())
+          const setPercent = async (ownPercent: string) =>
+            office.issue(await office.save(`${(await office.result()).href}/amendment`, {...amendment, ownPercent}))
+          await setPercent('6')
+          async function resolve({href}: LinkedForm) {
+            t.true((await office.hr.get(href)).text.includes(office.pool), 'the page leads to the pool')
+            await setPercent('3')
+          }
+          return {...office, resolve}
+        },
+      }),
+    ),
+  ],
+  enforced: [
+    {
+      rules: ['pay-rise-arithmetic', 'pay-rise-base-and-ceiling', 'pay-rise-limit', 'pay-rise-budget'].map(ruleId),
+      async prove(t) {
+        const {hr, answered, save} = await salaryOffice(t)
+        const {pool, row} = await answered()
+        const none = Object.fromEntries(Object.keys(fitting).map((name) => [name, '0']))
+        t.is((await typeOver(hr, pool, {...none, 'rate-วิชาการ-ดีเด่น': '6.01'})).status, 422)
+        await save(pool, {...none, 'rate-วิชาการ-ดีเด่น': '6'})
+        t.is((await typeOver(hr, pool, {...fitting, 'rate-วิชาการ-ดีเด่น': '3.6'})).status, 422)
+        await save(pool, fitting)
+        t.is((await row('เอก')).raised, '860', '3.5 % of the base of 24,410 baht, rounded up')
+      },
+    },
+    {
+      rules: ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-rise-suspension-and-sentence'].map(ruleId),
+      async prove(t) {
+        const {answered, save, people} = await salaryOffice(t)
+        const totals = '/personnel/leave/totals/2026-10-01/officials'
+        const {round, row} = await answered(async () => {
+          await save(`${totals}/${people.เอก.id}`, {leaveDays: '24', leaveTimes: '1'})
+          await save(`${totals}/${people.โท.id}`, {lateTimes: '19'})
+        })
+        await save(`${round}/conditions`, {lateTimesLimit: '18', limitsWrittenOn: '30/9/2569'})
+        await save(`${(await row('ตรี')).href}/answers`, {criminalSentence: 'yes'})
+        for (const name of ['เอก', 'โท', 'ตรี']) t.is((await row(name)).verdict, 'not-eligible', name)
+        t.is((await row('เบญจ')).verdict, 'eligible')
+      },
+    },
+    {
+      rules: ['employee-rise', 'employee-rise-budget'].map(ruleId),
+      async prove(t) {
+        const {hr, pool, result} = await employeeRound(t)
+        t.is((await typeOver(hr, pool, {'rate-พนักงานราชการ-ดีเด่น': '4.5'})).status, 422)
+        t.is((await result()).raised, '570', '3 % of 18,900 baht, rounded up')
+      },
+    },
+  ],
+}

@@ -1,0 +1,81 @@
+import test from 'ava'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {doJobs} from '../../support/performance/appraisals.ts'
+import {type OrderedRound, orderedRound} from '../../support/salary/ordered-round.ts'
+import {model} from '../../support/salary/salary.ts'
+
+const eligibility = async ({deps, lineId}: OrderedRound, options?: {full: true}) =>
+  (await checkedResults({deps, subjectId: lineId}, 'civil-service/pay-rise-eligibility', options))[0]
+
+const corrections: Record<string, (office: OrderedRound) => Promise<unknown>> = {
+  'leave of 40 days': ({correctLeave}) => correctLeave({leaveDays: '40', leaveTimes: '2'}),
+  'an absence': ({correctLeave}) => correctLeave({unexcusedDays: '1'}),
+  'a shorter service': ({correctLeave}) => correctLeave({daysAway: '90'}),
+  'a failing score': ({score}) => score(['เอก ทดสอบ,50']),
+  'a penalty': ({hr, people}) =>
+    hr.post(`/personnel/officials/${people.เอก.id}/entries/penalty`, {
+      penaltySection: '84',
+      penaltyOrder: '5/2570',
+      penalty: 'ตัดเงินเดือน',
+      validFrom: '1/2/2570',
+    }),
+  async 'a leave form above the agency’s total'({correctLeave, save, people}) {
+    await correctLeave({leaveDays: '2.5', leaveTimes: '1'})
+    const signed = {decidedOn: '19/2/2570', decidedByName: 'นายลงนาม ด้วยปากกา', signedAs: 'governor'}
+    const leave = {kind: 'sick', from: '4/1/2570', to: '19/2/2570', reason: 'ป่วย', hasCertificate: 'yes'}
+    await save(`/personnel/leave/officials/${people.เอก.id}/paper`, {...leave, ...signed})
+  },
+}
+
+for (const [name, correct] of Object.entries(corrections))
+  test(`${name} recorded after the order is a breach in the next check and in the nightly check`, async (t) => {
+    const office = await orderedRound(t)
+    t.like(await eligibility(office), {outcome: 'met'})
+    await correct(office)
+    t.like(await eligibility(office), {outcome: 'breached'})
+    await doJobs(t, office.deps)
+    t.like(await eligibility(office, {full: true}), {outcome: 'breached'})
+  })
+
+test('leave corrected within the limit appears in the result, and needs no amendment', async (t) => {
+  const office = await orderedRound(t)
+  for (const leaveDays of ['40', '12.5']) {
+    await office.correctLeave({leaveDays, leaveTimes: '2'})
+    await doJobs(t, office.deps)
+  }
+  const result = await eligibility(office, {full: true})
+  t.is(result?.outcome, 'met')
+  t.regex(result?.grounds ?? '', /12\.5/)
+  t.is((await model(office.hr, office.round)).toAmend, null)
+})
+
+test('an HR officer is not offered the amendment of his own increase', async (t) => {
+  const office = await orderedRound(t)
+  const {hr, as, deps, people, line} = office
+  await office.score(['เอก ทดสอบ,50'])
+  const path = `/compliance/results/${(await eligibility(office))?.id}`
+  t.is((await model(hr, path)).mend.href, `${line}/amendment`)
+  await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', people.เอก.id).execute()
+  t.is((await model(await as({roles: ['hr-officer'], officialId: people.เอก.id}), path)).mend, null)
+})
+
+test('the letter of an amendment has its own deadline, and the date of the first letters stays correctable', async (t) => {
+  const office = await orderedRound(t)
+  const {deps, hr, round, line, save, issue} = office
+  const results = () => checkedResults(office, 'civil-service/pay-rise-results-told')
+  const states = async () => (await results()).map(({state, dueOn}) => `${state} ${dueOn}`)
+  await office.publishNames()
+  await save(`${round}/publication`)
+  setToday(deps, '2027-08-02')
+  await save(`${round}/letters`, {letterSentOn: '20/6/2570'})
+  await issue(await save(`${line}/amendment`, {ownPercent: '3', remark: 'ร้อยละผิด'}))
+  t.deepEqual(await states(), ['late 2027-06-19', 'due 2027-09-01'])
+  for (const ordersOf of ['2027-08-02', 'unknown'])
+    t.is((await hr.post(`${round}/letters`, {letterSentOn: '1/8/2570', ordersOf})).status, 422)
+  await save(`${round}/letters`)
+  t.deepEqual(await states(), ['late 2027-06-19', 'met 2027-09-01'])
+  const {mend} = await model(hr, `/compliance/results/${(await results())[0]?.id}`)
+  await formAt(t, hr, mend.href).send({letterSentOn: '2/6/2570'})
+  t.deepEqual(await states(), ['met 2027-06-19', 'met 2027-09-01'])
+})
