@@ -3,7 +3,7 @@ import {z} from 'zod'
 import {authorities, outcomes, severities} from '#core/rules'
 import {type DescribedList, day, href, id, linkTo, maybeText, parts, text, usualFields} from '#services/api'
 import {paths} from './addresses.ts'
-import {missedAnswers} from './result-list.ts'
+import {missedAnswers, progressAnswers} from './result-list.ts'
 
 const outcome = z.enum(outcomes)
 const severity = z.enum(severities)
@@ -22,6 +22,7 @@ export const lists: Record<string, DescribedList> = {
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(authorities), unit: id},
       missed: z.enum(missedAnswers).describe('Only, or none of, the results that are `missed`.'),
+      progress: z.enum(progressAnswers).describe('Only results that need action, or only duties that were done late.'),
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
@@ -45,6 +46,7 @@ export const lists: Record<string, DescribedList> = {
       assignee: maybeText.describe('Who has still to see to it; null if nobody.'),
       exceptedUntil: day.nullable().describe('The last day of its exception; null without one.'),
       isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
+      heading: text.describe('For a breach, what went wrong. Otherwise the title of the rule.'),
       isLate: z.boolean().describe('A breach by a duty that was done after its deadline.'),
       occurrence: z
         .string()

@@ -4,6 +4,7 @@ import {paths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {byRecord, doubtOf, type Reading, resultItem} from './reading.ts'
 import {byUrgency, pressing, type ResultCount} from './result.ts'
+import type {OpenCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {authorityOf, filterOf} from './result-list.ts'
 import {outcomeCounts, outcomeHeads} from './rule.page.ts'
@@ -17,6 +18,7 @@ export const shortList = 5
 type OverviewPageData = {
   state: CheckState
   counts: readonly ResultCount[]
+  open: OpenCounts
   units: ReadonlyMap<string, string>
   breaches: readonly ResultRow[]
   coming: readonly ResultRow[]
@@ -34,11 +36,11 @@ const tones: Record<Outcome | 'missed', string> = {
 }
 
 /** How well the office complies with the rules, as far as this reader may know. */
-export function overviewPage(reading: Reading, {state, counts, units, breaches, coming, year}: OverviewPageData) {
+export function overviewPage(reading: Reading, {state, counts, open, units, breaches, coming, year}: OverviewPageData) {
   const {t} = reading
   const totals = outcomeCounts(counts, reading, [])
   const rules = rulesOf(reading, counts)
-  const pressed = mostPressed(rules)
+  const pressed = mostPressed(rulesOf(reading, open.counts, open.filter))
   return {
     ...pageHead(t('compliance.title')),
     sentence: sentenceOf(state, counts, reading),
@@ -53,8 +55,15 @@ export function overviewPage(reading: Reading, {state, counts, units, breaches, 
     rules,
     pressedRules: pressed,
     calmRules: rules.filter(({id}) => !pressed.some((rule) => rule.id === id)),
-    calm: pressed.length > 0 ? null : callout('good', t('compliance.overview.calm'), t('compliance.overview.calmWhy')),
-    units: unitsOf(reading, counts, units),
+    calm:
+      pressed.length > 0
+        ? null
+        : callout(
+            'good',
+            t('compliance.overview.calm'),
+            t(open.filter.length > 0 ? 'compliance.overview.onlyFinished' : 'compliance.overview.calmWhy'),
+          ),
+    units: unitsOf(reading, open, units),
     breaches: byRecord(breaches.map((row) => resultItem(reading, row))).slice(0, shortList),
     breachesHref: withQuery(paths.results, filterOf('breached')),
     coming: coming
@@ -126,16 +135,22 @@ function grouped<Key>({catalogue}: Reading, counts: readonly ResultCount[], keyO
   return groups
 }
 
-const tally = (reading: Reading, title: string, of: readonly ResultCount[], field: [string, string]) => ({
+const tally = (
+  reading: Reading,
+  title: string,
+  of: readonly ResultCount[],
+  field: [string, string],
+  filter: OpenCounts['filter'] = [],
+) => ({
   id: field[1],
   href: withQuery(paths.results, [field]),
   title,
   under: null,
   doubt: null,
-  counts: outcomeCounts(of, reading, [field]),
+  counts: outcomeCounts(of, reading, [field, ...filter]),
 })
 
-function rulesOf(reading: Reading, counts: readonly ResultCount[]) {
+function rulesOf(reading: Reading, counts: readonly ResultCount[], filter: OpenCounts['filter'] = []) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   return [...catalogue.rules.values()]
@@ -147,15 +162,15 @@ function rulesOf(reading: Reading, counts: readonly ResultCount[]) {
       severity: rule.severity,
       under: t('compliance.rule.severityOf', {severity: t(`rules.severity.${rule.severity}`)}),
       doubt: doubtOf(rule, t),
-      counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
+      counts: outcomeCounts(counted.get(rule.id) ?? [], reading, [['rule', rule.id], ...filter]),
     }))
 }
 
 /** Units where something has to be done. */
-function unitsOf(reading: Reading, counts: readonly ResultCount[], units: ReadonlyMap<string, string>) {
+function unitsOf(reading: Reading, {counts, filter}: OpenCounts, units: ReadonlyMap<string, string>) {
   const rows = [...Map.groupBy(counts, ({unitId}) => unitId)].flatMap(([id, of]) => {
     const name = id === null ? undefined : units.get(id)
-    return id === null || name === undefined ? [] : [{...tally(reading, name, of, ['unit', id]), name}]
+    return id === null || name === undefined ? [] : [{...tally(reading, name, of, ['unit', id], filter), name}]
   })
   return mostPressed(rows)
 }

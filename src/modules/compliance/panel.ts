@@ -5,7 +5,7 @@ import {recordsOnPage} from './page-records.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
 import {findResolution} from './resolving-form.ts'
 import {citationOf} from './result.page.ts'
-import {pressing} from './result.ts'
+import {needsAction, pressing} from './result.ts'
 import {mostOfRecords, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
 
@@ -53,7 +53,7 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
     lines: listed,
     folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,
-    open: concerned.filter(({outcome}) => pressing.includes(outcome)).length,
+    open: rows.filter(needsAction).length,
     others: items.filter(({outcome, of: whom}) => whom === null && outcome === 'not-applicable').length,
     more,
     awaited,
@@ -71,7 +71,7 @@ export function panelItem(reading: Reading, row: ResultRow, own: readonly string
     ...item,
     of: own.includes(row.subject) ? null : row.label,
     isMet: row.outcome === 'met',
-    said: item.sentence ?? item.rule.title,
+    said: item.sentence ?? item.heading,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
   }
 }

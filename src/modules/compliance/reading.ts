@@ -81,6 +81,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
     isPast: sees && isPastBreach(row),
     isLate: sees && row.late === 1,
     occurrence: row.occurrence,
+    heading: row.outcome === 'breached' ? breachTitleOf(rule, reading) : rule.title[lang],
     severity: rule.severity,
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     record: {

@@ -1,8 +1,8 @@
-import {type Ability, byIndex, cached, type Reader, rawQuery, type SqlCondition} from '#core'
+import {type Ability, byIndex, cached, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {LawDeps} from './catalogue.ts'
 import {officialCounts, officialSubject} from './official-counts.store.ts'
-import {byUrgency, type ResultCount, urgenciesOf} from './result.ts'
+import {byUrgency, isFinishedSql, type ResultCount, urgenciesOf} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {ResultIds, visibleCurrentResults, visibleResults} from './visible-results.store.ts'
 
@@ -41,10 +41,41 @@ export const resultCounts = cached(
   },
 )
 
-/** How many of these a filter lets through; counts do not cover a search. */
+const finishedByRule = cached(async (db) => {
+  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${isFinishedSql} group by rule_id`
+  const rows = await rawQuery<{ruleId: string; count: number}>(db, query, [])
+  return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
+})
+
+/** The counts of results that need action, with the filter under which the list shows the same results. */
+export type OpenCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
+
+/** Subtracts the duties that were done late or have lapsed from a reader's `knownCounts`. */
+export async function openCounts(
+  db: Reader,
+  deps: LawDeps,
+  ability: Ability,
+  all: readonly ResultCount[],
+): Promise<OpenCounts> {
+  const breached = new Set(all.flatMap(({ruleId, outcome}) => (outcome === 'breached' ? ruleId : [])))
+  const byRule = new Map([...(breached.size > 0 ? await finishedByRule(db) : [])].filter(([id]) => breached.has(id)))
+  if (byRule.size === 0) return {counts: all, filter: []}
+  const {text, values} = visibleResults(db, deps, ability, undefined, byRule)
+  const finished = await resultCounts(
+    db,
+    new SqlCondition(`${isFinishedSql} and ${text}`, values),
+    urgenciesOf('breached'),
+  )
+  return {
+    counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],
+    filter: finished.length > 0 ? [['progress', 'open']] : [],
+  }
+}
+
+/** How many of these a filter lets through; counts do not cover a search or `progress`. */
 export const countOf = (
   counts: readonly ResultCount[],
-  {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text'>,
+  {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text' | 'progress'>,
 ): number =>
   counts
     .filter((each) => outcome === undefined || each.outcome === outcome)

@@ -8,7 +8,16 @@ import type {Marks} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
 import {byRecord, type Reading, resultItem} from './reading.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {authorityOf, cursorOf, type Filter, fieldsOf, missedAnswers, mostCounted, pageSize} from './result-list.ts'
+import {
+  authorityOf,
+  cursorOf,
+  type Filter,
+  fieldsOf,
+  missedAnswers,
+  mostCounted,
+  pageSize,
+  progressAnswers,
+} from './result-list.ts'
 
 type ResultListPageData = {
   /** One row more than a page shows, when there are more. */
@@ -28,7 +37,7 @@ export function resultsPage(reading: Reading, {rows, marks, filter, counted, onF
   const last = shown.at(-1)
   const fields = fieldsOf(filter)
   const next = rows.length > pageSize && last ? withQuery(paths.results, [...fields, ['after', cursorOf(last)]]) : null
-  const total = (filter.text || filter.excepted) && counted > mostCounted ? null : counted
+  const total = (filter.text || filter.excepted || filter.progress) && counted > mostCounted ? null : counted
   return {
     ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: paths.overview}),
     sentence: sentenceOf(reading, filter, total, unitName),
@@ -88,6 +97,7 @@ function chipsOf(reading: Reading, filter: Filter, unitName: string | null) {
   const labels: Partial<Record<keyof Filter, string>> = {
     ...(filter.outcome ? {outcome: outcomeText(filter, t) ?? ''} : {}),
     ...(filter.missed ? {missed: t(`compliance.missed.${filter.missed}`)} : {}),
+    ...(filter.progress ? {progress: t(`compliance.progress.${filter.progress}`)} : {}),
     ...(filter.excepted ? {excepted: t('resultFollowUp.excepted')} : {}),
     ...(filter.rule ? {rule: catalogue.rules.get(filter.rule)?.title[lang] ?? filter.rule} : {}),
     ...(filter.authority ? {authority: t(`compliance.authority.${filter.authority}`)} : {}),
@@ -123,6 +133,11 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
           'missed',
           'compliance.missed.label',
           missedAnswers.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
+        ),
+        select(
+          'progress',
+          'compliance.progress.label',
+          progressAnswers.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
         ),
         select('excepted', 'resultFollowUp.exception', [{value: 'yes', label: t('resultFollowUp.excepted')}]),
         select('rule', 'compliance.rule.one', rules),

@@ -14,7 +14,7 @@ import {
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {urgenciesOf} from './result.ts'
+import {isFinishedSql, pressing, urgenciesOf} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIds} from './visible-results.store.ts'
 
@@ -23,6 +23,8 @@ export type ResultListQuery = {
   outcome?: Outcome
   /** `yes`: only results that are missed without breaking a law. `no`: all others. */
   missed?: 'yes' | 'no'
+  /** `open`: without the duties that were done late or have lapsed. `late`: only the duties that were done late. */
+  progress?: 'open' | 'late'
   rules?: readonly string[]
   unit?: string
   subject?: string
@@ -111,18 +113,24 @@ const after = ({urgency, since, id}: Place) => sql<SqlBool>`(${sql.ref('ruleResu
 
 /** One index holds the outcome itself, the other its urgency. */
 const filtered = (
-  {outcome, missed, rules, unit, subject, text}: ResultListQuery,
+  {outcome, missed, progress, rules, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
 ): Expression<SqlBool>[] => [
   ...(by === 'outcome' || !outcome
     ? equal('ruleResult.outcome', outcome)
     : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOf(outcome))})`]),
   ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : notMissed] : []),
+  ...(progress ? [byProgress[progress]] : []),
   ...(rules ? [amongRules(rules)] : []),
   ...equal('ruleResult.unitId', unit),
   ...equal('ruleResult.subject', subject),
   ...(text ? [matches(sql.ref('ruleResult.label'), text)] : []),
 ]
+
+const byProgress = {
+  open: sql<SqlBool>`rule_result.outcome in (${sql.join(pressing)}) and not ${sql.raw(isFinishedSql)}`,
+  late: sql<SqlBool>`rule_result.urgency = 0 and rule_result.late = 1`,
+}
 
 export const notMissed = sql<SqlBool>`rule_result.missed is null`
 

@@ -18,6 +18,8 @@ export type Filter = Omit<ResultListQuery, 'rules'> & {
 
 export const missedAnswers = ['yes', 'no'] as const
 
+export const progressAnswers = ['open', 'late'] as const
+
 export type Query = Record<string, string | string[] | undefined>
 
 const single = (value: string | string[] | undefined): string =>
@@ -27,6 +29,7 @@ const single = (value: string | string[] | undefined): string =>
 export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
   const outcome = outcomes.find((name) => name === single(query.outcome))
   const missed = missedAnswers.find((name) => name === single(query.missed))
+  const progress = progressAnswers.find((name) => name === single(query.progress))
   const rule = single(query.rule)
   const authority = authorities.find((name) => name === single(query.authority))
   const severity = severities.find((name) => name === single(query.severity))
@@ -36,6 +39,7 @@ export function readFilter(query: Query, {rules, subjects}: Catalogue): Filter {
   return {
     ...(outcome ? {outcome} : {}),
     ...(missed ? {missed} : {}),
+    ...(progress ? {progress} : {}),
     ...(rules.has(rule) ? {rule} : {}),
     ...(authority ? {authority} : {}),
     ...(severity ? {severity} : {}),
@@ -63,6 +67,7 @@ const namesInPath: Record<keyof Filter, string> = {
   text: 'q',
   outcome: 'outcome',
   missed: 'missed',
+  progress: 'progress',
   rule: 'rule',
   authority: 'authority',
   severity: 'severity',

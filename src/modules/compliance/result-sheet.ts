@@ -17,8 +17,10 @@ const workbookForm = ({t}: Reading) => ({
     ...columns.map((name) => t(`compliance.workbook.${name}`)),
     t('resultFollowUp.field.assigneeName'),
     t('resultFollowUp.field.untilOn'),
+    t('compliance.progress.label'),
+    t('compliance.result.breachTitle'),
   ],
-  widths: [32, 36, 22, 40, 12, 70, 16, 16, 36, 28, 16],
+  widths: [32, 36, 22, 40, 12, 70, 16, 16, 36, 28, 16, 24, 40],
   wrap: true,
 })
 
@@ -54,6 +56,8 @@ function cellsOf(reading: Reading, row: ResultRow, {assignee, exceptedUntil}: Re
     item.doubt,
     assignee,
     exceptedUntil && {date: exceptedUntil},
+    item.isPast ? t(item.isLate ? 'compliance.progress.late' : 'compliance.result.isPast') : null,
+    item.outcome === 'breached' ? item.heading : null,
   ]
 }
 

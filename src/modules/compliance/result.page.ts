@@ -13,7 +13,7 @@ import type {Day} from '#thai'
 import {paths} from './addresses.ts'
 import {citationOn, type LawDeps} from './catalogue.ts'
 import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './reading.ts'
-import {pressing} from './result.ts'
+import {needsAction} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
 import {parameterLabel, reasonDemand} from './text.ts'
@@ -24,10 +24,9 @@ export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = resultItem(reading, row)
   const evaluation = seesValues(reading, rule, row) ? evaluationOf(row) : null
-  const asksForDeed = pressing.includes(row.outcome)
   return {
     ...item,
-    title: item.rule.title,
+    title: item.heading,
     crumbs: [
       {label: t('compliance.title'), href: paths.overview},
       {label: t('compliance.result.list.title'), href: paths.results},
@@ -41,7 +40,8 @@ export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past
     citation: citationOf(rule, reading),
     law: evaluation ? lawOf(rule, evaluation, reading) : null,
     citedThen: formerCitation(deps, rule, row.since),
-    remedy: asksForDeed ? rule.remedy[lang] : null,
+    remedy: needsAction(row) ? rule.remedy[lang] : null,
+    staysInStatement: item.isPast && !needsAction(row),
     history: past.map((each) => ({
       id: each.id,
       ...outcomeOf(each),

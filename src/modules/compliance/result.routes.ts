@@ -15,7 +15,7 @@ import {daysAhead, overviewPage, shortList} from './overview.page.ts'
 import {readingOf} from './reading.ts'
 import {findResolution} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
-import {countOf, knownCounts} from './result-counts.store.ts'
+import {countOf, knownCounts, openCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {
   comingResults,
@@ -57,7 +57,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const from = readPlace(ctx.query)
   const rows = await listResults(deps.db, visible, params, {from, limit: pageSize + 1})
   const counted =
-    filter.text || filter.excepted
+    filter.text || filter.excepted || filter.progress
       ? rows.length > pageSize || from
         ? await countResults(deps.db, visible, params, mostCounted + 1)
         : rows.length
@@ -86,7 +86,12 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 const shortLists = cached(async (db, visible: SqlCondition, until: Day) => ({
-  breaches: await listResults(db, visible, {outcome: 'breached', missed: 'no'}, {from: null, limit: shortList * 3}),
+  breaches: await listResults(
+    db,
+    visible,
+    {outcome: 'breached', missed: 'no', progress: 'open'},
+    {from: null, limit: shortList * 3},
+  ),
   coming: await comingResults(db, visible, until, shortList * 3),
 }))
 
@@ -100,6 +105,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const model = overviewPage(readingOf(deps, ability, ctx.state.lang), {
     state: await checkState(db),
     counts,
+    open: await openCounts(db, deps, ability, counts),
     units: await unitNames(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
     ...(await shortLists(db, visible, until)),
     year: fiscalYearOf(today),

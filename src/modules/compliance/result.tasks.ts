@@ -7,7 +7,7 @@ import {assignedTo, leftBehind, resultsOf, withProgress} from './follow-up/follo
 import {holdsOn, mayDirect} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import {readingOf, resultItem} from './reading.ts'
-import {countOf, knownCounts} from './result-counts.store.ts'
+import {countOf, knownCounts, openCounts} from './result-counts.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
@@ -17,7 +17,7 @@ const outcomes = ['breached', 'undecided'] as const
 
 export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
   if (!worksHere(actor) || !mayKnowResults(deps.modules, ability)) return []
-  const counts = await knownCounts(deps.db, deps, ability, outcomes)
+  const {counts, filter} = await openCounts(deps.db, deps, ability, await knownCounts(deps.db, deps, ability, outcomes))
   const shown = [
     ['breached', countOf(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],
@@ -26,7 +26,7 @@ export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
   const counted = shown.flatMap(([name, count, tone]): Task[] => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
-    const href = withQuery('/compliance/results', filterOf(name))
+    const href = withQuery('/compliance/results', [...filterOf(name), ...(name === 'undecided' ? [] : filter)])
     if (name === 'undecided' || (count > 0 && !onlyWatches(actor)))
       return [{label: {key: `compliance.tile.${name}`}, count, href, tone}]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
@@ -52,11 +52,11 @@ export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
   const reading = readingOf(deps, ability, account?.lang === 'en' ? 'en' : 'th')
   const found = (await resultsOf(db, idsOf(open)).where(visible).execute()).map(async (row): Promise<Task> => {
     const followUp = open.find(({id}) => id === row.followUpId)
-    const {href, rule, dueOn, nextOn} = resultItem(reading, {...row, unitName: null})
+    const {href, heading, dueOn, nextOn} = resultItem(reading, {...row, unitName: null})
     const own = row.outcome === 'breached' ? 'mend' : 'prevent'
     return {
       label: {key: `resultFollowUp.task.${followUp?.assigneeId === actor.accountId ? own : 'reassign'}`},
-      about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: rule.title}},
+      about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}},
       href,
       dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),
       cameOn: followUp?.assignedOn ?? today,

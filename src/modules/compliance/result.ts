@@ -52,6 +52,16 @@ export const urgenciesOf = (outcome: Outcome): number[] => [
 export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: number | null}): boolean =>
   outcome === 'breached' && urgency === 0
 
+/**
+ * Whether a result belongs on the to-do lists. A duty that was done late or has lapsed does not, although it stays a
+ * breach. An act without a deadline that was done wrongly does, until it is corrected.
+ */
+export const needsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
+  pressing.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
+
+/** The condition for the breaches that fail `needsAction`. */
+export const isFinishedSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
+
 /** The unit by which permissions on a result's record go. */
 export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
   row.recordUnitId ?? row.unitId

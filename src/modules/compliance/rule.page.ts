@@ -116,6 +116,7 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
     citation: citationOf(rule, reading),
     certaintyExplained: t(`compliance.certainty.${rule.citation.certainty}`),
     remedy: rule.remedy[lang],
+    enforced: rule.enforced?.[lang] ?? null,
     judged: countOf(counts, {}),
     counts: outcomeCounts(counts, reading, [['rule', rule.id]]),
     versions: rule.versions.toReversed().map((version) => versionOf(rule, version, numbers, today, reading)),

@@ -36,11 +36,11 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     check.asOf,
   )
   const warnings = rows.map((row) => {
-    const {outcomeName, of, rule, sentence, citation, doubt} = panelItem(reading, row, own)
+    const {outcomeName, of, heading, sentence, citation, doubt} = panelItem(reading, row, own)
     const {exceptedUntil} = marks(row)
     const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
-    // A title states what the rule requires. Without quotation marks it would read as a fact about the record.
-    const title = `“${rule.title}”`
+    // The heading of an undecided result is the rule's title. Without quotation marks it would read as a fact.
+    const title = `“${heading}”`
     const textWith = (values: string | null) =>
       `${t(`outcome.${outcomeName}`)}: ${[of, title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
     const {subject, subjectId, ruleId} = row

@@ -1,4 +1,5 @@
 // Which records a change would judge otherwise: today's facts, on the change's first day or else today.
+
 import {type Deps, insertMany, type Tx, transact} from '#core'
 import type {RuleRecord, RuleSubject} from '#core/rules'
 import {outcomeName} from '#core/rules/engine'
@@ -9,6 +10,7 @@ import {openCheck, readCheck, systemCaller} from '../check.ts'
 import {advance, type Check, type CheckOptions, countedFor, factsFor, resultsInOne, stopped} from '../check-steps.ts'
 import {judge, quickOutcome} from '../judging.ts'
 import {periodsByRule} from '../law.ts'
+import {type JudgedRecord, maxLabelLength, occurrenceKey, splitByOccurrence} from '../occurrences.ts'
 import {pressing} from '../result.ts'
 import {secretSubjects} from '../rule-subject.ts'
 import {approvedChanges, changeById, forgetImpact, ruleChanges} from './change.store.ts'
@@ -73,33 +75,54 @@ async function* impactOf(check: Check, change: RuleChangeTable): AsyncGenerator<
   }
 }
 
-/** A record that is in order or not concerned both before and after is no difference. */
+/**
+ * Returns the first difference of each record. An occurrence that is in order or not concerned both before and after is
+ * no difference.
+ */
 async function differences(laws: [Check, Check], ruleSubject: RuleSubject, ruleId: string, records: RuleRecord[]) {
   const [{asOf, calendar}] = laws
-  const concerned = records.filter(({facts}) => {
+  const rules = laws.map(({catalogue}) => catalogue.rules.get(ruleId))
+  const eitherRule = rules[0] ?? rules[1]
+  const occurrences = records.flatMap((record) => (eitherRule ? splitByOccurrence(eitherRule, record) : []))
+  const concerned = occurrences.filter(({facts}) => {
     const standing = standingOf(ruleSubject.subject, facts, asOf, calendar)
-    return laws.some((law) => {
-      const rule = law.catalogue.rules.get(ruleId)
+    return laws.some((law, index) => {
+      const rule = rules[index]
       return rule && standing && pressing.includes(quickOutcome(law, rule, standing))
     })
   })
   async function resultsBy(law: Check) {
     const rule = law.catalogue.rules.get(ruleId)
-    const found = new Map(
-      (rule ? await judge(law, ruleSubject, [rule], concerned) : []).map((each) => [each.subjectId, each]),
-    )
-    return (id: string) => {
-      const {outcome = 'not-applicable', missed, dueOn = null} = found.get(id) ?? {}
+    const results = rule ? await judge(law, ruleSubject, [rule], concerned) : []
+    const found = new Map(results.map((each) => [`${each.subjectId} ${each.occurrence}`, each]))
+    return (record: JudgedRecord) => {
+      const {
+        outcome = 'not-applicable',
+        missed,
+        dueOn = null,
+      } = found.get(`${record.id} ${occurrenceKey(record)}`) ?? {}
       return {outcome: outcomeName(outcome, missed), dueOn: outcome === 'due' ? dueOn : null}
     }
   }
   const before = await resultsBy(laws[0])
   const after = await resultsBy(laws[1])
-  return concerned.flatMap(({id, unitId, label}) => {
-    const {outcome: outcomeBefore, dueOn: dueBefore} = before(id)
-    const {outcome: outcomeAfter, dueOn: dueAfter} = after(id)
+  const changed = concerned.flatMap((judged) => {
+    const {id, unitId, label} = judged
+    const {outcome: outcomeBefore, dueOn: dueBefore} = before(judged)
+    const {outcome: outcomeAfter, dueOn: dueAfter} = after(judged)
     if (outcomeBefore === outcomeAfter && dueBefore === dueAfter) return []
-    const record = {subject: ruleSubject.subject.name, subjectId: id, ruleId, unitId, label: label.slice(0, 255)}
+    const record = {
+      subject: ruleSubject.subject.name,
+      subjectId: id,
+      ruleId,
+      unitId,
+      label: label.slice(0, maxLabelLength),
+    }
     return {...record, outcomeBefore, outcomeAfter, dueBefore, dueAfter}
   })
+  // Whoever signs the change must hear of a removed breach, so that difference goes before any other.
+  return [...Map.groupBy(changed, ({subjectId}) => subjectId).values()].flatMap(
+    (own) =>
+      own.find(({outcomeBefore}) => outcomeBefore === 'breached' || outcomeBefore === 'missed') ?? own.slice(0, 1),
+  )
 }

@@ -121,7 +121,7 @@ async function progressOf(db: Reader, followUps: FollowUp[]) {
   const past = await db
     .selectFrom('resultFollowUp')
     .innerJoin('ruleResultPast as ruleResult', (join) => join.on(sameResult))
-    .select(['resultFollowUp.id as followUpId', 'outcome', 'nextOn', 'asOf', 'late'])
+    .select(['resultFollowUp.id as followUpId', 'outcome', 'nextOn', 'asOf', 'ruleResult.dueOn', 'urgency'])
     .where('resultFollowUp.id', 'in', ids)
     .where(sql<SqlBool>`(assigned_after is null or rule_result.id > assigned_after)`)
     .orderBy('ruleResult.id')

@@ -2,7 +2,7 @@
 
 import {type Ability, type Caller, can, type Module, withEvents} from '#core'
 import type {Day} from '#thai'
-import {recordUnitOf} from '../result.ts'
+import {needsAction, recordUnitOf} from '../result.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
 import type {Exception, FollowUp, RecordAndRule, ResultKey} from './tables.ts'
@@ -54,9 +54,9 @@ export function mayDirect(modules: readonly Module[], ability: Ability, result: 
 export const isAssignee = ({actor}: Pick<Caller, 'actor'>, followUp: FollowUp | undefined): boolean =>
   actor.accountId !== null && followUp?.assigneeId === actor.accountId
 
-type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'late'>
+type Stage = Pick<RuleResultTable, 'outcome' | 'nextOn' | 'asOf' | 'dueOn'> & {urgency: number | null}
 
-const isFine = ({outcome, late}: Stage) => outcome === 'met' || outcome === 'not-applicable' || late === 1
+const isFine = (stage: Stage) => !needsAction(stage)
 
 /**
  * The day on which the records showed an assignment as done, given what the result was then and has been since. A duty

@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {takeTurn} from '../check.store.ts'
 import type {Check} from '../check-steps.ts'
 import {resultsById} from '../result.store.ts'
-import type {Difference, Found} from '../result.ts'
+import type {Difference} from '../result.ts'
 import {secretSubjects} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
 import {awaitingAlert, earlierGrounds, lawChangedBy, markAlerted, recordChangedBy} from './removal.store.ts'
@@ -16,7 +16,7 @@ export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Di
   for (const breach of await resultsById(db, [...differing.keys(), ...gone], 'breached')) {
     const {id, subject, subjectId, ruleId, unitId, label, missed, occurrence} = breach
     if (secret.includes(subject) || stillCounts(breach, differing.get(id))) continue
-    const why = await explain(db, check, breach, differing.get(id))
+    const why = await explain(db, check, breach, differing)
     if (why)
       rows.push({
         id: newId(),
@@ -40,7 +40,8 @@ const because = (cause: Cause, changedBy: string | null, alerts: boolean) => ({
   awaitsAlert: Number(alerts),
 })
 
-async function explain(db: Reader, check: Check, breach: RuleResultTable, found: Found | undefined) {
+async function explain(db: Reader, check: Check, breach: RuleResultTable, differing: Difference['differing']) {
+  const found = differing.get(breach.id)
   const {subject, ruleId, dueOn} = breach
   const isNew = breach.since >= check.asOf
   async function byLaw(cause: LawCause) {
@@ -59,13 +60,28 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, found:
   const ofLaw = found && (isLawNew || !editor) && lawCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
   const earlier = (await earlierGrounds(db, breach)).map(({grounds}) => grounds)
-  const cause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
+  const ownCause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
+  const cause = isShiftedByAct(breach, differing) ? 'recorded' : ownCause
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? because(cause, editor, false) : null
   if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
   // drafts, and the past of an office that moves in, are wrong for a while as they are typed
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
   return because(cause, editor, !isBeingTyped)
 }
+
+/** An act that is typed afterwards starts the following intervals anew, which ends their breaches too. */
+const isShiftedByAct = (breach: RuleResultTable, differing: Difference['differing']): boolean =>
+  breach.occurrence !== '' &&
+  !breach.late &&
+  differing
+    .values()
+    .some(
+      ({subjectId, ruleId, occurrence, outcome, late}) =>
+        subjectId === breach.subjectId &&
+        ruleId === breach.ruleId &&
+        occurrence !== breach.occurrence &&
+        (outcome === 'met' || late === 1),
+    )
 
 const maxTitles = 3
 

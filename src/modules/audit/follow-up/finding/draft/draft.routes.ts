@@ -61,8 +61,8 @@ function partsOf(breaches: readonly Breach[]) {
   const rules = [...new Map(breaches.map((breach) => [breach.ruleId, breach])).values()]
   const criterion = ({rule, citation, doubt}: Breach) =>
     joined(`${rule.title}:`, citation.instrument, citation.clause, doubt && `(${doubt})`)
-  const condition = ({record, sentence, rule, exceptedUntil: until}: Breach) =>
-    joined(`${record.label}:`, sentence ?? rule.title, until && `(มีข้อยกเว้นถึงวันที่ ${formatDay(until, 'th', 'long')})`)
+  const condition = ({record, sentence, heading, exceptedUntil: until}: Breach) =>
+    joined(`${record.label}:`, sentence ?? heading, until && `(มีข้อยกเว้นถึงวันที่ ${formatDay(until, 'th', 'long')})`)
   return {
     criteria: listOf(rules.map(criterion)),
     conditionFound: listOf(breaches.map(condition)),
@@ -89,7 +89,7 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
     }),
     suggest: ({breaches: [first, ...others]}) =>
       first && others.every(({ruleId}) => ruleId === first.ruleId)
-        ? {all: others.length === 0, title: `ไม่เป็นไปตามเกณฑ์: ${first.rule.title}`.slice(0, 240)}
+        ? {all: others.length === 0, title: first.heading.slice(0, 240)}
         : null,
     check: checkTicks,
     view: 'ticks',
