@@ -12,6 +12,7 @@ import {type Day, shippedCalendar} from '#thai'
 import {pageHead, withQuery} from '#web'
 import {paths} from './addresses.ts'
 import {standingOf} from './again-on.ts'
+import {describeLegalFacts} from './legal-source/legal-source.page.ts'
 import {doubtOf, type Reading} from './reading.ts'
 import {citationOf, numberOf} from './result.page.ts'
 import type {ResultCount} from './result.ts'
@@ -115,6 +116,7 @@ export function rulePage(reading: Reading, {rule, counts, numbers, cases, today}
     severityWords: t(`rules.severity.${rule.severity}`),
     citation: citationOf(rule, reading),
     certaintyExplained: t(`compliance.certainty.${rule.citation.certainty}`),
+    legalFacts: describeLegalFacts(rule.citation.fact, reading),
     remedy: rule.remedy[lang],
     judged: countOf(counts, {}),
     counts: outcomeCounts(counts, reading, [['rule', rule.id]]),

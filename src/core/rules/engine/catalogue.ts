@@ -19,8 +19,8 @@ export type Catalogue = {rules: ReadonlyMap<string, Rule>; subjects: ReadonlyMap
 /** A file's path under the rules folder, with `/`, and its text. */
 export type RuleText = {path: string; text: string}
 
-/** Folders with formats of their own: dated tables, editions of standards and the lists of yearly duties. */
-const otherFolders = ['parameters/', 'standards/', 'duties/']
+/** Folders with formats of their own: dated tables, editions of standards, lists of yearly duties and legal facts. */
+const otherFolders = ['parameters/', 'standards/', 'duties/', 'sources/']
 const casesEnding = '.cases.json'
 
 /**

@@ -1,0 +1,27 @@
+import type {Reading} from '../reading.ts'
+import {type LegalFact, shippedLegalFacts} from './legal-source.ts'
+
+type Language = Pick<Reading, 'lang' | 't'>
+
+/** The certainties that do not imply that any document was read. */
+const unread: readonly LegalFact['certainty'][] = ['recalled', 'doubtful', 'design']
+
+/** Describes the facts that a rule cites. Unknown codes are left out, because an office's own rule may use any text. */
+export const describeLegalFacts = (codes: string | string[], language: Language) =>
+  [...new Set([codes].flat())]
+    .flatMap((code) => shippedLegalFacts().get(code) ?? [])
+    .map((fact) => describeLegalFact(fact, language))
+
+function describeLegalFact({code, statement, instruments, clause, certainty, sources}: LegalFact, {lang, t}: Language) {
+  const noSourceMessage = unread.includes(certainty) ? 'legalSource.notRead' : 'legalSource.notRecorded'
+  return {
+    code,
+    statement: statement[lang],
+    instrument: instruments.join(' และ') || null,
+    clause,
+    certainty,
+    certaintyWords: t(`legalSource.certainty.${certainty}`),
+    sources: sources.map((source) => ({...source, title: source.title?.[lang] ?? null})),
+    noSourceNote: sources.length > 0 ? null : t(noSourceMessage),
+  }
+}
