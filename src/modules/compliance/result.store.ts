@@ -53,7 +53,6 @@ export async function writeDifference(db: Writer, {added, differing, gone}: Diff
     const found = differing.get(row.id)
     const same = found !== undefined && isSameResult(row, found)
     const occurrence = found?.occurrence ?? row.occurrence
-    if (occurrence !== row.occurrence) await moveToOccurrence(db, row, occurrence)
     if (!same) past.push(pastOf({...row, occurrence}, found?.outcome ?? null, at))
     if (same) replaced.push(rowOf(row.id, found, row))
     else if (found)
@@ -69,21 +68,6 @@ export async function writeDifference(db: Writer, {added, differing, gone}: Diff
     added.map((found) => rowOf(newId(), found, fresh)),
   )
   return added.length + past.length
-}
-
-/** Lets the follow-up and the findings of a result stay with the result when its occurrence gets another key. */
-async function moveToOccurrence(db: Writer, row: RuleResultTable, occurrence: string): Promise<void> {
-  const {subject, subjectId, ruleId} = row
-  for (const table of ['resultFollowUp', 'resultFinding'] as const) {
-    const rows = await db
-      .selectFrom(table)
-      .select(['id', 'occurrence'])
-      .where((where) => where.and({subject, subjectId, ruleId}))
-      .execute()
-    const own = idsOf(rows.filter((each) => each.occurrence === row.occurrence))
-    if (own.length > 0 && !rows.some((each) => each.occurrence === occurrence))
-      await db.updateTable(table).set({occurrence}).where('id', 'in', own).execute()
-  }
 }
 
 type At = {asOf: Day; now: string}

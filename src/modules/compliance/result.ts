@@ -148,7 +148,13 @@ export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' |
 }
 
 /** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
-export type Difference = {added: Found[]; differing: Map<string, Found>; gone: string[]}
+export type Difference = {
+  added: Found[]
+  differing: Map<string, Found>
+  gone: string[]
+  /** The results among `differing` whose occurrence has another key now. */
+  rekeyed?: {result: Found; formerKey: string}[]
+}
 
 /** Compares new results with the stored ones of the same records and rules; rows by their ids. */
 export function differenceOf(stored: readonly StoredResult[], found: readonly Found[]): Difference {
@@ -161,16 +167,18 @@ export function differenceOf(stored: readonly StoredResult[], found: readonly Fo
     if (!row) difference.added.push(each)
     else if (row.digest !== each.digest) difference.differing.set(row.id, each)
   }
+  const rekeyed = []
   const unmatched = Map.groupBy(before.size > 0 ? difference.added : [], recordAndRule)
   for (const row of before.values()) {
     const successor = successorOf(row, unmatched.get(recordAndRule(row)) ?? [])
     if (successor) {
       difference.differing.set(row.id, successor)
+      rekeyed.push({result: successor, formerKey: row.occurrence})
       unmatched.delete(recordAndRule(row))
     } else difference.gone.push(row.id)
   }
   const matched = new Set(difference.differing.values())
-  return {...difference, added: difference.added.filter((each) => !matched.has(each))}
+  return {...difference, rekeyed, added: difference.added.filter((each) => !matched.has(each))}
 }
 
 /**

@@ -19,6 +19,7 @@ import {
   walk,
   walkAmong,
 } from './check-steps.ts'
+import {followRekeyedResults} from './follow-up/index.ts'
 import {renewForecast} from './forecast/forecast.actions.ts'
 import {keepRemovals} from './removal/removal.actions.ts'
 import {
@@ -112,6 +113,7 @@ const saveCurrentResults =
 
 async function saveDifference(tx: Tx, check: Check, difference: Difference): Promise<number> {
   await keepRemovals(tx, check, difference)
+  await followRekeyedResults(tx, difference)
   return writeDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
 }
 

@@ -159,7 +159,7 @@ test('who may not correct a record is told whom to ask', async (t) => {
   const [item] = await everyItem(client, '/compliance/results?outcome=breached')
   const model = (await client.getJson(item?.href ?? '')).json()
   t.is(model.mend, null)
-  t.regex(model.ask, /โปรดแจ้งผู้รับผิดชอบ/)
+  t.regex(model.ask, /ผู้ที่ดำเนินการเรื่องนี้ได้: หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล/)
 })
 
 test('a national id stands in no stored result and on no page', async (t) => {

@@ -45,13 +45,15 @@ export async function linkFinding({db}: Tx, findingId: string, results: readonly
   await insertMany(db, 'resultFinding', rows)
 }
 
-export async function findingsOf(deps: Deps, ability: Ability, result: ResultKey) {
+export async function findingsOf(deps: Deps, ability: Ability, {subject, subjectId, ruleId, occurrence}: ResultKey) {
   if (!canSome(ability, 'inspect', 'Finding')) return []
   const rows = await deps.db
     .selectFrom('resultFinding')
     .innerJoin('finding', 'finding.id', 'resultFinding.findingId')
     .select(['finding.id', 'finding.title'])
-    .where((where) => where.and(keyOf(result)))
+    .where((where) => where.and({subject, subjectId, ruleId}))
+    // A finding that was made before the record had occurrences concerns all of them.
+    .where('occurrence', 'in', [occurrence, ''])
     .where('finding.state', '<>', 'withdrawn')
     .where(visible(ability, 'inspect', 'Finding', 'finding'))
     .execute()

@@ -14,6 +14,7 @@ import {hidesEvidence, isSecretResult} from './record.store.ts'
 
 export {breachesForFinding, findingFromResultsPath, linkFinding, maxInFinding} from './finding.store.ts'
 export {forgetFollowUps} from './forget.store.ts'
+export {followRekeyedResults} from './rekey.ts'
 
 export const followUpRecords: Record<string, RecordKind> = {
   [followUpSubject]: {
