@@ -4,7 +4,8 @@ import type {MendContext, ResolvingForm} from '#core/rules'
 import {appraisalsEndingOn} from '#modules/performance'
 import {orderPath} from '#modules/personnel'
 import {roundById} from '../round/round.store.ts'
-import {daysOf, linePath, type RoundKey, roundPath, roundsPath} from '../round/round.ts'
+import {daysOf, linePath, type RoundKey, roundPath, roundsPath, tablesPath} from '../round/round.ts'
+import {tableOn} from '../table/salary-table.store.ts'
 import {notificationRule} from './letter-occurrences.ts'
 
 /** An issued result is amended. If an order is already drafted, that order has to be updated or issued. */
@@ -63,7 +64,7 @@ export async function orderingForm({staffKind, effectiveOn}: RoundKey, {deps, un
     .orderBy('personnelOrder.id')
     .execute()
   const [round] = rows
-  if (!round) return roundPath('new')
+  if (!round) return (await tableOn(deps.db, unitId ?? '', effectiveOn)) ? roundPath('new') : `${tablesPath}/new`
   for (const [state, step] of Object.entries(orderSteps)) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
     if (orderId) return `${orderPath(orderId)}${step}`
