@@ -27,6 +27,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'appraisal-announcement': ['hr-head', (id) => `/appraisal/rounds/${id}/print`],
   'gift-memorandum': ['hr-head', (id) => `/integrity/gifts/${id}/print`],
   'gift-policy': ['official', (id) => `/integrity/gift-policies/${id}/print`],
+  'compliance-statement': ['hr-head', (id) => `/compliance/statements/${id}/print`],
   'control-assessment': ['control-secretary', (id) => `/duties/control/assessments/${id}/print`],
   'control-form-1': ['control-secretary', (id) => `/duties/control/reports/${id}/print/1`],
   'control-form-4': ['control-secretary', (id) => `/duties/control/reports/${id}/print/4`],

@@ -186,6 +186,7 @@ export const housekeeping = new Set([
   'rule_forecast',
   'rule_impact',
   'removed_breach',
+  'statement_secret_result',
   'checked_day',
   'check_cursor',
   'check_pending',

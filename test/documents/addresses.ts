@@ -74,6 +74,7 @@ const records: Record<string, Records> = {
   '/audit/quality/assessments/:id': ['chief-auditor', ids('quality_assessment')],
   '/committees/:id': ['secretary', ids('committee')],
   '/committees/:id/oversight': ['secretary', 'select committee_id from oversight_project'],
+  '/compliance/statements/:id': ['hr-head', ids('compliance_statement')],
   '/compliance/years/:year': ['chief-auditor', 'select 2570'],
   '/damrongtham': ['centre-head'],
   '/damrongtham/links/:id': ['centre-head', ids('link')],

@@ -14,6 +14,7 @@ const importIntoOwnAgency = [
 /** These pages and exports list only what the sender may read. Their parameters are periods, not records. */
 const listOwnAgency = [
   'GET /compliance/years/:year',
+  'GET /compliance/years/:year/removed',
   'GET /compliance/years/:year/statement/print',
   'GET /personnel/leave/totals/:half',
   'GET /personnel/leave/totals/:half/import',

@@ -16,6 +16,7 @@ import {accountIdOf} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {actingOn} from '../acting.ts'
+import {signLastStatement} from './statement.ts'
 
 const weeksChecked = 13
 
@@ -32,6 +33,7 @@ export async function demo(deps: Deps): Promise<void> {
   await followUp(deps)
   await makeForecast(deps)
   await draftOwnRule(deps)
+  await signLastStatement(deps)
 }
 
 /** A wrong day of retirement is assigned, and a late evaluation of probation is explained and excepted. */

@@ -12,6 +12,7 @@ const tables = [
   'ruleForecast',
   'ruleImpact',
   'removedBreach',
+  'statementSecretResult',
 ] as const
 
 /** Deletes all that rules ever found of records that are destroyed. `subject`: their name in the rules. */

@@ -24,6 +24,7 @@ import {records} from './records.ts'
 import {assignedTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {dutiesOf, mayKnowResults} from './rule-subject.ts'
+import {statementMatter} from './statement/edition.ts'
 import {recordWarnings, visibleWarnings} from './warnings.ts'
 import {worksHere} from './works-here.ts'
 
@@ -98,7 +99,9 @@ export const compliance: Module = {
   approvalKinds: {
     [changeMatter]: async () => (await import('./change/change.paper.ts')).changeApproval,
     [exceptionMatter]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
+    [statementMatter]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
   },
+  issuedDocuments: async () => [(await import('./statement/statement.paper.ts')).statementDocument],
   paperActs: {[exceptionMatter]: async () => (await import('./follow-up/exception.actions.ts')).exceptionOnPaper},
   listeners: (deps) => [checkWhatChanges(deps.modules), markStale(deps), followMergers],
   middleware: refreshIfStale,

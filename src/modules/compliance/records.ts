@@ -1,11 +1,13 @@
 import {canSome, type RecordKind, translator} from '#core'
 import {paths} from './addresses.ts'
 import {ruleChanges} from './change/change.store.ts'
+import {statementEditions} from './statement/edition.store.ts'
 import {parameterLabel} from './text.ts'
 
 /** The records of this module in the trail: runs of the check, exported lists, and the office's own numbers. */
 export const records: Record<string, RecordKind> = {
   ...ruleChanges.record,
+  ...statementEditions.record,
   Check: {
     label: 'compliance.check.record',
     readable: (db, ability) =>

@@ -57,7 +57,13 @@ export function yearPage(reading: Reading, of: Year, reach: Reach, {counts, brea
     rules,
     trend: trendOf(reading, of, reach, spans),
     statement: hasResults
-      ? {print: `${paths.year(year)}/statement/print`, workbook: `${paths.year(year)}/statement.xlsx`}
+      ? {
+          print: `${paths.year(year)}/statement/print`,
+          workbook: `${paths.year(year)}/statement.xlsx`,
+          extract: `${paths.year(year)}/statement/print?scope=own`,
+          extractWorkbook: `${paths.year(year)}/statement.xlsx?scope=own`,
+          removed: `${paths.year(year)}/removed`,
+        }
       : null,
     changes: source === 'standing' || source === 'kept' ? changesOf(reading, begun, mended) : null,
     breaches: hasResults && !current ? breachesOf(reading, asOf, counts, breaches) : null,

@@ -1,13 +1,16 @@
 import {cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
 import {type Day, fiscalYearStart} from '#thai'
-import {type Ctx, type Routes, show} from '#web'
+import {type Ctx, type Routes, readerOf, show} from '#web'
 import {breachSpans} from './cards.store.ts'
 import {checkState} from './check.store.ts'
 import {checkedDays} from './day-result.store.ts'
-import {readingOf} from './reading.ts'
+import {type Reading, readingOf} from './reading.ts'
 import {resultCounts} from './result-counts.store.ts'
-import {columns, yearFigures} from './statement/statement.ts'
+import {ruleTables, statementOfYear} from './statement/edition.page.ts'
+import {readOwnCounts} from './statement/figures.ts'
+import {reportByRule, summarise} from './statement/rule-report.ts'
+import {columns, type Figures, linesByRules, totalsOf} from './statement/statement.ts'
 import {visibleResults} from './visible-results.store.ts'
 import {changesShown, type YearRead, yearPage} from './year.page.ts'
 import {begun, breachesOn, countsOn, mended} from './year.store.ts'
@@ -29,18 +32,28 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const read = await readOf(deps.db, visibleResults(deps.db, deps, ability), year.year, year.asOf, year.source)
   const reading = readingOf(deps, ability, ctx.state.lang, known.asOf)
-  const figures = year.source === 'none' ? null : await yearFigures(deps, reading, known)
+  const figures = year.source === 'none' ? null : await readOwnCounts(deps, ability, known)
   show(ctx, deps, 'compliance/year/show', {
     ...yearPage(reading, year, reach, read),
-    ofYear: figures && {
-      columns: columns.map((name) => reading.t(`statement.column.${name}`)),
-      lines: [...figures.authority, figures.total].map((line) => ({
-        name: line.name,
-        cells: columns.map((name) => ({label: reading.t(`statement.column.${name}`), count: line[name]})),
-      })),
-      older: reading.t('statement.older', {open: figures.olderOpen.checked, past: figures.olderPast.checked}),
-    },
+    officeStatement: figures && (await statementOfYear(deps, readerOf(ctx, deps), year.year)),
+    ofYear: figures && ownFiguresModel(figures, reading),
   })
+}
+
+/** The page shows `summary` and `ruleTables`. The sums by authority are released fields for programs. */
+function ownFiguresModel(figures: Figures, {lang, t}: Reading) {
+  const {total, olderOpen, olderPast} = totalsOf(figures, t)
+  const byAuthority = linesByRules(figures, ({authority}) => t(`compliance.authority.${authority}`))
+  return {
+    summary: summarise(figures, lang),
+    ruleTables: ruleTables(reportByRule(figures, {}, lang), t),
+    columns: columns.map((name) => t(`statement.column.${name}`)),
+    lines: [...byAuthority, total].map((line) => ({
+      name: line.name,
+      cells: columns.map((name) => ({label: t(`statement.column.${name}`), count: line[name]})),
+    })),
+    older: t('statement.older', {open: olderOpen.checked, past: olderPast.checked}),
+  }
 }
 
 const nothing: YearRead = {

@@ -27,7 +27,7 @@ export type Arm = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 export const standing: Arm = {from: sql`rule_result`, where: []}
 
 /** Breaches come first in order of urgency, so only they are read. */
-export const breachesStanding = (db: Reader): Arm => ({
+const breachesStanding = (db: Reader): Arm => ({
   from: sql`rule_result${sql.raw(byIndex(db, 'rule_result_by_urgency'))}`,
   where: [sql`rule_result.urgency <= 0`],
 })
@@ -35,15 +35,22 @@ export const breachesStanding = (db: Reader): Arm => ({
 const past = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(byIndex(db, 'rule_result_past_ended'))}`
 
+/** Results that were current on a day, and have changed or ended since. */
+export const replacedSince = (db: Reader, day: Day): Arm => ({
+  from: past(db),
+  where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
+})
+
 /** Results that were current on a day, since results are kept. */
-export const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
+const currentOn = (db: Reader, day: Day, now: Arm = standing): Arm[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
-  {from: past(db), where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`]},
+  replacedSince(db, day),
 ]
 
-export const foundOn = (day: Day): Arm[] => [
-  {from: sql`rule_result_of_day as rule_result`, where: [sql`rule_result.day = ${day}`]},
-]
+export const foundOn = (day: Day): Arm => ({
+  from: sql`rule_result_of_day as rule_result`,
+  where: [sql`rule_result.day = ${day}`],
+})
 
 /** What is only missed is no breach. */
 const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${notMissed}`
@@ -90,18 +97,13 @@ const mendedWithin = (db: Reader, from: Day, to: Day): Arm[] => [
 
 const byRule = sql`rule_result.rule_id, rule_result.outcome, rule_result.missed`
 
-export async function count<Row extends YearCount = YearCount>(
-  db: Reader,
-  visible: Expression<SqlBool>,
-  arms: Arm[],
-  by = byRule,
-) {
-  const counts: Row[] = []
+async function count(db: Reader, visible: Expression<SqlBool>, arms: Arm[]) {
+  const counts: YearCount[] = []
   for (const {from, where} of arms) {
-    const query = sql<Row>`
-      select ${by}, count(*) as count from ${from}
+    const query = sql<YearCount>`
+      select ${byRule}, count(*) as count from ${from}
       where ${sql.join([...where, visible], sql` and `)}
-      group by ${by}`
+      group by ${byRule}`
     const {rows} = await query.execute(db as Kysely<Database>)
     counts.push(...rows.map((row) => ({...row, count: Number(row.count)})))
   }
@@ -131,7 +133,7 @@ const none = sql`null`
 
 /** The results on a day: `kept` since checks began, or from a separate check of that day. */
 export const countsOn = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
-  count(db, visible, source === 'kept' ? currentOn(db, day) : foundOn(day))
+  count(db, visible, source === 'kept' ? currentOn(db, day) : [foundOn(day)])
 
 /** The breaches on a day, oldest first where that is known. */
 export function breachesOn(
@@ -141,7 +143,7 @@ export function breachesOn(
   source: 'kept' | 'checked',
   limit: number,
 ) {
-  const arms = source === 'kept' ? currentOn(db, day, breachesStanding(db)) : foundOn(day)
+  const arms = source === 'kept' ? currentOn(db, day, breachesStanding(db)) : [foundOn(day)]
   const on = source === 'kept' ? sql`rule_result.since` : none
   const which = arms.map(({from, where}) => ({from, where: [...where, breached]}))
   return list(db, visible, which, {on, became: none, latest: false}, limit)

@@ -287,7 +287,10 @@ test('a statement counts each result once in print, Word and workbook, and a pas
   t.like((await read(official, `${statement}/print`)).total, {checked: 1, breached: 0, excepted: 1})
   const file = async (end: string) =>
     (await fetch(head.url + statement + end, {headers: {cookie: officer.cookie ?? ''}})).bytes()
-  t.regex((await documentOf(await file('/print?as=word'))).replace(/<[^>]+>/g, ''), /รวม011/)
+  t.regex(
+    (await documentOf(await file('/print?as=word'))).replace(/<[^>]+>/g, ''),
+    /รวม 2 รายการ ได้แก่ ยังค้าง 1 รายการ มีข้อยกเว้น 1 รายการ/,
+  )
   t.regex(JSON.stringify((await parseSheet(await file('.xlsx'))).rows), /"สำนักงานคลังจังหวัดมุกดาหาร",2,0,0,1,0,1,0/)
   for (const year of ['2569', '2571', 'x'])
     t.is((await head.get(`/compliance/years/${year}/statement/print`)).status, 404)

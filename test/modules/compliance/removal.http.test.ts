@@ -14,6 +14,7 @@ import {changeOfficial, officialIn, onDay} from './support.ts'
 
 const statementPath = '/compliance/years/2570/statement/print'
 const statementFor = async (client: Client) => (await client.getJson(statementPath)).json()
+const removedFor = async (client: Client) => (await client.getJson('/compliance/years/2570/removed')).json().removed
 const probation = '/compliance/rules/civil-service/probation-evaluated'
 const unevaluated = {onProbationSince: '2026-06-01', probationEvaluations: 0}
 const ended = {fromDay: '1/1/2568', reason: 'ยกเลิก'}
@@ -27,7 +28,7 @@ async function officeInBreach(t: ExecutionContext) {
   return {...office, late}
 }
 
-test('a rule ended for the past names the breach in memorandum and statement, and is alerted', async (t) => {
+test('a rule ended for the past names the breach in its memorandum, is counted in the statement, and is alerted', async (t) => {
   const {deps, as, hr, governor, save, approve} = await officeInBreach(t)
   const change = await save(`${probation}/end`, ended)
   await runJobs(deps)
@@ -37,7 +38,8 @@ test('a rule ended for the past names the breach in memorandum and statement, an
   await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
   await runJobs(deps)
   t.like(await openAlerts(hr), [{id: null}, {id: null}], 'its proposer acknowledges neither')
-  t.regex((await governor.get(statementPath)).text, /มีผลย้อนหลัง.*นายทดลอง ทดสอบ · สำนักงานคลัง.*ยกเลิกเกณฑ์/s)
+  t.regex((await governor.get(statementPath)).text, /มีผลย้อนหลัง.*ยกเลิกเกณฑ์/s)
+  t.regex((await removedFor(governor))[0].record, /นายทดลอง ทดสอบ.* · สำนักงานคลัง/)
   t.deepEqual((await statementFor(await as({roles: ['centre-officer']}))).removed, [])
   await approve(await save(`${change}/revocation`, {reason: 'ผิด'}))
   t.regex((await statementFor(hr)).removed[0].cause, /กลับมานับอีก/)
@@ -54,7 +56,7 @@ test('a change cannot be signed once it would remove a breach that its memorandu
   await approve(change)
 })
 
-test('memorandum and statement do not say whose absence it was to those who may not know of it', async (t) => {
+test('the memorandum and the list of removed breaches do not say whose absence it was to those who may not know of it', async (t) => {
   const {deps, as, absent, hr, governor, save} = await lawOffice(t)
   await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
   const change = await save(`${absencePath}/end`, ended)
@@ -64,8 +66,8 @@ test('memorandum and statement do not say whose absence it was to those who may 
   t.true(text.includes('สำนักงานคลัง') && !text.includes('นายหายไป'))
   await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
   await runJobs(deps)
-  t.regex((await statementFor(hr)).removed[0].record, /นายหายไป/)
-  t.regex((await statementFor(await as({roles: ['chief-auditor']}))).removed[0].record, /^ไม่แสดงชื่อ/)
+  t.regex((await removedFor(hr))[0].record, /นายหายไป/)
+  t.regex((await removedFor(await as({roles: ['chief-auditor']})))[0].record, /^ไม่แสดงชื่อ/)
 })
 
 test('a number that its keeper sets alone is alerted', async (t) => {
@@ -133,7 +135,7 @@ test('the statement lists every breach that a setting takes from the example pro
   t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
 })
 
-test('a loosened number that ends a present breach is named in the statement', async (t) => {
+test('a loosened number that ends a present breach is listed with its editor', async (t) => {
   const deps = onDay(await seeded(t, exampleProvince), '2027-02-20')
   const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
   // the table of addresses knows this form only for a rule that HR keeps
@@ -146,5 +148,5 @@ test('a loosened number that ends a present breach is named in the statement', a
     if (confirmed) await keeper.post(path, {...typed, confirmed})
     await checkAll(deps)
   }
-  t.regex((await statementFor(keeper)).removed.at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
+  t.regex((await removedFor(keeper)).at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
 })

@@ -1,7 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {checkAll} from '#modules/compliance'
-import {statementOf} from '#modules/compliance/statement/statement.ts'
-import {actorNamed} from '#services/accounts'
+import {isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
+import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {reportByRule} from '#modules/compliance/statement/rule-report.ts'
+import {openResults} from '#modules/compliance/statement/secrecy.store.ts'
+import {totalsOf} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {serve} from '../../support/app.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -22,18 +26,29 @@ async function example(t: ExecutionContext) {
 test('nothing is met in a year in which nobody did anything, though no check ran in it', async (t) => {
   const later = onDay((await example(t)).deps, '2028-10-05')
   await checkAll(later, {full: true})
-  const ability = await later.abilityOf(await actorNamed(later, 'governor'))
-  const idle = await statementOf(later, ability, '2571', 'th')
+  const idle = totalsOf(await readOfficeFigures(later, later.db, 2571), translator('th'))
   t.like(idle.total, {met: 0, due: 0})
   t.true(idle.total.breached > 0 && idle.olderOpen.breached > 0)
-  const busy = await statementOf(later, ability, '2570', 'th')
-  t.true(busy.total.met > 100)
-  t.is(busy.authority[0]?.key, 'comptroller-general')
-  const calm = busy.unitsInBrief.filter(({breached, missed, excepted}) => breached + missed + excepted === 0)
-  t.regex(calm.at(-1)?.name ?? '', /^หน่วยงานที่ไม่พบข้อบกพร่อง \d+/)
-  t.is(
-    busy.unitsInBrief.reduce((sum, {checked}) => sum + checked, 0),
-    busy.total.checked,
+  const busy = await readOfficeFigures(later, later.db, 2570)
+  t.true(totalsOf(busy, translator('th')).total.met > 100)
+  for (const {id, checked, met, late, open, past, excepted, undecided} of reportByRule(busy, {}, 'th').judged)
+    t.is(met + late + open + past + excepted + undecided, checked, id)
+})
+
+test('the statement counts exactly the results that are not secret', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const records = deps.db
+    .selectFrom('ruleResult')
+    .select(['subject', 'subjectId'])
+    .distinct()
+    .orderBy('subject')
+    .orderBy('subjectId')
+  const all = await records.execute()
+  const isSecret = await Array.fromAsync(all, (record) => isSecretResult(deps, {...record, ruleId: ''}))
+  t.true(isSecret.includes(true))
+  t.deepEqual(
+    await records.where(openResults(deps.db, deps.modules)).execute(),
+    all.filter((_, at) => !isSecret[at]),
   )
 })
 
@@ -90,9 +105,8 @@ test('a year that ends without a risk plan is in breach, and a later confirmatio
   await checkAll(onDay(deps, '2028-09-30'))
   const later = onDay(deps, '2028-10-05')
   await checkAll(later)
-  const ability = await later.abilityOf(await actorNamed(later, 'governor'))
   const lineOf = async (id: string) =>
-    (await statementOf(later, ability, '2571', 'th')).rule.find(({key}) => key.id === id)
+    reportByRule(await readOfficeFigures(later, later.db, 2571), {}, 'th').judged.find((line) => line.id === id)
   t.like(await lineOf('comptroller-general/risk-plan-yearly'), {breached: 1, missed: 0})
 
   const ruleId = 'anti-corruption/gift-policy-yearly'
@@ -117,7 +131,7 @@ test('a year that ends without a risk plan is in breach, and a later confirmatio
 
 test('a statement names what its author may not see, and a follow-up that was made up for', async (t) => {
   const {deps, chief, read} = await example(t)
-  t.regex((await chief.get(printed(2570))).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
+  t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items
   const later = onDay(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)

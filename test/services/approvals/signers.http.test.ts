@@ -60,6 +60,7 @@ const offices: Record<string, Office> = {
   'annual-audit-report': again('annualAuditReport'),
   'appraisal-announcement': again('appraisalRound'),
   'audit-charter': again('auditCharter'),
+  'compliance-statement': again('complianceStatement'),
   'control-certificate': again('controlReport'),
   discipline: waiting,
   'disposal-list': again('disposal'),

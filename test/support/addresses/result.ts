@@ -1,7 +1,11 @@
-import type {May} from '../addresses.ts'
+import type {May, Who} from '../addresses.ts'
 
 const both = (path: string, may: May) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const one = '/compliance/results/:id'
+const edition = '/compliance/statements/:id'
+const prepares: Who[] = ['head-of-office', 'hr-head', 'control-secretary', 'chief-auditor']
+const opensAnnex: Who[] = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head']
+const reads = [...new Set<Who>([...prepares, ...opensAnnex, 'auditor', 'auditor-2', 'privacy-officer'])]
 
 /** Anybody who may know of a result can be its assignee; the tests of follow-ups say who is refused. */
 export const resultAddresses: Record<string, May> = {
@@ -21,4 +25,14 @@ export const resultAddresses: Record<string, May> = {
   ],
   'GET /compliance/years/:year/statement/print': 'everybody',
   'GET /compliance/years/:year/statement.xlsx': 'everybody',
+  'GET /compliance/years/:year/removed': 'everybody',
+  ...both('/compliance/years/:year/statement/new', prepares),
+  [`GET ${edition}`]: reads,
+  [`GET ${edition}/print`]: reads,
+  [`GET ${edition}/export.xlsx`]: reads,
+  [`GET ${edition}/annex/print`]: opensAnnex,
+  ...both(`${edition}/edit`, prepares),
+  ...both(`${edition}/remedies/:authority/:rule`, prepares),
+  ...both(`${edition}/proposal`, prepares),
+  ...both(`${edition}/withdrawal`, prepares),
 }

@@ -7,12 +7,16 @@ import {parseSheet} from '../formats/sheet.ts'
 
 type Count = {name: string; count: number; href: string}
 
-/** For a reader of no secret matters, which a statement leaves out. */
+/** For a reader of no secret matters, which an extract leaves out. */
 export async function complianceFigures(reader: Client, today: string): Promise<SameFigures> {
   const read = async (path: string) => (await reader.getJson(path)).json()
   const path = `/compliance/years/${fiscalYearOf(today)}`
-  const [overview, year, statement] = await Promise.all(['/compliance', path, `${path}/statement/print`].map(read))
-  const sheet = (await parseSheet(await bytesAt(reader, `${path}/statement.xlsx`))).rows.map(({cells}) => cells)
+  const [overview, year, statement] = await Promise.all(
+    ['/compliance', path, `${path}/statement/print?scope=own`].map(read),
+  )
+  const sheet = (await parseSheet(await bytesAt(reader, `${path}/statement.xlsx?scope=own`))).rows.map(
+    ({cells}) => cells,
+  )
   const figures: SameFigures = {}
   for (const name of ['breached', 'missed']) {
     const shownIn = ({totals}: {totals: {columns: Count[]}[]}) =>

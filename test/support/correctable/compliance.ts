@@ -9,6 +9,12 @@ export const complianceCorrections: Record<string, CorrectedBy> = {
   result_exception: ['/compliance/results/:id/exception/end', '/recorded-later/:id/withdrawal'],
   result_finding: {derived: 'It says what a finding was made of, and is no longer shown when that is withdrawn.'},
   rule_change: ['/compliance/rule-changes/:id/withdrawal', '/compliance/rule-changes/:id/revocation'],
+  compliance_statement: [
+    '/compliance/statements/:id/edit',
+    '/compliance/statements/:id/withdrawal',
+    '/compliance/years/:year/statement/new',
+  ],
+  statement_secret_result: {derived: 'It is frozen with a statement, and counted again for each new edition.'},
   rule_impact: {derived: 'It is worked out from a change and the records.'},
   removed_breach: {derived: 'It keeps why a breach ceased to count, and is marked when that counts again.'},
   rule_forecast: {derived: 'It is worked out from its record, and anew when that is corrected.'},

@@ -71,5 +71,6 @@ export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: D
     .where(sql<SqlBool>`(rule_result.removed_on <= ${to} or exists (select 1 from rule_result_past as past
       where past.subject = rule_result.subject and past.subject_id = rule_result.subject_id
       and past.rule_id = rule_result.rule_id and past.ended_on = rule_result.removed_on
-      and past.occurrence = rule_result.occurrence and past.since > ${to} and past.counts_on between ${from} and ${to}))`)
+      and past.occurrence = rule_result.occurrence and (past.since > ${to} or past.became <> 'not-applicable')
+      and past.counts_on between ${from} and ${to}))`)
     .execute()

@@ -1,107 +1,162 @@
-import {translator} from '#core'
-import {cell, type DocumentBlock, figure, heading, shownBlocks, text} from '#services/approvals'
-import {type Day, formatDay, formatNumber} from '#thai'
+// The statement as a document, and the request to sign it.
+import {type Deps, type Reader, translator} from '#core'
+import {
+  type ApprovalKind,
+  decisionsOf,
+  holderName,
+  nameLine,
+  officeNames,
+  postOf,
+  shownBlocks,
+  stepsOf,
+} from '#services/approvals'
+import type {DocumentTemplate} from '#services/documents'
+import {type Day, formatDay} from '#thai'
 import {paths} from '../addresses.ts'
-import {authorityOf} from '../result-list.ts'
-import {columns, failures, type Line, type Statement} from './statement.ts'
+import {unitNames} from '../result-list.store.ts'
+import {applyDecision, proposeEdition, undoSignature} from './edition.actions.ts'
+import {editionById} from './edition.store.ts'
+import {type Edition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
+import {readOfficeFigures} from './figures.ts'
+import {compareFigures} from './rule-report.ts'
+import {type Figures, removalLine, totalsOf} from './statement.ts'
+import {type StatementText, writeStatement} from './statement-text.ts'
 
 const t = translator('th')
 
-const table = (
-  group: string,
-  lines: readonly Line[],
-  shown: readonly Exclude<keyof Line, 'name'>[],
-): DocumentBlock & {kind: 'table'} => ({
-  kind: 'table',
-  head: [cell(t(`statement.by.${group}`)), ...shown.map((column) => figure(t(`statement.column.${column}`)))],
-  rows: lines.map((line) => [cell(line.name), ...shown.map((column) => figure(formatNumber(line[column])))]),
-})
+export const statementView = 'compliance/statement/print'
 
-const removedTable = (removed: Statement['removed']): DocumentBlock => ({
-  kind: 'table',
-  head: ['rule', 'record', 'removedOn', 'cause'].map((column) => cell(t(`statement.column.${column}`))),
-  rows: removed.map(({rule, record, removedOn, cause}) =>
-    [rule, record, formatDay(removedOn, 'th', 'short'), cause].map(cell),
-  ),
-})
-
-/** Upright pages have no room for a column of zeros. */
-const filled = (lines: readonly Line[], shown: readonly (typeof columns)[number][]) =>
-  shown.filter((name) => name === 'met' || name === 'breached' || lines.some((line) => line[name] > 0))
-
-/** Each authority heads its rules. */
-function ruleTable(lines: Statement['rule']): DocumentBlock {
-  const shown = filled(lines, failures)
-  const rows = [...Map.groupBy(lines, ({key}) => authorityOf(key))].flatMap(([authority, own]) => [
-    [cell(t(`compliance.authority.${authority}`)), ...shown.map(() => figure(''))],
-    ...own.map((line) => {
-      const doubt = line.unsure ? ` (${t(`rules.certainty.${line.key.citation.certainty}`)})` : ''
-      return [cell(`- ${line.name}${doubt}`), ...shown.map((name) => figure(formatNumber(line[name])))]
-    }),
-  ])
-  return {...table('rule', [], shown), rows}
+type SheetHead = {
+  kind: 'statement' | 'extract' | 'annex'
+  title: string
+  author: string
+  back?: string
+  edition?: number
+  signature?: string[]
+  signedOn?: Day | null
 }
 
-const bases = {
-  standing: 'ปีงบประมาณยังไม่สิ้นสุด ตัวเลขจึงอาจเปลี่ยนแปลงได้',
-  kept: 'ตัวเลขเป็นผลการตรวจที่เก็บไว้ ณ วันสิ้นปีงบประมาณ ส่วนเรื่องของปีนี้ที่ยังไม่ทราบผลในวันนั้นหรือบันทึกภายหลัง ใช้ผล ณ วันที่จัดทำรายงาน',
-  checked: 'ตัวเลขได้จากการตรวจย้อนหลัง ตามข้อมูลที่บันทึกไว้ในวันที่ตรวจ',
-}
-
-export function statementSheet(
-  statement: Statement,
-  {office, author, today}: {office: string; author: string; today: Day},
-) {
-  const {year, asOf, source, total, authority, certainty, rule, removed, limits, olderOpen, olderPast} = statement
-  const failed = rule.filter(({breached, missed, excepted}) => breached + missed + excepted > 0)
+export function statementSheet(figures: Figures, {office, summary, details, annex}: StatementText, head: SheetHead) {
+  const {kind, title, author, back = paths.year(figures.year), edition = 1, signature = [], signedOn = null} = head
   return {
-    title: t('statement.title', {year}),
+    title,
     crumbs: [],
-    back: paths.year(year),
-    year,
+    back,
+    kind,
+    name: t(`statement.name.${kind}`),
+    secrecy: kind === 'annex' ? 'ลับ' : null,
+    year: figures.year,
+    editionName: edition > 1 ? t('statement.edition', {edition}) : null,
     office,
     author,
-    asOf: formatDay(asOf, 'th', 'long'),
-    date: formatDay(today, 'th', 'long'),
-    total,
-    olderOpen,
-    olderPast,
-    removed,
-    blocks: shownBlocks([
-      heading('1. เรื่องที่ครบกำหนดหรือดำเนินการในปีงบประมาณนี้'),
-      text(`ตรวจตามเกณฑ์ ${total.rules} ข้อ รวม ${formatNumber(total.checked)} รายการ ทั้งนี้ ${bases[source]}`),
-      text(statement.unseen),
-      table('authority', [...authority, total], filled([total], columns.slice(1))),
-      ...(removed.length > 0
-        ? [
-            text(
-              t('statement.removedCount', {
-                count: removed.length,
-                again: removed.filter(({countsAgain}) => countsAgain).length,
-              }),
-            ),
-          ]
-        : []),
-      heading('2. เกณฑ์ที่ปฏิบัติไม่ครบถ้วนในปีงบประมาณนี้'),
-      failed.length > 0 ? ruleTable(failed) : text('ไม่พบในรายการที่ตรวจ'),
-      heading('3. เรื่องค้างจากปีก่อน'),
-      text(t('statement.older', {open: olderOpen.checked, past: olderPast.checked})),
-      ...(olderOpen.checked > 0 ? [ruleTable(statement.olderRule)] : []),
-      heading('4. ขอบเขตของรายงาน'),
-      text(t('statement.counted')),
-      text(t('statement.scope')),
-      text(t('statement.meaning')),
-      ...limits.map(text),
-    ]),
-    annex: shownBlocks([
-      heading('บัญชีแนบท้าย 1 ความแน่นอนของเกณฑ์ที่ใช้ตรวจ'),
-      table('certainty', [...certainty, total], ['rules', 'checked', 'breached']),
-      heading('บัญชีแนบท้าย 2 ผลการตรวจจำแนกตามหน่วยงานที่มีหน้าที่ดำเนินการ'),
-      table('unit', [...statement.unitsInBrief, total], columns),
-      ...(olderOpen.checked > 0
-        ? [heading(olderOpen.name), table('unit', [...statement.olderUnit, {...olderOpen, name: total.name}], failures)]
-        : []),
-      ...(removed.length > 0 ? [heading(`บัญชีแนบท้าย 3 ${t('statement.removed')}`), removedTable(removed)] : []),
-    ]),
+    asOf: formatDay(figures.asOf, 'th', 'long'),
+    date: formatDay(figures.countedOn, 'th', 'long'),
+    signature,
+    signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
+    ...totalsOf(figures, t),
+    removed: figures.removals.map((removal) => removalLine(removal, 'th')),
+    blocks: shownBlocks([...summary, ...details]),
+    annex: shownBlocks(annex),
   }
+}
+
+/** The figures as they were proposed or, for a draft, as they are today. */
+export const figuresOfEdition = async (deps: Deps, db: Reader, {figures, fiscalYear}: Edition): Promise<Figures> =>
+  figures ? JSON.parse(figures) : readOfficeFigures(deps, db, fiscalYear)
+
+/** Lists how today's records differ from the frozen figures of an edition. A draft has no differences. */
+export const differencesFromRecords = async (deps: Deps, db: Reader, row: Edition, lang: 'th' | 'en') =>
+  row.figures ? compareFigures(JSON.parse(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang) : []
+
+export async function governorSignature(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
+  return [
+    nameLine(await holderName(deps, db, 'governor', unitId)),
+    postOf('governor', await officeNames(deps, db, unitId)),
+  ]
+}
+
+async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: Edition): Promise<string[]> {
+  const [request] = state === 'signed' ? await decisionsOf(db, statementSubject, id) : []
+  const step = request && (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
+  return step?.signature ? JSON.parse(step.signature) : governorSignature(deps, db, unitId)
+}
+
+async function editionSheet(deps: Deps, db: Reader, row: Edition, signature: string[]) {
+  const {id, edition, document, unitId, signedOn, recordedByName: author} = row
+  const figures = await figuresOfEdition(deps, db, row)
+  const text = document
+    ? JSON.parse(document)
+    : writeStatement(figures, row, (await officeNames(deps, db, unitId)).office)
+  const title = editionTitle(row, t)
+  return statementSheet(figures, text, {
+    kind: 'statement',
+    title,
+    author,
+    back: editionPath(id),
+    edition,
+    signature,
+    signedOn,
+  })
+}
+
+export const statementDocument: DocumentTemplate = {
+  name: statementMatter,
+  view: statementView,
+  async draw(deps, db, id) {
+    const row = await editionById(db, id)
+    return row ? {model: await editionSheet(deps, db, row, await signatureOf(deps, db, row)), named: []} : null
+  },
+  unkept: async () => [],
+}
+
+const governor = {office: 'governor', kind: 'decision'} as const
+const chief = {office: 'head-of-office', kind: 'opinion'} as const
+
+export const statementApproval: ApprovalKind = {
+  label: 'statement.one',
+  subject: statementSubject,
+  routes: [
+    {id: 'through-chief', label: 'statement.route.throughChief', steps: [chief, governor]},
+    {
+      id: 'through-deputy',
+      label: 'statement.route.throughDeputy',
+      steps: [chief, {office: 'deputy-governor', kind: 'opinion'}, governor],
+    },
+    {id: 'governor', label: 'statement.route.governor', steps: [governor]},
+  ],
+  href: editionPath,
+  async draw(db, id) {
+    const row = await editionById(db, id)
+    if (!row?.document) return null
+    const {summary, details, annex}: StatementText = JSON.parse(row.document)
+    const title = editionTitle(row, t)
+    return {
+      unitId: row.unitId,
+      unitName: (await unitNames(db, [row.unitId])).get(row.unitId) ?? '',
+      title,
+      amount: null,
+      document: {
+        opening: `ด้วยได้จัดทำ${title} เสร็จแล้ว มีสาระสำคัญ ดังนี้`,
+        blocks: summary,
+        closing: 'จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบโปรดลงนามในรายงานที่แนบมาพร้อมนี้',
+        attached: [...details, ...annex],
+      },
+    }
+  },
+  // The figures bear their date, so daily work holds up no signature. Only an omitted breach of a closed year does.
+  async drifted(deps, db, {subjectId}) {
+    const row = await editionById(db, subjectId)
+    if (!row?.figures || (await figuresOfEdition(deps, db, row)).source === 'standing') return []
+    return (await differencesFromRecords(deps, db, row, 'th'))
+      .filter(({hasMoreBreaches}) => hasMoreBreaches)
+      .map(({text}) => ({key: 'decision.difference.inRecords', values: {text}}))
+  },
+  async toSign(db, id, signature, _caller, deps) {
+    const row = await editionById(db, id)
+    return row ? {view: statementView, model: await editionSheet(deps, db, row, signature)} : null
+  },
+  printed: statementDocument,
+  propose: proposeEdition,
+  ended: applyDecision,
+  reopen: undoSignature,
 }

@@ -1,56 +1,135 @@
-import {showDocument} from '#services/documents'
-import {sendSheet} from '#services/lists'
+// The pages, documents and workbooks of the statement of compliance.
+import {can, type Deps, translator} from '#core'
+import {showDocument, showDraft, showIssued} from '#services/documents'
+import {historyModel, timelineFor} from '#services/history'
 import {readSetting} from '#services/settings'
-import {type DefinePages, translatorFor} from '#web'
-import {statementSheet} from './statement.paper.ts'
-import {columns, type Line, statementOf} from './statement.ts'
+import {type Ctx, type DefinePages, loadById, queryOf, readerOf, show, translatorFor} from '#web'
+import {provinceUnit} from '../office-parameter.store.ts'
+import {describeState, editionPage} from './edition.page.ts'
+import {editionRoutes} from './edition.routes.ts'
+import {editionsOfYear, statementEditions} from './edition.store.ts'
+import {type Edition, editionPath, editionTitle, nothingWritten, remediesOf, statementSubject} from './edition.ts'
+import {readExtractFigures, readOfficeFigures, requireYear} from './figures.ts'
+import {removedPage} from './removed.page.ts'
+import {drawSecretAnnex} from './secret-annex.ts'
+import {
+  differencesFromRecords,
+  figuresOfEdition,
+  governorSignature,
+  statementDocument,
+  statementSheet,
+  statementView,
+} from './statement.paper.ts'
+import {writeStatement, writeUnsigned} from './statement-text.ts'
+import {sendStatementWorkbook} from './workbook.ts'
 
-const figures = [...columns, 'rules', 'unsure'] as const
-const groups = ['authority', 'unit', 'certainty', 'rule', 'olderRule', 'olderUnit'] as const
+const thai = translator('th')
+const one = editionPath(':id')
 
-/** Open to everybody who is signed in, like the year's page. */
 export const statementRoutes: DefinePages = (router, deps) => {
-  router.get('/compliance/years/:year/statement/print', async (ctx) => {
-    const {ability, actor} = ctx.state.caller
-    const statement = await statementOf(deps, ability, String(ctx.params.year), 'th')
-    const today = deps.clock.today()
-    const office = await readSetting(deps.db, 'office.name', today)
-    await showDocument(
-      ctx,
-      deps,
-      'compliance/statement/print',
-      statementSheet(statement, {office, author: actor.name, today}),
-    )
+  const load = loadById(deps, statementEditions, 'read')
+  router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
+  router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYear(ctx, deps))
+  router.get('/compliance/years/:year/removed', async (ctx) => {
+    const period = await requireYear(deps, deps.db, ctx.params.year)
+    show(ctx, deps, 'compliance/statement/removed', await removedPage(deps, readerOf(ctx, deps), period))
   })
-  router.get('/compliance/years/:year/statement.xlsx', async (ctx) => {
-    const t = translatorFor(ctx)
-    const statement = await statementOf(deps, ctx.state.caller.ability, String(ctx.params.year), ctx.state.lang)
-    const {year, asOf, total} = statement
-    const rowOf = (group: string, line: Line) => [group, line.name, ...figures.map((name) => line[name]), {date: asOf}]
-    const rows = groups.flatMap((group) => statement[group].map((line) => rowOf(t(`statement.by.${group}`), line)))
-    const older = [statement.olderOpen, statement.olderPast].map((line) => rowOf(line.name, line))
-    const notes = [
-      statement.unseen,
-      t('statement.counted'),
-      t('statement.scope'),
-      t('statement.meaning'),
-      ...statement.limits,
-    ].map((note) => [t('statement.note'), note])
-    const removed = statement.removed.map((row) => [t('statement.removed'), t('statement.removedLine', row)])
-    await sendSheet(ctx, deps, {
-      name: t('statement.title', {year}),
-      sheet: String(year),
-      headings: ['group', 'name', ...figures, 'asOf'].map((name) => t(`statement.column.${name}`)),
-      widths: [22, 64, ...figures.map(() => 16), 16],
-      wrap: true,
-      rows: [rowOf(total.name, total), ...rows, ...older, ...notes, ...removed],
-      count: null,
-      eventOf: () => ({
-        type: 'compliance.results.exported',
-        subject: 'Check',
-        subjectId: 'all',
-        after: {fiscalYear: year},
-      }),
+  router.get(one, async (ctx) => {
+    const row = await load(ctx)
+    show(ctx, deps, 'compliance/statement/show', {
+      ...(await editionPage(deps, readerOf(ctx, deps), row)),
+      ...historyModel(await timelineFor(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
     })
+  })
+  router.get(`${one}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
+  router.get(`${one}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
+  router.get(`${one}/annex/print`, async (ctx) => {
+    const row = await loadById(deps, statementEditions, 'inspect')(ctx)
+    const {model, notes} = await drawSecretAnnex(deps, readerOf(ctx, deps), row)
+    await showDocument(ctx, deps, statementView, model, notes)
+  })
+  editionRoutes(router, deps)
+}
+
+/**
+ * Decides what a year's address shows. Readers of the office's statement get the last signed edition, or else the one
+ * that is being prepared. Everybody else gets an extract, as does whoever asks for `?scope=own`.
+ */
+async function loadYear(ctx: Ctx, deps: Deps) {
+  const {db} = deps
+  const {ability} = ctx.state.caller
+  const period = await requireYear(deps, db, ctx.params.year)
+  const unitId = (await provinceUnit(db)) ?? ''
+  const isExtract = queryOf(ctx).scope === 'own' || !can(ability, 'read', statementSubject, {unitId})
+  const editions = isExtract ? [] : await editionsOfYear(db, period.year)
+  const shown = editions.find(({state}) => state === 'signed') ?? editions[0]
+  return {
+    unitId,
+    isExtract,
+    edition: shown && (await statementEditions.require(db, ability, shown.id, 'read')),
+    readFigures: () =>
+      isExtract ? readExtractFigures(deps, ability, period) : readOfficeFigures(deps, db, period.year),
+  }
+}
+
+async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const {unitId, isExtract, edition, readFigures} = await loadYear(ctx, deps)
+  if (edition) return printEdition(ctx, deps, edition)
+  const figures = await readFigures()
+  const office = await readSetting(deps.db, 'office.name', deps.clock.today())
+  const author = ctx.state.caller.actor.name
+  const title = thai(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year})
+  if (isExtract) {
+    const text = writeUnsigned(figures, thai('statement.extractNotice'), office)
+    return showDocument(ctx, deps, statementView, statementSheet(figures, text, {kind: 'extract', title, author}))
+  }
+  const signature = await governorSignature(deps, deps.db, unitId)
+  const text = writeStatement(figures, nothingWritten, office)
+  await showDraft(
+    ctx,
+    deps,
+    statementView,
+    statementSheet(figures, text, {kind: 'statement', title, author, signature}),
+  )
+}
+
+async function exportYear(ctx: Ctx, deps: Deps): Promise<void> {
+  const {isExtract, edition, readFigures} = await loadYear(ctx, deps)
+  if (edition) return exportEdition(ctx, deps, edition)
+  const t = translatorFor(ctx)
+  const figures = await readFigures()
+  await sendStatementWorkbook(ctx, deps, {
+    name: t(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year}),
+    status: t(isExtract ? 'statement.extractNotice' : 'statement.state.draft'),
+    figures,
+    remedies: {},
+  })
+}
+
+async function printEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
+  const t = translatorFor(ctx)
+  const {id, state, fiscalYear, edition} = row
+  const later = (await editionsOfYear(deps.db, fiscalYear)).find(
+    (each) => each.edition > edition && each.state === 'signed',
+  )
+  const differs = !later && (await differencesFromRecords(deps, deps.db, row, ctx.state.lang)).length > 0
+  const since = [
+    ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
+    ...(differs ? [{text: t('statement.differs.title'), href: editionPath(id)}] : []),
+  ]
+  await showIssued(ctx, deps, statementDocument, id, {
+    drafting: state !== 'signed',
+    isProposed: state === 'proposed',
+    since,
+  })
+}
+
+async function exportEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
+  const t = translatorFor(ctx)
+  await sendStatementWorkbook(ctx, deps, {
+    name: editionTitle(row, t),
+    status: describeState(row, t),
+    figures: await figuresOfEdition(deps, deps.db, row),
+    remedies: remediesOf(row),
   })
 }

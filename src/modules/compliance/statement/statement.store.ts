@@ -1,82 +1,108 @@
 // Counts the results that a year's statement is about.
-import {type Expression, type SqlBool, sql} from 'kysely'
-import type {Reader} from '#core'
-import {fiscalYearEnd, fiscalYearStart} from '#thai'
-import {type Arm, breachesStanding, count, currentOn, foundOn, standing, type YearCount} from '../year.store.ts'
+import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
+import {cached, type Database, type Reader, type SqlCondition} from '#core'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {exceptedAmong} from '../follow-up/follow-up.store.ts'
+import {openBreach} from '../result.ts'
+import {type Arm, foundOn, replacedSince, standing, type YearCount} from '../year.store.ts'
 import type {Year} from '../year.ts'
 
 type Period = Omit<Year, 'checkedAt'>
 
-/** `isLater`: it was found after the year had ended. */
-export type UnitCount = YearCount & {subject: string; unitId: string | null; urgency: number | null; isLater: boolean}
+/** `isLater` says that the result was found after the year had ended. */
+type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater'
 
-const byUnit = sql`rule_result.subject, rule_result.unit_id, rule_result.urgency,
-  rule_result.rule_id, rule_result.outcome, rule_result.missed`
+/** `groupId` is the id of the unit or of the record, whichever the results were grouped by. */
+export type ResultGroup = YearCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
-/** The conditions on a row of one of the tables of results. A separate check keeps fewer days than the others. */
-function conditionsOn(table: string, isSeparate: boolean, {year, asOf}: Period) {
+type Source = Arm & Record<'isLate' | 'isOpen' | 'isLater', Expression<SqlBool>> & {day: Expression<unknown>}
+
+/** The day that gives a result its year. A wrong state counts on the day it was found, and a right one never. */
+function dayOf(table: string) {
   const row = sql.raw(table)
-  const isBreach = sql`${row}.outcome = 'breached'`
-  // a wrong state counts in the year in which it was found
-  const day = isSeparate
-    ? sql`coalesce(${row}.counts_on, case when ${isBreach} then ${row}.day end, '0001-01-01')`
-    : sql`coalesce(${row}.counts_on, ${row}.due_on, case when ${isBreach} then ${row}.since end, '0001-01-01')`
-  const hasLapsed = isSeparate ? sql`1 = 0` : sql`${row}.next_on is not null and ${row}.next_on < ${asOf}`
-  const lastDay = fiscalYearEnd(year)
-  const from = fiscalYearStart(year)
+  return sql`coalesce(${row}.counts_on, ${row}.due_on, case when ${row}.outcome = 'breached' then ${row}.since end)`
+}
+
+const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreach} or rule_result.outcome = 'due')`
+
+/** Today's results decide wherever they are about the year, so that late acts, late entries and corrections count. */
+function currentResults({year, asOf, source}: Period): Source {
+  const day = dayOf('rule_result')
+  const isLater = source === 'standing' ? sql<SqlBool>`1 = 0` : sql<SqlBool>`rule_result.as_of > ${asOf}`
   return {
-    ofYear: sql<SqlBool>`(${day} >= ${from} and (${day} <= ${lastDay} or ${isBreach}))`,
-    older: sql<SqlBool>`(${isBreach} and ${day} < ${from})`,
-    isFoundAfterwards: sql<SqlBool>`${day} <= ${lastDay} and ${row}.as_of > ${asOf}`,
-    // what only missed the office's own day breaks the law once the year has ended without it
-    yieldsTo: (newer: string) => sql<SqlBool>`(${row}.outcome = 'due' or (${hasLapsed}) or (${row}.missed is not null
-      and ${sql.raw(newer)}.outcome = 'breached' and ${sql.raw(newer)}.missed is null))`,
+    ...standing,
+    where: [sql`(${day} <= ${fiscalYearEnd(year)} or not (${isLater}))`],
+    day,
+    isLater,
+    isLate: sql`rule_result.late = 1`,
+    isOpen: isOwed,
   }
 }
 
-const sameResult = sql`other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
-  and other.rule_id = rule_result.rule_id and other.occurrence = rule_result.occurrence`
+/** Whether the same record and rule have a current result, called `other`, that meets the condition. */
+const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (select 1 from rule_result as other
+  where other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
+  and other.rule_id = rule_result.rule_id and (${condition}))`
 
-const narrowed = (arms: Arm[], ...more: Expression<SqlBool>[]): Arm[] =>
-  arms.map(({from, where}) => ({from, where: [...where, ...more]}))
-
-/**
- * What was settled at the end of a year stays so. The rest is taken from the current results: a duty of the last day is
- * not breached before the next, a paper may be entered later, and the server may have been off.
- */
-function armsOf(db: Reader, year: Period, part: 'ofYear' | 'older'): {kept: Arm[]; later: Arm[]} {
-  const {source, asOf} = year
+/** The results of a closed year's last day for which today's results have no counterpart, as when a person has left. */
+function yearEndResults(db: Reader, {asOf, source}: Period): Source {
   const isSeparate = source === 'checked'
-  const then = conditionsOn('rule_result', isSeparate, year)
-  const current = part === 'older' ? breachesStanding(db) : standing
-  if (source === 'standing') return {kept: narrowed([current], then[part]), later: []}
-
-  function isNewer(table: string) {
-    const now = conditionsOn(table, false, year)
-    return sql<SqlBool>`${now[part]} and ${now.isFoundAfterwards}`
-  }
-  const hasNewer = sql`exists (select 1 from rule_result as other where ${sameResult} and ${isNewer('other')}
-    and ${then.yieldsTo('other')})`
-  const other = conditionsOn('other', isSeparate, year)
-  const atEnd = isSeparate
-    ? sql`rule_result_of_day as other where other.day = ${asOf}`
-    : sql`rule_result_past as other where other.as_of <= ${asOf} and other.ended_on > ${asOf}`
-  const wasSettled = sql`exists (select 1 from ${atEnd} and ${sameResult}
-    and (${other.ofYear} or ${other.older}) and not ${other.yieldsTo('rule_result')})`
-  const kept = isSeparate ? foundOn(asOf) : currentOn(db, asOf, current)
+  const {from, where} = isSeparate ? foundOn(asOf) : replacedSince(db, asOf)
+  const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
+  const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
+  const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`
+  // A result from before a rule had occurrences has the empty key, or the key of whichever occurrence continued it.
+  const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
+    or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
+  const isCountedToday = sql`${isSameDuty} and ${dayOf('other')} <= ${asOf} and other.outcome <> 'not-applicable'
+    and (${ownDay} is not null or other.outcome = 'breached')`
+  const isInOrder = sql`${isSameOccurrence} and other.outcome in ('met', 'due') and ${ownDay} is not null`
+  // A recurring duty without occurrences is met again by a late act. Any other duty is in order only if it was in time.
+  const isRenewed = sql`(other.occurrence = '' and other.next_on is not null)`
+  const wasInTime = sql`rule_result.outcome <> 'met' and ${isInOrder} and not ${isRenewed}`
+  const isDoneSince = hasCurrent(sql`(${isSameOccurrence} and other.late = 1) or (${isInOrder})`)
   return {
-    kept: narrowed(kept, then[part], sql`not ${hasNewer}`),
-    later: narrowed([current], isNewer('rule_result'), sql`not ${wasSettled}`),
+    from,
+    where: [...where, sql`not ${hasCurrent(sql`(${isCountedToday}) or (${wasInTime})`)}`],
+    day: sql`coalesce(${ownDay}, case when rule_result.outcome = 'breached' then ${foundDay} end)`,
+    isLater: sql`1 = 0`,
+    isLate: sql`rule_result.late = 1 or (${isOwed} and ${isDoneSince})`,
+    isOpen: sql`${isOwed} and ${hasCurrent(sql`${isSameOccurrence} and other.urgency = ${openBreach}`)}`,
   }
 }
 
-/** What was due or done in the year, and the breaches of earlier years that stood at its end. */
-export async function statementCounts(db: Reader, visible: Expression<SqlBool>, year: Period) {
-  const counted = async (arms: Arm[], isLater: boolean) =>
-    (await count<UnitCount>(db, visible, arms, byUnit)).map((row) => ({...row, isLater}))
-  const both = async ({kept, later}: ReturnType<typeof armsOf>) => [
-    ...(await counted(kept, false)),
-    ...(await counted(later, true)),
-  ]
-  return {ofYear: await both(armsOf(db, year, 'ofYear')), older: await both(armsOf(db, year, 'older'))}
+type GroupBy = 'unit_id' | 'subject_id'
+
+async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period, source: Source, by: GroupBy) {
+  const {from, where, day, isLate, isOpen, isLater} = source
+  const flag = (condition: Expression<unknown>) => sql`case when ${condition} then 1 else 0 end`
+  const firstDay = fiscalYearStart(year)
+  const isCounted = sql`(rule_result.outcome = 'breached'
+    or (rule_result.outcome <> 'not-applicable' and ${day} between ${firstDay} and ${fiscalYearEnd(year)}))`
+  const group = sql`subject, rule_id, group_id, outcome, missed, is_older, is_excepted, is_late, is_open, is_later`
+  const query = sql<ResultGroup>`select ${group}, count(*) as count from (
+    select rule_result.subject, rule_result.rule_id, rule_result.${sql.raw(by)} as group_id,
+      rule_result.outcome, rule_result.missed, ${flag(sql`${day} < ${firstDay}`)} as is_older,
+      ${flag(exceptedAmong(sql`1 = 1`, asOf))} as is_excepted,
+      ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later
+    from ${from} where ${sql.join([isCounted, ...where, among], sql` and `)}
+  ) as counted group by ${group} order by ${group}`
+  return (await query.execute(db as Kysely<Database>)).rows
 }
+
+/** Counts what was due or done in the year, and the breaches of earlier years. */
+export const countResults = cached(
+  async (
+    db,
+    among: SqlCondition,
+    year: number,
+    asOf: Day,
+    source: Year['source'],
+    by: GroupBy,
+  ): Promise<ResultGroup[]> => {
+    const period = {year, asOf, source}
+    const current = await countSource(db, among, period, currentResults(period), by)
+    if (source === 'standing') return current
+    return [...current, ...(await countSource(db, among, period, yearEndResults(db, period), by))]
+  },
+)

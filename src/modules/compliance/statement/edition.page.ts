@@ -1,0 +1,112 @@
+// The page of an edition, and what a year's page shows of its statement.
+import {can, type Deps, type Translate} from '#core'
+import {decisionPath, decisionsOf, lastRemarks, stateBadge} from '#services/approvals'
+import {formatDay} from '#thai'
+import {callout, fact, optionalFact, type PageReader, pageHead} from '#web'
+import {paths} from '../addresses.ts'
+import {provinceUnit} from '../office-parameter.store.ts'
+import {editionsOfYear} from './edition.store.ts'
+import {crumbsOfYear, type Edition, editionPath, editionTitle, remediesOf, statementSubject} from './edition.ts'
+import {failureParts, listCounts, proposeConclusion, type RuleReport, reportByRule, summarise} from './rule-report.ts'
+import {differencesFromRecords, figuresOfEdition} from './statement.paper.ts'
+
+const tones = {draft: 'neutral', proposed: 'info', signed: 'good'} as const
+
+const newEditionPath = (year: number) => `${paths.year(year)}/statement/new`
+
+export const describeState = ({state, signedOn}: Pick<Edition, 'state' | 'signedOn'>, t: Translate): string =>
+  signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`)
+
+/** The tables of `compliance/statement/_rules`. The rarer columns share one cell, so that a row fits a small screen. */
+export const ruleTables = (report: RuleReport, t: Translate) =>
+  (['judged', 'enforced'] as const)
+    .filter((part) => report[part].length > 0)
+    .map((part) => ({
+      id: part,
+      title: t(`statement.part.${part}`),
+      lines: report[part].map((line) => ({
+        ...line,
+        others: listCounts(line, ['past', 'excepted', 'due', 'undecided'], t),
+      })),
+    }))
+
+/** The state of a year's statement and the next step, or null for a reader who may not read it. */
+export async function statementOfYear({db}: Deps, {ability, t}: PageReader, year: number) {
+  const province = {unitId: await provinceUnit(db)}
+  if (!can(ability, 'read', statementSubject, province)) return null
+  const [latest] = await editionsOfYear(db, year)
+  if (latest) {
+    const status = `${t('statement.edition', {edition: latest.edition})} · ${describeState(latest, t)}`
+    return {status, next: {label: t('statement.open'), href: editionPath(latest.id)}}
+  }
+  const begin = {label: t('statement.form.begin.title'), href: newEditionPath(year)}
+  return {status: t('statement.notBegun'), next: can(ability, 'propose', statementSubject, province) ? begin : null}
+}
+
+export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, row: Edition) {
+  const {db} = deps
+  const {id, state, fiscalYear} = row
+  const path = editionPath(id)
+  const figures = await figuresOfEdition(deps, db, row)
+  const report = reportByRule(figures, remediesOf(row), lang)
+  const editions = await editionsOfYear(db, fiscalYear)
+  const isReplaced = editions.some((each) => each.edition > row.edition && each.state === 'signed')
+  const differences = isReplaced ? [] : await differencesFromRecords(deps, db, row, lang)
+  const prepares = can(ability, 'propose', statementSubject, row)
+  const mayEdit = prepares && state === 'draft'
+  const mayCorrect = prepares && state === 'signed' && editions[0]?.id === id
+  const requests = prepares ? await decisionsOf(db, statementSubject, id) : []
+  const [request] = requests
+  const isReturned = request?.state === 'returned' || request?.state === 'rejected'
+  const link = (isShown: boolean, key: string, href: string, icon: string) =>
+    isShown ? [{label: t(key), href, icon}] : []
+  return {
+    ...pageHead(editionTitle(row, t), ...crumbsOfYear(fiscalYear, t)),
+    state,
+    badge: {tone: tones[state], label: describeState(row, t)},
+    basis: t(`statement.basis.${figures.source}`, {day: figures.countedOn}),
+    propose: mayEdit ? `${path}/proposal` : null,
+    edit: mayEdit ? `${path}/edit` : null,
+    request: request?.state === 'open' ? decisionPath(request.id) : null,
+    print: `${path}/print`,
+    links: [
+      ...link(true, 'statement.workbook', `${path}/export.xlsx`, 'sheet'),
+      ...link(can(ability, 'inspect', statementSubject, row), 'statement.annex.open', `${path}/annex/print`, 'lock'),
+      ...link(mayCorrect, 'statement.correct', newEditionPath(fiscalYear), 'pencil'),
+      ...link(mayEdit, 'statement.form.withdraw.title', `${path}/withdrawal`, 'trash'),
+    ],
+    notices: [
+      ...(isReplaced ? [callout('info', t('statement.replaced'))] : []),
+      ...(request && isReturned
+        ? [callout('attention', stateBadge(request.state, t).label, await lastRemarks(db, request.id))]
+        : []),
+    ],
+    differences: differences.map(({text}) => text),
+    differencesAdvice: differences.length > 0 ? t(`statement.differs.${state}`) : null,
+    conclusion: row.conclusion ?? proposeConclusion(figures),
+    proposedConclusion: mayEdit && row.conclusion ? proposeConclusion(figures) : null,
+    remarks: row.remarks,
+    summary: summarise(figures, lang),
+    failures: failureParts
+      .filter((part) => report[part].length > 0)
+      .map((part) => ({
+        id: part,
+        title: t(`statement.part.${part}`),
+        lines: report[part].map((line) => ({...line, edit: mayEdit ? `${path}/remedies/${line.id}` : null})),
+      })),
+    ruleTables: ruleTables(report, t),
+    scope: figures.scope[lang],
+    editions: [
+      ...editions.map((each) =>
+        fact(t('statement.edition', {edition: each.edition}), describeState(each, t), {href: editionPath(each.id)}),
+      ),
+      ...optionalFact(t('statement.field.reason'), row.reason),
+      ...requests.map((each) =>
+        fact(t('statement.request'), stateBadge(each.state, t).label, {
+          href: decisionPath(each.id),
+          note: formatDay(each.proposedOn, lang, 'short'),
+        }),
+      ),
+    ],
+  }
+}

@@ -1,0 +1,107 @@
+// The forms with which staff prepare a statement.
+import {can} from '#core'
+import {forbidden, orNotFound} from '#lib'
+import {proposalFor} from '#services/approvals'
+import {type Ctx, type DefinePages, field, formGroup, loadById, withdrawalForm} from '#web'
+import {paths} from '../addresses.ts'
+import {provinceUnit} from '../office-parameter.store.ts'
+import {beginEdition, draftWithdrawal, editRemedy, editTexts, proposeEdition} from './edition.actions.ts'
+import {editionsOfYear, statementEditions} from './edition.store.ts'
+import {assertDraft, crumbsOfYear, type Edition, editionPath, remediesOf, statementSubject} from './edition.ts'
+import {requireYear} from './figures.ts'
+import {proposeConclusion, proposeOwner} from './rule-report.ts'
+import {figuresOfEdition, statementApproval} from './statement.paper.ts'
+
+const one = editionPath(':id')
+const reason = field.omissible(field.textarea(500, {help: true}))
+
+/** A proposed text that was saved unchanged is not stored, so that it keeps following the records. */
+const unlessProposed = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
+
+export const editionRoutes: DefinePages = (router, deps) => {
+  const {db} = deps
+  async function loadYear(ctx: Ctx) {
+    if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await provinceUnit(db)})) throw forbidden()
+    const {year} = await requireYear(deps, db, ctx.params.year)
+    return {year, latest: (await editionsOfYear(db, year))[0]}
+  }
+  formGroup<{year: number}>(router, deps, {messages: 'statement', above: ({year}, t) => crumbsOfYear(year, t)})(
+    'begin',
+    {
+      path: '/compliance/years/:year/statement/new',
+      load: loadYear,
+      elsewhere: ({latest}) => (latest && latest.state !== 'signed' ? editionPath(latest.id) : null),
+      fields: {reason},
+      adapt: ({latest}) => ({reason: latest?.state === 'signed' ? reason : null}),
+      page: ({latest}, t) => (latest ? {title: t('statement.correct'), lead: t('statement.correctLead')} : {}),
+      run: (tx, {year}, input) => beginEdition(tx, year, input.reason),
+      redirect: editionPath,
+      created: true,
+    },
+  )
+
+  const load = loadById(deps, statementEditions, 'propose')
+  async function loadWithConclusion(ctx: Ctx) {
+    const row = await load(ctx)
+    return {...row, proposed: proposeConclusion(await figuresOfEdition(deps, db, row))}
+  }
+  async function loadWithRule(ctx: Ctx) {
+    const row = await load(ctx)
+    const figures = await figuresOfEdition(deps, db, row)
+    const rule = orNotFound(figures.rules.find(({id}) => id === `${ctx.params.authority}/${ctx.params.rule}`))
+    return {...row, rule, proposedOwner: proposeOwner(figures, rule, 'th'), typed: remediesOf(row)[rule.id]}
+  }
+  const form = formGroup<Edition>(router, deps, {
+    messages: 'statement',
+    above: ({id, fiscalYear}, t) => [
+      ...crumbsOfYear(fiscalYear, t),
+      {label: t('statement.one'), href: editionPath(id)},
+    ],
+  })
+  form('edit', {
+    path: `${one}/edit`,
+    load: loadWithConclusion,
+    requireOpen: assertDraft,
+    fields: {
+      // This length still fits on page one.
+      conclusion: field.textarea(1200, {optional: true, help: true, rows: 8}),
+      remarks: field.textarea(4000, {optional: true}),
+      reason,
+    },
+    adapt: ({edition}) => ({reason: edition > 1 ? reason : null}),
+    values: (row) => ({...row, conclusion: row.conclusion ?? row.proposed}),
+    version: ({version}) => version,
+    run: (tx, {id, proposed}, input, {version}) =>
+      editTexts(tx, id, version, {...input, conclusion: unlessProposed(input.conclusion, proposed)}),
+  })
+  form('remedy', {
+    path: `${one}/remedies/:authority/:rule`,
+    load: loadWithRule,
+    requireOpen: assertDraft,
+    fields: {owner: field.text(1000, {optional: true, help: true}), remedy: field.textarea(2000, {optional: true})},
+    values: ({typed, rule, proposedOwner}) => ({
+      owner: typed?.owner ?? proposedOwner,
+      remedy: typed?.remedy ?? rule.remedy.th,
+    }),
+    version: ({version}) => version,
+    lead: ({rule}, _t, ctx) => ({rule: rule.breachTitle[ctx.state.lang]}),
+    run: (tx, {id, rule, proposedOwner}, {owner, remedy}, {version}) =>
+      editRemedy(tx, id, version, rule, {
+        owner: unlessProposed(owner, proposedOwner),
+        remedy: unlessProposed(remedy, rule.remedy.th),
+      }),
+  })
+  form('proposal', {
+    path: `${one}/proposal`,
+    load,
+    requireOpen: assertDraft,
+    ...proposalFor(statementApproval.routes, 'statement.field'),
+    run: (tx, {id}, input) => proposeEdition(tx, deps, id, input),
+  })
+  form('withdraw', {
+    path: `${one}/withdrawal`,
+    load,
+    ...withdrawalForm(deps, draftWithdrawal),
+    redirect: (_, {fiscalYear}) => paths.year(fiscalYear),
+  })
+}

@@ -1,0 +1,37 @@
+import {cached, entity, namesFrom, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
+import {editionPath, editionTitle, statementAbilities, statementSubject} from './edition.ts'
+import type {Tally} from './statement.ts'
+
+export const statementEditions = entity('complianceStatement', {
+  subject: statementSubject,
+  event: 'compliance.statement',
+  name: namesFrom('complianceStatement', (row) => editionTitle(row, translator('th'))),
+  page: {label: 'statement.one', messages: 'statement', href: editionPath, abilities: statementAbilities},
+  unlogged: ['state', 'remedies', 'figures', 'document'],
+})
+
+export const editionById = (db: Reader, id: string) => rowById(db, 'complianceStatement', id)
+
+/** The editions of a year's statement, latest first. The caller checks the permission. */
+export const editionsOfYear = cached((db, year: number) =>
+  db
+    .selectFrom('complianceStatement')
+    .select(['id', 'edition', 'state', 'signedOn'])
+    .where('fiscalYear', '=', year)
+    .orderBy('edition', 'desc')
+    .execute(),
+)
+
+export const deleteSecretResults = (db: Writer, statementId: string) =>
+  db.deleteFrom('statementSecretResult').where('statementId', '=', statementId).execute()
+
+/** The frozen secret results that a reader may know of today. Even an overseer may be barred from a case. */
+export async function frozenSecretTallies(db: Reader, statementId: string, visible: SqlCondition): Promise<Tally[]> {
+  const rows = await db
+    .selectFrom('statementSecretResult as ruleResult')
+    .select('tally')
+    .where('statementId', '=', statementId)
+    .where(visible)
+    .execute()
+  return rows.map(({tally}) => JSON.parse(tally))
+}

@@ -1,0 +1,84 @@
+// An edition of the office's statement of compliance. A year has one statement, and each correction is a new edition.
+import type {DefineAbilities, Translate} from '#core'
+import {conflict} from '#lib'
+import {proposerActions} from '#services/approvals'
+import type {Day} from '#thai'
+import {paths} from '../addresses.ts'
+import type {Remedies} from './statement.ts'
+
+declare module '#core' {
+  interface Permissions {
+    /** `inspect` opens the secret annex. */
+    ComplianceStatement: 'read' | 'propose' | 'inspect'
+  }
+  interface Database {
+    complianceStatement: Edition
+    /** The frozen results of one secret record. `tally` is a `Tally` as JSON. */
+    statementSecretResult: {
+      id: string
+      statementId: string
+      subject: string
+      subjectId: string
+      ruleId: string
+      tally: string
+    }
+  }
+}
+
+export type Edition = {
+  id: string
+  unitId: string
+  fiscalYear: number
+  edition: number
+  state: 'draft' | 'proposed' | 'signed'
+  /** Why the edition before this one is corrected. */
+  reason: string | null
+  /** Null while the conclusion that Mukda proposes is used. */
+  conclusion: string | null
+  remarks: string | null
+  /** `Remedies` as JSON. */
+  remedies: string | null
+  /** The `Figures` and the `StatementText` as they were proposed, as JSON. A draft has neither. */
+  figures: string | null
+  document: string | null
+  signedOn: Day | null
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
+
+/** What staff have written in an edition. */
+export type Written = Pick<Edition, 'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'>
+export const nothingWritten: Written = {edition: 1, reason: null, conclusion: null, remarks: null, remedies: null}
+
+export const statementSubject = 'ComplianceStatement'
+export const statementMatter = 'compliance-statement'
+export const editionPath = (id: string): string => `/compliance/statements/${id}`
+
+export const remediesOf = ({remedies}: Written): Remedies => JSON.parse(remedies ?? '{}')
+
+export const editionTitle = ({fiscalYear: year, edition}: Pick<Edition, 'fiscalYear' | 'edition'>, t: Translate) =>
+  edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year})
+
+export const crumbsOfYear = (year: number, t: Translate) => [
+  {label: t('compliance.title'), href: paths.overview},
+  {label: t('compliance.year.one', {year}), href: paths.year(year)},
+]
+
+/** @throws Refusal conflict */
+export function assertDraft({state}: Edition): void {
+  if (state !== 'draft') throw conflict('statement.problem.notADraft')
+}
+
+const preparers = ['head-of-office', 'hr-head', 'control-secretary', 'chief-auditor'] as const
+const annexReaders = ['governor', 'deputy-governor', 'head-of-office', 'hr-head', 'centre-head'] as const
+
+/** The statement belongs to the office, so whoever holds a preparing role continues what another person began. */
+export const statementAbilities: DefineAbilities = ({allow, provinces}) => {
+  allow('read', statementSubject, {
+    unitId: {$in: provinces(...preparers, ...annexReaders, 'auditor', 'privacy-officer')},
+  })
+  allow('inspect', statementSubject, {unitId: {$in: provinces(...annexReaders)}})
+  allow('propose', statementSubject, {unitId: {$in: provinces(...preparers)}})
+  allow(proposerActions, 'Decision', {matter: statementMatter, unitId: {$in: provinces(...preparers)}})
+}

@@ -1,0 +1,160 @@
+// Reads the figures of the office's statement, of its secret annex, and of one reader's extract.
+import {isDeepStrictEqual} from 'node:util'
+import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
+import {authorities, type Rule} from '#core/rules'
+import {isMissed} from '#core/rules/engine'
+import {notFound} from '#lib'
+import {catalogueOf, catalogueOn, rulesOf} from '../catalogue.ts'
+import {checkState} from '../check.store.ts'
+import {checkedDays} from '../day-result.store.ts'
+import {breachTitleOf} from '../reading.ts'
+import {authorityOf} from '../result-list.ts'
+import {ruleSubjectsOf, secretSubjects} from '../rule-subject.ts'
+import {visibleResults} from '../visible-results.store.ts'
+import {readYear, type Year, yearFrom} from '../year.ts'
+import {describeLimits, describeUnseenRules, readRemovals} from './left-out.ts'
+import {isWhollySecret, openResults, secretResults} from './secrecy.store.ts'
+import {countResults, type ResultGroup} from './statement.store.ts'
+import {type Figures, inBothLanguages, type StatedRule, type Tally} from './statement.ts'
+
+/** @throws Refusal not-found: the text is no year, or nothing is known of the year */
+export async function requireYear({clock}: Deps, db: Reader, yearText: unknown): Promise<Year> {
+  const today = clock.today()
+  const year = readYear(String(yearText), today)
+  if (year === null) throw notFound()
+  const {firstOn} = await checkState(db)
+  const period = yearFrom(year, {firstOn, days: await checkedDays(db), today})
+  if (period.source === 'none') throw notFound()
+  return period
+}
+
+/** The kinds of record that are, or may be, about one person. */
+const personalRecords: readonly Subject[] = [
+  'Agreement',
+  'AppraisalResult',
+  'Auditor',
+  'Official',
+  'OfficialLeave',
+  'OrderLine',
+  'SalaryLine',
+]
+
+/** A duty that was still due when its year ended was not done in time. */
+function statusOf({outcome, isLate, isOpen}: ResultGroup, {source}: Year): Tally['status'] {
+  if (outcome === 'met' || outcome === 'undecided' || (outcome === 'due' && source === 'standing')) return outcome
+  if (Number(isLate)) return 'late'
+  return Number(isOpen) ? 'open' : 'past'
+}
+
+/** `rule` is as certain as on the year's last day, so that a later confirmation turns no practice of that year into law. */
+function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGroup): boolean {
+  if (missed) return true
+  const isConfirmedSince =
+    Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, catalogueOf(deps).rules.get(rule.id)?.citation)
+  const version = rule.versions.at(-1)?.from ?? null
+  return (outcome === 'due' || isConfirmedSince) && isMissed(rule, {outcome: 'breached', version, reasons: []})
+}
+
+async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondition, by: 'unit_id' | 'subject_id') {
+  const {rules} = catalogueOn(deps, period.asOf)
+  const personal = ruleSubjectsOf(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
+  return (await countResults(db, among, period.year, period.asOf, period.source, by)).flatMap((group) => {
+    const {subject, groupId, ruleId} = group
+    const rule = rules.get(ruleId)
+    if (!rule) return []
+    const tally: Tally = {
+      ruleId,
+      status: statusOf(group, period),
+      isPractice: isPractice(deps, rule, group),
+      isExcepted: Number(group.isExcepted) === 1,
+      isOlder: Number(group.isOlder) === 1,
+      isPersonal: personal.some((each) => each.subject.name === subject),
+      unit: null,
+      count: Number(group.count),
+    }
+    return {subject, groupId, tally}
+  })
+}
+
+/** A group is named with its office, because many groups are called alike. */
+async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: Tally}[]) {
+  const ids = [...new Set(groups.flatMap(({groupId}) => groupId ?? []))]
+  const names = ids.length > 0 ? await recordKinds(deps).get('Unit')?.letterheads?.(db, ids) : undefined
+  return groups.map(({groupId, tally}): Tally => ({...tally, unit: names?.get(groupId ?? '') ?? null}))
+}
+
+/** Describes every rule of the catalogue, so that the list says nothing about which rules have secret results. */
+function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): StatedRule[] {
+  const catalogue = catalogueOn(deps, asOf)
+  const allSubjects = ruleSubjectsOf(deps.modules)
+  const placeOf = ({authority}: StatedRule) => (authorities as readonly string[]).indexOf(authority)
+  return [...catalogue.rules.values()]
+    .map((rule): StatedRule => {
+      const subjects = allSubjects.filter((each) => rulesOf(catalogue, each).includes(rule))
+      return {
+        id: rule.id,
+        authority: authorityOf(rule),
+        certainty: rule.citation.certainty,
+        title: rule.title,
+        breachTitle: inBothLanguages((t, lang) => breachTitleOf(rule, {t, lang})),
+        remedy: rule.remedy,
+        enforced: rule.enforced ?? null,
+        keepers: [...new Set(subjects.map(({keeper}) => keeper ?? 'head-of-office'))],
+        isAlwaysListed:
+          listsEnforced && rule.enforced !== undefined && subjects.some((each) => !isWhollySecret(deps.modules, each)),
+      }
+    })
+    .sort((one, other) => placeOf(one) - placeOf(other))
+}
+
+const datesOf = ({clock}: Deps, {year, asOf, source}: Year) => ({year, asOf, source, countedOn: clock.today()})
+
+/** Counts all open results of the office. The figures depend neither on the reader nor on any secret matter. */
+export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<Figures> {
+  const period = await requireYear(deps, db, year)
+  const open = openResults(db, deps.modules)
+  const groups = await readTallies(deps, db, period, open, 'unit_id')
+  const anonymous = groups.map(({groupId, tally}) => ({groupId: tally.isPersonal ? null : groupId, tally}))
+  const limits = await describeLimits(deps, db, period)
+  return {
+    ...datesOf(deps, period),
+    rules: describeRules(deps, period, true),
+    tallies: await withUnitNames(deps, db, anonymous),
+    removals: (await readRemovals(deps, db, period, open)).map(({removal}) => removal),
+    scope: inBothLanguages((t, lang) => [t('statement.officeScope'), t('statement.secretScope'), ...limits[lang]]),
+  }
+}
+
+/** Counts the secret results of each record: all of them, or those that a reader may know of. */
+export const readSecretTallies = (deps: Deps, db: Reader, period: Year, among?: SqlCondition) =>
+  readTallies(deps, db, period, secretResults(db, deps.modules, among), 'subject_id')
+
+/** Counts the results that a reader may know of. Secret subjects are left out even for their readers. */
+export async function readOwnCounts(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
+  const {db} = deps
+  const secret = secretSubjects(deps.modules)
+  const groups = await readTallies(deps, db, period, visibleResults(db, deps, ability), 'unit_id')
+  return {
+    ...datesOf(deps, period),
+    rules: describeRules(deps, period, false),
+    tallies: await withUnitNames(
+      deps,
+      db,
+      groups.filter(({subject}) => !secret.includes(subject)),
+    ),
+    removals: [],
+    scope: {th: [], en: []},
+  }
+}
+
+/** The reader's own counts, together with what they leave out. */
+export async function readExtractFigures(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
+  const {db} = deps
+  const limits = await describeLimits(deps, db, period)
+  const unseen = describeUnseenRules(deps, ability)
+  return {
+    ...(await readOwnCounts(deps, ability, period)),
+    removals: (await readRemovals(deps, db, period, visibleResults(db, deps, ability))).map(({removal}) => removal),
+    scope: inBothLanguages((t, lang) => [unseen[lang], t('statement.scope'), ...limits[lang]]),
+  }
+}

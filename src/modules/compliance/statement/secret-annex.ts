@@ -1,0 +1,44 @@
+// The secret annex of an edition. Every edition has one, whether or not there are secret matters.
+import {type Deps, translator} from '#core'
+import {officeNames} from '#services/approvals'
+import type {PageReader} from '#web'
+import {visibleResults} from '../visible-results.store.ts'
+import {frozenSecretTallies} from './edition.store.ts'
+import {type Edition, editionPath} from './edition.ts'
+import {readSecretTallies, requireYear} from './figures.ts'
+import {compareFigures} from './rule-report.ts'
+import {figuresOfEdition, statementSheet} from './statement.paper.ts'
+import {type Figures, inBothLanguages} from './statement.ts'
+import {writeUnsigned} from './statement-text.ts'
+
+const thai = translator('th')
+
+/** Returns the annex with the secret results that this reader may know of, and notes on how they have changed since. */
+export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: Edition) {
+  const {db} = deps
+  const {id, edition, state, signedOn, recordedByName: author} = row
+  const visible = visibleResults(db, deps, ability)
+  const period = await requireYear(deps, db, row.fiscalYear)
+  const current = (await readSecretTallies(deps, db, period, visible)).map(({tally}) => tally)
+  const open = await figuresOfEdition(deps, db, row)
+  const figures: Figures = {
+    ...open,
+    rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
+    tallies: state === 'draft' ? current : await frozenSecretTallies(db, id, visible),
+    removals: [],
+    scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
+  }
+  const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
+  const text = writeUnsigned(figures, notice, (await officeNames(deps, db, row.unitId)).office)
+  const differences = compareFigures(figures, {...figures, tallies: current}, lang)
+  return {
+    model: statementSheet(figures, text, {
+      kind: 'annex',
+      title: thai('statement.name.annex'),
+      author,
+      edition,
+      back: editionPath(id),
+    }),
+    notes: differences.map(({text}) => ({text: t('decision.difference.inRecords', {text}), href: null})),
+  }
+}

@@ -1,0 +1,231 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Rule} from '#core/rules'
+import {checkAll, forgetResults} from '#modules/compliance'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {reportByRule} from '#modules/compliance/statement/rule-report.ts'
+import {runJobs} from '#services/jobs'
+import {plainText, sheetOf} from '../../documents/text.ts'
+import {type Client, serve} from '../../support/app.ts'
+import {fill, scan} from '../../support/audit/audit-paper.ts'
+import {problemsIn} from '../../support/committee/meetings.ts'
+import {bytesAt} from '../../support/formats/pdf.ts'
+import {documentOf} from '../../support/formats/word.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {workbook} from '../../support/traces.ts'
+import {changeOfficial, onDay} from './support.ts'
+
+const year = '/compliance/years/2570'
+const begin = `${year}/statement/new`
+const absence = 'civil-service/absence-over-15-days'
+const retirement = 'civil-service/retirement-date'
+const read = async (who: Client, path: string) => (await who.getJson(path)).json()
+const printed = async (who: Client, path: string) => plainText(sheetOf((await who.get(path)).text))
+const wordText = async (who: Client, path: string) =>
+  (await documentOf(await bytesAt(who, `${path}?as=word`))).replace(/<[^>]+>/g, '')
+
+/** An office in which one official of the treasury has been absent for too long. */
+async function office(t: ExecutionContext) {
+  const people = await docketOffice(t)
+  const {deps, accused, head, governor} = people
+  await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0})
+  await checkAll(deps)
+  async function save(path: string, typed: Record<string, string> = {}, who: Client = head) {
+    const answer = await fill(who, path, typed, [])
+    t.is(answer.status, 303, `${path}: ${problemsIn(answer.text)}`)
+    return answer.location?.replace(/\?.*/, '') ?? ''
+  }
+  const propose = (edition: string, who: Client = head) => save(`${edition}/proposal`, {route: 'governor'}, who)
+  const decide = async (request: string, outcome = 'approve', who: Client = governor) =>
+    (await who.post(`${request}/signature`, {outcome, words: 'พิจารณาแล้ว', returnTo: '0', version: '1'})).status
+  async function misdateRetirement() {
+    await changeOfficial(deps, accused.officialId, {retiresOn: '2060-10-01'})
+    await checkAll(deps)
+  }
+  return {...people, save, propose, decide, misdateRetirement}
+}
+
+test('all readers of the statement get the same figures, and others only an unsigned extract of their own scope', async (t) => {
+  const {head, chief, governor, colleague} = await office(t)
+  const path = `${year}/statement/print`
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  t.like((await read(auditor, path)).total, {breached: 1, open: 1})
+  for (const who of [head, chief, governor]) {
+    t.is(await printed(who, path), await printed(auditor, path))
+    t.like(await read(who, path), {kind: 'statement'})
+  }
+  const outsider = await colleague('คน นอก', ['centre-officer'])
+  t.like(await read(outsider, path), {kind: 'extract', total: {breached: 0}})
+  t.regex(await printed(outsider, path), /ไม่มีการลงนามรับรอง/)
+  t.regex((await workbook(outsider, `${year}/statement.xlsx`)).text, /ไม่มีการลงนามรับรอง/)
+  t.is((await read(outsider, year)).officeStatement, null)
+  t.like(await read(auditor, `${path}?scope=own`), {kind: 'extract', total: {breached: 0}})
+})
+
+test('the statement names neither the person concerned nor that person’s unit, also after the breach was removed', async (t) => {
+  const {deps, head, accused, misdateRetirement} = await office(t)
+  await misdateRetirement()
+  const later = onDay(deps, '2027-01-16')
+  await changeOfficial(later, accused.officialId, {absentSince: null})
+  await checkAll(later)
+  const reader = (await serve(t, later)).as(head.cookie)
+  const model = await read(reader, `${year}/statement/print`)
+  t.is(model.removed.length, 1)
+  t.notRegex(JSON.stringify(model) + (await workbook(reader, `${year}/statement.xlsx`)).text, /จำเลย|สำนักงานคลัง/)
+  t.regex((await reader.get(`${year}/removed`)).text, /จำเลย สมมุติ · สำนักงานคลัง/)
+})
+
+test('a signed statement keeps its text and figures, shows what differs today, and is corrected by a new edition', async (t) => {
+  const {head, governor, save, propose, decide, misdateRetirement} = await office(t)
+  const first = await save(begin)
+  t.is((await head.postJson(begin, {})).status, 409)
+  t.regex(await printed(head, `${first}/print`), /\(ร่าง\).*1\. ข้อสรุป\s+จากการตรวจ.*ไม่ครบถ้วน/s)
+  await save(`${first}/edit`, {conclusion: 'มีข้อบกพร่องหนึ่งเรื่อง', remarks: 'จะติดตามทุกเดือน'})
+  await save(`${first}/remedies/${absence}`, {owner: 'ฝ่ายวินัย', remedy: 'สืบสวนภายในเดือนนี้'})
+  t.regex(JSON.stringify((await read(head, first)).history), /ฝ่ายวินัย/)
+  const request = await propose(first)
+  t.regex(await wordText(head, `${request}/print`), /บันทึกข้อความ.*มีข้อบกพร่องหนึ่งเรื่อง.*ใบสั่งการ.*ฝ่ายวินัย/s)
+  t.is(await decide(request), 303)
+  const signed = await printed(governor, `${first}/print`)
+  t.regex(signed, /มีข้อบกพร่องหนึ่งเรื่อง.*จะติดตามทุกเดือน.*เกรียง เมืองมั่น.*ฝ่ายวินัย.*สืบสวนภายในเดือนนี้/s)
+  t.notRegex(signed, /\(ร่าง\)|%/)
+  t.deepEqual((await read(head, first)).differences, [])
+
+  await misdateRetirement()
+  t.like((await read(head, first)).differences, {length: 1})
+  t.regex((await workbook(head, `${first}/export.xlsx`)).text, /รวม,รวม,\d+,\d+,\d+,1,/)
+  t.is((await head.postJson(`${first}/edit`, {conclusion: 'แก้', version: 5})).status, 409)
+  t.is((await head.postJson(`${first}/withdrawal`, {reason: 'ลบ', version: 5})).status, 409)
+  t.deepEqual(refusedAt(await head.postJson(begin, {})), ['reason'])
+  const second = await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'})
+  t.is(await printed(head, `${year}/statement/print`), signed)
+  for (const path of [
+    year,
+    first,
+    second,
+    `${second}/print`,
+    `${first}/annex/print`,
+    `${year}/removed`,
+    `${second}?lang=en`,
+  ]) {
+    const page = await head.get(path)
+    t.deepEqual([page.status, await htmlProblems(page.text)], [200, []], path)
+  }
+  t.is(await decide(await propose(second)), 303)
+  t.like(await read(head, `${year}/statement/print`), {editionName: 'ฉบับที่ 2', total: {breached: 2}})
+  t.is(await printed(head, `${first}/print`), signed)
+  t.regex((await governor.get(`${first}/print`)).text, /ใช้แทนฉบับนี้/)
+})
+
+test('a returned statement follows the records again, and a colleague continues it after its author has left', async (t) => {
+  const {deps, head, colleague, save, propose, decide, misdateRetirement} = await office(t)
+  const edition = await save(begin)
+  await save(`${edition}/edit`, {conclusion: (await read(head, edition)).conclusion})
+  t.is((await read(head, edition)).proposedConclusion, null, 'the unchanged proposal is not stored')
+  const request = await propose(edition)
+  await deps.db.deleteFrom('roleGrant').where('accountId', '=', head.accountId).execute()
+  await misdateRetirement()
+  const successor = await colleague('สืบ ต่องาน', ['control-secretary'])
+  t.like((await read(successor, `${edition}/print`)).total, {breached: 1})
+  t.is(await decide(request, 'return'), 303)
+  t.like(await read(successor, edition), {state: 'draft', notices: [{text: 'พิจารณาแล้ว'}]})
+  t.like((await read(successor, `${edition}/print`)).total, {breached: 2})
+  const again = await propose(edition, successor)
+  t.is((await successor.post(`${again}/recall`, {reason: 'ขอแก้ไข', version: '1'})).status, 303)
+  t.is(await save(`${edition}/withdrawal`, {reason: 'เริ่มใหม่'}, successor), year)
+  t.is((await successor.get(again)).status, 200)
+  t.is((await read(successor, year)).officeStatement.next.href, begin)
+})
+
+test('a signature on paper gives the statement its own date, and can be withdrawn if it was recorded wrongly', async (t) => {
+  const {deps, head, save, propose} = await office(t)
+  const edition = await save(begin)
+  const request = await propose(edition)
+  const typist = (await serve(t, onDay(deps, '2027-01-25'))).as(head.cookie)
+  async function recordSignature(signedOn: string) {
+    const signer = (await read(typist, `${request}/paper`)).form.fields.signer.options[0].value
+    const answer = await fill(typist, `${request}/paper`, {outcome: 'approve', signer, signedOn}, [
+      {...scan, field: 'scan'},
+    ])
+    t.is(answer.status, 303, problemsIn(answer.text))
+  }
+  await recordSignature('18/1/2570')
+  t.regex(await wordText(typist, `${edition}/print`), /เกรียง เมืองมั่น.*18 มกราคม/)
+  const step = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
+  await save(`${request}/mistake`, {stepId: step.id, reason: 'วันที่ผิด'}, typist)
+  t.is((await read(typist, edition)).state, 'proposed')
+  await recordSignature('19/1/2570')
+  t.regex(await printed(typist, `${edition}/print`), /19 มกราคม/)
+})
+
+test('a closed year’s statement that omits a breach found since its proposal is not signed on screen', async (t) => {
+  const {deps, head, colleague, governor, save, propose, decide} = await office(t)
+  const october = onDay(deps, '2027-10-05')
+  await checkAll(october)
+  const client = await serve(t, october)
+  const staff = client.as(head.cookie)
+  const request = await propose(await save(begin, {}, staff), staff)
+  const privacyOfficer = client.as((await colleague('คุ้มครอง ข้อมูล', ['privacy-officer'])).cookie)
+  const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
+  await save('/duties/privacy/requests/new', {...letter, receivedOn: '2/8/2570'}, privacyOfficer)
+  await checkAll(october)
+  t.is(await decide(request, 'approve', client.as(governor.cookie)), 409)
+  const updated = (await staff.post(`${request}/update`, {version: '1'})).location?.replace(/\?.*/, '') ?? ''
+  t.is(await decide(updated, 'approve', client.as(governor.cookie)), 303)
+})
+
+test('secret matters change only the annex, which is frozen and hides a case from its accused', async (t) => {
+  const {deps, head, chief, colleague, docket, bySystem, save, propose, decide} = await office(t)
+  const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
+  const edition = await save(begin)
+  const annex = `${edition}/annex/print`
+  const openPages = async () => [
+    await read(head, edition),
+    await read(head, `${edition}/print`),
+    await printed(chief, annex),
+  ]
+  const secretCount = async () => (await read(head, annex)).total.checked
+  const before = await openPages()
+  const countBefore = await secretCount()
+  const {id, accusedIds} = await docket({}, [chief])
+  await runJobs(deps)
+  t.deepEqual(await openPages(), before)
+  const count = await secretCount()
+  t.true(count > countBefore)
+  t.is(await decide(await propose(edition)), 303)
+  t.is((await read(chief, annex)).total.checked, countBefore)
+
+  const signed = await openPages()
+  await docket({}, [chief])
+  await runJobs(deps)
+  t.deepEqual(await openPages(), signed)
+  t.is(await secretCount(), count)
+  t.regex((await head.get(annex)).text, /ข้อมูลปัจจุบัน.*class="secrecy"/s)
+  t.notRegex((await chief.get(annex)).text, /ข้อมูลปัจจุบัน/)
+  t.regex(await wordText(head, annex), /ภาคผนวกลับ/)
+  t.is((await auditor.get(annex)).status, 403)
+
+  const frozen = deps.db.selectFrom('statementSecretResult').select('subject').where('subjectId', '=', id)
+  const {subject} = await frozen.executeTakeFirstOrThrow()
+  await bySystem(async (tx) => {
+    await forgetResults(tx, subject, [id, ...accusedIds])
+    tx.record({type: 'compliance.check.ran', subject: 'Check', subjectId: 'all'})
+  })
+  t.deepEqual(await frozen.execute(), [])
+})
+
+test('an enforced rule is listed separately, and its breach is still a breach of law', async (t) => {
+  const {deps, misdateRetirement} = await office(t)
+  const modules = [...deps.modules]
+  Object.assign(shippedCatalogue({modules}).rules.get(retirement) as Rule, {
+    enforced: {th: 'ระบบคำนวณ', en: 'Computed'},
+  })
+  async function partsWithRule() {
+    const report = reportByRule(await readOfficeFigures({...deps, modules}, deps.db, 2570), {}, 'en')
+    return Object.entries(report).flatMap(([part, lines]) => (lines.some(({id}) => id === retirement) ? part : []))
+  }
+  t.deepEqual(await partsWithRule(), ['enforced'])
+  await misdateRetirement()
+  t.deepEqual(await partsWithRule(), ['law', 'enforced'])
+})
