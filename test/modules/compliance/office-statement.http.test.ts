@@ -13,6 +13,7 @@ import {bytesAt} from '../../support/formats/pdf.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {workbook} from '../../support/traces.ts'
 import {changeOfficial, onDay} from './support.ts'
 
@@ -228,4 +229,26 @@ test('an enforced rule is listed separately, and its breach is still a breach of
   t.deepEqual(await partsWithRule(), ['enforced'])
   await misdateRetirement()
   t.deepEqual(await partsWithRule(), ['law', 'enforced'])
+})
+
+test('the results of an order count in the statement only while the order is not secret', async (t) => {
+  const {deps, hr, official} = await hrDesk(t)
+  const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
+  await checkAll(deps)
+  const before = await tallies()
+  const promotion = {
+    kind: 'promote',
+    subject: 'เลื่อนข้าราชการ',
+    effectiveOn: '1/2/2570',
+    cites: 'มาตรา 63',
+    delegationCited: 'no',
+  }
+  const order = (await hr.post('/personnel/orders', promotion)).location?.split('?')[0]
+  await hr.post(`${order}/lines`, {officialId: official.id, toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'})
+  await checkAll(deps)
+  t.notDeepEqual(await tallies(), before)
+  await deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
+  t.deepEqual(await tallies(), before)
+  const edition = (await hr.post(begin, {})).location?.split('?')[0]
+  t.true((await read(hr, `${edition}/annex/print`)).total.checked > 0)
 })
