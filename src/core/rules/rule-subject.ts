@@ -75,6 +75,8 @@ export type RuleRecord = {
   facts: Facts
   /** For each rule that the record may owe several times, its occurrences, oldest first. Each gets its own result. */
   occurrences?: Readonly<Record<string, readonly Occurrence[]>>
+  /** No rule judges the record itself any more, as with a person who has left. Its occurrences keep their results. */
+  onlyOccurrences?: boolean
 }
 
 /** For `facts` that leaves rows out after reading them. It reads on, because a check ends at the first short batch. */

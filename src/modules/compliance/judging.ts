@@ -40,7 +40,8 @@ export async function judge(
 ): Promise<Found[]> {
   const recurring = rules.filter(({id}) => records.some(({occurrences}) => occurrences?.[id]))
   const single = rules.filter((rule) => !recurring.includes(rule))
-  const found = single.length > 0 ? [await judgeSafely(check, ruleSubject, single, records)] : []
+  const whole = records.filter(({onlyOccurrences}) => !onlyOccurrences)
+  const found = single.length > 0 ? [await judgeSafely(check, ruleSubject, single, whole)] : []
   for (const rule of recurring) {
     const occurrences = records.flatMap((record) => splitByOccurrence(rule, record))
     found.push(await judgeSafely(check, ruleSubject, [rule], occurrences))

@@ -9,6 +9,7 @@ export const maxLabelLength = 255
 /** A record without any occurrence is judged once, with no date to count from. */
 export function splitByOccurrence(rule: Rule, record: JudgedRecord): JudgedRecord[] {
   const occurrences = record.occurrences?.[rule.id]
+  if (record.onlyOccurrences && !occurrences?.length) return []
   if (!occurrences || record.occurrence) return [record]
   if (occurrences.length === 0) {
     const dates = Object.entries(rule.subject.facts).filter(([, fact]) => fact.ofOccurrence && fact.type === 'date')
