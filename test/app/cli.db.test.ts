@@ -37,22 +37,23 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const again = await run('import', 'officials', workbook, '--dry-run', '--json')
   t.like(again.json(), {read: 420, created: 0, changed: 0, unchanged: 390, refused: 30})
   const checked = await run('check', '--as-of', '2027-01-15', '--json')
-  // a new audit unit has five duties of the year ahead, and its three auditors have not acknowledged the code of ethics
-  t.is(checked.code, 1)
+  // a new audit unit has five duties of the year ahead, and its three auditors have until the year's end for theirs
+  t.is(checked.code, 0)
   t.like(checked.json(), {
     asOf: '2027-01-15',
     subjects: 400,
     evaluations: 390 * 4 + 3 * 4 + 2 + 5,
-    outcomes: {breached: 3},
+    outcomes: {breached: 0},
   })
   // one of them entered service after that day
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 6})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  // the criteria came into force on 14 November 2018
-  const ahead = await run('forecast', '--as-of', '2018-11-01', '--until', '2018-11-30', '--json')
-  const breach = {rule: 'comptroller-general/code-of-ethics-acknowledged', subject: 'auditor', breachedOn: '2018-11-14'}
-  t.like(ahead.json(), {asOf: '2018-11-01', until: '2018-11-30', breaches: [breach]})
+  const ahead = await run('forecast', '--as-of', '2027-09-30', '--until', '2027-10-01', '--json')
+  t.like(ahead.json(), {asOf: '2027-09-30', until: '2027-10-01'})
+  const ethics = ahead.json().breaches.find(({rule}: {rule: string}) => rule.endsWith('/code-of-ethics-acknowledged'))
+  t.like(ethics, {subject: 'auditor', breachedOn: '2027-10-01'})
+  t.is((await run('check', '--as-of', '2027-10-01', '--json')).code, 1)
   t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)
   t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
   const file = join(folder, 'out.xlsx')

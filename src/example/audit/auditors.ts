@@ -24,15 +24,27 @@ export async function auditors(deps: Deps): Promise<void> {
   const ids = new Map<string, string>()
   for (const account of ['chief-auditor', 'auditor', 'auditor-2'])
     ids.set(account, (await actorNamed(deps, account)).officialId ?? '')
+  const fiscalYear = fiscalYearOf(today)
   const heldOn = addDays(fiscalYearStart(fiscalYearOf(today)), 45)
   const past = heldOn < today ? heldOn : today
   const lastYear = addDays(fiscalYearStart(fiscalYearOf(today) - 1), 120)
   await as('chief-auditor', async (tx, self) => {
     const office = (await agencies(tx.db)).find(({name}) => name === audited.office)?.id ?? null
-    for (const unit of await auditUnits(tx.db)) await confirmIndependence(tx, unit.id, {limits: null})
-    await acknowledgeEthics(tx, self)
-    await recordTraining(tx, self, {topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ', heldOn: past, hours: 42})
-    await recordTraining(tx, self, {topic: 'การบริหารงานตรวจสอบภายในภาครัฐ', heldOn: lastYear, hours: 24})
+    for (const unit of await auditUnits(tx.db))
+      await confirmIndependence(tx, deps, unit.id, {confirmedOn: today, fiscalYear, limits: null})
+    await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
+    await recordTraining(tx, deps, self, {
+      topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ',
+      heldOn: past,
+      fiscalYear,
+      hours: 42,
+    })
+    await recordTraining(tx, deps, self, {
+      topic: 'การบริหารงานตรวจสอบภายในภาครัฐ',
+      heldOn: lastYear,
+      fiscalYear: fiscalYear - 1,
+      hours: 24,
+    })
     await recordDuty(tx, ids.get('auditor-2') ?? '', {
       kind: 'procurement',
       what: 'เจ้าหน้าที่พัสดุของสำนักงานจังหวัด',
@@ -49,9 +61,14 @@ export async function auditors(deps: Deps): Promise<void> {
     })
   })
   await as('auditor', async (tx, self) => {
-    await acknowledgeEthics(tx, self)
-    await recordTraining(tx, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, hours: 18})
-    await recordTraining(tx, self, {topic: 'การเขียนรายงานผลการตรวจสอบ', heldOn: lastYear, hours: 30})
+    await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
+    await recordTraining(tx, deps, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, fiscalYear, hours: 18})
+    await recordTraining(tx, deps, self, {
+      topic: 'การเขียนรายงานผลการตรวจสอบ',
+      heldOn: lastYear,
+      fiscalYear: fiscalYear - 1,
+      hours: 30,
+    })
   })
   const april = addDays(fiscalYearStart(fiscalYearOf(today)), 187)
   const away = [
@@ -64,7 +81,12 @@ export async function auditors(deps: Deps): Promise<void> {
       recordLeave(tx, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
     )
   await as('auditor-2', async (tx, self) => {
-    await recordTraining(tx, self, {topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น', heldOn: lastYear, hours: 12})
+    await recordTraining(tx, deps, self, {
+      topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น',
+      heldOn: lastYear,
+      fiscalYear: fiscalYear - 1,
+      hours: 12,
+    })
   })
 }
 

@@ -124,7 +124,13 @@ async function charter(deps: Deps, year: number): Promise<void> {
   )
   const reviewed = addDays(drafted, 30)
   await actingOn(deps, reviewed)('chief-auditor', (tx) =>
-    reviewCharter(tx, id, {reviewedOn: reviewed, result: 'fit', note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง', version: 4}),
+    reviewCharter(tx, deps, id, {
+      reviewedOn: reviewed,
+      fiscalYear: year - 1,
+      result: 'fit',
+      note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง',
+      version: 4,
+    }),
   )
 }
 

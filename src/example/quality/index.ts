@@ -61,7 +61,7 @@ export async function demo(deps: Deps): Promise<void> {
   const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
   await assess(deps, {year, ago: 5, on: entered, completedOn: lastFromOutside})
   for (const ago of [4, 3, 2, 1]) {
-    const completedOn = addDays(fiscalYearStart(year - ago + 1), 19)
+    const completedOn = addDays(fiscalYearStart(year - ago + 1), -10)
     if (completedOn <= deps.clock.today())
       await assess(deps, {year, ago, on: completedOn > entered ? completedOn : addDays(entered, 5 - ago), completedOn})
   }
@@ -138,7 +138,8 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
     const people = await colleaguesOf(tx.db, unitId)
     const owner = people[at % people.length]
     // this makes the first improvement late by now
-    if (owner) await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), version})
+    if (owner)
+      await planAction(tx, id, {remedy, ownerId: owner.id, dueOn: addMonths(on, 28 + at), plannedOn: null, version})
   })
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {

@@ -2,8 +2,12 @@
 import {actSubject, calendarDuty, oncePerPeriod, sinceLastTime} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
-import {auditorsPath} from './planning/auditor/auditor.ts'
-import {chartersPath} from './planning/charter/audit-charter.ts'
+import {confirmationActs} from './planning/auditor/auditor.store.ts'
+import {auditorsPath, independenceRule} from './planning/auditor/auditor.ts'
+import {confirmationForm} from './planning/auditor/resolving-forms.ts'
+import {charterActs, editionsWithReviews} from './planning/charter/audit-charter.store.ts'
+import {chartersPath, reviewRule} from './planning/charter/audit-charter.ts'
+import {reviewForm} from './planning/charter/resolving-forms.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlan} from './planning/plan/plan.rule-subject.ts'
 
@@ -59,34 +63,27 @@ const report = calendarDuty({
 
 const charter = calendarDuty({
   ...ofUnit,
-  rule: 'comptroller-general/charter-reviewed-yearly',
+  rule: reviewRule,
   subject: actSubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
   record: 'AuditCharter',
   action: 'propose',
-  rows(db, unitId) {
-    const editions = db.selectFrom('auditCharter').select('auditCharter.id').where('unitId', '=', unitId)
-    const reviews = editions.innerJoin('auditCharterReview as review', 'review.charterId', 'auditCharter.id')
-    return editions.select('approvedOn as day').unionAll(reviews.select('review.reviewedOn as day')).execute()
-  },
+  rows: async (db, unitId) => charterActs(await editionsWithReviews(db, unitId)),
   facts: oncePerPeriod,
   href: () => chartersPath,
+  form: ({fiscalYear}, _, context) => reviewForm(fiscalYear, context),
   task: 'calendarDuty.task.charter',
 })
 
 const independence = calendarDuty({
   ...ofUnit,
-  rule: 'internal-auditors/independence-confirmed-yearly',
+  rule: independenceRule,
   subject: actSubject('independence-year', {th: 'การยืนยันความเป็นอิสระ', en: 'confirmation of independence'}),
   record: 'AuditUnit',
   action: 'confirm',
-  rows: (db, unitId) =>
-    db
-      .selectFrom('independenceConfirmation')
-      .select(['id', 'confirmedOn as day'])
-      .where('unitId', '=', unitId)
-      .execute(),
+  rows: confirmationActs,
   facts: sinceLastTime,
   href: () => auditorsPath,
+  form: ({fiscalYear}, _, context) => confirmationForm(fiscalYear, context),
   task: 'calendarDuty.task.independence',
 })
 

@@ -1,11 +1,8 @@
-import type {Recorded} from '#core'
+import {can, type Recorded} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
-import {fullName} from '#thai'
 import {approverKey} from './approver.ts'
-import {auditorsToJudge, auditorsToJudgeOn, auditUnits, recordsOf} from './planning/auditor/auditor.store.ts'
-import {auditorPath, auditorsPath} from './planning/auditor/auditor.ts'
-import {auditor} from './planning/auditor/auditor-facts.ts'
-import {standings} from './standing.ts'
+import {auditUnits} from './planning/auditor/auditor.store.ts'
+import {confirmationPath} from './planning/auditor/auditor.ts'
 
 const auditUnit: Subject = {
   name: 'audit-unit',
@@ -24,45 +21,6 @@ const auditUnit: Subject = {
         en: 'day the independence of the audit unit was last confirmed',
       },
     },
-  },
-}
-
-const places: Record<string, string> = {
-  otherDuties: '#duties',
-  committeeDuties: '#duties',
-  trainingHoursThisFiscalYear: '#trainings',
-}
-
-/** Officials posted to an audit unit, as the rules check them. */
-export const auditorRuleSubject: RuleSubject = {
-  subject: auditor,
-  record: 'Auditor',
-  changesBack: true,
-  keeper: 'chief-auditor',
-  async facts({db, clock}, which, on = null) {
-    const rows = on === null ? await auditorsToJudge(db, which) : await auditorsToJudgeOn(db, which, on)
-    const ids = rows.map(({id}) => id)
-    const found = standings(ids, await recordsOf(db, ids), clock.today())
-    return rows.map((row) => {
-      const standing = found.get(row.id)
-      return {
-        id: row.id,
-        label: fullName(row),
-        unitId: row.unitId,
-        facts: {
-          otherDuties: standing?.otherDuties ?? [],
-          committeeDuties: standing?.committeeDuties ?? 0,
-          trainingHoursThisFiscalYear: standing?.trainingHours ?? 0,
-          ethicsAcknowledgedOn: standing?.ethicsAcknowledgedOn ?? null,
-        },
-      }
-    })
-  },
-  mend: (id, fact) => `${auditorPath(id)}${places[fact] ?? ''}`,
-  // an official counts as an auditor from the day he joins the unit
-  touchedBy: {
-    hears: ['Official'],
-    ids: async (db, events) => (await auditorsToJudge(db, {ids: about(events)})).map(({id}) => id),
   },
 }
 
@@ -87,7 +45,10 @@ export const auditUnitRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: (id, fact) => (fact === 'reportsTo' ? `/personnel/units/${id}` : auditorsPath),
+  mend: (id, fact, {caller}) =>
+    fact === 'reportsTo'
+      ? {href: `/personnel/units/${id}/placing`, isAllowed: can(caller.ability, 'move', 'Unit', {id}), role: 'hr-head'}
+      : confirmationPath(id),
   touchedBy: {
     hears: ['Unit'],
     async ids(db, events) {

@@ -1,12 +1,12 @@
 // The standing of an auditor on a day, from the same records for pages and rules.
-import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {type Day, fiscalYearOf} from '#thai'
 import type {AuditorRecords} from './planning/auditor/auditor.store.ts'
 import {type DutyKind, hoursOf, isHeldOn} from './planning/auditor/auditor.ts'
 
 export type Standing = {
   otherDuties: DutyKind[]
   committeeDuties: number
-  /** In the fiscal year of the day. */
+  /** The hours that count for the fiscal year of the day. */
   trainingHours: number
   ethicsAcknowledgedOn: Day | null
 }
@@ -14,14 +14,14 @@ export type Standing = {
 /** The standing of each auditor on `day`, by id. */
 export function standings(ids: readonly string[], records: AuditorRecords, day: Day): Map<string, Standing> {
   const year = fiscalYearOf(day)
-  const from = fiscalYearStart(year)
-  const to = fiscalYearEnd(year)
   const duties = Map.groupBy(records.duties, ({officialId}) => officialId)
   const trainings = Map.groupBy(records.trainings, ({officialId}) => officialId)
   const acknowledgements = Map.groupBy(records.acknowledgements, ({officialId}) => officialId)
   const standingOf = (id: string): Standing => {
     const currentDuties = (duties.get(id) ?? []).filter((duty) => isHeldOn(duty, day)).map(({kind}) => kind as DutyKind)
-    const trained = (trainings.get(id) ?? []).filter(({heldOn}) => from <= heldOn && heldOn <= to && heldOn <= day)
+    const trained = (trainings.get(id) ?? []).filter(
+      ({heldOn, fiscalYear}) => (fiscalYear ?? fiscalYearOf(heldOn)) === year && heldOn <= day,
+    )
     const acknowledged = (acknowledgements.get(id) ?? []).map(({acknowledgedOn}) => acknowledgedOn)
     return {
       otherDuties: [...new Set(currentDuties.filter((kind) => kind !== 'committee'))],

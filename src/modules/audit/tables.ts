@@ -30,24 +30,29 @@ export type AuditorDutyTable = Recorded & {
   version: number
 }
 
-export type AuditorTrainingTable = Recorded & {
-  id: string
-  officialId: string
-  topic: string
-  heldOn: string
-  minutes: number
-}
+/** The fiscal year that an act counts for. It is null in rows from before the year could be stated. */
+type ForYear = {fiscalYear: number | null}
 
-/** An auditor's acknowledgement of the code of ethics. Rows are only added. */
-export type AuditorAcknowledgementTable = Recorded & {id: string; officialId: string; acknowledgedOn: string}
+export type AuditorTrainingTable = Recorded &
+  ForYear & {
+    id: string
+    officialId: string
+    topic: string
+    heldOn: string
+    minutes: number
+  }
 
-/** The head's confirmation that the audit unit is independent. Rows are only added. */
-export type IndependenceConfirmationTable = Recorded & {
-  id: string
-  unitId: string
-  confirmedOn: string
-  limits: string | null
-}
+/** An auditor's acknowledgement of the code of ethics. */
+export type AuditorAcknowledgementTable = Recorded & ForYear & {id: string; officialId: string; acknowledgedOn: string}
+
+/** The head's confirmation that the audit unit is independent. */
+export type IndependenceConfirmationTable = Recorded &
+  ForYear & {
+    id: string
+    unitId: string
+    confirmedOn: string
+    limits: string | null
+  }
 
 export type AuditCharterTable = Approved &
   Published &
@@ -62,13 +67,14 @@ export type AuditCharterTable = Approved &
   }
 
 /** A yearly review of the charter. */
-export type AuditCharterReviewTable = Recorded & {
-  id: string
-  charterId: string
-  reviewedOn: string
-  result: string
-  note: string | null
-}
+export type AuditCharterReviewTable = Recorded &
+  ForYear & {
+    id: string
+    charterId: string
+    reviewedOn: string
+    result: string
+    note: string | null
+  }
 
 /**
  * The planning basis from a fiscal year on: factors with their weights (hundredths that add up to 100), the scale (3 or

@@ -29,14 +29,24 @@ import {worksHere} from './works-here.ts'
 
 export {
   actSubject,
-  oncePerPeriod,
   type PeriodRead,
   periodId,
-  sinceLastTime,
 } from './calendar-duty/calendar-duty.ts'
 export {intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
-export {beginningOfRecords} from './calendar-duty/periods.ts'
+export {type OwedYearly, oldestOverdueYear} from './calendar-duty/overdue-year.ts'
+export {beginningOfRecords, daysAhead} from './calendar-duty/periods.ts'
 export {calendarDuty} from './calendar-duty/rule-subject.ts'
+export {
+  allocateActs,
+  findActFor,
+  fiscalYearsBetween,
+  mayBeOnPaper,
+  oncePerPeriod,
+  sinceLastTime,
+  type YearlyAct,
+  yearlyDates,
+  yearOccurrence,
+} from './calendar-duty/yearly-acts.ts'
 export {shippedCatalogue as loadRules} from './catalogue.ts'
 export {refreshOfficeLaw} from './change/office-law.ts'
 export {checkAll, checkSecrets} from './check.ts'

@@ -91,7 +91,7 @@ test('the audit unit reports to the governor, and confirms its independence each
     await checkAll(deps, {full: true})
   }
   await place('สำนักงานจังหวัดมุกดาหาร')
-  await isBreached(t, chief, page, /รายงานตรง/, /ไม่ได้รายงานตรงต่อผู้ว่าราชการจังหวัด/)
+  t.like(await told(chief, page, /ไม่ได้รายงานตรง/), {outcome: 'breached', mend: null}, 'only HR moves a unit')
   await place('จังหวัดมุกดาหาร')
   await isMet(t, chief, page, /รายงานตรง/)
   t.like(await told(chief, page, /ความเป็นอิสระ/), {outcome: 'due'})
@@ -111,7 +111,7 @@ test('an auditor trains forty hours by the end of the fiscal year, and acknowled
   t.like(await told(auditor, self, /อบรม/), {outcome: 'due'})
   t.regex((await told(auditor, self, /อบรม/)).said, /0 ชั่วโมง จากเป้าหมายของหน่วยงาน 40 ชั่วโมง ยังมีเวลาถึง 30 กันยายน/)
   await send(t, auditor, `${self}/trainings`, {topic: 'มาตรฐาน', heldOn: '29 ก.ย. 2570', hours: '40'})
-  await isBreached(t, auditor, self, /จรรยาบรรณ/, /ยังไม่ได้รับทราบจรรยาบรรณ/)
+  t.like(await told(auditor, self, /จรรยาบรรณ/), {outcome: 'due'})
   await send(t, auditor, `${self}/acknowledgement`)
   await runJobs(deps)
   await isMet(t, auditor, self, /อบรม/)

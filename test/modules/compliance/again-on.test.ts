@@ -178,7 +178,9 @@ test('until the day a result says to look again, nothing of it changes: every ru
     otherDuties: fc.subarray(['finance', 'accounting', 'procurement', 'core-mission']),
     committeeDuties: fc.integer({min: 0, max: 2}),
     trainingHoursThisFiscalYear: fc.constantFrom(0, 39.75, 40, 41),
-    ethicsAcknowledgedOn: perhaps(near),
+    countsFrom: near.map((day) => addDays(day, -365)),
+    yearEndsOn: near,
+    doneOn: perhaps(near),
   })
   const catalogue = rulesAbout('auditor')
   fc.assert(

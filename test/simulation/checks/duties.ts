@@ -21,6 +21,7 @@ const neverDone = [
   'comptroller-general/internal-control-report-in-90-days',
   'comptroller-general/risk-plan-yearly',
   'internal-auditors/assessment-results-reported',
+  'internal-auditors/auditor-training-hours',
   'internal-auditors/independence-confirmed-yearly',
   'internal-auditors/internal-assessment-yearly',
   'public-sector-development/pmqa-submitted',

@@ -35,6 +35,8 @@ export const qualityAddresses: Record<string, May> = {
   'GET /audit/quality/assessments/:id/revision/removal': [...heads, 'assessor'],
   'POST /audit/quality/assessments/:id/revision/removal': [...heads, 'assessor'],
   'POST /audit/quality/assessments/:id/reopening': [...heads, 'assessor'],
+  'GET /audit/quality/assessments/:id/dates': heads,
+  'POST /audit/quality/assessments/:id/dates': heads,
   'GET /audit/quality/assessments/:id/conclusion': [...heads, 'assessor'],
   'POST /audit/quality/assessments/:id/conclusion': [...heads, 'assessor'],
   'GET /audit/quality/assessments/:id/removal': heads,

@@ -23,7 +23,7 @@ export const auditCorrections: Record<string, CorrectedBy> = {
     '/recorded-later/:id/correction',
     '/recorded-later/:id/withdrawal',
   ],
-  audit_charter_review: ['/audit/charter/:id/reviews/:review/mistake'],
+  audit_charter_review: ['/audit/charter/:id/reviews/:review/edit', '/audit/charter/:id/reviews/:review/mistake'],
   audit_meeting: [`${engagement}/meetings/:meeting/edit`, `${engagement}/meetings/:meeting/removal`],
   audit_procedure: [
     `${engagement}/programme/procedures/:procedure/edit`,
@@ -33,13 +33,14 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   audit_tie: ['/audit/universe/:id/audits'],
   audit_referral: [`${engagement}/referrals/:referral/edit`, `${engagement}/referrals/:referral/mistake`],
   auditable: ['/audit/universe/:id', '/audit/universe/:id/removal', '/audit/risk/correction'],
-  auditor_acknowledgement: {
-    derived: 'nothing is typed: it holds the day on which the auditor himself confirmed the code of ethics',
-  },
+  auditor_acknowledgement: [
+    '/audit/auditors/:id/acknowledgement/:entry/edit',
+    '/audit/auditors/:id/acknowledgement/:entry/mistake',
+  ],
   auditor_duty: ['/audit/auditors/:id/duties/:duty/mistake'],
   auditor_kin: ['/audit/auditors/:id/kin/:kin/mistake'],
   auditor_leave: ['/audit/schedule/leaves/:leave', '/audit/schedule/leaves/:leave/removal'],
-  auditor_training: ['/audit/auditors/:id/trainings/:training/removal'],
+  auditor_training: ['/audit/auditors/:id/trainings/:training/edit', '/audit/auditors/:id/trainings/:training/removal'],
   cross_reference: [`${engagement}/references/:fromId/:toId/removal`],
   distribution: [`${engagement}/distribution/:paper/:entry/mistake`, `${engagement}/correction`],
   document_request: [
@@ -98,7 +99,10 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   hit_explanation: [`${engagement}/ledgers/:ledgerId/explanations/:explanationId/revocation`],
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
   // It is signed on screen: the next one replaces it, and both stay.
-  independence_confirmation: ['/audit/units/:id/confirmation'],
+  independence_confirmation: [
+    '/audit/units/:id/confirmation/:entry/edit',
+    '/audit/units/:id/confirmation/:entry/mistake',
+  ],
   ledger: [`${engagement}/ledgers/:ledgerId/removal`, `${engagement}/ledgers/:ledgerId/withdrawal`],
   ledger_finding: {derived: 'ties the hits of a test to the finding that was drafted from them'},
   ledger_result: {derived: 'computed from a ledger; a test with other parameters gives another result'},

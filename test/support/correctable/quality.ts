@@ -2,6 +2,7 @@ import type {CorrectedBy} from './corrected-by.ts'
 
 export const qualityCorrections: Record<string, CorrectedBy> = {
   quality_assessment: [
+    '/audit/quality/assessments/:id/dates',
     '/audit/quality/assessments/:id/revision',
     '/audit/quality/assessments/:id/revision/removal',
     '/audit/quality/assessments/:id/reopening',

@@ -23,11 +23,9 @@ export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
 /** Triggers refuse every update of these. */
 const appendOnly = new Set([
-  'auditor_acknowledgement',
   'follow_up',
   'holiday_change',
   'holiday_year',
-  'independence_confirmation',
   'issued_paper',
   'office_parameter',
   'rule_result_past',

@@ -1,6 +1,7 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 import type {RuleFile} from '#core/rules'
+import {yearlyFormerFacts} from './former-facts/yearly.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -24,6 +25,8 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
   'comptroller-general/charter-reviewed-yearly': ['585b3eea2ed018b5'],
+  'comptroller-general/code-of-ethics-acknowledged': ['b57d82e73f730366'],
+  'comptroller-general/external-assessment-every-five-years': ['25a7e1ef86fb66b6'],
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
@@ -34,6 +37,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'interior/monthly-report-sent': ['9f90ee2f798e0317'],
   'internal-auditors/agreed-action-on-time': ['81706464f6c7ca2f'],
   'internal-auditors/assessment-results-reported': ['d7c2269943b9167c'],
+  'internal-auditors/auditor-training-hours': ['3b93985f14957f24'],
   'internal-auditors/finding-five-parts': ['3001bf649a201b09'],
   'internal-auditors/high-risk-units-planned-or-explained': ['f00606cfa2bb5c65'],
   'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
@@ -131,6 +135,8 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
       },
     },
   ],
+  'comptroller-general/code-of-ethics-acknowledged': [byLatestAct('auditor', 'ethicsAcknowledgedOn')],
+  ...yearlyFormerFacts,
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [

@@ -12,8 +12,11 @@ declare module '#core/rules' {
   }
 }
 
-/** A record belongs to the period of its fiscal year or of its day. `id` is that of the page that shows it. */
-export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null})
+/**
+ * A record belongs to the period of its fiscal year or of its day. An act that states `forYear` belongs to that fiscal
+ * year once it is done. `id` is that of the page that shows the record.
+ */
+export type DutyRow = {id: string} & ({fiscalYear: number} | {day: Day | null; forYear?: number | null})
 
 export type DutyPeriod = ReturnType<typeof periodOf>
 
@@ -64,7 +67,10 @@ export const periodId = (ownerId: string, startsOn: Day): string =>
 
 export const periodOfId = (duty: CalendarDuty, id: string) => periodOf(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
 
-export const dayOfRow = (row: DutyRow): Day | null => ('day' in row ? row.day : fiscalYearStart(row.fiscalYear))
+export function dayOfRow(row: DutyRow): Day | null {
+  if (!('day' in row)) return fiscalYearStart(row.fiscalYear)
+  return row.day && row.forYear ? fiscalYearStart(row.forYear) : row.day
+}
 
 export function isIn({startsOn, endsOn}: DutyPeriod, row: DutyRow): boolean {
   const day = dayOfRow(row)
@@ -80,23 +86,3 @@ export const actSubject = (name: string, label: Bilingual): Subject => ({
     doneOn: {type: 'date', label: {th: `วันที่${label.th.replace(/^การ/, '')}`, en: `day of the ${label.en}`}},
   },
 })
-
-type Acts = PeriodRead<DutyRow & {day: Day | null}>
-
-const daysOf = ({rows}: Acts): Day[] => rows.flatMap(({day}) => day ?? []).sort()
-
-/** An act that is owed once in each period. The next one makes up, late, for a period without any. */
-export function oncePerPeriod(period: Acts): Facts {
-  const {startsOn, endsOn, beginsOn, day, row} = period
-  const days = daysOf(period)
-  // it may have been done on paper before the records begin, unless the office has typed that time too
-  const isUnknown = !row && startsOn < beginsOn && day > endsOn && !days.some((each) => each < startsOn)
-  return {countsFrom: addDays(startsOn, -1), ...(!isUnknown && {doneOn: days.find((each) => each >= startsOn) ?? null})}
-}
-
-/** The same, counted from last year's act, or from the eve of the records, on which it may last have been done. */
-export function sinceLastTime(period: Acts): Facts {
-  const isLastYear = (day: Day) => fiscalYearOf(day) === period.fiscalYear - 1
-  const countsFrom = [addDays(period.beginsOn, -1), ...daysOf(period)].findLast(isLastYear)
-  return {...oncePerPeriod(period), ...(countsFrom && {countsFrom})}
-}

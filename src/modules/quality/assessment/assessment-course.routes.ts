@@ -4,7 +4,7 @@ import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {auditProposal, recordNotes} from '#modules/audit'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
-import {type Ctx, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
+import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {edition} from '../standard/standard.ts'
 import {
   adoptEdition,
@@ -14,7 +14,7 @@ import {
   reopenAssessment,
   startAssessment,
 } from './assessment.actions.ts'
-import {checkConclusion, conclusionFields, givingUpFields, sendingFields} from './assessment.fields.ts'
+import {checkConclusion, conclusionFields, datesFields, givingUpFields, sendingFields} from './assessment.fields.ts'
 import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {
@@ -26,8 +26,10 @@ import {
   isHeard,
   isOfPast,
   isOpen,
+  isReportedOnPaper,
   takesOverall,
 } from './assessment.ts'
+import {datesCorrection} from './assessment-dates.actions.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
@@ -137,6 +139,14 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
     ...named,
     run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
     flash: 'assessment.said.sent',
+  })
+  form('dates', {
+    path: `${one}/dates`,
+    load: loadAssessment(deps, 'edit'),
+    ...correctionForm(deps, datesCorrection),
+    fields: datesFields,
+    adapt: (row) => (isReportedOnPaper(row) ? {} : {reportedOn: null}),
+    lead: named.lead,
   })
   form('amend', {
     path: `${one}/revision`,

@@ -195,7 +195,8 @@ export async function concludeAssessment(
     conclusion: band.name,
     summary,
     completedOn,
-    improvementPlanOn: improvementPlanOn ?? (planned ? tx.today : null),
+    // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
+    improvementPlanOn: improvementPlanOn ?? (planned ? (row.improvementPlanOn ?? completedOn) : null),
   } as const
   await assessments.change(tx, row, changes, 'concluded', event)
   if (completedOn)

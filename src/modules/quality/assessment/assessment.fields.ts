@@ -1,6 +1,6 @@
 // The fields of an assessment's forms, and of those of one practice.
 import type {Translate} from '#core'
-import {field, type Input, type Option, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Option, type Versioned} from '#web'
 import {choice, optionalChoice, optionalText, problemAt, wholeNumber} from '#web/fields'
 import type {Scale} from '../standard/standard.ts'
 import {forms} from './assessment.ts'
@@ -44,6 +44,15 @@ export const checkConclusion = ({completedOn, ...after}: Partial<ConclusionText>
     const day = after[name]
     return completedOn && day && day < completedOn ? [problemAt(name, 'assessment.problem.beforeCompleted')] : []
   })
+
+/** A date that is left empty stays as it is. */
+export const datesFields = {
+  completedOn: field.actDay({label: 'assessment.fact.completedOn'}),
+  improvementPlanOn: field.actDay({label: 'assessment.fact.improvementPlanOn', optional: true}),
+  reportedOn: field.actDay({label: 'assessment.fact.reportedOn', optional: true}),
+  reason: correctionReason,
+}
+export type CorrectedDates = Input<typeof datesFields>
 
 export const sendingFields = {
   sentLetter: field.text(255, {label: 'assessment.sentLetter'}),

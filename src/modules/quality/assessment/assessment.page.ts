@@ -165,6 +165,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
       ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
         ? [item('assessment.giveUp.title', 'trash', 'removal')]
         : []),
+      ...(isCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
     ],
   }
 }

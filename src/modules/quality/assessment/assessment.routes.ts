@@ -104,6 +104,9 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => aboveAssessments(t),
   })
   const thisYear = () => fiscalYearOf(deps.clock.today())
+  /** The year that a result's link names, or else the running year. */
+  const linkedYear = (ctx: Ctx) =>
+    Math.min(yearField.schema.safeParse(queryOf(ctx).year).data ?? thisYear(), thisYear())
   /** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
   const unitFor = (action: 'prepare' | 'edit') => (ctx: Ctx) => {
     const {ability} = ctx.state.caller
@@ -116,11 +119,12 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     postTo: assessmentsPath,
     load: unitFor('prepare'),
     fields: {year: yearField},
-    async widgets(_, t, {state}) {
-      const own = (await visibleAssessments(deps.db, state.caller.ability)).filter(isSelf)
-      const years = [0, 1, 2]
-        .map((ago) => thisYear() - ago)
-        .filter((year) => !own.some((row) => row.fiscalYear === year))
+    suggest: (_, ctx) => ({year: String(linkedYear(ctx))}),
+    async widgets(_, t, ctx) {
+      const own = (await visibleAssessments(deps.db, ctx.state.caller.ability)).filter(isSelf)
+      const years = [...new Set([...[0, 1, 2].map((ago) => thisYear() - ago), linkedYear(ctx)])].filter(
+        (year) => !own.some((row) => row.fiscalYear === year),
+      )
       return yearChoice(years, t)
     },
     run: (tx, unit, {year}) => beginSelfAssessment(tx, unit.id, year),

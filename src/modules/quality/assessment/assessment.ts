@@ -56,3 +56,18 @@ export const awaitsSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'o
   !isCompleted(row) || row.onPaper === 1
 
 export const forms = ['full', 'validated-self-assessment'] as const
+
+/** Whether the date of the report was typed with the conclusion. Otherwise it is the date of the governor's signature. */
+export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
+  row.state === 'reported' && row.decisionId === null
+
+/** A report counts for its assessment's year, unless the assessment was made and reported before that year began. */
+export const reportAct = ({
+  id,
+  fiscalYear,
+  reportedOn,
+}: Pick<QualityAssessmentTable, 'id' | 'fiscalYear' | 'reportedOn'>) => ({
+  id,
+  day: reportedOn,
+  forYear: reportedOn === null ? fiscalYear : Math.min(fiscalYear, fiscalYearOf(reportedOn)),
+})

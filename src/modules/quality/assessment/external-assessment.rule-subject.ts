@@ -1,13 +1,13 @@
 import {translator} from '#core'
 import type {RuleSubject, Subject, Term} from '#core/rules'
 import {assessorsById, tieRecords} from '../assessor/assessor.store.ts'
-import {teamPath} from '../assessor/assessor.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
-import {type Chosen, staying, teamFacts} from '../assessor/selection.ts'
+import {type Chosen, teamFacts} from '../assessor/selection.ts'
 import {tiesOf} from '../assessor/tie.ts'
+import {externalAssessmentForm} from '../resolving-forms.ts'
 import {edition} from '../standard/standard.ts'
 import {externalAssessments, standardsRated} from './assessment.store.ts'
-import {assessmentPath, assessmentSubject} from './assessment.ts'
+import {assessmentSubject} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 
 /** A number that the office may set and a rule looks at by itself; 0 means that nothing is demanded. */
@@ -44,8 +44,6 @@ const externalAssessment: Subject = {
   terms: {asked: requiredNumberTerm},
 }
 
-const ofTeam = new Set(['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia'])
-
 /** External assessments of every kind. */
 export const externalAssessmentRuleSubject: RuleSubject = {
   subject: externalAssessment,
@@ -57,9 +55,12 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     const rows = await externalAssessments(db, which)
     const ids = rows.map(({id}) => id)
     const rated = await standardsRated(db, ids)
-    const selections = staying(await selectionsOf(db, ids))
-    const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
+    // Ending an assessor's part after the completion does not change who made the assessment.
+    const selections = (await selectionsOf(db, ids)).filter(
+      ({assessmentId, endedOn}) => endedOn === null || endedOn > (completed.get(assessmentId) ?? endedOn),
+    )
+    const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
     const teams = new Map<string, Chosen[]>()
     for (const [unitId, own] of Map.groupBy(assessors, (each) => each.unitId)) {
       const records = await tieRecords(db, unitId, own, day)
@@ -87,7 +88,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: (id, fact) => (ofTeam.has(fact) ? teamPath(id) : assessmentPath(id)),
+  mend: externalAssessmentForm,
   touchedBy: {
     // changes to these may change whether an assessor is independent and qualified
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],

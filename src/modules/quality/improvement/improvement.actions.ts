@@ -22,6 +22,11 @@ export const planFields = {
   remedy: field.textarea(8000, {label: 'improvement.remedy'}),
   ownerId: field.reference({label: 'improvement.fact.owner'}),
   dueOn: field.plannedDay({label: 'improvement.fact.dueOn'}),
+  plannedOn: field.actDay({
+    label: 'assessment.onPaperDay.improvementPlanOn',
+    help: 'improvement.plannedOnHelp',
+    optional: true,
+  }),
 }
 type PlanText = Versioned<typeof planFields>
 
@@ -54,25 +59,32 @@ async function standing(
 }
 
 /** Says who does it, and by when. The plan counts as made once this is known for every improvement. */
-export async function planAction(tx: Tx, id: string, {remedy, ownerId, dueOn, version}: PlanText): Promise<void> {
+export async function planAction(
+  tx: Tx,
+  id: string,
+  {remedy, ownerId, dueOn, plannedOn, version}: PlanText,
+): Promise<void> {
   const row = await standing(tx, id, 'plan', version)
   const ownerName = await ownerNameOf(tx, row.unitId, ownerId, dueOn)
   await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn}, 'planned')
-  await settlePlan(tx, row.assessmentId)
+  await settlePlan(tx, row.assessmentId, plannedOn ?? tx.today)
 }
 
 export async function passAction(tx: Tx, id: string, ownerId: string): Promise<void> {
   const row = await improvements.lockForUpdate(tx, id, 'plan', null)
-  await planAction(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today})
+  await planAction(tx, id, {...row, ownerId, dueOn: row.dueOn ?? tx.today, plannedOn: null})
 }
 
 /** Records the first day on which every improvement had an owner and a day. */
-async function settlePlan(tx: Tx, assessmentId: string): Promise<void> {
+async function settlePlan(tx: Tx, assessmentId: string, plannedOn: string): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)
   if (!assessment || assessment.improvementPlanOn !== null) return
+  if (plannedOn > tx.today) throw invalidField('plannedOn', 'improvement.problem.future')
+  if (assessment.completedOn && plannedOn < assessment.completedOn)
+    throw invalidField('plannedOn', 'assessment.problem.beforeCompleted')
   const actions = await actionsOfAssessment(tx.db, assessmentId)
   if (!actions.filter(isStanding).every(isPlanned)) return
-  await assessments.change(tx, assessment, {improvementPlanOn: tx.today}, 'improvement-planned')
+  await assessments.change(tx, assessment, {improvementPlanOn: plannedOn}, 'improvement-planned')
 }
 
 async function follow(

@@ -163,6 +163,8 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
       return requireAuditors(deps)(row, ctx)
     },
     fields: planFields,
+    adapt: async ({assessmentId}) =>
+      (await assessmentById(deps.db, assessmentId))?.improvementPlanOn ? {plannedOn: null} : {},
     widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
     values: (row) => row,
     version: (row) => row.version,

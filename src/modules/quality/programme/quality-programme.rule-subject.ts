@@ -1,9 +1,12 @@
 import {canSome, type RecordKind} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
 import {auditUnitNames} from '#modules/audit'
+import {beginningOfRecords, lawNumbers} from '#modules/compliance'
 import type {Day} from '#thai'
 import {assessmentsPath, selfKind} from '../assessment/assessment.ts'
+import {externalCycleForm} from '../resolving-forms.ts'
+import {externalCycles} from './external-cycles.ts'
 import {assessmentsBy, unitsWithProgramme, visibleProgrammeIds} from './quality-programme.store.ts'
 
 /** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
@@ -39,10 +42,19 @@ const qualityProgramme: Subject = {
         en: 'day results of an assessment were last reported to the governor',
       },
     },
+    ...occurrenceFacts,
+    countsFrom: {
+      ...occurrenceFacts.countsFrom,
+      label: {
+        th: 'วันที่ประเมินจากภายนอกครั้งก่อนหรือวันที่จัดตั้งหน่วยตรวจสอบภายใน',
+        en: 'day of the previous external assessment or of the unit’s establishment',
+      },
+    },
   },
 }
 
 const programmeSubject = 'QualityProgramme'
+const cycleRule = 'comptroller-general/external-assessment-every-five-years'
 
 type Done = Awaited<ReturnType<typeof assessmentsBy>>[number]
 
@@ -68,21 +80,37 @@ export const programmeRuleSubject: RuleSubject = {
   subject: qualityProgramme,
   record: programmeSubject,
   keeper: 'chief-auditor',
-  async facts({db, clock}, which, on = null) {
+  async facts(deps, which, on = null) {
+    const {db, clock} = deps
+    const today = on ?? clock.today()
     const all = await unitsWithProgramme(db)
     const units =
       'ids' in which
         ? all.filter(({id}) => which.ids.includes(id))
         : all.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const done = Map.groupBy(await assessmentsBy(db, idsOf(units), on ?? clock.today()), ({unitId}) => unitId)
+    const done = Map.groupBy(await assessmentsBy(db, idsOf(units), today), ({unitId}) => unitId)
+    const law = await lawNumbers(deps, cycleRule)
+    const {named} = await beginningOfRecords(deps, qualityProgramme.name, on)
+    const cyclesOf = (id: string, establishedOn: Day | null) =>
+      externalCycles({
+        establishedOn,
+        assessedOn: (done.get(id) ?? []).flatMap(({kind, completedOn}) =>
+          kind === selfKind ? [] : (completedOn ?? []),
+        ),
+        inForceFrom: law.periods[0]?.from ?? today,
+        recordsBeginOn: named,
+        today,
+        deadlineAfter: (countsFrom) => law.dueOn({countsFrom}),
+      })
     return units.map(({id, name, openedOn}) => ({
       id,
       unitId: id,
       label: name,
       facts: programmeFacts(openedOn, done.get(id) ?? []),
+      occurrences: {[cycleRule]: cyclesOf(id, openedOn)},
     }))
   },
-  mend: (id, fact) => (fact === 'auditUnitEstablishedOn' ? `/personnel/units/${id}` : assessmentsPath),
+  mend: (_id, _fact, context) => (context.ruleId === cycleRule ? externalCycleForm(context) : assessmentsPath),
   touchedBy: {
     hears: ['QualityAssessment', 'Unit'],
     ids: async (db) => (await unitsWithProgramme(db)).map(({id}) => id),

@@ -1,4 +1,4 @@
-import type {Subject, Term} from '#core/rules'
+import {occurrenceFacts, type Subject, type Term} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {incompatibleDuties} from './auditor.ts'
 
@@ -32,6 +32,13 @@ export const auditor: Subject = {
         th: 'วันที่รับทราบจรรยาบรรณการตรวจสอบภายในครั้งล่าสุด',
         en: 'day the code of ethics was last acknowledged',
       },
+    },
+    ...occurrenceFacts,
+    yearEndsOn: {
+      type: 'date',
+      plan: true,
+      ofOccurrence: true,
+      label: {th: 'วันสิ้นปีงบประมาณ', en: 'last day of the fiscal year'},
     },
   },
   terms: {fiscalYearEnd: fiscalYearEndTerm},

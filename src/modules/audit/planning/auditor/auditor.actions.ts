@@ -1,8 +1,9 @@
-import {type Action, can, type Reasoned, type Tx} from '#core'
+import {type Action, can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {agenciesById} from '../../agencies.ts'
-import type {Duty, Training} from './auditor.fields.ts'
+import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
+import type {Acknowledgement, Confirmation, Duty, Training} from './auditor.fields.ts'
 import {
   type AuditorRow,
   acknowledgements,
@@ -12,7 +13,7 @@ import {
   trainings,
   visibleAuditor,
 } from './auditor.store.ts'
-import {hoursOf, minutesOf} from './auditor.ts'
+import {ethicsRule, hoursOf, independenceRule, minutesOf, trainingRule} from './auditor.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
@@ -50,10 +51,12 @@ export const dutyWithdrawal = duties.withdrawal({
 })
 
 /** @throws Refusal invalid at `heldOn`: in the future */
-export async function recordTraining(tx: Tx, id: string, {topic, heldOn, hours}: Training): Promise<void> {
+export async function recordTraining(tx: Tx, deps: Deps, id: string, input: Training): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'train')
-  if (heldOn > tx.today) throw invalidField('heldOn', 'audit.problem.notYet')
-  const row = {officialId: id, topic, heldOn, minutes: minutesOf(hours)}
+  const {topic, heldOn, hours} = input
+  const act = {dateField: 'heldOn', day: heldOn, fiscalYear: input.fiscalYear}
+  const fiscalYear = await resolveCountedYear(tx, deps, {rule: trainingRule, ownerId: id}, act)
+  const row = {officialId: id, topic, heldOn, fiscalYear, minutes: minutesOf(hours)}
   await trainings.add(tx, row, 'training-recorded', {unitId, after: {hours}})
 }
 
@@ -64,16 +67,80 @@ export const trainingWithdrawal = trainings.withdrawal({
     trainings.remove(tx, row, 'training-removed', {unitId, before: {hours: hoursOf(row.minutes)}}),
 })
 
+/** A correction that states no year keeps the stored year. */
+type CorrectedAct<DateField extends string> = Reasoned & Record<DateField, Day> & {fiscalYear: number | null}
+
+export const trainingCorrection = trainings.correction({
+  parent: (tx, id) => auditorFor(tx, id, 'train'),
+  version: 'none',
+  apply(tx, row, input: CorrectedAct<'heldOn'>, {parent: {unitId}}) {
+    const {heldOn, reason} = input
+    const fiscalYear = input.fiscalYear ?? row.fiscalYear
+    validateYearlyAct(tx, {dateField: 'heldOn', day: heldOn, fiscalYear})
+    return trainings.change(tx, row, {heldOn, fiscalYear}, 'training-corrected', {unitId, reason})
+  },
+})
+
 /** Records that an auditor knows and keeps the code of ethics. Nobody can declare this for him. */
-export async function acknowledgeEthics(tx: Tx, id: string): Promise<void> {
+export async function acknowledgeEthics(tx: Tx, deps: Deps, id: string, input: Acknowledgement): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'acknowledge')
-  await acknowledgements.add(tx, {officialId: id, acknowledgedOn: tx.today}, 'ethics-acknowledged', {unitId})
+  const act = {dateField: 'acknowledgedOn', day: input.acknowledgedOn ?? tx.today, fiscalYear: input.fiscalYear}
+  const fiscalYear = await resolveCountedYear(tx, deps, {rule: ethicsRule, ownerId: id}, act)
+  await acknowledgements.add(tx, {officialId: id, acknowledgedOn: act.day, fiscalYear}, 'ethics-acknowledged', {unitId})
 }
 
-/** Records the head's yearly confirmation that the unit is independent, with any limitations. */
-export async function confirmIndependence(tx: Tx, unitId: string, {limits}: {limits: string | null}): Promise<void> {
+export const acknowledgementCorrection = acknowledgements.correction({
+  parent: (tx, id) => auditorFor(tx, id, 'acknowledge'),
+  version: 'none',
+  apply(tx, row, input: CorrectedAct<'acknowledgedOn'>, {parent: {unitId}}) {
+    const {acknowledgedOn, reason} = input
+    const fiscalYear = input.fiscalYear ?? row.fiscalYear
+    validateYearlyAct(tx, {dateField: 'acknowledgedOn', day: acknowledgedOn, fiscalYear})
+    return acknowledgements.change(tx, row, {acknowledgedOn, fiscalYear}, 'acknowledgement-corrected', {unitId, reason})
+  },
+})
+
+export const acknowledgementWithdrawal = acknowledgements.withdrawal({
+  parent: (tx, id) => auditorFor(tx, id, 'acknowledge'),
+  version: 'none',
+  apply: (tx, row, {reason}: Reasoned, {parent: {unitId}}) =>
+    acknowledgements.remove(tx, row, 'acknowledgement-withdrawn', {unitId, reason}),
+})
+
+/** @throws Refusal not-found, forbidden */
+async function unitToConfirm(tx: Tx, unitId: string) {
   const unit = (await auditUnits(tx.db)).find(({id}) => id === unitId)
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('confirm', 'AuditUnit', unit)
-  await confirmations.add(tx, {unitId, confirmedOn: tx.today, limits}, 'independence-confirmed')
+  return unit
 }
+
+/** Records the head's yearly confirmation that the unit is independent, with any limitations. */
+export async function confirmIndependence(tx: Tx, deps: Deps, unitId: string, input: Confirmation): Promise<void> {
+  await unitToConfirm(tx, unitId)
+  const act = {dateField: 'confirmedOn', day: input.confirmedOn ?? tx.today, fiscalYear: input.fiscalYear}
+  const fiscalYear = await resolveCountedYear(tx, deps, {rule: independenceRule, ownerId: unitId}, act)
+  await confirmations.add(
+    tx,
+    {unitId, confirmedOn: act.day, fiscalYear, limits: input.limits},
+    'independence-confirmed',
+  )
+}
+
+export const confirmationCorrection = confirmations.correction({
+  parent: (tx, id) => unitToConfirm(tx, id),
+  version: 'none',
+  apply(tx, row, input: CorrectedAct<'confirmedOn'>, {parent: {unitId}}) {
+    const {confirmedOn, reason} = input
+    const fiscalYear = input.fiscalYear ?? row.fiscalYear
+    validateYearlyAct(tx, {dateField: 'confirmedOn', day: confirmedOn, fiscalYear})
+    return confirmations.change(tx, row, {confirmedOn, fiscalYear}, 'confirmation-corrected', {unitId, reason})
+  },
+})
+
+export const confirmationWithdrawal = confirmations.withdrawal({
+  parent: (tx, id) => unitToConfirm(tx, id),
+  version: 'none',
+  apply: (tx, row, {reason}: Reasoned, {parent: {unitId}}) =>
+    confirmations.remove(tx, row, 'confirmation-withdrawn', {unitId, reason}),
+})

@@ -3,6 +3,7 @@ import type {Problem} from '#lib'
 import {type Day, plainNumber} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
+import {countedYearField} from '../../yearly-act.ts'
 import {dutyKinds} from './auditor.ts'
 
 export const dutyFields = {
@@ -40,5 +41,19 @@ export const trainingFields = {
   topic: field.text(255, {label: 'audit.training.topic'}),
   heldOn: field.actDay({label: 'audit.training.heldOn', help: 'audit.training.heldOnHelp'}),
   hours: field.custom({kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'}, hours),
+  fiscalYear: countedYearField,
 }
 export type Training = Input<typeof trainingFields>
+
+export const acknowledgementFields = {
+  acknowledgedOn: field.actDay({label: 'audit.acknowledgement.day', help: 'audit.yearlyAct.dayHelp', optional: true}),
+  fiscalYear: countedYearField,
+}
+export type Acknowledgement = Input<typeof acknowledgementFields>
+
+export const confirmationFields = {
+  confirmedOn: field.actDay({label: 'audit.unit.confirmedOn', help: 'audit.yearlyAct.dayHelp', optional: true}),
+  fiscalYear: countedYearField,
+  limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true}),
+}
+export type Confirmation = Input<typeof confirmationFields>

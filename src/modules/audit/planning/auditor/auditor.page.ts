@@ -8,7 +8,7 @@ import {kinPath} from '../../fieldwork/team/auditor-kin.ts'
 import type {Standing} from '../../standing.ts'
 import type {AuditorDutyTable, AuditorTrainingTable, IndependenceConfirmationTable} from '../../tables.ts'
 import type {AuditorRecords, AuditorRow, AuditUnit} from './auditor.store.ts'
-import {auditorPath, auditorsPath, hoursOf, isHeldOn} from './auditor.ts'
+import {auditorPath, auditorsPath, confirmationPath, hoursOf, isHeldOn} from './auditor.ts'
 
 type UnitRead = {
   unit: AuditUnit
@@ -29,7 +29,10 @@ export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ab
     units: units.map(({unit, confirmations, panels}) => ({
       name: unit.name,
       facts: unitFacts(unit, confirmations, lang, t),
-      confirm: can(ability, 'confirm', 'AuditUnit', unit) ? `/audit/units/${unit.id}/confirmation` : null,
+      confirm: can(ability, 'confirm', 'AuditUnit', unit) ? confirmationPath(unit.id) : null,
+      confirmations: confirmations.map((row) =>
+        yearlyActRow(row, row.confirmedOn, confirmationPath(unit.id), can(ability, 'confirm', 'AuditUnit', unit)),
+      ),
       panels,
     })),
     isUnlisted,
@@ -42,6 +45,18 @@ export function auditorsPage({rows, standings, units, isUnlisted}: ListRead, {ab
     empty: {why: t('audit.auditors.none'), todo: t('audit.auditors.noneTodo'), action: null},
   }
 }
+
+const yearlyActRow = (
+  {id, fiscalYear}: {id: string; fiscalYear: number | null},
+  doneOn: Day,
+  path: string,
+  mayCorrect: boolean,
+) => ({
+  doneOn,
+  fiscalYear,
+  correction: mayCorrect ? `${path}/${id}/edit` : null,
+  mistake: mayCorrect ? `${path}/${id}/mistake` : null,
+})
 
 function unitFacts(unit: AuditUnit, confirmations: IndependenceConfirmationTable[], lang: Lang, t: Translate) {
   const [latest] = confirmations
@@ -99,6 +114,10 @@ export function auditorPage({row, standing, records, panels, history}: OneRead, 
     ],
     duties: [...records.duties].reverse().map((duty) => dutyRow(duty, path, may('record'), today, t)),
     trainings: records.trainings.map((training) => trainingRow(training, path, may('train'), t)),
+    acknowledgements: records.acknowledgements.map((each) =>
+      yearlyActRow(each, each.acknowledgedOn, `${path}/acknowledgement`, may('acknowledge')),
+    ),
+    newAcknowledgement: may('acknowledge') ? `${path}/acknowledgement` : null,
     kin: can(ability, 'read', 'AuditorKin', {officialId: row.id, unitId: row.unitId}) ? kinPath(row.id) : null,
     newDuty: may('record') ? `${path}/duties/new` : null,
     newTraining: may('train') ? `${path}/trainings/new` : null,
@@ -133,11 +152,18 @@ function dutyRow(duty: AuditorDutyTable, path: string, may: boolean, today: Day,
   }
 }
 
-function trainingRow({id, topic, heldOn, minutes}: AuditorTrainingTable, path: string, may: boolean, t: Translate) {
+function trainingRow(
+  {id, topic, heldOn, fiscalYear, minutes}: AuditorTrainingTable,
+  path: string,
+  may: boolean,
+  t: Translate,
+) {
   return {
     topic,
     heldOn,
+    fiscalYear,
     hours: hoursOf(minutes),
+    correction: may ? `${path}/trainings/${id}/edit` : null,
     removal: may
       ? confirmButton(
           {

@@ -5,11 +5,14 @@ import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
+  correctionForm,
+  correctionReason,
   field,
   formGroup,
   idParam,
   loadEntry,
   panelsOf,
+  queryOf,
   type Routes,
   readerOf,
   show,
@@ -19,31 +22,39 @@ import {
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {staffOf} from '../../fieldwork/paper/signer.store.ts'
 import {standings} from '../../standing.ts'
+import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
   acknowledgeEthics,
+  acknowledgementCorrection,
+  acknowledgementWithdrawal,
+  confirmationCorrection,
+  confirmationWithdrawal,
   confirmIndependence,
   dutyWithdrawal,
   finishDuty,
   recordDuty,
   recordTraining,
+  trainingCorrection,
   trainingWithdrawal,
 } from './auditor.actions.ts'
-import {checkPeriod, dutyFields, trainingFields} from './auditor.fields.ts'
+import {acknowledgementFields, checkPeriod, confirmationFields, dutyFields, trainingFields} from './auditor.fields.ts'
 import {auditorPage, auditorsPage} from './auditor.page.ts'
 import {
   type AuditorRow,
+  type AuditUnit,
   auditUnits,
   confirmationsOf,
   recordsOf,
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath} from './auditor.ts'
+import {auditorPath, auditorsPath, confirmationPath, ethicsRule, independenceRule, trainingRule} from './auditor.ts'
 
 const one = `${auditorsPath}/:id`
 
 const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
+const correctionFields = {fiscalYear: correctedYearField, reason: correctionReason}
 
 /** The independence of the audit unit and of each of its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
@@ -98,7 +109,8 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/trainings`,
     load: auditorFor('train'),
     fields: trainingFields,
-    run: (tx, {id}, input) => recordTraining(tx, id, input),
+    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: trainingRule, ownerId: id}, queryOf(ctx)),
+    run: (tx, {id}, input) => recordTraining(tx, deps, id, input),
     flash: 'audit.said.trainingRecorded',
   })
   form('removeTraining', {
@@ -106,22 +118,84 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     ...withdrawalButton(deps, trainingWithdrawal, 'training'),
     flash: 'audit.said.trainingRemoved',
   })
-  form('acknowledge', {
-    postTo: `${one}/acknowledgement`,
-    run: (tx, {id}) => acknowledgeEthics(tx, id),
+  const loadTraining = loadEntry(
+    deps,
+    auditorFor('train'),
+    async (db, id) => (await recordsOf(db, [id])).trainings,
+    'training',
+  )
+  form('correctTraining', {
+    path: `${one}/trainings/:training/edit`,
+    load: loadTraining,
+    ...correctionForm(deps, trainingCorrection),
+    fields: {heldOn: trainingFields.heldOn, ...correctionFields},
+    wording: 'audit.yearlyAct.correction',
+  })
+  form('acknowledgement', {
+    path: `${one}/acknowledgement`,
+    load: auditorFor('acknowledge'),
+    fields: acknowledgementFields,
+    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: ethicsRule, ownerId: id}, queryOf(ctx)),
+    run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
   })
-  formGroup(router, deps, {...group, above: (_, t) => [listCrumb(t)]})('confirmation', {
-    path: '/audit/units/:id/confirmation',
-    async load({state, params}: Ctx) {
-      const unit = (await auditUnits(deps.db)).find(({id}) => id === params.id)
-      if (!unit || !can(state.caller.ability, 'read', 'AuditUnit', unit)) throw notFound()
-      if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
-      return unit
-    },
-    fields: {limits: field.textarea(2000, {label: 'audit.unit.limits', help: 'audit.unit.limitsHelp', optional: true})},
-    run: (tx, {id}, input) => confirmIndependence(tx, id, input),
+  const loadAcknowledgement = loadEntry(
+    deps,
+    auditorFor('acknowledge'),
+    async (db, id) => (await recordsOf(db, [id])).acknowledgements,
+    'entry',
+  )
+  form('correctAcknowledgement', {
+    path: `${one}/acknowledgement/:entry/edit`,
+    load: loadAcknowledgement,
+    ...correctionForm(deps, acknowledgementCorrection),
+    fields: {acknowledgedOn: field.actDay({label: 'audit.acknowledgement.day'}), ...correctionFields},
+    wording: 'audit.yearlyAct.correction',
+  })
+  form('withdrawAcknowledgement', {
+    path: `${one}/acknowledgement/:entry/mistake`,
+    load: loadAcknowledgement,
+    ...withdrawalForm(deps, acknowledgementWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({
+      what: t('auditCorrection.dated', {what: t('audit.auditor.acknowledgedOn'), day: entry.acknowledgedOn}),
+    }),
+  })
+  confirmationRoutes(router, deps)
+}
+
+function confirmationRoutes(router: Routes, deps: Deps): void {
+  async function load({state, params}: Ctx) {
+    const unit = (await auditUnits(deps.db)).find(({id}) => id === params.id)
+    if (!unit || !can(state.caller.ability, 'read', 'AuditUnit', unit)) throw notFound()
+    if (!can(state.caller.ability, 'confirm', 'AuditUnit', unit)) throw forbidden()
+    return unit
+  }
+  const path = confirmationPath(':id')
+  const form = formGroup<AuditUnit>(router, deps, {...group, load, above: (_, t) => [listCrumb(t)]})
+  form('confirmation', {
+    path,
+    fields: confirmationFields,
+    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: independenceRule, ownerId: id}, queryOf(ctx)),
+    run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',
+  })
+  const loadConfirmation = loadEntry(deps, load, confirmationsOf, 'entry')
+  form('correctConfirmation', {
+    path: `${path}/:entry/edit`,
+    load: loadConfirmation,
+    ...correctionForm(deps, confirmationCorrection),
+    fields: {confirmedOn: field.actDay({label: 'audit.unit.confirmedOn'}), ...correctionFields},
+    wording: 'audit.yearlyAct.correction',
+  })
+  form('withdrawConfirmation', {
+    path: `${path}/:entry/mistake`,
+    load: loadConfirmation,
+    ...withdrawalForm(deps, confirmationWithdrawal),
+    wording: 'auditCorrection.withdrawal',
+    lead: ({entry}, t) => ({
+      what: t('auditCorrection.dated', {what: t('audit.yearlyAct.confirmation'), day: entry.confirmedOn}),
+    }),
   })
 }
 

@@ -111,6 +111,50 @@ export async function auditorsToJudgeOn(db: Reader, which: Batch, day: Day) {
   return posted.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
 }
 
+/** Lists everybody who is or was posted to an audit unit, in order of id. */
+export function everPostedAuditors(db: Reader) {
+  const units = db.selectFrom('unit').select('id').where('kind', '=', 'audit-unit')
+  const posted = db
+    .selectFrom('officialPosting')
+    .select('officialId')
+    .where('unitId', 'in', units)
+    .where('supersededAt', 'is', null)
+    .union(db.selectFrom('official').select('id as officialId').where('unitId', 'in', units))
+  return db
+    .selectFrom(posted.as('posted'))
+    .innerJoin('official', 'official.id', 'posted.officialId')
+    .select(['id', 'title', 'firstName', 'surname', 'enteredOn', 'createdAt'])
+    .orderBy('id')
+    .execute()
+}
+
+/** Lists an auditor's acknowledgements. An auditor without any has one row of nulls, and a former auditor has no row. */
+export const acknowledgementsOfPosted = (db: Reader, id: string) =>
+  postedAuditors(db)
+    .leftJoin('auditorAcknowledgement as act', 'act.officialId', 'official.id')
+    .select(['act.id', 'act.acknowledgedOn as day', 'act.fiscalYear as forYear'])
+    .where('official.id', '=', id)
+    .execute()
+
+/** Lists an auditor's trainings, latest first, with the same conventions as `acknowledgementsOfPosted`. */
+export const trainingsOfPosted = (db: Reader, id: string) =>
+  postedAuditors(db)
+    .leftJoin('auditorTraining as act', 'act.officialId', 'official.id')
+    .select(['act.id', 'act.heldOn as day', 'act.fiscalYear as forYear'])
+    .where('official.id', '=', id)
+    .orderBy('act.heldOn', 'desc')
+    .execute()
+
+export const dutiesOfAuditor = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
+  db.selectFrom('auditorDuty').selectAll().where('officialId', '=', id).orderBy('fromDay').execute()
+
+export const confirmationActs = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('independenceConfirmation')
+    .select(['id', 'confirmedOn as day', 'fiscalYear as forYear'])
+    .where('unitId', '=', unitId)
+    .execute()
+
 export type AuditUnit = {
   id: string
   unitId: string
@@ -159,7 +203,8 @@ export async function recordsOf(db: Reader, ids: string[]): Promise<AuditorRecor
       .selectFrom('auditorAcknowledgement')
       .selectAll()
       .where('officialId', 'in', ids)
-      .orderBy('id')
+      .orderBy('acknowledgedOn', 'desc')
+      .orderBy('id', 'desc')
       .execute(),
   })
 }
@@ -171,7 +216,13 @@ export type AuditorRecords = {
 }
 
 export const confirmationsOf = (db: Reader, unitId: string): Promise<IndependenceConfirmationTable[]> =>
-  db.selectFrom('independenceConfirmation').selectAll().where('unitId', '=', unitId).orderBy('id', 'desc').execute()
+  db
+    .selectFrom('independenceConfirmation')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .orderBy('confirmedOn', 'desc')
+    .orderBy('id', 'desc')
+    .execute()
 
 /** The ids of the audit units the reader may read, as a subquery. */
 export const visibleAuditUnitIds = (db: Reader, ability: Ability) =>

@@ -11,6 +11,11 @@ export type DutyKind = (typeof dutyKinds)[number]
 
 export const auditorsPath = '/audit/auditors'
 export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
+export const confirmationPath = (unitId: string): string => `/audit/units/${unitId}/confirmation`
+
+export const ethicsRule = 'comptroller-general/code-of-ethics-acknowledged'
+export const trainingRule = 'internal-auditors/auditor-training-hours'
+export const independenceRule = 'internal-auditors/independence-confirmed-yearly'
 
 /** Whether somebody has a duty on a day. */
 export const isHeldOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>

@@ -2,10 +2,11 @@ import {can, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {type Ended, propose} from '#services/approvals'
 import {changesOf} from '../../approval.ts'
+import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
 import type {CharterReview, Publication} from './audit-charter.fields.ts'
 import {charters, chartersOf, reviews, reviewsOf, supersedeCharters} from './audit-charter.store.ts'
-import {charterMatter} from './audit-charter.ts'
+import {charterMatter, reviewRule} from './audit-charter.ts'
 
 /**
  * Creates the next edition as a draft that starts with the given text.
@@ -68,16 +69,32 @@ export async function publishCharter(tx: Tx, id: string, input: Publication): Pr
   await charters.change(tx, row, {publishedOn, publishedLetter}, 'published')
 }
 
-export async function reviewCharter(tx: Tx, id: string, input: CharterReview): Promise<void> {
+export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: CharterReview): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {reviewedOn, result, note} = input
-  if (reviewedOn > tx.today) throw invalidField('reviewedOn', 'audit.problem.notYet')
+  const act = {dateField: 'reviewedOn', day: reviewedOn, fiscalYear: input.fiscalYear}
+  const fiscalYear = await resolveCountedYear(tx, deps, {rule: reviewRule, ownerId: row.unitId}, act)
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
-  const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, result, note})
+  const {payload} = await reviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn
   await charters.change(tx, row, {reviewedOn: latest}, 'reviewed', {...payload, ...(note && {reason: note})})
 }
+
+export const reviewCorrection = reviews.correction({
+  parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),
+  version: 'none',
+  async apply(tx, review, input: Reasoned & Pick<CharterReview, 'reviewedOn' | 'fiscalYear'>, {parent: charter}) {
+    const {reviewedOn, reason} = input
+    const fiscalYear = input.fiscalYear ?? review.fiscalYear
+    validateYearlyAct(tx, {dateField: 'reviewedOn', day: reviewedOn, fiscalYear})
+    if (charter.approvedOn && reviewedOn < charter.approvedOn)
+      throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
+    await reviews.change(tx, review, {reviewedOn, fiscalYear}, 'review-corrected', {unitId: charter.unitId, reason})
+    const [latest] = await reviewsOf(tx.db, charter.id)
+    await charters.update(tx, charter, {reviewedOn: latest?.reviewedOn ?? null})
+  },
+})
 
 export const reviewWithdrawal = reviews.withdrawal({
   parent: (tx, id) => charters.lockForUpdate(tx, id, 'propose', null),

@@ -1,4 +1,5 @@
 import {field, type Versioned} from '#web'
+import {countedYearField} from '../../yearly-act.ts'
 
 export const textFields = {
   text: field.textarea(60_000, {label: 'audit.charter.text', help: 'audit.charter.textHelp', rows: 24}),
@@ -14,6 +15,7 @@ export type Publication = Versioned<typeof publicationFields>
 /** The yearly review. */
 export const reviewFields = {
   reviewedOn: field.actDay({label: 'audit.charter.reviewedOn'}),
+  fiscalYear: countedYearField,
   result: field.radios(['fit', 'revise'], 'audit.charter.result', {label: 'audit.charter.review.result'}),
   note: field.textarea(4000, {label: 'audit.charter.review.note', optional: true}),
 }

@@ -8,6 +8,8 @@ import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
+  correctionForm,
+  correctionReason,
   fact,
   formGroup,
   listPage,
@@ -17,6 +19,7 @@ import {
   type Panel,
   pageHead,
   panelsOf,
+  queryOf,
   type Routes,
   readerOf,
   show,
@@ -31,18 +34,20 @@ import {loadOwnUnit} from '../../load-own-unit.ts'
 import {type ApprovalRef, approvalRefs, auditProposal, returnedNotice} from '../../paper-refs.ts'
 import {recordNotes} from '../../signer-notes.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
+import {correctedYearField, suggestCountedYear} from '../../yearly-act.ts'
 import {
   draftCharter,
   editCharter,
   proposeCharter,
   publishCharter,
   reviewCharter,
+  reviewCorrection,
   reviewWithdrawal,
 } from './audit-charter.actions.ts'
 import {publicationFields, reviewFields, textFields} from './audit-charter.fields.ts'
 import {charterApproval, charterSheet} from './audit-charter.paper.ts'
 import {charterById, charters, reviewsOf, visibleCharters} from './audit-charter.store.ts'
-import {charterMatter, charterPath, chartersPath} from './audit-charter.ts'
+import {charterMatter, charterPath, chartersPath, reviewRule} from './audit-charter.ts'
 
 const nameOf = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
@@ -112,11 +117,13 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
     review: approved && may('propose') ? `${path}/review` : null,
     print: `${path}/print`,
     menu: row.state === 'draft' && may('draft') ? draftMenu(path, may('propose'), t) : [],
-    reviews: reviews.map(({id, reviewedOn, result, note, recordedByName}) => ({
+    reviews: reviews.map(({id, reviewedOn, fiscalYear, result, note, recordedByName}) => ({
       reviewedOn,
       result: t(`audit.charter.result.${result}`),
       note,
       by: recordedByName,
+      fiscalYear,
+      correction: may('propose') ? `${path}/reviews/${id}/edit` : null,
       mistake: may('propose') ? `${path}/reviews/${id}/mistake` : null,
     })),
     returned: returnedNotice(papers, row.state === 'draft', t),
@@ -180,12 +187,20 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   form('review', {
     path: `${one}/review`,
     fields: reviewFields,
+    suggest: ({unitId}, ctx) => suggestCountedYear(deps, {rule: reviewRule, ownerId: unitId}, queryOf(ctx)),
     version: (row) => row.version,
-    run: (tx, {id}, input, {version}) => reviewCharter(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => reviewCharter(tx, deps, id, {...input, version}),
     flash: 'audit.said.reviewed',
   })
   const proposable = loadById(deps, charters, 'propose')
   const loadReview = loadEntry(deps, proposable, reviewsOf, 'review')
+  form('correctReview', {
+    path: `${one}/reviews/:review/edit`,
+    load: loadReview,
+    ...correctionForm(deps, reviewCorrection),
+    fields: {reviewedOn: reviewFields.reviewedOn, fiscalYear: correctedYearField, reason: correctionReason},
+    wording: 'audit.yearlyAct.correction',
+  })
   form('withdrawal', {
     path: `${one}/reviews/:review/mistake`,
     load: loadReview,

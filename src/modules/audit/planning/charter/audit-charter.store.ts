@@ -44,6 +44,35 @@ export const reviewsOf = (db: Reader, charterId: string): Promise<AuditCharterRe
     .orderBy('id', 'desc')
     .execute()
 
+/** Lists a unit's editions, each once for every review. `requestId` is the approval request that awaits a signature. */
+export const editionsWithReviews = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('auditCharter')
+    .leftJoin('auditCharterReview as review', 'review.charterId', 'auditCharter.id')
+    .select(['auditCharter.id', 'auditCharter.state', 'auditCharter.approvedOn'])
+    .select(['review.id as reviewId', 'review.reviewedOn', 'review.fiscalYear'])
+    .select(({selectFrom}) =>
+      selectFrom('decision')
+        .select('decision.id')
+        .where('subject', '=', 'AuditCharter')
+        .whereRef('subjectId', '=', 'auditCharter.id')
+        .where('decision.state', '=', 'open')
+        .limit(1)
+        .as('requestId'),
+    )
+    .where('auditCharter.unitId', '=', unitId)
+    .execute()
+
+export type EditionWithReview = Awaited<ReturnType<typeof editionsWithReviews>>[number]
+
+type CharterAct = {id: string; reviewId: string | null; day: string | null; forYear: number | null}
+
+/** Lists the acts that count as a yearly review: the approval of each edition, and every review. */
+export const charterActs = (rows: readonly EditionWithReview[]): CharterAct[] => [
+  ...new Map(rows.map(({id, approvedOn}) => [id, {id, reviewId: null, day: approvedOn, forYear: null}])).values(),
+  ...rows.map(({id, reviewId, reviewedOn, fiscalYear}) => ({id, reviewId, day: reviewedOn, forYear: fiscalYear})),
+]
+
 /** Marks the edition that was in force until now as superseded. */
 export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =>
   db

@@ -1,7 +1,7 @@
 import type {RuleSubject, Subject} from '#core/rules'
 import {approverKeys, approvers} from '../../approver.ts'
 import {chartersToJudge} from './audit-charter.store.ts'
-import {charterPath} from './audit-charter.ts'
+import {charterForm} from './resolving-forms.ts'
 
 const auditCharter: Subject = {
   name: 'audit-charter',
@@ -40,5 +40,5 @@ export const charterRuleSubject: RuleSubject = {
       facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
     }))
   },
-  mend: (id) => charterPath(id),
+  mend: charterForm,
 }

@@ -1,0 +1,72 @@
+// The occurrences of an auditor's yearly duties: the code of ethics and the hours of training.
+import type {Occurrence} from '#core/rules'
+import {
+  allocateActs,
+  type Deadlines,
+  daysAhead,
+  mayBeOnPaper,
+  type YearlyAct,
+  yearlyDates,
+  yearOccurrence,
+} from '#modules/compliance'
+import {addDays, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
+import type {AuditorAcknowledgementTable, AuditorTrainingTable} from '../../tables.ts'
+import {hoursOf} from './auditor.ts'
+
+export type AuditorService = {
+  today: Day
+  /** The fiscal years for which the office keeps audit records, oldest first. */
+  years: readonly number[]
+  recordsBeginOn: Day | null
+  /** For a date after today, the answer is that of today. */
+  isAuditorOn(day: Day): boolean
+  law: Deadlines<'ethics', 'hours'>
+}
+
+const servedYears = ({years, isAuditorOn}: AuditorService) => years.filter((year) => isAuditorOn(fiscalYearEnd(year)))
+
+const withYearsOfActs = (years: readonly number[], acts: readonly YearlyAct[]): number[] =>
+  [...new Set([...years, ...acts.map(({day, forYear}) => forYear ?? fiscalYearOf(day))])].sort((a, b) => a - b)
+
+/** A year is judged if it has an acknowledgement, or if the official was an auditor on its deadline. */
+export function ethicsOccurrences(service: AuditorService, rows: readonly AuditorAcknowledgementTable[]): Occurrence[] {
+  const {today, isAuditorOn, law} = service
+  const acts = rows.map((row) => ({day: row.acknowledgedOn, forYear: row.fiscalYear})).filter(({day}) => day <= today)
+  const datesOf = yearlyDates({...service, acts}, servedYears(service))
+  const nextYear = fiscalYearOf(today) + 1
+  const years = [...service.years, nextYear]
+  return withYearsOfActs(years, acts).flatMap((year) => {
+    const deadlineOf = (countsFrom: Day) => law.dueOn('ethics', {countsFrom}) ?? fiscalYearEnd(year)
+    const facts = datesOf(year)
+    // An auditor who returns to the unit after the deadline has the rest of the year, like a newcomer.
+    if (!isAuditorOn(deadlineOf(facts.countsFrom))) facts.countsFrom = fiscalYearEnd(year - 1)
+    const dueOn = deadlineOf(facts.countsFrom)
+    if (year === nextYear && dueOn > addDays(today, daysAhead())) return []
+    if (!facts.doneOn && !(years.includes(year) && isAuditorOn(dueOn))) return []
+    return {...yearOccurrence(year), facts, hasLapsed: !isAuditorOn(today)}
+  })
+}
+
+const totalHours = (trainings: readonly {minutes: number}[]) =>
+  hoursOf(trainings.reduce((sum, {minutes}) => sum + minutes, 0))
+
+/** A year is judged if its hours were reached, or if the official was an auditor at its end. */
+export function trainingOccurrences(service: AuditorService, rows: readonly AuditorTrainingTable[]): Occurrence[] {
+  const {today, isAuditorOn, law} = service
+  const acts = rows
+    .map(({heldOn, fiscalYear, minutes}) => ({day: heldOn, forYear: fiscalYear, minutes}))
+    .filter(({day}) => day <= today)
+  const reachesGoal = (trainings: readonly {minutes: number}[], year: number) =>
+    totalHours(trainings) >= law.number('hours', fiscalYearEnd(year))
+  const isRecorded = (year: number) => !mayBeOnPaper({...service, acts}, year)
+  const served = servedYears(service)
+  const byYear = allocateActs(acts, served.filter(isRecorded), reachesGoal)
+  return withYearsOfActs(served, acts).flatMap((year) => {
+    const trainings = byYear.get(year) ?? []
+    const doneOn = trainings.find((_, index) => reachesGoal(trainings.slice(0, index + 1), year))?.day ?? null
+    if (doneOn === null && !served.includes(year)) return []
+    const trainingHoursThisFiscalYear = doneOn || isRecorded(year) ? totalHours(trainings) : undefined
+    const facts = {yearEndsOn: fiscalYearEnd(year), trainingHoursThisFiscalYear, doneOn}
+    return {...yearOccurrence(year), facts, hasLapsed: !isAuditorOn(today)}
+  })
+}

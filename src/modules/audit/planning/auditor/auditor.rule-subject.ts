@@ -1,0 +1,99 @@
+import type {Batch, Deps} from '#core'
+import {fullBatch, type RuleRecord, type RuleSubject} from '#core/rules'
+import {idsOf} from '#lib'
+import {beginningOfRecords, deadlines, fiscalYearsBetween} from '#modules/compliance'
+import {isOutOn, timelines} from '#modules/personnel'
+import {modulesOff} from '#services/settings'
+import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fullName} from '#thai'
+import {standings} from '../../standing.ts'
+import {auditorsToJudge, auditorsToJudgeOn, auditUnits, everPostedAuditors, recordsOf} from './auditor.store.ts'
+import {ethicsRule, trainingRule} from './auditor.ts'
+import {auditor} from './auditor-facts.ts'
+import {ethicsOccurrences, trainingOccurrences} from './auditor-years.ts'
+import {auditorForm} from './resolving-forms.ts'
+
+type Official = Awaited<ReturnType<typeof everPostedAuditors>>[number]
+
+/** Officials posted to an audit unit. A former auditor keeps the results of the years in the unit. */
+export const auditorRuleSubject: RuleSubject = {
+  subject: auditor,
+  record: 'Auditor',
+  changesBack: true,
+  keeper: 'chief-auditor',
+  async facts(deps, which, on = null) {
+    const all = await everPostedAuditors(deps.db)
+    const select = async (batch: Batch) =>
+      'ids' in batch
+        ? all.filter(({id}) => batch.ids.includes(id))
+        : all.filter(({id}) => id > (batch.after ?? '')).slice(0, batch.limit)
+    return fullBatch(which, select, (officials) => readAuditors(deps, officials, on))
+  },
+  mend: auditorForm,
+  // A change of the personnel file may say that an official has joined or left the unit.
+  touchedBy: {
+    hears: ['Official'],
+    async ids(db, events) {
+      const changed = new Set(events.map(({subjectId}) => subjectId))
+      return idsOf(await everPostedAuditors(db)).filter((id) => changed.has(id))
+    },
+  },
+}
+
+async function readAuditors(deps: Deps, officials: Official[], on: Day | null): Promise<RuleRecord[]> {
+  if (officials.length === 0) return []
+  const {db, clock} = deps
+  const today = on ?? clock.today()
+  const ids = idsOf(officials)
+  const unitIds = idsOf(await auditUnits(db))
+  const present = on === null ? await auditorsToJudge(db, {ids}) : await auditorsToJudgeOn(db, {ids}, on)
+  const presentUnits = new Map(present.map(({id, unitId}) => [id, unitId]))
+  const timelineOf = await timelines(db, ids, 'recorded')
+  const records = await recordsOf(db, ids)
+  const standingById = standings(ids, records, today)
+  const {named, firstOn} = await beginningOfRecords(deps, auditor.name, on)
+  const years = await yearsInUse(deps, named ?? firstOn ?? today, today)
+  const law = await deadlines(deps, db, {ethics: ethicsRule}, {hours: {rule: trainingRule, name: 'hours'}})
+  return officials.flatMap((official): RuleRecord[] => {
+    const {id, enteredOn, createdAt} = official
+    const timeline = timelineOf(id)
+    const isInUnit = (posting?: {unitId: string | null}) => unitIds.includes(posting?.unitId ?? '')
+    function isAuditorOn(day: Day): boolean {
+      if (day >= today) return presentUnits.has(id)
+      // An undated posting proves nothing about the time before the personnel file was created.
+      const posting = timeline.postings.findLast((each) => (each.day ?? bangkokDay(createdAt)) <= day)
+      return enteredOn <= day && isInUnit(posting) && !isOutOn(timeline, day)
+    }
+    const recordsBeginOn = named && isAuditorOn(fiscalYearEnd(fiscalYearOf(named))) ? named : null
+    const service = {today, years, recordsBeginOn, isAuditorOn, law}
+    const isOwn = ({officialId}: {officialId: string}) => officialId === id
+    const ethics = ethicsOccurrences(service, records.acknowledgements.filter(isOwn))
+    const training = trainingOccurrences(service, records.trainings.filter(isOwn))
+    const isFormer = !presentUnits.has(id)
+    if (isFormer && ethics.length + training.length === 0) return []
+    const standing = standingById.get(id)
+    const record = {
+      id,
+      label: fullName(official),
+      unitId: presentUnits.get(id) ?? timeline.postings.findLast(isInUnit)?.unitId ?? null,
+      facts: {
+        otherDuties: standing?.otherDuties ?? [],
+        committeeDuties: standing?.committeeDuties ?? 0,
+        trainingHoursThisFiscalYear: standing?.trainingHours ?? 0,
+        ethicsAcknowledgedOn: standing?.ethicsAcknowledgedOn ?? null,
+      },
+      occurrences: {[ethicsRule]: ethics, [trainingRule]: training},
+      onlyOccurrences: isFormer,
+    }
+    return [record]
+  })
+}
+
+/** Lists the past fiscal years since `beginsOn` at whose end the audit module was on, and the running year. */
+async function yearsInUse({db}: Deps, beginsOn: Day, today: Day): Promise<number[]> {
+  const years: number[] = []
+  for (const year of fiscalYearsBetween(beginsOn, today).slice(0, -1)) {
+    const off: readonly string[] = await modulesOff(db, fiscalYearEnd(year))
+    if (!off.includes('audit')) years.push(year)
+  }
+  return [...years, fiscalYearOf(today)]
+}

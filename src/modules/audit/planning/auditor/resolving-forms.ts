@@ -1,0 +1,38 @@
+// The forms that resolve the results of auditors and of the unit's independence.
+import {type Action, can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {findActFor} from '#modules/compliance'
+import {fiscalYearEnd, fiscalYearOf} from '#thai'
+import {withCountedYear} from '../../yearly-act.ts'
+import {acknowledgementsOfPosted, confirmationActs, dutiesOfAuditor, trainingsOfPosted} from './auditor.store.ts'
+import {auditorPath, confirmationPath, ethicsRule, isHeldOn, trainingRule} from './auditor.ts'
+
+export async function auditorForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, caller, ruleId, unitId, occurrence, isPast} = context
+  const today = deps.clock.today()
+  const path = auditorPath(id)
+  const year = Number(occurrence) || fiscalYearOf(today)
+  const may = (action: Action<'Auditor'>) => can(caller.ability, action, 'Auditor', {id, unitId})
+  if (ruleId === ethicsRule || fact === 'ethicsAcknowledgedOn') {
+    const rows = await acknowledgementsOfPosted(deps.db, id)
+    const late = isPast && findActFor(rows, year)
+    const href = late ? `${path}/acknowledgement/${late.id}/edit` : withCountedYear(`${path}/acknowledgement`, year)
+    return {href, isAllowed: rows.length > 0 && may('acknowledge'), role: 'auditor'}
+  }
+  if (ruleId === trainingRule || fact === 'trainingHoursThisFiscalYear') {
+    const rows = await trainingsOfPosted(deps.db, id)
+    const late = isPast && rows.find(({day, forYear}) => forYear === year && day !== null && day > fiscalYearEnd(year))
+    const href = late ? `${path}/trainings/${late.id}/edit` : withCountedYear(`${path}/trainings/new`, year)
+    return {href, isAllowed: rows.length > 0 && may('train')}
+  }
+  const duty = (await dutiesOfAuditor(deps.db, id)).find(
+    (each) => isHeldOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
+  )
+  return {href: duty ? `${path}/duties/${duty.id}/end` : `${path}#duties`, isAllowed: may('record')}
+}
+
+export async function confirmationForm(year: number, {deps, unitId, isPast}: MendContext): Promise<ResolvingForm> {
+  const path = confirmationPath(unitId ?? '')
+  const late = isPast && findActFor(await confirmationActs(deps.db, unitId ?? ''), year)
+  return late ? `${path}/${late.id}/edit` : withCountedYear(path, year)
+}

@@ -1,0 +1,36 @@
+import type {Deps} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
+import {catalogueOf} from '../catalogue.ts'
+import {lawNumbers} from '../number-in-force.ts'
+import {ruleSubjectsOf} from '../rule-subject.ts'
+import {periodOfId} from './calendar-duty.ts'
+
+/** A yearly duty of one owner: the unit of a calendar duty, or a record whose occurrences are fiscal years. */
+export type OwedYearly = {rule: string; ownerId: string}
+
+/**
+ * Finds the oldest fiscal year before that of `day` whose duty is still overdue. The year comes from the records and not
+ * from stored results, so the answer does not depend on whether a check has run.
+ */
+export async function oldestOverdueYear(deps: Deps, owed: OwedYearly, day: Day): Promise<number | null> {
+  const {evaluate} = await lawNumbers(deps, owed.rule)
+  const overdue = (await readYears(deps, owed)).find(
+    ({year, facts}) => year < fiscalYearOf(day) && facts.doneOn === null && evaluate(facts, day).outcome === 'breached',
+  )
+  return overdue?.year ?? null
+}
+
+async function readYears(deps: Deps, {rule, ownerId}: OwedYearly) {
+  const name = catalogueOf(deps).rules.get(rule)?.subject.name
+  const provider = ruleSubjectsOf(deps.modules).find(({subject}) => subject.name === name)
+  if (!provider) return []
+  const {duty} = provider
+  if (duty) {
+    const periods = await provider.facts(deps, {after: null, limit: Number.MAX_SAFE_INTEGER})
+    return periods
+      .filter(({unitId}) => unitId === ownerId)
+      .map(({id, facts}) => ({year: periodOfId(duty, id).fiscalYear, facts}))
+  }
+  const [record] = await provider.facts(deps, {ids: [ownerId]})
+  return (record?.occurrences?.[rule] ?? []).map(({key, facts}) => ({year: Number(key), facts}))
+}

@@ -1,0 +1,33 @@
+import {conflict, invalid, type Problem} from '#lib'
+import {problemAt} from '#web/fields'
+import {type CorrectedDates, checkConclusion} from './assessment.fields.ts'
+import {assessments} from './assessment.store.ts'
+import {isCompleted, isReportedOnPaper} from './assessment.ts'
+
+const validateNotAfter = (field: string, value: string | null, day: string | null): Problem[] =>
+  value && day && value > day ? [{field, message: {key: 'assessment.dates.afterLater', values: {day}}}] : []
+
+/** Corrects the dates by which a completed assessment is judged. @throws Refusal conflict; invalid at the dates */
+export const datesCorrection = assessments.correction({
+  action: 'edit',
+  guard(_db, row) {
+    if (!isCompleted(row)) throw conflict('assessment.problem.notConcluded')
+  },
+  async apply(tx, row, input: CorrectedDates) {
+    const dates = {
+      completedOn: input.completedOn,
+      improvementPlanOn: input.improvementPlanOn ?? row.improvementPlanOn,
+      ...(isReportedOnPaper(row) && {reportedOn: input.reportedOn ?? row.reportedOn}),
+    }
+    const future = Object.entries(dates).filter(([, day]) => day && day > tx.today)
+    const problems = [
+      ...future.map(([field]) => problemAt(field, 'assessment.problem.future')),
+      ...checkConclusion(dates),
+      ...(dates.reportedOn
+        ? validateNotAfter('reportedOn', dates.reportedOn, row.sentOn)
+        : validateNotAfter('completedOn', dates.completedOn, row.reportedOn)),
+    ]
+    if (problems.length > 0) throw invalid(problems)
+    await assessments.change(tx, row, dates, 'dates-corrected', {reason: input.reason})
+  },
+})

@@ -1,0 +1,52 @@
+import type {Reader} from '#core'
+import {assessmentSubject} from './assessment/assessment.ts'
+
+/** Lists a unit's assessments, oldest first, with everything that decides the next step of each. */
+export const assessmentProgress = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('qualityAssessment as a')
+    .select(['id', 'unitId', 'kind', 'fiscalYear', 'state', 'onPaper', 'completedOn', 'reportedOn', 'decisionId'])
+    .select(({selectFrom}) => [
+      selectFrom('practiceScore')
+        .select('practiceScore.id')
+        .whereRef('assessmentId', '=', 'a.id')
+        .where('score', 'is', null)
+        .limit(1)
+        .as('unscoredId'),
+      selectFrom('decision')
+        .select('decision.id')
+        .where('subject', '=', assessmentSubject)
+        .whereRef('subjectId', '=', 'a.id')
+        .where('decision.state', '=', 'open')
+        .limit(1)
+        .as('requestId'),
+      selectFrom('improvementAction as improvement')
+        .select('improvement.id')
+        .whereRef('assessmentId', '=', 'a.id')
+        .where('improvement.state', 'in', ['open', 'done'])
+        .where((eb) => eb('improvement.ownerId', 'is', null).or('improvement.dueOn', 'is', null))
+        .orderBy('improvement.id')
+        .limit(1)
+        .as('unplannedId'),
+    ])
+    .where('unitId', '=', unitId)
+    .orderBy('fiscalYear')
+    .orderBy('completedOn')
+    .execute()
+
+export type AssessmentProgress = Awaited<ReturnType<typeof assessmentProgress>>[number]
+
+/** Lists the registered assessors of an assessment's unit. `partId` is null for an assessor who is not on its team. */
+export const teamProgress = (db: Reader, assessmentId: string) =>
+  db
+    .selectFrom('qualityAssessment as a')
+    .leftJoin('assessor', 'assessor.unitId', 'a.unitId')
+    .leftJoin('assessmentAssessor as part', (join) =>
+      join
+        .onRef('part.assessorId', '=', 'assessor.id')
+        .onRef('part.assessmentId', '=', 'a.id')
+        .on('part.endedOn', 'is', null),
+    )
+    .select(['a.completedOn', 'assessor.id as assessorId', 'part.id as partId'])
+    .where('a.id', '=', assessmentId)
+    .execute()

@@ -1,0 +1,112 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {checkAll} from '#modules/compliance'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {read, send} from '../../support/audit/audit-plans.ts'
+import {approveCharter, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {ordered} from '../../support/personnel/leaving.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+
+const ethics = 'comptroller-general/code-of-ethics-acknowledged'
+const training = 'internal-auditors/auditor-training-hours'
+const independence = 'internal-auditors/independence-confirmed-yearly'
+const cycle = 'comptroller-general/external-assessment-every-five-years'
+const reason = 'พิมพ์ผิด'
+
+const statesOf = async (deps: Deps, rule: string, subjectId?: string) =>
+  (await checkedResults({deps, ...(subjectId && {subjectId})}, rule, {full: true})).map(({state}) => state)
+
+test('a confirmation without a year answers the oldest overdue year, and can be corrected and withdrawn', async (t) => {
+  const {deps, chief, owner, unit} = await yearlyOffice(t)
+  const path = `/audit/units/${unit}/confirmation`
+  setToday(deps, '2028-10-05')
+  for (const wrong of [{confirmedOn: '2028-10-06'}, {fiscalYear: '2573'}, {fiscalYear: 'x'}])
+    t.is((await owner.post(path, {confirmedOn: '', fiscalYear: '', ...wrong})).status, 422)
+  await send(t, chief, path)
+  t.deepEqual(await statesOf(deps, independence), ['late', 'open', 'due'])
+  t.deepEqual(await htmlProblems((await owner.get('/audit/auditors')).text), [])
+  const [entry] = (await read(chief, '/audit/auditors')).units[0].confirmations
+  await formAt(t, owner, entry.correction).send({confirmedOn: '2028-09-30', fiscalYear: '2571', reason})
+  t.deepEqual(await statesOf(deps, independence), ['open', 'met', 'due'])
+  await send(t, chief, entry.mistake, {reason})
+  t.deepEqual(await statesOf(deps, independence), ['open', 'open', 'due'])
+})
+
+test('only the auditor corrects or withdraws an acknowledgement', async (t) => {
+  const {deps, auditor, owner, auditorId, auditorPage} = await yearlyOffice(t)
+  setToday(deps, '2027-10-05')
+  await send(t, auditor, `${auditorPage}/acknowledgement`)
+  t.deepEqual(await statesOf(deps, ethics, auditorId), ['late', 'due'])
+  t.deepEqual(await htmlProblems((await auditor.client.get(auditorPage)).text), [])
+  const [entry] = (await read(auditor, auditorPage)).acknowledgements
+  const corrected = {acknowledgedOn: '2027-09-30', reason}
+  for (const path of [entry.correction, entry.mistake]) t.is((await owner.post(path, corrected)).status, 403)
+  await formAt(t, auditor.client, entry.correction).send(corrected)
+  t.deepEqual(await statesOf(deps, ethics, auditorId), ['met', 'due'])
+  await send(t, auditor, entry.mistake, {reason})
+  t.deepEqual(await statesOf(deps, ethics, auditorId), ['open', 'due'])
+})
+
+test('a training from before the upgrade counts for the year of its date until somebody states another year', async (t) => {
+  const {deps, chief, owner, auditorId, auditorPage} = await yearlyOffice(t)
+  setToday(deps, '2027-10-05')
+  await send(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
+  await deps.db.updateTable('auditorTraining').set({fiscalYear: null}).execute()
+  t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
+  await formAt(t, owner, (await read(chief, auditorPage)).trainings[0].correction).send({fiscalYear: '2570', reason})
+  t.deepEqual(await statesOf(deps, training, auditorId), ['late', 'due'])
+})
+
+test('an auditor who leaves the unit keeps the missed years and owes nothing else', async (t) => {
+  const {deps, staff, id, auditorId} = await yearlyOffice(t)
+  setToday(deps, '2027-10-05')
+  await checkAll(deps)
+  const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
+  await ordered(
+    t,
+    deps,
+    client,
+    {kind: 'relocate', effectiveOn: '5/10/2570'},
+    {officialId: auditorId, toUnitId: id('สำนักงานคลังจังหวัดมุกดาหาร')},
+  )
+  setToday(deps, '2029-01-15')
+  for (const rule of [ethics, training]) t.deepEqual(await statesOf(deps, rule, auditorId), ['past'])
+  t.deepEqual(await statesOf(deps, 'comptroller-general/auditor-committee-duty', auditorId), [])
+})
+
+test('correcting a review changes its result and the date of the charter’s last review', async (t) => {
+  const office = await yearlyOffice(t)
+  const {deps, chief, owner} = office
+  const rule = 'comptroller-general/charter-reviewed-yearly'
+  const charter = await approveCharter(t, office)
+  setToday(deps, '2028-10-05')
+  await formAt(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
+  t.deepEqual(await statesOf(deps, rule), ['met', 'late', 'due'])
+  await formAt(t, owner, (await read(chief, charter)).reviews[0].correction).send({reviewedOn: '2028-09-05', reason})
+  t.deepEqual(await statesOf(deps, rule), ['met', 'met', 'due'])
+  t.like(await deps.db.selectFrom('auditCharter').selectAll().execute(), [{reviewedOn: '2028-09-05'}])
+})
+
+test('a self-assessment that is concluded in the next year does not meet that year too', async (t) => {
+  const {deps, chief, owner} = await yearlyOffice(t)
+  const rule = 'internal-auditors/internal-assessment-yearly'
+  const assessment = await send(t, chief, '/audit/quality/assessments', {year: '2570'})
+  await score(t, chief, assessment, '5')
+  t.is((await owner.get(`${assessment}/dates`)).status, 409)
+  setToday(deps, '2027-10-20')
+  await conclude(t, chief, assessment)
+  t.deepEqual(await statesOf(deps, rule), ['late', 'due'])
+  await formAt(t, owner, `${assessment}/dates`).send({completedOn: '2027-09-20', reason})
+  t.deepEqual(await statesOf(deps, rule), ['met', 'due'])
+})
+
+test('an external assessment that was 82 days late stays late, even before the records begin', async (t) => {
+  const {deps, chief} = await yearlyOffice(t)
+  t.deepEqual(await statesOf(deps, cycle), ['undecided'])
+  await enterPastAssessment(t, chief, '2019-06-30')
+  t.deepEqual(await statesOf(deps, cycle), ['undecided', 'due'])
+  await enterPastAssessment(t, chief, '2024-09-20')
+  t.deepEqual(await statesOf(deps, cycle), ['late', 'due'])
+})

@@ -1,0 +1,86 @@
+import test from 'ava'
+import fc from 'fast-check'
+import type {Facts} from '#core/rules'
+import {allocateActs, fiscalYearsBetween, intervalOccurrences, type YearlyAct, yearlyDates} from '#modules/compliance'
+import {addDays, addYears, type Day, fiscalYearOf} from '#thai'
+
+const options = {seed: 2570, numRuns: 500}
+const startsOn = '2026-10-01'
+const dayWithin = (min: number, max: number) => fc.integer({min, max}).map((days) => addDays(startsOn, days))
+
+const actOn = (days: fc.Arbitrary<Day>): fc.Arbitrary<YearlyAct> =>
+  fc
+    .tuple(days, fc.option(fc.nat(3), {freq: 2}))
+    .map(([day, ago]) => ({day, forYear: ago === null ? null : fiscalYearOf(day) - ago}))
+
+type Model<Act> = {
+  act(days: fc.Arbitrary<Day>): fc.Arbitrary<Act>
+  dayOf(act: Act): Day
+  deadlineAfter(day: Day): Day
+  occurrences(acts: Act[], recordsBeginOn: Day | null, today: Day): {key: string; facts: Facts}[]
+}
+
+function testAllocation<Act>(name: string, {act, dayOf, deadlineAfter, occurrences}: Model<Act>): void {
+  const today = addDays(startsOn, 2000)
+  const acts = fc.array(act(dayWithin(0, 2000)), {maxLength: 12})
+  const recordsBegin = fc.option(dayWithin(0, 2000))
+
+  test(`${name}: one act answers at most one occurrence`, (t) => {
+    const property = fc.property(acts, recordsBegin, (all, beginsOn) => {
+      const used = occurrences(all, beginsOn, today).flatMap(({facts}) => (facts.doneOn ? [facts.doneOn] : []))
+      return used.every(
+        (day) => used.filter((each) => each === day).length <= all.filter((each) => dayOf(each) === day).length,
+      )
+    })
+    t.notThrows(() => fc.assert(property, options))
+  })
+
+  test(`${name}: a later act never turns a late or overdue occurrence into a met one`, (t) => {
+    let breaches = 0
+    const property = fc.property(acts, recordsBegin, act(dayWithin(2000, 2800)), (all, beginsOn, later) => {
+      const after = occurrences([...all, later], beginsOn, dayOf(later))
+      return occurrences(all, beginsOn, today).every(({key, facts: {countsFrom, doneOn}}) => {
+        const dueOn = deadlineAfter(String(countsFrom))
+        const isUndecided = doneOn === undefined || (doneOn === null && dueOn < (beginsOn ?? ''))
+        if (isUndecided || String(doneOn ?? today) <= dueOn) return true
+        breaches++
+        const facts = after.find((each) => each.key === key)?.facts
+        return facts?.countsFrom === countsFrom && [doneOn, doneOn ?? dayOf(later)].some((day) => day === facts?.doneOn)
+      })
+    })
+    fc.assert(property, options)
+    t.true(breaches > options.numRuns)
+  })
+}
+
+testAllocation<YearlyAct>('fiscal years', {
+  act: actOn,
+  dayOf: ({day}) => day,
+  deadlineAfter: (day) => addYears(day, 1),
+  occurrences(acts, recordsBeginOn, today) {
+    const years = fiscalYearsBetween(recordsBeginOn ?? startsOn, today)
+    const datesOf = yearlyDates({acts, recordsBeginOn, today}, years)
+    return years.map((year) => ({key: String(year), facts: datesOf(year)}))
+  },
+})
+
+const afterInterval = (day: Day) => addDays(day, 200)
+
+testAllocation<Day>('intervals', {
+  act: (days) => days,
+  dayOf: (day) => day,
+  deadlineAfter: afterInterval,
+  occurrences: (acts, recordsBeginOn, today) =>
+    intervalOccurrences({startsOn, acts, recordsBeginOn, today, endedOn: null, deadlineAfter: afterInterval}),
+})
+
+test('an act without a stated year counts for its own year, and only a surplus act makes up for an earlier year', (t) => {
+  const yearsOf = (...days: Day[]) => [
+    ...allocateActs(
+      days.map((day) => ({day, forYear: null})),
+      [2570, 2571, 2572],
+    ).keys(),
+  ]
+  t.deepEqual(yearsOf('2028-01-10', '2029-01-10'), [2571, 2572])
+  t.deepEqual(yearsOf('2029-01-10', '2029-02-10'), [2572, 2570])
+})

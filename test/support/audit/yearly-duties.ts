@@ -1,0 +1,44 @@
+import type {ExecutionContext} from 'ava'
+import {type Day, fiscalYearOf} from '#thai'
+import {external, externals} from '../quality/quality.ts'
+import {recordsBegin} from '../services/live.ts'
+import {auditOffice, type Staff} from './audit-office.ts'
+import {approval, read, send} from './audit-plans.ts'
+
+/** An audit unit whose records begin with fiscal year 2570. */
+export async function yearlyOffice(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await auditOffice(t, options)
+  await recordsBegin(office.deps, 'records.audit', '2026-10-01')
+  const auditorId = office.auditor.caller.actor.officialId ?? ''
+  return {...office, owner: office.chief.client, auditorId, auditorPage: `/audit/auditors/${auditorId}`}
+}
+
+export async function approveCharter(t: ExecutionContext, {chief, governor}: {chief: Staff; governor: Staff}) {
+  const charter = await send(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
+  const request = await send(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  await send(t, governor, `${request}/signature`, approval)
+  return charter
+}
+
+/** Concludes an external assessment of a past year by its overall result. */
+export async function concludeOverall(t: ExecutionContext, chief: Staff, assessment: string, completedOn: Day) {
+  const {form} = await read(chief, `${assessment}/conclusion`)
+  const overall = form.fields.overall.options[0].value
+  await send(t, chief, `${assessment}/conclusion`, {
+    overall,
+    summary: 'ตามรายงาน',
+    completedOn,
+    version: String(form.version),
+  })
+}
+
+export async function enterPastAssessment(t: ExecutionContext, chief: Staff, completedOn: Day): Promise<string> {
+  const assessment = await send(
+    t,
+    chief,
+    externals,
+    external({year: String(fiscalYearOf(completedOn)), dueOn: completedOn}),
+  )
+  await concludeOverall(t, chief, assessment, completedOn)
+  return assessment
+}
