@@ -3,11 +3,13 @@ import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
 import {formAt} from '../../duties/linked-form.ts'
 import {checkedResults, setToday} from '../../duties/scenarios.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
+import {idIn, read, send} from '../../support/audit/audit-plans.ts'
 import {approveCharter, enterPastAssessment, yearlyOffice} from '../../support/audit/yearly-duties.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {ordered} from '../../support/personnel/leaving.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
+import {assessor, assessors, selected} from '../../support/quality/assessors.ts'
+import {external, externals} from '../../support/quality/quality.ts'
 
 const ethics = 'comptroller-general/code-of-ethics-acknowledged'
 const training = 'internal-auditors/auditor-training-hours'
@@ -109,4 +111,20 @@ test('an external assessment that was 82 days late stays late, even before the r
   t.deepEqual(await statesOf(deps, cycle), ['undecided', 'due'])
   await enterPastAssessment(t, chief, '2024-09-20')
   t.deepEqual(await statesOf(deps, cycle), ['late', 'due'])
+})
+
+test('an assessment is judged as of its completion: neither late typing nor removing an assessor changes that', async (t) => {
+  const {deps, chief, owner} = await yearlyOffice(t)
+  const assessment = await send(t, chief, externals, external({kind: 'comptroller-general'}))
+  const page = await send(t, chief, assessors, assessor())
+  await send(t, chief, `${assessment}/assessors`, selected(idIn(page)))
+  await formAt(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
+  await send(t, chief, `${assessment}/start`)
+  await score(t, chief, assessment, '5')
+  setToday(deps, '2027-05-15')
+  await formAt(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn: '2027-01-15'})
+  t.deepEqual(await statesOf(deps, 'internal-auditors/improvement-plan-after-assessment'), ['met'])
+  const part = await deps.db.selectFrom('assessmentAssessor').select('id').executeTakeFirstOrThrow()
+  await formAt(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
+  t.deepEqual(await statesOf(deps, 'internal-auditors/assessors-independent-and-qualified'), ['past'])
 })
