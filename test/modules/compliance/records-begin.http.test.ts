@@ -37,11 +37,12 @@ test('Yasothon begins in January with 400 officials and an audit unit, and is in
   t.is((await importOfficials(deps, await consoleCaller(deps), workbook)).created, 400)
   await runJobs(deps)
   t.deepEqual(await breached(deps), [])
+  Object.assign(deps.clock, clockOn('2027-10-01'))
+  await checkAll(deps)
+  t.false((await breached(deps)).includes('comptroller-general/code-of-ethics-acknowledged'))
   const auditor = await as('chief-auditor', named('จังหวัดยโสธร').id)
-  t.regex(
-    (await auditor.get('/compliance/results?outcome=undecided')).text,
-    /ยังไม่ได้บันทึก.*เริ่มบันทึกในระบบเมื่อ 15 มกราคม พ.ศ. 2570/,
-  )
+  const {items} = (await auditor.getJson('/compliance/results?outcome=undecided')).json()
+  t.regex(JSON.stringify(items), /code-of-ethics-acknowledged/, 'the first year may be on paper')
 
   await checkAll({...deps, clock: clockOn('2028-01-14')})
   t.false((await breached(deps)).includes(independence))

@@ -159,13 +159,13 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
       ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
       ...(mayAmend(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
+      ...(isCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
       ...(isBeingAmended(row) && isBeforeReport(row) && may('propose')
         ? [item('assessment.dropAmendment.title', 'history', 'revision/removal')]
         : []),
       ...(isBeforeReport(row) && !isCompleted(row) && may('edit')
         ? [item('assessment.giveUp.title', 'trash', 'removal')]
         : []),
-      ...(isCompleted(row) && may('edit') ? [item('assessment.dates.title', 'pencil', 'dates')] : []),
     ],
   }
 }
