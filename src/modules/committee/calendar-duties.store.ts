@@ -1,7 +1,9 @@
 // How often a committee meets. Only the periods since the records begin can be counted.
 import type {Reader} from '#core'
+import type {MendContext} from '#core/rules'
 import {calendarDuty, type PeriodRead} from '#modules/compliance'
 import {committeesPath} from './committee/committee.ts'
+import {meetingsPath, pastMeetingPath} from './meeting/meeting.ts'
 
 const facts = {
   periodEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นรอบ', en: 'last day of the period'}},
@@ -25,6 +27,9 @@ const meets = {
     return startsOn < beginsOn ? null : {periodEndsOn: endsOn, meetingsHeld: meetings.length}
   },
   href: () => committeesPath,
+  // After the period, only a meeting that was held and never entered can change the result.
+  form: ({endsOn}: {endsOn: string}, _fact: string, {deps}: MendContext) =>
+    endsOn < deps.clock.today() ? pastMeetingPath : `${meetingsPath}/new`,
 } as const
 
 export const calendarDuties = [

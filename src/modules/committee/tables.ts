@@ -242,6 +242,8 @@ export type MinutesTable = Recorded & {
   guests: string | null
   takenBy: string | null
   checkedBy: string | null
+  /** When the minutes got their last missing part. Null in minutes of earlier releases. */
+  completedOn: string | null
   sentOn: string | null
   corrections: string | null
   confirmedOn: string | null

@@ -55,6 +55,7 @@ export const control: Module = {
     'control-assessment-sent': async () => (await import('./assessment/assessment.actions.ts')).assessmentSent,
     'control-report-signed': async () => (await import('./report/report.actions.ts')).reportSigned,
     'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).planApproved,
+    'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).resultsReported,
   },
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentSheet,

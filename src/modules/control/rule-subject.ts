@@ -4,14 +4,12 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {calendarDuty} from '#modules/compliance'
 import {fiscalYearEnd} from '#thai'
-import {controlPath, planSubject, reportPath, reportSubject} from './control.ts'
-import {firstSentOn} from './report/report.ts'
+import {controlPath, planSubject, reportSubject} from './control.ts'
+import {firstSentOn, formsSentWith, reportForms} from './report/report.ts'
+import {planResolvingForm, reportResolvingForm, sendingResolvingForm} from './resolving-forms.ts'
 import {firstReportDays, ofUnit, toJudge} from './year.store.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
-
-/** A report cannot be signed, nor therefore sent, without all four. */
-const forms = ['1', '4', '5', '6']
 
 const reportRule = 'comptroller-general/internal-control-report-in-90-days'
 
@@ -23,7 +21,7 @@ export const reportRuleSubject: RuleSubject = {
       fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณ', en: 'fiscal year'}},
       fiscalYearEndsOn: {...day('วันสิ้นปีงบประมาณ', 'last day of the fiscal year'), plan: true},
       filedOn: day('วันที่ส่งรายงาน', 'day it was sent'),
-      formsFiled: {type: 'list', values: forms, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
+      formsFiled: {type: 'list', values: reportForms, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
     },
   },
   leaves: [reportRule],
@@ -31,8 +29,8 @@ export const reportRuleSubject: RuleSubject = {
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
     (await toJudge(db, 'controlReport', which))
-      .map((report) => ({...report, sentOn: firstSentOn(report)}))
-      .map(({id, unitId, fiscalYear, sentOn}) => ({
+      .map((report) => ({...report, sentOn: firstSentOn(report), forms: formsSentWith(report)}))
+      .map(({id, unitId, fiscalYear, sentOn, forms}) => ({
         id,
         unitId,
         label: `รายงานการควบคุมภายใน ปีงบประมาณ ${fiscalYear}`,
@@ -43,7 +41,7 @@ export const reportRuleSubject: RuleSubject = {
           formsFiled: sentOn ? forms : [],
         },
       })),
-  mend: reportPath,
+  mend: (id, _fact, context) => sendingResolvingForm(id, context),
   mayMend: (ability, record) => can(ability, 'edit', reportSubject, record),
 }
 
@@ -63,6 +61,7 @@ export const reportDuty = calendarDuty({
   record: reportSubject,
   rows: (db, unitId) => ofUnit(db, 'controlReport', unitId),
   facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? firstSentOn(row) : null}),
+  form: reportResolvingForm,
   task: 'calendarDuty.task.controlReport',
 })
 
@@ -87,5 +86,6 @@ export const planDuty = calendarDuty({
     firstReportedOn: row ? ((await firstReportDays(db, [row.id])).get(row.id) ?? row.reportedOn) : null,
     lastReportedOn: row?.reportedOn ?? null,
   }),
+  form: planResolvingForm,
   task: 'calendarDuty.task.riskPlan',
 })

@@ -38,6 +38,8 @@ export type ReportTable = Recorded &
     signedOn: Day | null
     sentOn: Day | null
     letter: string | null
+    /** JSON: the numbers of the ปค. forms that were sent. Null if nobody has stated them. */
+    formsSent: string | null
   }
 
 /** One agency's ปค.4 and ปค.5. */

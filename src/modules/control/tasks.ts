@@ -61,6 +61,6 @@ export async function planTasks(deps: Deps, {ability}: Caller): Promise<Task[]> 
     const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planPath(id), dueOn)]
     const facts = {fiscalYearStartsOn: fiscalYearStart(fiscalYear), plannedOn: approvedOn}
     if (state === 'draft') return about('plan', approvedOn ? null : law.dueOn('plan', facts))
-    return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', fiscalYearEnd(fiscalYear))
+    return reportedOn || !hasBegun(plan, clock.today()) ? [] : about('results', law.dueOn('plan', facts))
   })
 }

@@ -79,6 +79,8 @@ export type ItemTable = Recorded & {
   doneBy: string | null
   /** The day of that record. While it is set, only the record changes the item's state. */
   recordOn: Day | null
+  /** When the office decided not to do a `waived` item. Earlier releases stored no date. */
+  waivedOn?: Day | null
   reason: string | null
 }
 

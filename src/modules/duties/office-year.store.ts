@@ -1,4 +1,4 @@
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import {Refusal} from '#lib'
 import type {PeriodRead} from '#modules/compliance'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
@@ -7,7 +7,7 @@ import {ethicsYearOf} from './ethics/ethics.store.ts'
 import {reportsItself} from './ethics/ethics.work.ts'
 import {listFor} from './list/list.ts'
 import {publishingEnd, windowsOf} from './openness/disclosure.ts'
-import {opennessFacts} from './openness/year-facts.ts'
+import {opennessFacts, publicationsOf} from './openness/year-facts.ts'
 
 type Year = PeriodRead<DutyTable>
 
@@ -25,8 +25,16 @@ export async function ethicsFacts({ownerId, fiscalYear, endsOn, row}: Year, {db}
 }
 
 /** A year that nobody has opened owes its whole list. */
-export async function disclosureFacts({ownerId, fiscalYear, row}: Year, deps: Deps) {
-  if (row) return row.destroyedOn ? null : opennessFacts(deps.db, ownerId, fiscalYear)
+export async function disclosureFacts({fiscalYear, row, day}: Year, deps: Deps) {
+  if (row?.destroyedOn) return null
+  if (row) {
+    const {closesOn, unpublished, latest} = await publicationsOf(deps.db, row, day)
+    return {
+      disclosureClosesOn: closesOn,
+      disclosureItemsUnpublished: unpublished.length,
+      disclosureCompletedOn: unpublished.length === 0 && latest ? latest.publishedOn : null,
+    }
+  }
   try {
     const {head, items} = listFor(deps, 'openness', fiscalYear)
     const closesOn =
@@ -43,9 +51,16 @@ export async function disclosureFacts({ownerId, fiscalYear, row}: Year, deps: De
   }
 }
 
+export const submissionOf = (db: Reader, dutyId: string) =>
+  db
+    .selectFrom('pmqaAssessment')
+    .select(['state', 'submittedOn', 'firstSubmittedOn'])
+    .where('dutyId', '=', dutyId)
+    .executeTakeFirst()
+
+/** The first submission answers the deadline, whatever was amended afterwards. */
 export async function submissionFacts({endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null
-  const assessment =
-    row && (await db.selectFrom('pmqaAssessment').select('submittedOn').where('dutyId', '=', row.id).executeTakeFirst())
-  return {fiscalYearEndsOn: endsOn, submittedOn: assessment?.submittedOn ?? null}
+  const assessment = row && (await submissionOf(db, row.id))
+  return {fiscalYearEndsOn: endsOn, submittedOn: assessment?.firstSubmittedOn ?? assessment?.submittedOn ?? null}
 }

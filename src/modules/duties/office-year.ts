@@ -7,6 +7,7 @@ import {dutiesOfKind} from './duty.store.ts'
 import {type DutyKind, dutiesPath, dutyPath, dutySubject, itemSubject} from './duty.ts'
 import {disclosureFacts, ethicsFacts, submissionFacts} from './office-year.store.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
+import {disclosureForm, ethicsReportForm, giftPolicyForm, pmqaSubmissionForm} from './resolving-forms.ts'
 
 const subject: Subject = {
   name: 'office-year',
@@ -28,9 +29,14 @@ const subject: Subject = {
       label: {th: 'วันที่เผยแพร่รายงานการรับของขวัญ', en: 'day the report of gifts was published'},
     },
     disclosureClosesOn: {type: 'date', plan: true, label: {th: 'วันปิดรับข้อมูลที่ต้องเปิดเผย', en: 'day the OIT list closes'}},
+    disclosureCompletedOn: {
+      type: 'date',
+      absent: null,
+      label: {th: 'วันที่เผยแพร่ครบทุกข้อ', en: 'day the last item was published'},
+    },
     disclosureItemsUnpublished: {
       type: 'int',
-      label: {th: 'จำนวนข้อที่ไม่ได้เผยแพร่ทันกำหนด', en: 'items not published in time'},
+      label: {th: 'จำนวนข้อที่ยังไม่ได้เผยแพร่', en: 'items not published'},
     },
   },
   terms: {},
@@ -59,6 +65,7 @@ export const calendarDuties = [
     subject,
     leaves: [giftRule, disclosureRule],
     facts: ethicsFacts,
+    form: ethicsReportForm,
     task: 'calendarDuty.task.ethics',
   }),
   calendarDuty({
@@ -67,6 +74,7 @@ export const calendarDuties = [
     subject,
     name: 'gift-policy-year',
     facts: ethicsFacts,
+    form: giftPolicyForm,
     task: 'calendarDuty.task.giftPolicy',
   }),
   calendarDuty({
@@ -75,6 +83,7 @@ export const calendarDuties = [
     subject,
     name: 'openness-year',
     facts: disclosureFacts,
+    form: disclosureForm,
     task: 'calendarDuty.task.openness',
   }),
   calendarDuty({
@@ -83,6 +92,7 @@ export const calendarDuties = [
     subject: pmqaRuleSubject.subject,
     name: 'pmqa-year',
     facts: submissionFacts,
+    form: pmqaSubmissionForm,
     task: 'calendarDuty.task.pmqa',
   }),
 ]

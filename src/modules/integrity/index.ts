@@ -44,6 +44,7 @@ export {newsForCentre, partForCentre, takeFromCentre} from './centre/centre.ts'
 export {namesPost, standsIn} from './docket/concern.ts'
 export {categories, docketSubject, lineOfCommand} from './docket/docket.ts'
 export {giftPolicyDeclaredOn} from './gift/gift.store.ts'
+export {policyPath as giftPolicyPath} from './gift/gift.ts'
 export {officialMeant} from './step/ask.ts'
 
 export const complaintSubject = subjects.complaint

@@ -4,6 +4,7 @@ import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
 import {send} from '../../support/audit/audit-plans.ts'
 import {auditSigners} from '../../support/audit/audit-signers.ts'
+import {riskResult} from '../../support/control/paper-year.ts'
 import {quick} from '../../support/marks.ts'
 import {controlYear, record, seatedCommittee, today} from '../../support/services/paper-acts.ts'
 import {type SignerRow, signerTable} from '../../support/services/signer-table.ts'
@@ -41,6 +42,16 @@ const rows: SignerRow[] = [
       },
     }),
   ),
+  {
+    act: 'risk-results-reported',
+    async open(t, office) {
+      const {typist, plan} = await controlYear(t, office)
+      await record(t, typist, `${plan}/from-paper`, {...fields, signer: office.governor.name})
+      const {id} = await office.deps.db.selectFrom('plannedRisk').select('id').executeTakeFirstOrThrow()
+      await record(t, typist, `${plan}/risks/${id}/result`, riskResult, [])
+      return {typist, path: `${plan}/results/from-paper`, fields}
+    },
+  },
   {
     act: 'meeting-held',
     open: async (t, office) => ({

@@ -24,7 +24,7 @@ export const controlAddresses: Record<string, May> = Object.fromEntries([
   ...forms([...heads, ...keeps], 'assessments/:id/rows', 'new', ':row', ':row/removal'),
   ...forms(keeps, 'assessments', ':id/return', ':id/from-paper'),
   ...forms(keeps, 'reports', ':id/from-paper', ':id/revision', ':id/revision/removal'),
-  ...forms(keeps, 'plans', ':id/from-paper', ':id/removal'),
+  ...forms(keeps, 'plans', ':id/from-paper', ':id/removal', ':id/results/from-paper'),
   ...forms(keeps, 'plans', 'new', ':id/proposal', ':id/results', ':id/revision'),
   ...forms(keeps, 'plans/:id/risks', 'new', ':risk', ':risk/removal', ':risk/result'),
 ])

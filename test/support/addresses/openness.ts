@@ -10,7 +10,11 @@ export const opennessAddresses: Record<string, May> = {
   'GET /open/:year/:code/:file': 'public',
   'GET /duties/years/:id/disclosures': readsDuties,
   ...formsAt('/duties/years/:id', ['calendar', 'publication'], hr),
-  ...formsAt('/duties/items/:id/disclosure', ['pages', 'link', 'file', 'withdrawal/:edition', 'score'], hr),
+  ...formsAt(
+    '/duties/items/:id/disclosure',
+    ['pages', 'link', 'file', 'date/:edition', 'withdrawal/:edition', 'score'],
+    hr,
+  ),
   'GET /duties/items/:id/disclosure/editions/:edition': 'everybody',
   'GET /duties/measures': readsDuties,
   ...formsAt('/duties/measures', ['result', 'new'], hr),

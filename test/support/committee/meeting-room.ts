@@ -1,4 +1,5 @@
 import type {ExecutionContext} from 'ava'
+import {clockOn} from '#lib'
 import {bangkokInstant} from '#thai'
 import {heldMeeting, matter, send} from './meetings.ts'
 
@@ -14,7 +15,9 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
   }
   at('09:30')
   Object.assign(deps.clock, {now: () => new Date(now++).toISOString()})
-  await deps.db.updateTable('session').set({createdAt: deps.clock.now(), lastSeenAt: deps.clock.now()}).execute()
+  const renewSessions = () =>
+    deps.db.updateTable('session').set({createdAt: deps.clock.now(), lastSeenAt: deps.clock.now()}).execute()
+  await renewSessions()
   const post = (path: string, fields = {}) => send(t, secretary, path, fields)
   const read = async (path: string) => (await secretary.getJson(path)).json()
   const versionOf = async (path: string) => String((await read(path)).form.version)
@@ -25,6 +28,11 @@ export async function room(t: ExecutionContext, items = [matter({proposal: motio
     ...{...office, at, post, read, versionOf, member, minutes},
     edit: async (path: string, fields: object) =>
       post(path, {reason: 'พิมพ์ผิด', version: await versionOf(path), ...fields}),
+    /** Returns to a running clock on a day, with everybody still signed in. */
+    async continueOn(day: string) {
+      Object.assign(deps.clock, clockOn(day))
+      await renewSessions()
+    },
     async end() {
       for (const step of ['ending', 'minutes', 'minutes/sending']) await post(`${meeting}/${step}`)
       return minutes()

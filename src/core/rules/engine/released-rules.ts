@@ -1,6 +1,7 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 import type {RuleFile} from '#core/rules'
+import {formerCommitteeFacts} from './former-facts/committee.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -10,6 +11,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'administrative-procedure/dissent-with-reasons': ['e2604f0c8688eb9c'],
   'administrative-procedure/recusal': ['3c3ee04121ff59b2'],
   'administrative-procedure/resolution-majority': ['0dd6c479a00a0f1d'],
+  'anti-corruption/disclosure-items-published': ['4db330e5f9c4266f'],
   'civil-service/employee-rise': ['bd231f641d57d738'],
   'civil-service/employee-rise-budget': ['09610ca9b744a34b'],
   'civil-service/pay-rise-arithmetic': ['9a819b4bed0e9b9b'],
@@ -20,13 +22,13 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
   'civil-service/probation-evaluated': ['1fb100e2604609d0'],
-  'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5'],
+  'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5', '115ec8348a0c25b8'],
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
   'comptroller-general/charter-reviewed-yearly': ['585b3eea2ed018b5'],
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
-  'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
+  'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b', '0e78cddeb59ad045'],
   'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26'],
   'data-protection/access-in-30-days': ['98ba1859a0becd80'],
   'interior/complaint-routed': ['21eede68cfd9e16f'],
@@ -39,6 +41,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
   'internal-auditors/internal-assessment-yearly': ['32d53da4c08c7fc9'],
   'prime-minister/gift-reported': ['172f8682bb8e0dca'],
+  'prime-minister/minutes-form-11': ['15403f7356a9f523'],
   'prime-minister/ordination-leave': ['f554a97d94142c59'],
   'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
   'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
@@ -110,6 +113,7 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 
 /** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
 export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
+  ...formerCommitteeFacts,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',

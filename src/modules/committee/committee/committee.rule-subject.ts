@@ -1,15 +1,17 @@
 // The facts about committees that the rules look at, read for many committees at once.
 import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
-import {type Day, daysBetween} from '#thai'
+import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
-import {committeePath, standsOn} from './committee.ts'
+import {standsOn} from './committee.ts'
 import {seatsOf} from './member.store.ts'
 import {sitsOn} from './member.ts'
 import {civilServantsAmong} from './member-record.store.ts'
-import {lastTerm, termsInRow, termYears, vacanciesOn} from './standing.ts'
+import {committeeResolvingForm} from './resolving-forms.ts'
+import {lastTerm, termLaw, termsInRow, termYears, vacanciesOn} from './standing.ts'
+import {successionOccurrences} from './successions.ts'
 
 /** The kinds that the rules know. Kinds without a law of their own are `other`. */
 const evaluatedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
@@ -23,6 +25,7 @@ const committeeSubject: Subject = {
   name: 'committee',
   label: {th: 'คณะกรรมการ', en: 'committee'},
   facts: {
+    ...occurrenceFacts,
     kind: {
       type: 'text',
       values: evaluatedKinds,
@@ -96,7 +99,7 @@ const most = (numbers: readonly number[]): number => Math.max(0, ...numbers)
 
 const kindOf = (kind: string) => evaluatedKinds.find((each) => each === kind) ?? 'other'
 
-/** A seat that was filled late is no vacancy any more, but counts until its term is over. */
+/** The slowest appointment of the running term. Only an office's own rules read these facts. */
 function slowestRefill(seats: readonly CommitteeMemberTable[], day: Day) {
   const refills = seats.flatMap(({replacesId, fromDay}) => {
     const {endedOn, toDay} = seats.find(({id}) => id === replacesId) ?? {}
@@ -159,31 +162,59 @@ export function factsOf(
   return {...standing, ...(seats.length > 0 && composition)}
 }
 
+/** A closed committee of these kinds keeps its results. Its composition is judged as on its last day. */
+const kindsWithRules = ['ocsc-subcommittee', 'good-governance']
+
+const lapsedComposition = Object.fromEntries(
+  [
+    'civil-service/expert-fields-covered',
+    'civil-service/officials-from-different-ministries',
+    'civil-service/subcommittee-composition',
+    'civil-service/subcommittee-terms',
+    'prime-minister/good-governance-composition',
+  ].map((rule) => [rule, [{key: '', name: '', facts: {}, hasLapsed: true}]]),
+)
+
 export const committeeRuleSubject: RuleSubject = {
   subject: committeeSubject,
   record: 'Committee',
   changesBack: true,
   keeper: 'committee-secretary',
-  async facts({db, clock}, which, on = null) {
+  async facts(deps, which, on = null) {
+    const {db, clock} = deps
     const day = on ?? clock.today()
-    const standing = (await allCommittees(db)).filter((row) => standsOn(row, day))
+    const all = await allCommittees(db)
+    const closed = all.filter((row) => !standsOn(row, day) && kindsWithRules.includes(row.kind))
+    const formerSeats = await seatsOf(db, idsOf(closed))
+    const wasConstituted = ({id}: CommitteeTable) => formerSeats.some(({committeeId}) => committeeId === id)
+    const judged = all.filter((row) => standsOn(row, day) || wasConstituted(row))
     const rows =
       'ids' in which
-        ? standing.filter(({id}) => which.ids.includes(id))
-        : standing.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
+        ? judged.filter(({id}) => which.ids.includes(id))
+        : judged.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
     const seats = await seatsOf(db, idsOf(rows))
     const byCommittee = Map.groupBy(seats, ({committeeId}) => committeeId)
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
     const civilServants = await civilServantsAmong(db, experts)
-    return rows.map((row) => ({
-      id: row.id,
-      label: row.name,
-      unitId: row.unitId,
-      facts: factsOf(row, byCommittee.get(row.id) ?? [], civilServants, day),
-    }))
+    const law = await termLaw(deps)
+    return rows.map((row) => {
+      const own = byCommittee.get(row.id) ?? []
+      const closedOn = standsOn(row, day) ? null : row.closedOn
+      const lastDay = closedOn === null ? day : addDays(closedOn, -1)
+      return {
+        id: row.id,
+        label: row.name,
+        unitId: row.unitId,
+        facts: factsOf(row, own, civilServants, lastDay),
+        occurrences: {
+          ...successionOccurrences(row.kind === 'ocsc-subcommittee' ? own : [], {day: lastDay, closedOn, law}),
+          ...(closedOn !== null && lapsedComposition),
+        },
+      }
+    })
   },
   // a seat ends when its holder goes
   touchedBy: {hears: ['Official'], ids: async (db) => idsOf(await allCommittees(db))},
-  mend: (id) => `${committeePath(id)}#seats`,
+  mend: committeeResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),
 }

@@ -132,6 +132,14 @@ async function standingSeat(tx: Tx, committeeId: string, id: string, version: nu
   return seat
 }
 
+/** An end without a reason was set by the succession alone, so that end follows the successor's corrected first day. */
+async function movePredecessorsEnd(tx: Tx, seat: CommitteeMemberTable, fromDay: Day): Promise<void> {
+  if (seat.replacesId === null || seat.fromDay === fromDay) return
+  const predecessor = await members.locked(tx, seat.replacesId, null)
+  if (predecessor.endedReason === null && fromDay > predecessor.fromDay)
+    await members.update(tx, predecessor, {endedOn: fromDay})
+}
+
 export async function changeMember(
   tx: Tx,
   id: string,
@@ -151,6 +159,7 @@ export async function changeMember(
     fromDay,
     toDay,
   }
+  await movePredecessorsEnd(tx, seat, fromDay)
   const who = {before: {member: seat.name}, after: {member: input.name ?? seat.name}}
   await members.change(tx, seat, changes, 'changed', {unitId: committee.unitId, ...who})
   await settleAccess(tx, committee)

@@ -80,16 +80,16 @@ export type Forewarning =
 /** How early the end of a term is announced. */
 const aheadMonths = 4
 
-const renewal = 'civil-service/subcommittee-renewed-in-60-days'
-const vacancy = 'civil-service/vacancy-filled-in-30-days'
+export const renewalRule = 'civil-service/subcommittee-renewed-in-60-days'
+export const vacancyRule = 'civil-service/vacancy-filled-in-30-days'
 const numbers = {
-  renewDays: {rule: renewal, name: 'days'},
-  vacancyDays: {rule: vacancy, name: 'days'},
-  daysLeft: {rule: vacancy, name: 'daysLeft'},
+  renewDays: {rule: renewalRule, name: 'days'},
+  vacancyDays: {rule: vacancyRule, name: 'days'},
+  daysLeft: {rule: vacancyRule, name: 'daysLeft'},
 }
 
 export const termLaw = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
-  deadlines(deps, deps.db, {renewal, vacancy}, numbers)
+  deadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, numbers)
 export type TermLaw = Awaited<ReturnType<typeof termLaw>>
 
 /** A seat without a term whose holder has gone, until the secretary fills it or records its end. */
@@ -105,7 +105,7 @@ function vacatedUnnoticed(seat: SeatTerm, seats: readonly SeatTerm[], day: Day):
 export function forewarnings(seats: readonly SeatTerm[], law: TermLaw | null, day: Day): Forewarning[] {
   const vacant = vacanciesOn(seats, day).map(({seat, since, daysLeft}): Forewarning => {
     const optional = law !== null && daysLeft < law.number('daysLeft', day)
-    const dueOn = law && !optional ? law.dueOn('vacancy', {oldestVacancyOn: since}) : null
+    const dueOn = law && !optional ? law.dueOn('vacancy', {countsFrom: since}) : null
     return {about: 'vacancy', seat, since, dueOn, optional}
   })
   const soon = addMonths(day, aheadMonths)

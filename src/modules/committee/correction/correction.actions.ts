@@ -10,9 +10,10 @@ import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {agenda} from '../meeting/agenda.paper.ts'
 import {invitation} from '../meeting/invitation.paper.ts'
 import {type MeetingRow, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {isFromPaper, isRealTime, meetingPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import {noteAddedPart} from '../minutes/completion.actions.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {checkedWording} from '../resolution/decided.ts'
 import {ballotsOf, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
@@ -22,9 +23,10 @@ import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
 import {quorumIn, tookPart} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
-import type {NumberInput, RecordInput, VoteCorrection} from './correction.fields.ts'
+import type {ControlsInput, NumberInput, RecordInput, VoteCorrection} from './correction.fields.ts'
 import {confirmedMinutesOf, isCitedInOrder, replaceBallots, replaceStays} from './correction.store.ts'
 import {isWithin, movedInto} from './correction.ts'
+import {recountConflicts} from './item-correction.actions.ts'
 
 /** @throws Refusal conflict: the meeting is not over, or its minutes are confirmed */
 async function endedMeeting(tx: Tx, id: string) {
@@ -106,6 +108,7 @@ export const recordCorrection = meetings.correction({
       after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
       reason,
     })
+    if (!isRealTime(row, row.endedAt)) await noteAddedPart(tx, id)
     // a counted vote is left to the secretary, who alone knows how these members voted
     const sitting = await readSitting(tx, row, tx)
     for (const item of sitting.items) {
@@ -113,6 +116,7 @@ export const recordCorrection = meetings.correction({
       const present = tookPart(sitting, item, sitting.recusals).length
       if (vote && present > 0 && present !== vote.present)
         await resolutions.change(tx, vote, {present}, 'corrected', {reason})
+      await recountConflicts(tx, sitting, item, reason)
     }
   },
 })
@@ -175,6 +179,16 @@ export const numberCorrection = meetings.correction({
       for (const paper of [invitation, agenda])
         await archiveIssued(tx, deps, paper, row.id, {on: tx.today, reason, isSamePaper: true})
   },
+})
+
+/** The minutes do not list the controls, so the controls can be corrected after the confirmation. */
+export const controlsCorrection = meetings.correction({
+  action: 'edit',
+  guard(_, {electronic}) {
+    if (electronic !== 1) throw conflict('correction.problem.notElectronic')
+  },
+  apply: (tx, row, {controls, reason}: ControlsInput) =>
+    meetings.change(tx, row, {electronicControls: JSON.stringify(controls)}, 'changed', {reason}),
 })
 
 // Withdraws a resolution that was typed on the wrong item.

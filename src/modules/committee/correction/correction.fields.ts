@@ -3,6 +3,7 @@
 import {field, type Input, type Versioned} from '#web'
 import {choices, problemAt, ticked} from '#web/fields'
 import {itemFields} from '../agenda/agenda-item.fields.ts'
+import {meetingFields} from '../meeting/meeting.fields.ts'
 import {hour} from '../meeting/meeting.ts'
 import {grounds} from '../meeting/procedure.ts'
 import {countFields, insteadField, textField} from '../resolution/resolution.fields.ts'
@@ -22,6 +23,9 @@ export type RecordInput = Input<typeof recordFields>
 
 export const numberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
 export type NumberInput = Input<typeof numberFields>
+
+export const controlsFields = {controls: meetingFields.controls, reason}
+export type ControlsInput = Input<typeof controlsFields>
 
 export const voteCorrectionFields = {...countFields, text: textField, instead: insteadField, reason}
 export type VoteCorrection = Versioned<typeof voteCorrectionFields>

@@ -18,6 +18,7 @@ import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {tookPart} from '../room/sitting.ts'
 import type {ResolutionTable} from '../tables.ts'
 import {
+  controlsCorrection,
   correctVote,
   numberCorrection,
   recordCorrection,
@@ -26,6 +27,7 @@ import {
 } from './correction.actions.ts'
 import {
   checkLateRecusal,
+  controlsFields,
   itemCorrectionFields,
   numberFields,
   recordFields,
@@ -84,6 +86,13 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       await requireUnconfirmed(ctx, deps, row.id)
     },
     fields: numberFields,
+  })
+  meetingForm('controls', {
+    path: `${meetingPath(':id')}/controls`,
+    ...correctionForm(deps, controlsCorrection),
+    fields: controlsFields,
+    messages: 'meeting',
+    values: (row) => ({controls: JSON.parse(row.electronicControls ?? '[]')}),
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,

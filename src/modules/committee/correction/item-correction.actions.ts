@@ -59,18 +59,27 @@ async function countWithout(tx: Tx, room: Room, item: AgendaItemTable, {id, name
   if (abstained < 0 || (ballot && ballot.choice !== 'abstain'))
     throw invalidField('recusedId', 'correction.problem.voteFirst', {name})
   if (ballot) await ballots.remove(tx, ballot, 'corrected', {unitId: item.unitId, before: {name}, reason})
-  const conflicts = await conflictsFound(tx, there, await partiesOf(tx.db, [item.id]))
   const counts = {
     entitled: quorumIn(room, all).entitled,
     present: there.length,
     abstained,
-    conflicted: conflicts.filter(({memberId}) => !all.some((each) => each.memberId === memberId)).length,
     ...letStay(
       all,
       there.map((seat) => seat.id),
     ),
   }
   await resolutions.change(tx, resolution, counts, 'corrected', {reason})
+}
+
+/** Recounts the voters with a conflict of interest, after the parties, recusals or attendance were corrected. */
+export async function recountConflicts(tx: Tx, room: Room, item: AgendaItemTable, reason: string): Promise<void> {
+  const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
+  if (!resolution) return
+  const all = await recusalsOf(tx.db, [item.id])
+  const conflicts = await conflictsFound(tx, tookPart(room, item, all), await partiesOf(tx.db, [item.id]))
+  const conflicted = conflicts.filter(({memberId}) => !all.some((each) => each.memberId === memberId)).length
+  if (conflicted !== resolution.conflicted)
+    await resolutions.change(tx, resolution, {conflicted}, 'corrected', {reason})
 }
 
 /** @throws Refusal conflict; invalid at `parties`, or at `recusalIds`: the item is about that member */
@@ -97,6 +106,7 @@ export async function correctItem(tx: Tx, meetingId: string, id: string, input: 
     await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   }
   if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
+  if (!isUntouched || recusedId) await recountConflicts(tx, room, item, reason)
   const resolution = await resolutionOfItem(tx.db, tx.ability, id)
   if (resolution) await shelveResolution(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
   await renewAbilities(tx)

@@ -11,10 +11,19 @@ export function heldMeetings(db: Reader, which: Batch) {
     .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
     .selectAll('meeting')
     .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
-    .select(['minutes.takenBy', 'minutes.confirmedOn'])
+    .select(['minutes.takenBy', 'minutes.confirmedOn', 'minutes.completedOn'])
+    .select(['minutes.state as minutesState', 'minutes.recordedAt as minutesBegunAt'])
+    .select(({selectFrom}) =>
+      selectFrom('meetingReply')
+        .select(({fn}) => fn.max<string | null>('meetingReply.recordedAt').as('at'))
+        .whereRef('meetingReply.meetingId', '=', 'meeting.id')
+        .as('lastReplyAt'),
+    )
     .where('meeting.state', '=', 'ended')
   return readBatch(query, 'meeting.id', which)
 }
+
+export type HeldMeeting = Awaited<ReturnType<typeof heldMeetings>>[number]
 
 /** The days on which these committees met or are to meet, the earliest first. */
 export const daysOfMeetings = (db: Reader, committeeIds: string[]) =>

@@ -181,7 +181,7 @@ const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
     : []
 
 function menuOf(
-  {state, heldOn}: MeetingFile['row'],
+  {state, heldOn, electronic}: MeetingFile['row'],
   path: string,
   canEdit: boolean,
   corrects: boolean,
@@ -198,6 +198,9 @@ function menuOf(
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
     ...(canEdit && corrects && state === 'ended' ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
     ...(canEdit && corrects && state !== 'draft' ? [entry('correction.number.title', `${path}/number`, 'pencil')] : []),
+    ...(canEdit && electronic === 1 && state === 'ended'
+      ? [entry('correction.controls.title', `${path}/controls`, 'pencil')]
+      : []),
     ...(canEdit && corrects && isOver({state})
       ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
       : []),

@@ -1,10 +1,12 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
+import {bangkokDay, type Day} from '#thai'
 import {kindOn} from '../committee/committee-kind.ts'
 import {confirmationDays} from '../from-paper/past-meeting.store.ts'
-import {electronicControls, isFromPaper, meetingPath, meetingSubject} from './meeting.ts'
-import {accountedFor, daysOfMeetings, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
+import {electronicControls, isFromPaper, isRealTime, meetingSubject} from './meeting.ts'
+import {accountedFor, daysOfMeetings, type HeldMeeting, heldMeetings, meetingsTouched} from './meeting-facts.store.ts'
+import {meetingResolvingForm, minutesRule} from './resolving-forms.ts'
 import {meetingTerms} from './shares.ts'
 
 export const meetingFacts: Subject = {
@@ -40,6 +42,7 @@ export const meetingFacts: Subject = {
       type: 'int',
       label: {th: 'จำนวนผู้ไม่มาประชุมที่ไม่มีเหตุผล', en: 'members absent without a reason'},
     },
+    minutesCompletedOn: {type: 'date', label: {th: 'วันที่รายงานการประชุมครบถ้วน', en: 'day the minutes were completed'}},
     minutesConfirmedOn: {
       type: 'date',
       label: {th: 'วันที่รับรองรายงานการประชุม', en: 'day the minutes were confirmed'},
@@ -66,13 +69,23 @@ export const meetingFacts: Subject = {
   terms: meetingTerms,
 }
 
-type HeldMeeting = Awaited<ReturnType<typeof heldMeetings>>[number]
-
-/** Most parts of form 11 are drawn from the records of the meeting and cannot be missing. */
-const partsMissing = ({place, electronic, takenBy}: HeldMeeting): string[] => [
-  ...(place === null && electronic === 0 ? ['place'] : []),
-  ...(takenBy === null ? ['taken-by'] : []),
+/** The other parts of form 11 are drawn from records without which a meeting cannot be held. */
+const partsMissing = (row: HeldMeeting): string[] => [
+  ...(row.place === null && row.electronic === 0 ? ['place'] : []),
+  ...(isRealTime(row, row.openedAt) ? [] : ['start-time']),
+  ...(isRealTime(row, row.endedAt) ? [] : ['end-time']),
+  ...(row.takenBy === null ? ['taken-by'] : []),
 ]
+
+/** Minutes of earlier releases have no date. Their timestamps can prove only that they were complete in time. */
+function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting, dueOn: Day | null): Day | undefined {
+  if (completedOn !== null) return completedOn
+  const typedOn = [minutesBegunAt, lastReplyAt]
+    .flatMap((at) => (at ? bangkokDay(at) : []))
+    .sort()
+    .at(-1)
+  return typedOn && dueOn && typedOn <= dueOn ? typedOn : undefined
+}
 
 function controlsOf({electronic, electronicControls: controls}: HeldMeeting) {
   const there = controls === null ? [] : (JSON.parse(controls) as string[])
@@ -118,8 +131,13 @@ export const meetingRuleSubject: RuleSubject = {
       const isUnrecorded = next && (isFromPaper(next) || (isFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
       if (isFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
+      const absentWithoutReason = Math.max(0, members - (accounted.get(row.id)?.size ?? 0))
+      const minutesPartsMissing = partsMissing(row)
+      const isComplete = absentWithoutReason + minutesPartsMissing.length === 0
       return {
         ...record,
+        // Confirmed minutes can no longer be completed.
+        occurrences: {[minutesRule]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}]},
         facts: {
           ...dates,
           ...confirmation,
@@ -131,14 +149,15 @@ export const meetingRuleSubject: RuleSubject = {
           recallOf: row.failedOn,
           recallStated: row.recallStated === 1,
           decidesDisputes: kindOn(row.committeeKind, row.heldOn).decidesDisputes,
-          absentWithoutReason: Math.max(0, members - (accounted.get(row.id)?.size ?? 0)),
-          minutesPartsMissing: partsMissing(row),
+          absentWithoutReason,
+          minutesPartsMissing,
+          minutesCompletedOn: isComplete ? completionDate(row, dates.nextMeetingPlannedOn) : null,
           ...controlsOf(row),
         },
       }
     })
   },
-  mend: meetingPath,
+  mend: meetingResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', meetingSubject, record),
   touchedBy: {hears: [meetingSubject, 'Minutes'], ids: meetingsTouched},
 }

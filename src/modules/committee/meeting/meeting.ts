@@ -1,6 +1,6 @@
 // A committee's meeting: its states and the days set by law.
 import {z} from 'zod'
-import {addDays, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
+import {addDays, bangkokDay, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
 import type {KindVersion} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
@@ -87,3 +87,7 @@ export const isFromPaper = (row: Pick<MeetingTable, 'state' | 'noticeSentOn' | '
 
 /** Such a committee is often named after the accused, so only the time of its meeting leaves the program. */
 export const isInquiry = ({committeeKind}: {committeeKind: string}): boolean => committeeKind === 'fact-finding'
+
+/** Whether the minutes can print an instant. What was typed on another day is not the time at which it happened. */
+export const isRealTime = ({hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>, at: string | null): boolean =>
+  at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)

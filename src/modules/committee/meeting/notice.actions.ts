@@ -6,7 +6,8 @@ import {archiveIssued, attachOriginal, type OriginalInput} from '#services/docum
 import {allItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {kindOn} from '../committee/committee-kind.ts'
-import {dropStays} from '../room/attendance.store.ts'
+import {noteAddedPart} from '../minutes/completion.actions.ts'
+import {dropStays, staysOf} from '../room/attendance.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {agenda} from './agenda.paper.ts'
 import {invitation} from './invitation.paper.ts'
@@ -186,6 +187,9 @@ export async function replyToNotice(tx: Tx, id: string, memberId: string, input:
   }
   const payload = {unitId: row.unitId, after: {name: seat.name}}
   const before = (await repliesOf(tx.db, id)).find((each) => each.memberId === memberId)
+  const isFirstReason = row.state === 'ended' && seat.counts && reply.reason !== null && !before?.reason
+  if (isFirstReason && !(await staysOf(tx.db, id)).some((stay) => stay.memberId === memberId))
+    await noteAddedPart(tx, id)
   if (!before) await replies.add(tx, {...reply, meetingId: id, memberId}, 'answered', payload)
   else {
     const recorded = {recordedAt: tx.now, recordedByName: tx.actor.name}

@@ -2,12 +2,13 @@
 // records.
 import {createHash} from 'node:crypto'
 import {translator} from '#core'
-import {afterLabel, bangkokDay, bangkokMinute, formatDay} from '#thai'
+import {afterLabel, bangkokMinute, formatDay} from '#thai'
 import {namesTyped, parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
 import {groupedTasks} from '../assignment/assignment.ts'
 import {afterWord} from '../committee/committee.ts'
+import {isRealTime} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
@@ -67,9 +68,7 @@ function courseOf(file: MeetingFile, guests: string | null) {
     const who = [sitterOf(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
     return note ? `${who} (${note})` : who
   }
-  // an end that was typed on another day is not the hour at which the meeting ended
-  const hour = (at: string | null) =>
-    at && row.hours !== 'typed-later' && bangkokDay(at) === bangkokDay(row.openedAt ?? at) ? hourOf(at) : unrecorded
+  const hour = (at: string | null) => (at && isRealTime(row, at) ? hourOf(at) : unrecorded)
   const taken = inOrderTaken(file)
   const isReordered = items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
   return {

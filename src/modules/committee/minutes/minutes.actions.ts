@@ -55,16 +55,43 @@ export const confirmationFields = {
 }
 type ConfirmationInput = Versioned<typeof confirmationFields>
 
-/** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
-export async function beginMinutes(tx: Tx, meetingId: string): Promise<void> {
-  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+/** @throws Refusal conflict: the meeting has not ended, or its minutes are on paper */
+export function requireMinutesOwed(meeting: MeetingTable): void {
   if (meeting.state !== 'ended') throw conflict('minutes.problem.notEnded')
   if (isFromPaper(meeting)) throw conflict('pastMeeting.problem.onPaper')
+}
+
+/** @throws Refusal conflict: the meeting has not ended, or its minutes were begun already */
+export async function beginMinutes(tx: Tx, meetingId: string, completedOn = tx.today): Promise<void> {
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+  requireMinutesOwed(meeting)
   const {committeeId, unitId} = meeting
-  const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name} as const
+  const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name, completedOn} as const
   await insertOrRefuse({execute: () => allMinutes.add(tx, null, begun, 'begun')}, () =>
     conflict('minutes.problem.there'),
   )
+}
+
+export const completionFields = {completedOn: field.actDay()}
+
+/**
+ * Records when the minutes were completed, and begins them if necessary. The date is no part of their text, so it can
+ * be corrected after the confirmation. @throws Refusal forbidden; conflict; invalid at `completedOn`
+ */
+export async function recordCompletion(
+  tx: Tx,
+  meetingId: string,
+  {completedOn, version}: Versioned<typeof completionFields>,
+): Promise<void> {
+  const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+  tx.require('edit', minutesSubject, {unitId: meeting.unitId})
+  requireMinutesOwed(meeting)
+  if (completedOn < meeting.heldOn || completedOn > tx.today)
+    throw invalidField('completedOn', 'minutes.problem.completedOn', {day: meeting.heldOn})
+  const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
+  if (!minutes) return beginMinutes(tx, meetingId, completedOn)
+  assertUnchanged(minutes, version)
+  await allMinutes.change(tx, minutes, {completedOn}, 'edited')
 }
 
 type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}

@@ -9,7 +9,7 @@ import {mayEdit, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts
 import {press} from '../meeting/press.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
-import {minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
+import {completionPath, minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
 import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
 
 export type MinutesRead = {
@@ -73,6 +73,9 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
         note: confirmed ? (minutes.corrections ?? t('minutes.noCorrections')) : null,
       }),
       ...(minutes.documentHash ? [fact(t('minutes.field.hash'), minutes.documentHash.slice(0, 16))] : []),
+      fact(t('minutes.field.completedOn'), dayOr(minutes.completedOn, reader), {
+        href: can(ability, 'edit', minutesSubject, minutes) ? completionPath(meeting.id) : null,
+      }),
     ],
     ...historyModel(history),
   }

@@ -9,6 +9,7 @@ import {secretTitleOf} from '../agenda/download-name.ts'
 import {mismatchedVotes} from '../correction/mismatched-votes.ts'
 import {secrecyMark} from '../meeting/agenda.paper.ts'
 import {type MeetingRow, meetingAfter} from '../meeting/meeting.store.ts'
+import {meetingPath} from '../meeting/meeting.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, mayEdit, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import type {MinutesTable} from '../tables.ts'
@@ -19,19 +20,22 @@ import {
   beginMinutes,
   commentFields,
   commentOnMinutes,
+  completionFields,
   confirmationFields,
   confirmMinutes,
   discussionFields,
   editDiscussion,
   editMinutes,
   minutesFields,
+  recordCompletion,
+  requireMinutesOwed,
   sendMinutes,
   withdrawRemark,
 } from './minutes.actions.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
 import {extractSheet, sealOfMinutes} from './minutes.paper.ts'
 import {ballotsOfMany, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
-import {minutesPath, minutesSubject} from './minutes.ts'
+import {completionPath, minutesPath, minutesSubject} from './minutes.ts'
 import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'
 
 const base = minutesPath(':id')
@@ -69,6 +73,20 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     values: ({minutes}) => minutes,
     version: ({minutes}) => minutes.version,
     run: (tx, {meeting}, input, {version}) => editMinutes(tx, meeting.id, {...input, version}),
+    flash: 'minutes.said.edited',
+  })
+  form('completion', {
+    path: completionPath(':id'),
+    async load(ctx: Ctx) {
+      const meeting = await editableMeetingOf(ctx, deps)
+      return {meeting, minutes: await visibleMinutes(deps.db, ctx.state.caller.ability, meeting.id)}
+    },
+    requireOpen: ({meeting}) => requireMinutesOwed(meeting),
+    fields: completionFields,
+    values: ({minutes}) => minutes ?? {completedOn: deps.clock.today()},
+    version: ({minutes}) => minutes?.version ?? 0,
+    page: ({meeting, minutes}, t) => (minutes ? {} : {above: meetingCrumbs(meeting, t), back: meetingPath(meeting.id)}),
+    run: (tx, {meeting}, input, {version}) => recordCompletion(tx, meeting.id, {...input, version}),
     flash: 'minutes.said.edited',
   })
   form('discussion', {

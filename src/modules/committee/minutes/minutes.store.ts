@@ -29,6 +29,10 @@ export const remarks = withEvents('minutesComment', {
 export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string): Promise<MinutesTable | undefined> =>
   allMinutes.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
 
+/** The minutes of a meeting, whoever asks. */
+export const minutesOfMeeting = (db: Reader, meetingId: string): Promise<MinutesTable | undefined> =>
+  db.selectFrom('minutes').selectAll().where('meetingId', '=', meetingId).executeTakeFirst()
+
 /** The text of a meeting's minutes whoever asks, once they were sent to the members. */
 export async function sentDocument(db: Reader, meetingId: string): Promise<string | null> {
   const sent = db.selectFrom('minutes').select('document').where('state', '<>', 'draft')

@@ -4,6 +4,7 @@ import type {MinutesTable} from '../tables.ts'
 
 export const minutesSubject = 'Minutes'
 export const minutesPath = (meetingId: string): string => `${meetingPath(meetingId)}/minutes`
+export const completionPath = (meetingId: string): string => `${minutesPath(meetingId)}/completion`
 
 export const minutesTones = {
   draft: 'neutral',

@@ -5,7 +5,8 @@ import {meetingTerms} from '../meeting/shares.ts'
 import {recalledOf} from '../room/sitting.ts'
 import {minorityOf} from './decided.ts'
 import {countReasons, resolutionsToEvaluate} from './resolution.store.ts'
-import {resolutionPath, resolutionSubject} from './resolution.ts'
+import {resolutionSubject} from './resolution.ts'
+import {resolutionResolvingForm} from './resolving-forms.ts'
 
 const resolutionFacts: Subject = {
   name: 'resolution',
@@ -102,6 +103,6 @@ export const resolutionRuleSubject: RuleSubject = {
             },
     }))
   },
-  mend: resolutionPath,
+  mend: resolutionResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', resolutionSubject, record),
 }

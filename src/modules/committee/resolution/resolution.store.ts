@@ -101,3 +101,14 @@ export async function countReasons(db: Reader, resolutionIds: string[]): Promise
   )
   return new Map(rows.map(({resolutionId, count}) => [resolutionId, Number(count)]))
 }
+
+/** A resolution with the states that decide whether it can still be corrected. */
+export const resolutionWithStates = (db: Reader, id: string) =>
+  db
+    .selectFrom('resolution')
+    .innerJoin('meeting', 'meeting.id', 'resolution.meetingId')
+    .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
+    .select(['resolution.id', 'resolution.unitId', 'resolution.itemId', 'resolution.meetingId', 'resolution.way'])
+    .select(['meeting.state as meetingState', 'minutes.state as minutesState'])
+    .where('resolution.id', '=', id)
+    .executeTakeFirst()

@@ -2,13 +2,13 @@ import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type Reaso
 import {conflict, invalidField} from '#lib'
 import {approvalPower, correctEarlierApproval, decisionsOf, propose, withdrawEarlierApproval} from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
-import {addMonths} from '#thai'
+import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
 import {matters, mostRows, planPath, planSubject} from '../control.ts'
 import {type Approval, signedAs} from '../from-paper.ts'
 import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
-import {planById, plans, risks, risksOf} from './plan.store.ts'
+import {lastApprovalOf, planById, plans, risks, risksOf} from './plan.store.ts'
 import {hasBegun, type RiskInput, type resultFields, unapproved} from './plan.ts'
 
 type Proposal = {route: string | null; note: string | null}
@@ -97,11 +97,15 @@ export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Proposa
   return propose(tx, deps, {matter: matters.plan, subjectId: id, ...input})
 }
 
+async function requireResults(db: Reader, id: string): Promise<void> {
+  if ((await risksOf(db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
+}
+
 /** As often as the office likes. @returns the id of the paper */
 export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
-  if ((await risksOf(tx.db, id)).some(({progress}) => progress === null)) throw conflict('control.problem.noResults')
+  await requireResults(tx.db, id)
   await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   return propose(tx, deps, {matter: matters.results, subjectId: id, ...input})
 }
@@ -120,9 +124,16 @@ export async function recordApprovedPlan(tx: Tx, deps: Deps, id: string, input: 
 }
 
 /** @throws Refusal conflict: it was revised or reported on since */
-async function stillAsApproved(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
+async function lockAsSigned(tx: Tx, {subjectId, doneOn}: PaperRecordTable) {
   const plan = await plans.locked(tx, subjectId, null)
   if (plan.state !== 'approved' || plan.signedOn !== doneOn) throw conflict('control.problem.superseded')
+  return plan
+}
+
+/** A report from paper may bear the same date as the approval. @throws Refusal conflict */
+async function stillAsApproved(tx: Tx, entry: PaperRecordTable) {
+  const plan = await lockAsSigned(tx, entry)
+  if (plan.reportedOn !== null) throw conflict('control.problem.superseded')
   return plan
 }
 
@@ -143,5 +154,43 @@ export const planApproved: PaperAct = {
     const plan = await stillAsApproved(tx, entry)
     await withdrawEarlierApproval(tx, entry, reason)
     await plans.change(tx, plan, {...unapproved, state: 'draft'}, 'changed', {reason})
+  },
+}
+
+// The first report on a plan, which the governor saw on paper before it was typed.
+
+function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): void {
+  const startsOn = fiscalYearStart(fiscalYear)
+  const day = approvedOn !== null && approvedOn > startsOn ? approvedOn : startsOn
+  if (doneOn < day) throw invalidField('doneOn', 'control.problem.reportTooEarly', {day})
+}
+
+/** @throws Refusal conflict: a risk has no result, or the plan was reported on before; invalid at `doneOn` */
+export async function recordReportedResults(tx: Tx, deps: Deps, id: string, input: Approval, version: number) {
+  const plan = await planIn(tx, id, 'approved')
+  assertUnchanged(plan, version)
+  if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
+  await requireResults(tx.db, id)
+  assertReportable(plan, input.doneOn)
+  await markFromPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
+  await plans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
+  await propose(tx, deps, {matter: matters.results, subjectId: id, route: null, note: null, earlier: input})
+}
+
+export const resultsReported: PaperAct = {
+  ...planApproved,
+  label: 'control.act.results',
+  power: approvalPower(matters.results),
+  async correct(tx, entry, facts, deps) {
+    const plan = await lockAsSigned(tx, entry)
+    assertReportable(plan, facts.doneOn)
+    await plans.change(tx, plan, {...signedAs(plan, facts), reportedOn: facts.doneOn})
+    await correctEarlierApproval(tx, deps, entry, facts)
+  },
+  async withdraw(tx, entry, reason) {
+    const plan = await lockAsSigned(tx, entry)
+    await withdrawEarlierApproval(tx, entry, reason)
+    const approval = await lastApprovalOf(tx.db, plan.id)
+    await plans.change(tx, plan, {...approval, reportedOn: null, figures: null}, 'changed', {reason})
   },
 }

@@ -83,6 +83,7 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
         ways: [
           drafts && link('addRisk', 'risks/new'),
           drafts && !approvedOn && risks.length > 0 && link('planFromPaper', 'from-paper'),
+          follows && unreported === 0 && !reportedOn && link('resultsFromPaper', 'results/from-paper'),
           revises && link('revise', 'revision'),
           drafts && !approvedOn && link('removePlan', 'removal'),
         ],
@@ -165,6 +166,14 @@ export const planRoutes: DefinePages = (router, deps) => {
     widgets: offerSigners(deps, 'risk-plan-approved'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordApprovedPlan(tx, deps, id, input, version),
+  })
+  form('resultsFromPaper', {
+    path: `${one}/results/from-paper`,
+    load: editable,
+    fields: approvalFields,
+    widgets: offerSigners(deps, 'risk-results-reported'),
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => act.recordReportedResults(tx, deps, id, input, version),
   })
   form('revise', {
     path: `${one}/revision`,

@@ -1,5 +1,5 @@
 import {entity, namesFrom, type Reader, translator, withEvents} from '#core'
-import {planPath, planSubject} from '../control.ts'
+import {matters, planPath, planSubject} from '../control.ts'
 import {gravestFirst} from './plan.ts'
 
 export const plans = entity('riskPlan', {
@@ -30,3 +30,17 @@ export const planById = (db: Reader, id: string) =>
 
 export const risksOf = async (db: Reader, planId: string) =>
   gravestFirst(await db.selectFrom('plannedRisk').selectAll().where('planId', '=', planId).orderBy('id').execute())
+
+/** The date and signature of the plan's latest approval. */
+export const lastApprovalOf = (db: Reader, planId: string) =>
+  db
+    .selectFrom('decision')
+    .innerJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
+    .select(['decisionStep.signedOn', 'decisionStep.signature'])
+    .where('decision.subject', '=', planSubject)
+    .where('decision.subjectId', '=', planId)
+    .where('decision.matter', '=', matters.plan)
+    .where('decision.state', '=', 'approved')
+    .where('decisionStep.outcome', '=', 'approve')
+    .orderBy('decision.id', 'desc')
+    .executeTakeFirst()

@@ -151,11 +151,14 @@ export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Propo
   return propose(tx, deps, {matter: matters.certificate, subjectId: id, ...input})
 }
 
-/** Also puts right a letter or a day that was mistyped. */
-export async function sendReport(tx: Tx, id: string, input: {letter: string; sentOn: Day}, version: number) {
+type Sending = {letter: string; sentOn: Day; formsSent?: string[]}
+
+/** Records or corrects the sending. Without `formsSent`, the stored forms stay. */
+export async function sendReport(tx: Tx, id: string, {formsSent = [], ...input}: Sending, version: number) {
   const report = await reports.lockForUpdate(tx, id, 'edit', version)
   if (report.signedOn === null) throw conflict('control.problem.notSigned')
-  await reports.change(tx, report, {...input, state: 'sent'}, 'sent')
+  const forms = formsSent.length > 0 && {formsSent: JSON.stringify(formsSent)}
+  await reports.change(tx, report, {...input, ...forms, state: 'sent'}, 'sent')
 }
 
 /** A signature that was recorded from paper has its way back at its mark. */
@@ -294,7 +297,7 @@ export const reportSigned: PaperAct = {
     const {onPaper, ...rest} = merged
     // only a merge names an addressee
     const content = report.addressee === null ? null : JSON.stringify(rest)
-    const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, content}
+    const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
     await reports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
     if (onPaper) await collectAnew(tx, await reports.locked(tx, report.id, null))
   },

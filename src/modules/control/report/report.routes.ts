@@ -29,7 +29,16 @@ import * as act from './report.actions.ts'
 import {reportPage} from './report.page.ts'
 import {reportSheets} from './report.paper.ts'
 import {reports, reviewOf} from './report.store.ts'
-import {checkReview, longestMerged, mergedOf, mergeFields, reviewFields, verdictOf} from './report.ts'
+import {
+  checkReview,
+  formsSentWith,
+  longestMerged,
+  mergedOf,
+  mergeFields,
+  reportForms,
+  reviewFields,
+  verdictOf,
+} from './report.ts'
 
 const one = reportPath(':id')
 
@@ -198,8 +207,16 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('send', {
     path: `${one}/sending`,
     load: editable,
-    fields: {letter: field.text(120, {width: 'medium'}), sentOn: field.actDay()},
-    values: ({letter, sentOn}) => ({letter, sentOn: sentOn ?? clock.today()}),
+    fields: {
+      letter: field.text(120, {width: 'medium'}),
+      sentOn: field.actDay(),
+      formsSent: field.checkboxes(reportForms, 'control.form', {optional: true, help: true}),
+    },
+    values: (report) => ({
+      letter: report.letter,
+      sentOn: report.sentOn ?? clock.today(),
+      formsSent: formsSentWith(report) ?? [],
+    }),
     version: ({version}) => version,
     check: ({sentOn}, {signedOn}) =>
       sentOn && signedOn && (sentOn < signedOn || sentOn > clock.today())

@@ -16,7 +16,7 @@ export const reports = entity('controlReport', {
   subject: reportSubject,
   event: 'control.report',
   name: namesFrom('controlReport', ({fiscalYear}) => translator('th')('control.name.report', {fiscalYear})),
-  lists: ['signature'],
+  lists: ['signature', 'formsSent'],
   as: {dueOn: 'agenciesDueOn'},
   unlogged: ['content'],
   page: {label: 'control.report', messages: 'control', href: reportPath},

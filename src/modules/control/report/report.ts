@@ -44,6 +44,14 @@ export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null
 /** An amendment does not make a report late that was sent in time. */
 export const firstSentOn = (report: ReportTable): Day | null => mergedOf(report)?.amends?.sentOn ?? report.sentOn
 
+export const reportForms = ['1', '4', '5', '6']
+
+/** A report that was made in Mukda has every form. The forms of a report from paper are unknown until they are stated. */
+export function formsSentWith(report: ReportTable): string[] | undefined {
+  if (report.formsSent !== null) return JSON.parse(report.formsSent)
+  return mergedOf(report)?.onPaper ? undefined : reportForms
+}
+
 export const longestMerged = 16_000
 
 export const mergeFields = {

@@ -126,9 +126,16 @@ function whileByHand(item: ItemTable): ItemTable {
   return item
 }
 
-export async function waiveItem(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
+export async function waiveItem(
+  tx: Tx,
+  id: string,
+  version: number | null,
+  reason: string,
+  statedOn: Day | null = null,
+): Promise<void> {
   const item = whileByHand(await lockItem(tx, id, 'edit', version))
-  await items.change(tx, item, {state: 'waived', doneOn: null, reason}, 'waived')
+  const waivedOn = statedOn ?? (item.state === 'waived' ? (item.waivedOn ?? null) : tx.today)
+  await items.change(tx, item, {state: 'waived', doneOn: null, waivedOn, reason}, 'waived')
 }
 
 export async function reopenItem(tx: Tx, id: string, version: number | null = null): Promise<void> {

@@ -112,8 +112,13 @@ export function itemRoutes(router: Routes, deps: Deps): void {
   })
   form('waiver', {
     ...ofItem(deps, 'waiver', 'edit'),
-    fields: reasonFields({help: 'dutyItem.waiverHelp'}),
-    run: (tx, {item}, {reason}, {version}) => waiveItem(tx, item.id, version, reason),
+    fields: {
+      ...reasonFields({help: 'dutyItem.waiverHelp'}),
+      waivedOn: field.actDay({optional: true, help: 'dutyItem.doneOnHelp'}),
+    },
+    values: ({item}) => (item.state === 'waived' ? item : {}),
+    check: ({waivedOn}) => daysAhead({waivedOn}, deps),
+    run: (tx, {item}, {reason, waivedOn}, {version}) => waiveItem(tx, item.id, version, reason, waivedOn),
   })
   form('reopening', {
     ...ofItem(deps, 'reopening', 'answer'),

@@ -146,6 +146,23 @@ export async function withdrawEdition(tx: Tx, itemId: string, id: string, reason
   else await items.update(tx, item, {})
 }
 
+/** Corrects when a link was published. Mukda itself publishes pages and files, so their dates are certain. @throws Refusal */
+export async function correctPublicationDate(
+  tx: Tx,
+  itemId: string,
+  id: string,
+  {publishedOn, reason, version}: {publishedOn: Day; reason: string; version: number},
+): Promise<void> {
+  await lockItem(tx, itemId, 'edit')
+  const row = await disclosures.locked(tx, id, version, {itemId})
+  requireLink(row)
+  await disclosures.change(tx, row, {publishedOn}, 'changed', {reason})
+}
+
+export function requireLink({url}: {url: string | null}): void {
+  if (url === null) throw conflict('openness.problem.notLink')
+}
+
 type Score = Pick<ScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /** `version` is 0 for who saw none. A reason in place of the score removes it. @throws Refusal */

@@ -22,6 +22,7 @@ import {
 import {doubted, doubtOf} from '../list/doubt.ts'
 import {type OpenedItem, openedItem} from '../year/opened.ts'
 import {
+  correctPublicationDate,
   fileEvidenceOf,
   isPictured,
   produce,
@@ -29,6 +30,7 @@ import {
   publishLink,
   publishPages,
   recordScore,
+  requireLink,
   seenField,
   withdrawEdition,
 } from './disclosure.actions.ts'
@@ -150,6 +152,19 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     fields: reasonFields(),
     version: ({item}) => item.version,
     run: (tx, {item, edition}, {reason}) => withdrawEdition(tx, item.id, edition, reason),
+  })
+  form('date', {
+    ...ofDisclosure(deps, 'date', '/:edition'),
+    async load(ctx) {
+      const opened = await openedItem(ctx, deps, 'edit', 'openness')
+      return {...opened, row: orNotFound(await editionOf(deps.db, opened.item.id, String(ctx.params.edition)))}
+    },
+    requireOpen: ({row}) => requireLink(row),
+    fields: {publishedOn: field.actDay(), ...reasonFields()},
+    values: ({row}) => ({publishedOn: row.publishedOn}),
+    version: ({row}) => row.version,
+    check: ({publishedOn}) => daysAhead({publishedOn}, deps),
+    run: (tx, {item, row}, input, {version}) => correctPublicationDate(tx, item.id, row.id, {...input, version}),
   })
   form('score', {
     ...ofDisclosure(deps, 'score'),

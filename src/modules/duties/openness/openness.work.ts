@@ -122,6 +122,7 @@ export const opennessHooks: DutyKindHooks = {
         ...link(publishes && item.page !== null, standing ? 'again' : 'pages', at('pages'), !standing),
         ...link(publishes, 'link', at('link'), !standing && item.page === null),
         ...link(publishes, 'file', at('file'), !standing && item.page === null),
+        ...link(publishes && Boolean(standing?.url), 'date', at(`date/${standing?.id}`)),
         ...link(withdraws, 'withdrawal', at(`withdrawal/${standing?.id}`)),
         ...link(may.keep && item.state !== 'dropped', 'score', at('score')),
       ],

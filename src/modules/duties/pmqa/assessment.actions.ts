@@ -111,7 +111,8 @@ export async function amend(tx: Tx, dutyId: string, version: number | null, reas
   const {row} = await begun(tx, dutyId, 'amendment', version)
   await withdrawMarks(tx, {subject: dutySubject, id: dutyId}, reason)
   await withdrawRequest(tx, dutySubject, dutyId)
-  await assessments.change(tx, row, draftAgain, 'pmqa-amended', {reason})
+  const firstSubmittedOn = row.firstSubmittedOn ?? row.submittedOn
+  await assessments.change(tx, row, {...draftAgain, firstSubmittedOn}, 'pmqa-amended', {reason})
 }
 
 export async function recordSubmission(tx: Tx, dutyId: string, version: number | null, submittedOn: Day) {
@@ -175,16 +176,25 @@ export const pmqaApproved: PaperAct = {
   },
 }
 
-type Days = {submittedOn: Day | null; assessedOn: Day | null; reason: string}
+type Days = {firstSubmittedOn: Day | null; submittedOn: Day | null; assessedOn: Day | null; reason: string}
 
-/** A day that is null takes its step back. */
-export async function correctDays(tx: Tx, dutyId: string, version: number, {submittedOn, assessedOn, reason}: Days) {
+/** A day that is null takes its step back, except that the first submission then stays. */
+export async function correctDays(tx: Tx, dutyId: string, version: number, input: Days) {
+  const {submittedOn, assessedOn, reason} = input
   const {row} = await begun(tx, dutyId, 'correction', version)
   if (submittedOn) assertBetween(tx, 'submittedOn', submittedOn, row.approvedOn)
   else if (assessedOn) throw invalidField('submittedOn', 'form.required')
   if (assessedOn) assertBetween(tx, 'assessedOn', assessedOn, submittedOn)
+  const firstSubmittedOn = input.firstSubmittedOn ?? row.firstSubmittedOn
+  if (input.firstSubmittedOn) assertBetween(tx, 'firstSubmittedOn', input.firstSubmittedOn, null)
   const unassessed = {state: submittedOn ? 'submitted' : 'approved', assessorNote: null, assessorScores: null} as const
-  await assessments.change(tx, row, {submittedOn, assessedOn, ...(!assessedOn && unassessed)}, 'pmqa-corrected', {
-    reason,
-  })
+  await assessments.change(
+    tx,
+    row,
+    {submittedOn, assessedOn, firstSubmittedOn, ...(!assessedOn && unassessed)},
+    'pmqa-corrected',
+    {
+      reason,
+    },
+  )
 }

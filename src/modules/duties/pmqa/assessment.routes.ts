@@ -129,11 +129,15 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
   form('correction', {
     ...step('correction'),
     fields: {
+      firstSubmittedOn: field.actDay({optional: true}),
       submittedOn: field.actDay({optional: true}),
       assessedOn: field.actDay({optional: true}),
       reason: correctionReason,
     },
-    adapt: ({assessment}) => (assessment?.assessedOn ? {} : {assessedOn: null}),
+    adapt: ({assessment}) => ({
+      ...(!assessment?.assessedOn && {assessedOn: null}),
+      ...(!assessment?.firstSubmittedOn && {firstSubmittedOn: null}),
+    }),
     values: ({assessment}) => assessment,
     follows: async (db, {duty}, t) => [
       {label: t('duty.field.overall'), value: formatScore((await standingNow(db, duty)).final.overall)},

@@ -46,6 +46,8 @@ export type AssessmentTable = OfYear &
     marks: string | null
     approvedOn: Day | null
     submittedOn: Day | null
+    /** The first submission, if the assessment was amended after it. */
+    firstSubmittedOn: Day | null
     assessedOn: Day | null
     /** JSON: hundredths by code, of the items that the assessor scored otherwise. */
     assessorScores: string | null

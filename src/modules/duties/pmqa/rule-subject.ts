@@ -2,7 +2,8 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
 import {dutyName} from '../duty.store.ts'
-import {dutyPath, dutySubject, itemSubject} from '../duty.ts'
+import {dutySubject, itemSubject} from '../duty.ts'
+import {pmqaAssessmentForm} from '../resolving-forms.ts'
 import {standingsOf, yearsOfItems, yearsToJudge} from './pmqa.store.ts'
 
 /** A check for another day uses today's answers. */
@@ -40,7 +41,7 @@ export const pmqaRuleSubject: RuleSubject = {
       },
     }))
   },
-  mend: dutyPath,
+  mend: pmqaAssessmentForm,
   mayMend: (ability, record) => can(ability, 'edit', dutySubject, {...record, kind: 'pmqa'}),
   touchedBy: {
     hears: [itemSubject],

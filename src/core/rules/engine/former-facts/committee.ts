@@ -1,0 +1,79 @@
+// The conditions by which earlier releases judged the facts of committees and meetings.
+
+export const formerCommitteeFacts = {
+  // A committee had one result, for its oldest vacancy and its slowest appointment.
+  'civil-service/vacancy-filled-in-30-days': [
+    {
+      subject: 'committee',
+      replacedBy: ['countsFrom', 'doneOn'],
+      conditions: {
+        applies: {
+          all: [
+            {fact: 'kind', operator: 'equal', value: 'ocsc-subcommittee'},
+            {
+              any: [
+                {
+                  all: [
+                    {fact: 'oldestVacancyOn', operator: 'known', value: true},
+                    {fact: 'termDaysLeftAtVacancy', operator: 'greaterThanInclusive', value: {parameter: 'daysLeft'}},
+                  ],
+                },
+                {
+                  all: [
+                    {fact: 'slowestRefillDays', operator: 'greaterThan', value: {parameter: 'days'}},
+                    {
+                      fact: 'termDaysLeftAtSlowestRefill',
+                      operator: 'greaterThanInclusive',
+                      value: {parameter: 'daysLeft'},
+                    },
+                  ],
+                },
+              ],
+            },
+          ],
+        },
+        requires: {
+          all: [
+            {fact: 'oldestVacancyOn', operator: 'known', value: false},
+            {
+              any: [
+                {fact: 'slowestRefillDays', operator: 'lessThanInclusive', value: {parameter: 'days'}},
+                {fact: 'termDaysLeftAtSlowestRefill', operator: 'lessThan', value: {parameter: 'daysLeft'}},
+              ],
+            },
+          ],
+        },
+        tooLateWhen: {
+          all: [
+            {fact: 'slowestRefillDays', operator: 'greaterThan', value: {parameter: 'days'}},
+            {fact: 'termDaysLeftAtSlowestRefill', operator: 'greaterThanInclusive', value: {parameter: 'daysLeft'}},
+          ],
+        },
+        dueOn: {than: 'oldestVacancyOn', days: 'days'},
+      },
+    },
+  ],
+  // Complete minutes met the rule, whenever they were completed.
+  'prime-minister/minutes-form-11': [
+    {
+      subject: 'meeting',
+      replacedBy: ['minutesCompletedOn'],
+      conditions: {
+        onDay: 'heldOn',
+        applies: {
+          all: [
+            {fact: 'heldOn', operator: 'known', value: true},
+            {fact: 'nextMeetingPlannedOn', operator: 'known', value: true},
+          ],
+        },
+        requires: {
+          all: [
+            {fact: 'countOf', params: {of: 'minutesPartsMissing'}, operator: 'equal', value: 0},
+            {fact: 'absentWithoutReason', operator: 'equal', value: 0},
+          ],
+        },
+        dueOn: {fact: 'nextMeetingPlannedOn'},
+      },
+    },
+  ],
+}

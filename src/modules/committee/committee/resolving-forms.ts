@@ -1,0 +1,109 @@
+// Finds the form that resolves a result about the members of a committee.
+import {rowById} from '#core'
+import type {MendContext} from '#core/rules'
+import type {CommitteeMemberTable as Seat} from '../tables.ts'
+import {committeePath} from './committee.ts'
+import {kindOn} from './committee-kind.ts'
+import {seatsOf} from './member.store.ts'
+import {sitsOn} from './member.ts'
+import {civilServantsAmong} from './member-record.store.ts'
+import {composition, renewalRule, termsInRow, termYears, vacancyRule} from './standing.ts'
+import {membersOfTerm, renewalDate, successorOf} from './successions.ts'
+
+const appointmentForm = (committeeId: string, capacity: string) =>
+  `${committeePath(committeeId)}/members/new?capacity=${capacity}`
+
+const successorForm = (seat: Seat | undefined) =>
+  seat && `${appointmentForm(seat.committeeId, seat.capacity)}&replacesId=${seat.id}`
+
+/** A membership that has ended cannot be changed. */
+const seatForm = (seat: Seat | undefined, form: 'change' | 'end') =>
+  seat?.endedOn === null ? `${committeePath(seat.committeeId)}/members/${seat.id}/${form}` : undefined
+
+const highest = (seats: Seat[], measure: (seat: Seat) => number) =>
+  seats.toSorted((one, other) => measure(one) - measure(other)).at(-1)
+
+const newest = (seats: Seat[]) => highest(seats, ({fromDay}) => Date.parse(fromDay))
+
+function successionForm(seats: Seat[], {ruleId, occurrence}: MendContext) {
+  const isVacancy = ruleId === vacancyRule
+  const former = isVacancy ? seats.filter(({id}) => id === occurrence) : membersOfTerm(seats, occurrence)
+  const unfilled = former.find((seat) => !(isVacancy ? successorOf(seat, seats) : renewalDate(seat, seats)))
+  return successorForm(unfilled) ?? seatForm(newest(former.flatMap((seat) => successorOf(seat, seats) ?? [])), 'change')
+}
+
+const countedCapacities: Record<string, string> = {
+  viceChairs: 'vice-chair',
+  experts: 'expert',
+  officials: 'elected',
+  secretaries: 'secretary',
+}
+
+async function compositionForm(
+  {id, kind}: {id: string; kind: string},
+  seats: Seat[],
+  fact: string,
+  {deps}: MendContext,
+) {
+  const today = deps.clock.today()
+  const sitting = seats.filter((seat) => sitsOn(seat, today))
+  const inCapacity = (capacity: string) => sitting.filter((seat) => seat.capacity === capacity)
+  const counts = composition(
+    sitting.map(({capacity}) => capacity),
+    kindOn(kind, today),
+  )
+  const stateOf = (capacity: string) => counts.find((count) => count.capacity === capacity)?.state
+  const experts = inCapacity('expert')
+  const counted = countedCapacities[fact]
+  if (counted)
+    return stateOf(counted) === 'over' ? seatForm(newest(inCapacity(counted)), 'end') : appointmentForm(id, counted)
+  switch (fact) {
+    case 'chairRole':
+      return successorForm(inCapacity('chair')[0]) ?? appointmentForm(id, 'chair')
+    case 'expertFields':
+      return stateOf('expert') === 'short' ? appointmentForm(id, 'expert') : seatForm(newest(experts), 'change')
+    case 'expertsFromCivilServiceHere': {
+      const civilServants = await civilServantsAmong(
+        deps.db,
+        experts.flatMap(({officialId}) => officialId ?? []),
+      )
+      return successorForm(experts.find(({officialId}) => civilServants.has(officialId ?? '')))
+    }
+    case 'officialMinistriesRepeated': {
+      const byMinistry = Map.groupBy(inCapacity('elected'), ({ministry}) => ministry)
+      return seatForm(
+        newest(byMinistry.get(null) ?? [...byMinistry.values()].find(({length}) => length > 1) ?? []),
+        'change',
+      )
+    }
+    case 'longestTermYears':
+      return seatForm(highest(sitting, termYears), 'change')
+    case 'mostConsecutiveExpertTerms':
+      return successorForm(highest(experts, (seat) => termsInRow(seat, seats)))
+    case 'mostCommitteesOfAnExpert':
+      return seatForm(
+        highest(experts, ({otherCommittees}) => otherCommittees ?? Number.MAX_SAFE_INTEGER),
+        'change',
+      )
+    case 'executiveMembersFromLocalCouncils':
+      return seatForm(
+        inCapacity('local-council').find(({localExecutive}) => localExecutive !== 0),
+        'change',
+      )
+    default:
+      return undefined
+  }
+}
+
+export async function committeeResolvingForm(id: string, fact: string, context: MendContext): Promise<string> {
+  const {deps, ruleId} = context
+  const page = `${committeePath(id)}#seats`
+  const committee = await rowById(deps.db, 'committee', id)
+  if (!committee || committee.closedOn !== null) return page
+  const seats = await seatsOf(deps.db, [id])
+  if (seats.length === 0) return appointmentForm(id, 'chair')
+  const isSuccession = ruleId === vacancyRule || ruleId === renewalRule
+  return (
+    (isSuccession ? successionForm(seats, context) : await compositionForm(committee, seats, fact, context)) ?? page
+  )
+}

@@ -1,0 +1,79 @@
+// Every vacancy and every ended term of a committee, with the date on which the seats were filled again.
+import type {Occurrence} from '#core/rules'
+import {type Day, daysBetween, formatDay} from '#thai'
+import type {CommitteeMemberTable} from '../tables.ts'
+import {renewalRule, type SeatTerm, type TermLaw, vacancyRule} from './standing.ts'
+
+type Seat = SeatTerm & Pick<CommitteeMemberTable, 'endedReason'>
+
+export const successorOf = <S extends SeatTerm>({id}: SeatTerm, seats: readonly S[]): S | undefined =>
+  seats.find(({replacesId}) => replacesId === id)
+
+/** The seats that were left before the end of their term. A member who was directly succeeded left no vacancy. */
+function vacanciesUntil(seats: readonly Seat[], day: Day) {
+  return seats
+    .flatMap((seat) => {
+      const {id, fromDay, toDay, endedOn: since} = seat
+      if (toDay === null || since === null || since === fromDay || since > toDay || since > day) return []
+      const filledOn = successorOf(seat, seats)?.fromDay ?? null
+      if (filledOn !== null && seat.endedReason === null && !seat.hasDeparted) return []
+      return {id, since, toDay, filledOn}
+    })
+    .sort((one, other) => one.since.localeCompare(other.since))
+}
+
+/** The members who served until the end of a term. */
+export const membersOfTerm = <S extends SeatTerm>(seats: readonly S[], lastDay: Day): S[] =>
+  seats.filter(({toDay, endedOn}) => toDay === lastDay && (endedOn === null || endedOn > lastDay))
+
+/**
+ * The date on which a seat was renewed after its term, or null. A new term may have fewer members, so a seat without a
+ * successor counts as renewed once its holder has left and a new member sits in the same capacity.
+ */
+export function renewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | null {
+  const successor = successorOf(seat, seats)
+  if (successor) return successor.fromDay
+  const {toDay, endedOn} = seat
+  if (toDay === null || endedOn === null) return null
+  const [first] = seats
+    .flatMap(({capacity, fromDay}) => (capacity === seat.capacity && fromDay >= toDay ? fromDay : []))
+    .sort()
+  if (first === undefined) return null
+  return first > endedOn ? first : endedOn
+}
+
+/** `closedOn` is null unless the committee was closed by `day`. */
+type Context = {day: Day; closedOn: Day | null; law: TermLaw}
+
+/** The occurrences of the two rules. A committee that is closed before a deadline no longer owes the appointment. */
+export function successionOccurrences(
+  seats: readonly Seat[],
+  {day, closedOn, law}: Context,
+): Record<string, Occurrence[]> {
+  const isOwed = (doneOn: Day | null, dueOn: Day | null) =>
+    doneOn !== null || closedOn === null || (dueOn !== null && dueOn < closedOn)
+  const termEnds = [...new Set(seats.flatMap(({toDay}) => (toDay !== null && toDay < day ? toDay : [])))].sort()
+  return {
+    [vacancyRule]: vacanciesUntil(seats, day).map(({id, since, toDay, filledOn}) => ({
+      key: id,
+      name: `ตำแหน่งว่างเมื่อ ${formatDay(since, 'th', 'short')}`,
+      facts: {
+        countsFrom: isOwed(filledOn, law.dueOn('vacancy', {countsFrom: since})) ? since : null,
+        doneOn: filledOn,
+        termDaysLeftAtVacancy: daysBetween(since, toDay) + 1,
+      },
+      hasLapsed: closedOn !== null || toDay < day,
+    })),
+    [renewalRule]: termEnds.flatMap((termEndedOn) => {
+      const dates = membersOfTerm(seats, termEndedOn).map((seat) => renewalDate(seat, seats))
+      if (dates.length === 0) return []
+      const renewedOn = dates.includes(null) ? null : (dates.sort().at(-1) ?? null)
+      return {
+        key: termEndedOn,
+        name: `ครบวาระเมื่อ ${formatDay(termEndedOn, 'th', 'short')}`,
+        facts: {termEndedOn: isOwed(renewedOn, law.dueOn('renewal', {termEndedOn})) ? termEndedOn : null, renewedOn},
+        hasLapsed: closedOn !== null,
+      }
+    }),
+  }
+}

@@ -1,0 +1,54 @@
+// Finds the form that resolves a result about a meeting or its minutes.
+import {can, type Reader} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {recordPath} from '../correction/correction.ts'
+import {laterMeetings} from '../minutes/minutes.store.ts'
+import {completionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
+import {isFromPaper, isRealTime, meetingPath} from './meeting.ts'
+import {accountedFor, type HeldMeeting, heldMeetings} from './meeting-facts.store.ts'
+import {seatsOn} from './seat.store.ts'
+
+export const minutesRule = 'prime-minister/minutes-form-11'
+
+async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<string> {
+  const {id, minutesState} = meeting
+  if (fact === 'minutesCompletedOn') return completionPath(id)
+  if (minutesState === 'confirmed') return minutesPath(id)
+  if (!isRealTime(meeting, meeting.endedAt)) return recordPath(id)
+  if (minutesState === null) return completionPath(id)
+  const accounted = (await accountedFor(db, [id])).get(id)
+  const absent = (await seatsOn(db, meeting.committeeId, meeting.heldOn)).find(
+    (seat) => seat.counts && !accounted?.has(seat.id),
+  )
+  return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : recordPath(id)
+}
+
+/** The page of the minutes has the button that sends a draft, and leads to the meeting that is to confirm them. */
+async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<string> {
+  const {id, minutesState} = meeting
+  if (minutesState === null) return completionPath(id)
+  const isConfirmable = minutesState === 'sent' && (await laterMeetings(db, meeting)).length > 0
+  return isConfirmable ? `${minutesPath(id)}/confirmation` : minutesPath(id)
+}
+
+export async function meetingResolvingForm(
+  id: string,
+  fact: string,
+  {deps: {db}, caller, ruleId}: MendContext,
+): Promise<ResolvingForm> {
+  const [meeting] = await heldMeetings(db, {ids: [id]})
+  if (!meeting || isFromPaper(meeting)) return meetingPath(id)
+  const isAllowed = can(caller.ability, 'edit', minutesSubject, {unitId: meeting.unitId})
+  switch (ruleId) {
+    case minutesRule:
+      return {href: await completionForm(db, meeting, fact), isAllowed}
+    case 'prime-minister/minutes-confirmed-next-meeting':
+      return {href: await confirmationForm(db, meeting), isAllowed}
+    case 'prime-minister/electronic-meeting-controls':
+      return `${meetingPath(id)}/controls`
+    case 'administrative-procedure/quorum-half':
+      return meeting.minutesState === 'confirmed' ? meetingPath(id) : recordPath(id)
+    default:
+      return meetingPath(id)
+  }
+}

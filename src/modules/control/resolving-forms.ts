@@ -1,0 +1,65 @@
+// Finds the next form on the way to a sent report, an approved risk plan or a report on that plan.
+import {can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {entryPath, paperEntriesOf} from '#services/from-paper'
+import {fiscalYearEnd} from '#thai'
+import {planPath, planSubject, reportPath, reviewSubject} from './control.ts'
+import {risksOf} from './plan/plan.store.ts'
+import {hasBegun} from './plan/plan.ts'
+import {reportById} from './report/report.store.ts'
+import type {ReportTable} from './tables.ts'
+import {ofYear} from './year.store.ts'
+
+type Year = {fiscalYear: number}
+
+function nextReportForm(report: ReportTable, {deps, caller}: MendContext): ResolvingForm {
+  const path = reportPath(report.id)
+  switch (report.state) {
+    case 'collecting':
+      return `${path}/merge`
+    case 'merged':
+      return {href: `${path}/review`, isAllowed: can(caller.ability, 'write', reviewSubject, report), role: 'auditor'}
+    case 'reviewed':
+      return deps.clock.today() < fiscalYearEnd(report.fiscalYear) ? path : `${path}/proposal`
+    case 'proposed':
+      return path
+    default:
+      return `${path}/sending`
+  }
+}
+
+export async function sendingResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+  const report = await reportById(context.deps.db, id)
+  return report ? nextReportForm(report, context) : reportPath(id)
+}
+
+export async function reportResolvingForm(
+  {fiscalYear}: Year,
+  _fact: string,
+  context: MendContext,
+): Promise<ResolvingForm> {
+  const report = await ofYear(context.deps.db, 'controlReport', context.unitId ?? '', fiscalYear)
+  return report ? nextReportForm(report, context) : `${reportPath('new')}?year=${fiscalYear}`
+}
+
+export async function planResolvingForm(
+  {fiscalYear}: Year,
+  _fact: string,
+  {deps: {db, clock}, unitId, isPast}: MendContext,
+): Promise<string> {
+  const plan = await ofYear(db, 'riskPlan', unitId ?? '', fiscalYear)
+  if (!plan) return `${planPath('new')}?year=${fiscalYear}`
+  const path = planPath(plan.id)
+  if (isPast) {
+    // Only the latest signature can be corrected, and only if it was recorded from paper.
+    const entry = (await paperEntriesOf(db, {subject: planSubject, id: plan.id})).at(-1)
+    return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
+      ? `${entryPath(entry.id)}/correction`
+      : path
+  }
+  const risks = await risksOf(db, plan.id)
+  if (plan.state === 'draft') return risks.length === 0 ? `${path}/risks/new` : `${path}/proposal`
+  if (plan.state !== 'approved' || !hasBegun(plan, clock.today())) return path
+  const unreported = risks.find(({progress}) => progress === null)
+  return unreported ? `${path}/risks/${unreported.id}/result` : `${path}/results`
+}

@@ -1,0 +1,85 @@
+// Finds the form that resolves the result of a yearly duty.
+import {can, type Reader, rowById} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {giftPolicyPath} from '#modules/integrity'
+import {fiscalYearOf} from '#thai'
+import {dutyOfYear} from './duty.store.ts'
+import {type DutyKind, type DutyTable, dutyPath, type ItemTable, itemPath} from './duty.ts'
+import {ethicsYearOf} from './ethics/ethics.store.ts'
+import {ethicsYearPath} from './ethics/ethics.ts'
+import {submissionOf} from './office-year.store.ts'
+import {disclosurePath, pagesOf} from './openness/disclosure.ts'
+import {type Edition, publicationsOf} from './openness/year-facts.ts'
+import {hasReached, pmqaYearPath, type Stage} from './pmqa/pmqa.ts'
+
+type Year = {fiscalYear: number}
+
+const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? dutyPath(id) : `${dutyPath(id)}/reopening`)
+
+/** A year must be opened, or reopened, before any of its forms can be sent. */
+const inOpenYear =
+  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable) => Promise<string>) =>
+  async ({fiscalYear}: Year, _fact: string, {deps: {db}, unitId}: MendContext): Promise<string> => {
+    const duty = await dutyOfYear(db, unitId ?? '', kind, fiscalYear)
+    if (!duty) return `${dutyPath('new')}?kind=${kind}&year=${fiscalYear}`
+    return duty.closedOn ? reopeningForm(duty) : findForm(db, duty)
+  }
+
+export const ethicsReportForm = inOpenYear(
+  'ethics',
+  async (db, {id}) => `${ethicsYearPath(id)}/${(await ethicsYearOf(db, id)) ? 'sending' : 'responsible'}`,
+)
+
+const publicationForm = ({id, state, page}: ItemTable) =>
+  state === 'waived' ? `${itemPath(id)}/reopening` : disclosurePath(id, page === null ? 'link' : 'pages')
+
+/** What Mukda published late may have appeared elsewhere in time. That is recorded as a link with its date. */
+const publicationDateForm = ({id, itemId, url}: Edition) => disclosurePath(itemId, url === null ? 'link' : `date/${id}`)
+
+export const disclosureForm = inOpenYear('openness', async (db, duty) => {
+  const {unpublished, latest} = await publicationsOf(db, duty)
+  if (unpublished[0]) return publicationForm(unpublished[0])
+  return latest ? publicationDateForm(latest) : dutyPath(duty.id)
+})
+
+const giftReportForm = inOpenYear('openness', async (db, duty) => {
+  const {items, giftReport} = await publicationsOf(db, duty)
+  if (giftReport) return publicationDateForm(giftReport)
+  const item = items.find((each) => each.state !== 'dropped' && pagesOf(each).some(({page}) => page === 'gift-report'))
+  return item ? publicationForm(item) : `${dutyPath(duty.id)}/item`
+})
+
+export async function giftPolicyForm(year: Year, fact: string, context: MendContext): Promise<ResolvingForm> {
+  if (fact !== 'giftPolicyDeclaredOn') return giftReportForm(year, fact, context)
+  const {deps, caller, unitId} = context
+  const isOver = year.fiscalYear < fiscalYearOf(deps.clock.today())
+  return {
+    href: giftPolicyPath(isOver ? 'from-paper' : 'new'),
+    isAllowed: can(caller.ability, 'propose', 'GiftPolicy', {unitId}),
+  }
+}
+
+/** A reviewed assessment waits for the governor, so the office has no form to send. */
+const submissionSteps: Record<Stage, string | null> = {
+  profile: 'profile',
+  drafting: 'review',
+  reviewed: null,
+  approved: 'submission',
+  submitted: 'correction',
+  assessed: 'correction',
+  'plan-running': 'correction',
+}
+
+export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}) => {
+  const step = submissionSteps[(await submissionOf(db, id))?.state ?? 'profile']
+  return step ? pmqaYearPath(id, step) : dutyPath(id)
+})
+
+/** Reviewed answers change only by an amendment. After the assessor's visit, only the assessor's score can be corrected. */
+export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<string> {
+  const duty = await rowById(db, 'duty', id)
+  if (duty?.closedOn) return reopeningForm(duty)
+  const stage = (await submissionOf(db, id))?.state ?? 'profile'
+  if (hasReached(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : dutyPath(id)
+  return hasReached(stage, 'reviewed') ? pmqaYearPath(id, 'amendment') : dutyPath(id)
+}

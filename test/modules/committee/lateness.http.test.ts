@@ -1,0 +1,69 @@
+import test, {type ExecutionContext} from 'ava'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults} from '../../duties/scenarios.ts'
+import {emptyCommittee} from '../../support/committee/appointments.ts'
+import {room} from '../../support/committee/meeting-room.ts'
+import {matter} from '../../support/committee/meetings.ts'
+
+test('closing a committee keeps an overdue vacancy as a breach, and drops one that still had time', async (t) => {
+  const office = await emptyCommittee(t)
+  for (const lastDay of ['2026-10-31', '2027-01-10']) await office.end(await office.appoint('elected'), lastDay)
+  const states = async () =>
+    (await checkedResults(office, 'civil-service/vacancy-filled-in-30-days')).map(({state}) => state).sort()
+  t.deepEqual(await states(), ['due', 'open'])
+  await formAt(t, office.owner, `${office.path}/closure`).send({closedOn: '2027-01-15', reason: 'หมดภารกิจ'})
+  t.deepEqual(await states(), ['not-applicable', 'past'])
+})
+
+test('a term is renewed by the successor’s corrected first day, and not by the old member’s leaving', async (t) => {
+  const office = await emptyCommittee(t)
+  const results = () => checkedResults(office, 'civil-service/subcommittee-renewed-in-60-days')
+  await office.end(await office.appoint('elected', {toDay: '2026-09-30'}), '2026-10-10')
+  t.like(await results(), [{state: 'open'}])
+  const successor = await office.appoint('elected', {fromDay: '2026-12-01'})
+  t.like(await results(), [{state: 'late'}])
+  await formAt(t, office.owner, `${successor}/change`).send({fromDay: '2026-11-01'})
+  t.like(await results(), [{state: 'met'}])
+})
+
+/** Minutes of 15 January that were due on 15 February. Today is 20 February. */
+async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '2027-01-15'} = {}) {
+  const office = await room(t, [matter()], there)
+  const {deps, post, meeting, committeeId, secretary} = office
+  Object.assign(deps.clock, {today: () => typedOn})
+  for (const step of ['opening', 'ending', 'minutes']) await post(`${meeting}/${step}`)
+  await post('/meetings', {committeeId, heldOn: '2027-02-15', startsAt: '09:30', place: 'ห้อง 1'})
+  await office.continueOn('2027-02-20')
+  async function expectState(state: string) {
+    const [result] = await checkedResults(office, 'prime-minister/minutes-form-11', {full: true})
+    t.is<unknown, string>(result?.state, state)
+    return formAt(t, secretary, (await office.read(`/compliance/results/${result?.id}`)).mend?.href)
+  }
+  return {...office, expectState}
+}
+
+test('a reason for absence that is added late makes the minutes late, until an earlier date is stated', async (t) => {
+  const {expectState, secretary, versionOf} = await minutesAfterDeadline(t, {there: 5})
+  await (await expectState('open')).send({answer: 'cannot', reason: 'ติดราชการ'})
+  const form = await expectState('late')
+  for (const completedOn of ['2027-01-14', '2027-02-21'])
+    t.is((await secretary.post(form.href, {completedOn, version: await versionOf(form.href)})).status, 422)
+  await form.send({completedOn: '2027-02-15'})
+  await expectState('met')
+})
+
+test('minutes without the times of the meeting are incomplete', async (t) => {
+  const {expectState} = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
+  await (await expectState('open')).send({opened: '09:30', ended: '11:00', reason: 'บันทึกภายหลัง'})
+  await expectState('late')
+})
+
+test('old minutes without a date are met if they were typed in time, and otherwise undecided', async (t) => {
+  const {deps, expectState} = await minutesAfterDeadline(t)
+  const typedAt = (recordedAt: string) => deps.db.updateTable('minutes').set({completedOn: null, recordedAt}).execute()
+  await typedAt('2027-02-15T03:00:00.000Z')
+  await expectState('met')
+  await typedAt('2027-02-16T03:00:00.000Z')
+  await (await expectState('undecided')).send({completedOn: '2027-02-16'})
+  await expectState('late')
+})

@@ -1,0 +1,57 @@
+import test, {type ExecutionContext} from 'ava'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {publishLinkOf} from '../../support/duties/openness.ts'
+import {pmqaOffice} from '../../support/duties/pmqa.ts'
+
+const reason = 'บันทึกภายหลัง'
+
+async function overdueItem(t: ExecutionContext) {
+  const {deps, hr, list, year} = await dutyOffice(t)
+  list('openness', 2570, [{code: 'A', title: 'โครงสร้าง', due: '04-30'}])
+  const {address} = await (await year('openness')).item('A')
+  setToday(deps, '2027-05-10')
+  return {
+    hr,
+    address,
+    result: async () => (await checkedResults({deps}, 'anti-corruption/disclosure-items-published'))[0],
+  }
+}
+
+test('the corrected date of a link counts, and a later edition does not make the item late', async (t) => {
+  const {hr, address, result} = await overdueItem(t)
+  await publishLinkOf(hr, address)
+  const late = await result()
+  t.like(late, {state: 'late'})
+  const {mend} = (await hr.getJson(`/compliance/results/${late?.id}`)).json()
+  await formAt(t, hr, mend.href).send({publishedOn: '2027-04-30', reason})
+  t.is(await publishLinkOf(hr, address, 'https://www.example.org/new'), 200)
+  t.like(await result(), {state: 'met'})
+})
+
+test('an item is excused only if it was waived before the list closed', async (t) => {
+  const {hr, address, result} = await overdueItem(t)
+  const waiver = formAt(t, hr, `${address}/waiver`)
+  await waiver.send({reason})
+  t.like(await result(), {outcome: 'breached'})
+  await waiver.send({waivedOn: '2027-04-30'})
+  t.like(await result(), {outcome: 'not-applicable'})
+})
+
+test('the first submission of an amended self-assessment counts, and its date can be corrected', async (t) => {
+  const {deps, step, decide} = await pmqaOffice(t)
+  const results = () => checkedResults({deps}, 'public-sector-development/pmqa-submitted')
+  async function submit(submittedOn: string) {
+    setToday(deps, submittedOn)
+    await step('review')
+    await decide('approve')
+    await step('submission', {submittedOn})
+  }
+  await submit('2027-10-31')
+  await step('amendment', {reason})
+  await submit('2027-11-10')
+  t.like(await results(), [{state: 'met'}])
+  await step('correction', {firstSubmittedOn: '2027-11-01', submittedOn: '2027-11-10', reason})
+  t.like(await results(), [{state: 'late'}])
+})

@@ -1,0 +1,36 @@
+import type {ExecutionContext} from 'ava'
+import {formAt} from '../../duties/linked-form.ts'
+import {committeeOf} from './meetings.ts'
+
+type Fields = Record<string, string | string[]>
+
+/** A committee without members, whose secretary appoints people and ends memberships through the forms. */
+export async function emptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommittee') {
+  const {deps, committeeId, secretary: owner} = await committeeOf(t, {kind, members: 0})
+  const path = `/committees/${committeeId}`
+  let count = 0
+  /** Continues from the first step of an appointment with a person from outside. @returns the path of the seat */
+  async function appointAt(href: string, fields: Fields = {}) {
+    const name = `นายกรรมการ คนที่${++count}`
+    const details = {
+      ...(href.includes('=elected') && {ministry: `กระทรวงที่ ${count}`}),
+      ...(href.includes('=expert') && {fields: ['law'], otherCommittees: '0'}),
+    }
+    await formAt(t, owner, `${href}&way=person`).send({name, fromDay: '2026-01-01', ...details, ...fields})
+    const {id} = await deps.db
+      .selectFrom('committeeMember')
+      .select('id')
+      .where('name', '=', name)
+      .executeTakeFirstOrThrow()
+    return `${path}/members/${id}`
+  }
+  return {
+    deps,
+    owner,
+    committeeId,
+    path,
+    appointAt,
+    appoint: (capacity: string, fields?: Fields) => appointAt(`${path}/members/new?capacity=${capacity}`, fields),
+    end: (seat: string, lastDay: string) => formAt(t, owner, `${seat}/end`).send({lastDay, reason: 'ลาออก'}),
+  }
+}

@@ -1,0 +1,41 @@
+import type {ExecutionContext} from 'ava'
+import {auditOffice} from '../audit/audit-office.ts'
+import {sendWithScan} from '../performance/paper-rounds.ts'
+import {controlOffice, sectionOf} from './control.ts'
+
+export const risk = {
+  kind: 'corruption',
+  process: 'การจัดซื้อ',
+  risk: 'เอื้อผู้ขาย',
+  likelihood: '3',
+  impact: '4',
+  response: 'accept',
+  measure: 'เฝ้าระวัง',
+  owner: 'นางสมใจ พัสดุ',
+}
+export const riskResult = {progress: 'done', progressWords: 'ดำเนินการแล้ว', likelihoodAfter: '1', impactAfter: '4'}
+
+/** An office on 1 December 2026 whose governor signs on paper. The risk plan of 2570 is begun and empty. */
+export async function paperYear(t: ExecutionContext) {
+  const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-01'}))
+  const {deps, secretary, send} = office
+  const owner = secretary.client
+  const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  async function sign(path: string, doneOn: string) {
+    t.is((await sendWithScan(owner, `${path}/from-paper`, {doneOn, signer: 'นายสมชาย ใจดี'})).status, 303, path)
+  }
+  return {
+    deps,
+    owner,
+    plan,
+    sign,
+    send: (path: string, fields: Parameters<typeof send>[2]) => send(secretary, path, fields),
+    recordResult: async () =>
+      send(secretary, (await sectionOf(secretary, plan, 'risks')).entries[0].ways[0].href, riskResult),
+    async signedReport() {
+      const {report} = await office.call()
+      await sign(report, '2026-11-20')
+      return report
+    },
+  }
+}
