@@ -143,6 +143,7 @@ export async function consumerDemo(
       evidence: 'หลักฐานการโอนเงิน',
       evidenceComplete: 'yes',
       notices: [...notices],
+      noticesToldOn: receivedOn,
       mayName: 'yes',
       ...purchases[title],
     })

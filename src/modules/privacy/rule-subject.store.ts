@@ -4,8 +4,9 @@ import {anyTable, type Batch, can, type Reader, type RowOf, readBatch} from '#co
 import type {RuleSubject, Subject, Term} from '#core/rules'
 import {codeOf, hourMs} from '#lib'
 import {bangkokDay} from '#thai'
-import {breachPath, breachSubject, hoursLater, noticeParts, partsMissing} from './breach/breach.ts'
-import {asksToStop, requestPath, requestSubject} from './request/request.ts'
+import {breachSubject, hoursLater, noticeCompletedOn, noticeParts, partsMissing} from './breach/breach.ts'
+import {asksToStop, requestSubject} from './request/request.ts'
+import {breachResolvingForm, requestResolvingForm} from './resolving-forms.ts'
 
 function rowsOf<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: Batch) {
   const all = anyTable(db)
@@ -38,7 +39,7 @@ export const requestRuleSubject: RuleSubject = {
       label: `คำขอของเจ้าของข้อมูล ${codeOf(id)}`,
       facts: {receivedOn, answeredOn, asksToStop: asksToStop(kind)},
     })),
-  mend: requestPath,
+  mend: requestResolvingForm,
   mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),
 }
 
@@ -83,6 +84,7 @@ const breach: Subject = {
       valueKeys: Object.fromEntries(noticeParts.map((part) => [part, `dataBreach.field.${part}`])),
       ...label('สาระสำคัญที่หนังสือแจ้งเหตุยังขาด', 'parts that the notice lacks'),
     },
+    noticeCompletedOn: {type: 'date', ...label('วันที่แจ้งสาระสำคัญครบถ้วน', 'day the notice was complete')},
     subjectsToldOn: {type: 'date', ...label('วันที่แจ้งเจ้าของข้อมูล', 'day the persons were told')},
   },
   terms,
@@ -104,9 +106,10 @@ export const breachRuleSubject: RuleSubject = {
         notifiedAt: row.notifiedAt,
         lateReasonGiven: row.lateReason !== null,
         partsMissing: partsMissing(row),
+        noticeCompletedOn: noticeCompletedOn(row),
         subjectsToldOn: row.toldOn,
       },
     })),
-  mend: breachPath,
+  mend: breachResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', breachSubject, record),
 }

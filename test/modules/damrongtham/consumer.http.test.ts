@@ -18,6 +18,7 @@ const sheet = {
   wish: 'ขอเงินคืน',
   evidenceComplete: 'yes',
   notices: [...notices],
+  noticesToldOn: '4/1/2570',
   mayName: 'yes',
 }
 const invitation = (plannedOn: string) => ({plannedOn, beginsAt: '๙.๓๐', venue: 'ห้องไกล่เกลี่ย'})
@@ -91,7 +92,7 @@ test('missing notices and evidence are asked for, and there is no third meeting'
   ])
   await take('sheet', {...sheet, evidenceComplete: '', notices: ['limitation']})
   t.deepEqual(await next(), ['sheet', 'evidence'])
-  t.deepEqual(await dues(), {evidence: '2027-02-03'})
+  t.deepEqual(await dues(), {notices: '2027-01-04', evidence: '2027-02-03'})
   t.is((await send('sheet', {...sheet, version: 0})).status, 409, 'a second tab')
   await take('sheet', {...sheet, evidenceComplete: '', version: 1})
   await take('evidence', {evidenceWanted: 'ใบรับประกัน', evidenceAskedOn: '5/1/2570'})

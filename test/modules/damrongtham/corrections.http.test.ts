@@ -152,6 +152,7 @@ const before: Record<ActName, ActName[] | null> = {
   'not-ours': [],
   accepted: ['answer'],
   more: ['answer'],
+  reminded: [],
   ended: ['progress'],
   disclosed: [],
   revealed: null,

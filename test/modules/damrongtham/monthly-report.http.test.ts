@@ -14,7 +14,7 @@ test('every month since the records begin is owed, numbered here or not', async 
   await matter({receivedOn: '2026-10-01'})
   await recordsBegin(deps, 'records.centre', '2026-10-15')
   const {outcome, mend} = await storedResult(deps, officer, rule)
-  t.deepEqual([outcome, (await officer.getJson(mend)).json().period.month], ['breached', '2026-10'])
+  t.deepEqual([outcome, mend], ['breached', sending('2026-10')])
   t.like(await storedResult(deps, governor, rule), {status: 200, mend: undefined})
   t.like(await storedResult(deps, contact, rule), {status: 404})
   await send(t, officer, paper('2026-10'), sent)

@@ -4,6 +4,7 @@ import {permissionDemo} from '#example/damrongtham/permission.ts'
 import {checkAll} from '#modules/compliance'
 import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {manualsPath, requestsPath} from '#modules/damrongtham/permission/permission.ts'
+import {checkedResults} from '../../duties/scenarios.ts'
 import type {Answer} from '../../support/app.ts'
 import {centreOffice} from '../../support/damrongtham/centre.ts'
 import {officeOn, tasksOf} from '../../support/damrongtham/counter.ts'
@@ -55,7 +56,11 @@ test('complete on 1 March with 15 days: due on 16 March, then a reason by 23 and
   t.regex((await officer.get(`${at}/papers/delay?round=1`)).text, /นายคำพอง[\s\S]*รอตรวจสถานที่[\s\S]*เลขาธิการ ก\.พ\.ร\./)
   await checkAll(deps, {full: true})
   const results = deps.db.selectFrom('ruleResult').select('outcome').where('subject', '=', 'permission-request')
-  t.deepEqual(await results.orderBy('ruleId').execute(), [{outcome: 'due'}, {outcome: 'breached'}])
+  t.deepEqual(await results.orderBy('ruleId').orderBy('dueOn').execute(), [
+    {outcome: 'met'},
+    {outcome: 'due'},
+    {outcome: 'breached'},
+  ])
   t.deepEqual(wrong(await officer.postJson(`${at}/decision`, {decision: 'refused', decidedOn: '24/3/2570'})).sort(), [
     'decidedOn',
     'grounds',
@@ -79,7 +84,7 @@ test('when a rule counts working days instead, the task and the result name the 
   const id = 'public-sector-development/permission-delay-explained'
   const rules = catalogueOf(deps).rules as Map<string, Rule>
   const rule = rules.get(id) as Rule
-  const dueOn = [{day: {fact: 'later', params: {than: 'dueByManualOn', workingDays: 'days'}}}]
+  const dueOn = [{day: {fact: 'later', params: {than: 'countsFrom', workingDays: 'days'}}}]
   rules.set(id, {...rule, versions: rule.versions.map((version) => ({...version, dueOn}))})
 
   await checkAll(deps, {full: true})
@@ -91,19 +96,14 @@ test('when a rule counts working days instead, the task and the result name the 
 test('one letter does not wipe out twelve weeks of silence', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
-  const {officer, deps, take} = await on('2027-06-10')
-  const result = async () => {
-    await checkAll(deps, {full: true})
-    const list = '/compliance/results?rule=public-sector-development/permission-delay-explained'
-    return (await officer.getJson(list)).json().items[0]
-  }
+  const {deps, take} = await on('2027-06-10')
+  const states = async () =>
+    (await checkedResults({deps}, 'public-sector-development/permission-delay-explained')).map(({state}) => state)
   await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '8/6/2570'})
-  t.is((await result()).outcome, 'breached')
+  t.deepEqual(await states(), ['late', ...Array(10).fill('open'), 'due'])
   await take(`${at}/delay`, {why: 'รอลงนาม', explainedOn: '9/6/2570'})
   await take(`${at}/decision`, {decision: 'granted', decidedOn: '10/6/2570'})
-  const {outcome, sentence} = await result()
-  t.is(outcome, 'breached')
-  t.regex(sentence, /84 วัน/)
+  t.deepEqual(await states(), ['late', 'late', ...Array(9).fill('past')])
 })
 
 test('gaps are noted at once, no other paper is asked for later, and a request keeps its edition', async (t) => {

@@ -71,7 +71,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.is(await outcome(), 'breached')
   await guardian.postJson(`${path}/telling`, {toldOn: '9/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
   t.regex(sheetOf(await guardian.get(`${path}/papers/telling`)), /เฝ้าระวังบัญชี/)
-  t.is(await outcome(), 'met')
+  t.is(await outcome(), 'breached', 'the supplement and the telling stay late')
   t.notRegex((await guardian.get('/')).text, new RegExp(path))
 })
 

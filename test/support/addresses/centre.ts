@@ -76,7 +76,7 @@ export const centreAddresses: Record<string, May> = {
   'GET /damrongtham/links/:id/reminders/:nth': [...reads, ...answers],
   ...linkForms('matters', ['links/new'], keeps),
   ...linkForms('links', ['receipt', 'progress', 'answer', 'not-ours'], [...keeps, ...answers]),
-  ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'ended', 'revealed', 'signed-day'], keeps),
+  ...linkForms('links', ['correct', 'on', 'accepted', 'more', 'reminded', 'ended', 'revealed', 'signed-day'], keeps),
   ...linkForms('links', ['disclosed'], ['centre-head']),
 
   // consumers and permissions

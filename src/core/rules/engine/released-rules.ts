@@ -1,6 +1,7 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 import type {RuleFile} from '#core/rules'
+import {formerCentreFacts} from './former-facts/centre.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -27,11 +28,13 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
-  'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26'],
+  'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26', '930fcd323949547a'],
   'data-protection/access-in-30-days': ['98ba1859a0becd80'],
+  'data-protection/breach-in-72-hours': ['270552403aa55f5f'],
   'interior/complaint-routed': ['21eede68cfd9e16f'],
   'interior/exempt-agencies-asked': ['80f9bdabbb99f8c4'],
   'interior/monthly-report-sent': ['9f90ee2f798e0317'],
+  'interior/silent-agency-reminded': ['f75e4f89acaa9779'],
   'internal-auditors/agreed-action-on-time': ['81706464f6c7ca2f'],
   'internal-auditors/assessment-results-reported': ['d7c2269943b9167c'],
   'internal-auditors/finding-five-parts': ['3001bf649a201b09'],
@@ -42,7 +45,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'prime-minister/ordination-leave': ['f554a97d94142c59'],
   'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
   'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
-  'public-sector-development/permission-delay-explained': ['083781b272ef6d63'],
+  'public-sector-development/permission-delay-explained': ['083781b272ef6d63', 'b97b66b79b00b73f'],
   'public-sector-development/pmqa-answers-complete': ['faf231348a1aa7e2'],
   'public-sector-development/pmqa-first-target': ['a62112f8e1770fee'],
   'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f'],
@@ -132,6 +135,7 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
     },
   ],
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
+  ...formerCentreFacts,
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [
     {

@@ -22,7 +22,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {lapseResultsOf} from '../telling/telling.actions.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputeOf, disputes, mediations, meetingOfRound, meetingsOf} from './consumer.store.ts'
-import {awaited, type Case, disputeSubject} from './consumer.ts'
+import {awaited, type Case, disputeSubject, notices} from './consumer.ts'
 import {agreement, endNotes, outcome, referral, unsettled} from './ending.steps.ts'
 import {clockTime, invitation, record} from './mediation.steps.ts'
 import {evidence, evidenceCame, sheet, sheetOf} from './sheet.steps.ts'
@@ -62,6 +62,7 @@ const text = field.omissible(longText({}))
 
 /** Those of a step that was not taken are left out. */
 export const disputeCorrectionFields = {
+  noticesToldOn: field.actDay({optional: true, help: true}),
   evidenceAskedOn: day,
   evidenceWanted: text,
   evidenceLetter: field.text(120, {optional: true}),
@@ -180,8 +181,10 @@ export const disputeStepWithdrawal = disputes.withdrawal({
 /** @throws Refusal not-found; forbidden; conflict */
 export const disputeCorrection = disputes.correction({
   parent: editableMatter,
-  async apply(tx, before, {reason, ...changes}: DisputeCorrection, {deps, parent: matter}) {
-    await disputes.change(tx, before, changes, 'changed', {reason})
+  async apply(tx, before, {reason, noticesToldOn, ...changes}: DisputeCorrection, {deps, parent: matter}) {
+    // The date states that all notices were given, because the sheet of a closed matter cannot be edited.
+    const notified = noticesToldOn === null ? {} : {noticesToldOn, notices: JSON.stringify(notices)}
+    await disputes.change(tx, before, {...changes, ...notified}, 'changed', {reason})
     if (before.decision && before.decision !== changes.decision) await noteFormerText(tx, deps, matter, before.decision)
     for (const name of ['evidence', 'agreement', 'referral'] as const) {
       const on = changes[stepColumns[name][0]]

@@ -31,10 +31,8 @@ export const consumerSection: Section = async (reading) => {
     panelsOf(deps, caller, {subject: disputeSubject, id}, lang),
     timelineFor(deps, caller, disputeSubject, id, lang, 20),
   ])
-  const {evidenceAskedOn, settledOn, unsettledKnownOn} = it.dispute
-  const {correct, withdraw} = correctionPaths(disputePath(id))
   const model = {
-    slips: may.keep ? {correct: (evidenceAskedOn ?? settledOn ?? unsettledKnownOn) && correct, withdraw} : null,
+    slips: may.keep ? correctionPaths(disputePath(id)) : null,
     facts: factsOf(it.dispute, reading),
     papers: documentLinks(it.dispute, reading),
     meetings: it.meetings.map((meeting) => meetingOf(meeting, reading)),
@@ -64,6 +62,7 @@ function factsOf(row: DisputeTable, reading: Reading) {
       price: row.price === null ? null : `${formatBaht(row.price)} ${t('form.moneyUnit')}`,
       ...{paidBy, damage, wish, evidence},
       notices: missing.length > 0 ? t('consumer.missing', {missing: missing.join(', ')}) : t('consumer.allTold'),
+      noticesToldOn: day(row.noticesToldOn),
       evidenceAskedOn: day(row.evidenceAskedOn),
       evidenceWanted: row.evidenceComplete ? null : row.evidenceWanted,
       settledOn: day(row.settledOn),

@@ -74,6 +74,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       emptied(Object.values(stepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
     page: ({title}, t) => correctionPage('correct', 'papers', title, t),
     check: (input, {it, receivedOn}) => [
+      ...orderProblems([receivedOn, ['noticesToldOn', input.noticesToldOn], it.today]),
       ...orderProblems([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
       ...orderProblems([
         lastDay(it),

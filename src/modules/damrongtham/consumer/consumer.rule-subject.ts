@@ -1,9 +1,12 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
-import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
-import {disputeIds, disputesToEvaluate, meetingsOf} from './consumer.store.ts'
-import {disputeSubject, drops, notices, noticesMissing} from './consumer.ts'
+import {bangkokDay} from '#thai'
+import {counterRules, lawOf} from '../counter/law.ts'
+import {matterNumber, matterSubject} from '../matter/matter.ts'
+import {disputeIds, disputesToEvaluate, lastSheetChanges, meetingsOf, type NumberedDispute} from './consumer.store.ts'
+import {disputeSubject, drops, notices, noticesMissing, owesReferralAfterClosing} from './consumer.ts'
+import {disputeResolvingForm} from './resolving-forms.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -17,6 +20,7 @@ const subject: Subject = {
       valueKeys: Object.fromEntries(notices.map((notice) => [notice, `consumer.notices.${notice}`])),
       label: {th: 'ข้อที่ยังไม่ได้แจ้งผู้บริโภค', en: 'notices not given'},
     },
+    noticesToldOn: day('วันที่แจ้งสิทธิและหน้าที่ครบทุกข้อ', 'day by which all notices were given'),
     receivedOn: day('วันที่รับเรื่อง', 'day of receipt'),
     firstMediationOn: day('วันไกล่เกลี่ยครั้งแรก', 'day of the first mediation'),
     mediations: {type: 'int', label: {th: 'จำนวนครั้งที่ไกล่เกลี่ย', en: 'meetings held'}},
@@ -27,16 +31,36 @@ const subject: Subject = {
   },
 }
 
+const hasUndatedNotices = (row: NumberedDispute) => row.noticesToldOn === null && noticesMissing(row).length === 0
+
+const lapsed = [{key: '', name: '', facts: {}, hasLapsed: true}]
+
+/** The duties that nobody can make up once the matter is closed. */
+const lapsedByClosing = (row: NumberedDispute) => ({
+  [counterRules.notices]: lapsed,
+  [counterRules.mediation]: lapsed,
+  [counterRules.referral]: owesReferralAfterClosing(row) ? [] : lapsed,
+})
+
 export const disputeRuleSubject: RuleSubject = {
   subject,
   record: disputeSubject,
   keeper: 'centre-head',
-  async facts({db}, which, on = null) {
+  async facts(deps, which, on = null) {
+    const {db} = deps
     const rows = await fullBatch(
       which,
       (some) => disputesToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
+    if (rows.length === 0) return []
+    const law = await lawOf(deps, db)
+    const changedAt = await lastSheetChanges(db, idsOf(rows.filter(hasUndatedNotices)))
+    // A sheet that was last saved in time proves that its notices were in time. A later save proves nothing.
+    function provenNoticeDay({id, recordedAt, receivedOn}: NumberedDispute) {
+      const savedOn = bangkokDay(changedAt.get(id) ?? recordedAt)
+      return savedOn <= (law.dueOn('notices', {receivedOn}) ?? '') ? savedOn : undefined
+    }
     const meetings = await meetingsOf(db, idsOf(rows))
     const meetingsByDispute = Map.groupBy(
       meetings.filter(({heldOn}) => heldOn !== null && (on === null || heldOn <= on)),
@@ -48,6 +72,7 @@ export const disputeRuleSubject: RuleSubject = {
       label: `เรื่องที่ ${matterNumber(row)}`,
       facts: {
         noticesMissing: noticesMissing(row),
+        noticesToldOn: hasUndatedNotices(row) ? provenNoticeDay(row) : row.noticesToldOn,
         receivedOn: row.receivedOn,
         firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
         mediations: meetingsByDispute.get(row.id)?.length ?? 0,
@@ -56,9 +81,10 @@ export const disputeRuleSubject: RuleSubject = {
         referredOn: row.referredOn,
         droppedOn: drops.includes(row.outcome) ? row.closedOn : null,
       },
+      occurrences: row.closedOn !== null && (on === null || row.closedOn <= on) ? lapsedByClosing(row) : {},
     }))
   },
-  mend: matterPath,
+  mend: disputeResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   touchedBy: {
     hears: [matterSubject],

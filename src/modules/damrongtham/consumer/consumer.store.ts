@@ -99,6 +99,32 @@ export function disputesToEvaluate(db: Reader, which: Batch) {
   return readBatch(all, 'matter.id', which)
 }
 
+/** Returns the instant at which the sheet of each dispute was last changed. Unchanged sheets are left out. */
+export async function lastSheetChanges(db: Reader, ids: string[]): Promise<Map<string, string>> {
+  if (ids.length === 0) return new Map()
+  const events = await db
+    .selectFrom('event')
+    .select(['subjectId', 'at'])
+    .where('subject', '=', disputeSubject)
+    .where('subjectId', 'in', ids)
+    .where('type', '=', 'damrongtham.consumer.changed')
+    .orderBy('at')
+    .execute()
+  return new Map(events.map(({subjectId, at}) => [subjectId, at]))
+}
+
+/** Reads a dispute's matter with the dispute's notices and the result of its last meeting. */
+export const disputeProgress = (db: Reader, id: string) =>
+  withMatter(db)
+    .leftJoin('mediation', (join) =>
+      join.onRef('mediation.disputeId', '=', 'matter.id').on('mediation.withdrawnOn', 'is', null),
+    )
+    .selectAll('matter')
+    .select(['consumerDispute.notices', 'mediation.result as lastResult'])
+    .where('matter.id', '=', id)
+    .orderBy('mediation.round', 'desc')
+    .executeTakeFirst()
+
 export const disputeIds = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('consumerDispute')

@@ -50,7 +50,20 @@ export const mediationEndsOn = ({meetings, law}: Pick<Case, 'meetings' | 'law'>)
 export const mostMeetings = ({meetings, law, today}: Case): number =>
   law.number('mostMeetings', meetings[0]?.heldOn ?? today)
 
+/** The referral is still owed if the matter was closed as referred or as not solved before the letter was written. */
+export const owesReferralAfterClosing = ({outcome}: Pick<MatterTable, 'outcome'>): boolean =>
+  outcome === 'referred' || outcome === 'not-solved'
+
 export function duesOfDispute(it: Standing): Due[] {
+  const {matter, dispute, law} = it
+  if (!dispute || noticesMissing(dispute).length === 0) return duesOfNextStep(it)
+  return [
+    {what: 'consumer.due.notices', dueOn: law.dueOn('notices', {receivedOn: matter.receivedOn})},
+    ...duesOfNextStep(it),
+  ]
+}
+
+function duesOfNextStep(it: Standing): Due[] {
   const {matter, dispute, meetings, law} = it
   const step = awaited(it)
   const due = (what: string, dueOn: Day | null = null) => ({what: `consumer.due.${what}`, dueOn})

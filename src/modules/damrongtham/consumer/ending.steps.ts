@@ -10,7 +10,7 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {awaited, type Case, disputeSubject} from './consumer.ts'
+import {awaited, type Case, disputeSubject, owesReferralAfterClosing} from './consumer.ts'
 import {lastDay, mayMeet} from './mediation.steps.ts'
 import {inHand, sheetOf, step} from './sheet.steps.ts'
 
@@ -72,11 +72,8 @@ export const unsettled = step({
   },
 })
 
-/** The duty stays when the matter was closed as referred or as not solved before the letter was written. */
-function stillOwed(it: Case) {
-  const {state, outcome} = it.matter
-  return state === 'closed' ? (outcome === 'referred' || outcome === 'not-solved') && awaited(it) : inHand(it)
-}
+const stillOwed = (it: Case) =>
+  it.matter.state === 'closed' ? owesReferralAfterClosing(it.matter) && awaited(it) : inHand(it)
 
 export const referral = step({
   offered: (it) => (stillOwed(it) === 'referral' ? 'next' : stillOwed(it) === 'outcome' && 'also'),

@@ -27,8 +27,9 @@ export const clockTime = requiredText(20)
 /** Also moves a meeting that was not held yet; its invitation gets a further edition. */
 export const invitation = step({
   offered(it) {
-    const due = mayMeet(it) && inHand(it)
-    if (due === 'invitation') return 'next'
+    const due = meetingsHeld(it).length < mostMeetings(it) && inHand(it)
+    // A meeting that was held in time may be entered after the time for mediation has ended.
+    if (due === 'invitation') return mayMeet(it) ? 'next' : 'also'
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
   fields: (it) => ({

@@ -5,7 +5,7 @@ import {archiveIssued} from '#services/documents'
 import {arabicDigits, isNationalId} from '#thai'
 import {field} from '#web'
 import {flag, optionalText} from '#web/fields'
-import {dayWithin, letter, longText, optionalDayWithin, stepOf} from '../counter/step.ts'
+import {dayWithin, letter, longText, optionalActDayWithin, optionalDayWithin, stepOf} from '../counter/step.ts'
 import {isOpen} from '../matter/matter.ts'
 import {isUnknown} from '../matter/petitioner.ts'
 import {namingProblems} from '../petitioner/naming.ts'
@@ -56,18 +56,22 @@ export const sheet = step({
       options: (t) =>
         notices.map((value) => ({value, label: t(`consumer.notices.${value}`), help: t(`consumer.notice.${value}`)})),
     }),
+    noticesToldOn: optionalActDayWithin(it.matter.receivedOn, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(flag().transform(() => false)),
   }),
   values: ({dispute}) =>
     dispute && {...dispute, notices: JSON.parse(dispute.notices), mayName: dispute.mayName || null},
+  suggest: ({dispute, today}) => (!dispute || noticesMissing(dispute).length > 0 ? {noticesToldOn: today} : {}),
   // the firm and the sub-committee read these
   check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
     namingProblems({goods, damage, wish}, (await petitionersWith(db, keys, matter)).filter(isUnknown)),
   async take(tx, _deps, it, typed) {
+    const hasAllNotices = notices.every((each) => typed.notices.includes(each))
     const input = {
       ...typed,
       evidenceComplete: Number(typed.evidenceComplete),
       notices: JSON.stringify(notices.filter((each) => typed.notices.includes(each))),
+      noticesToldOn: hasAllNotices ? (typed.noticesToldOn ?? it.dispute?.noticesToldOn ?? null) : null,
       mayName: Number(typed.mayName),
     }
     if (it.dispute) await disputes.change(tx, it.dispute, input)

@@ -25,6 +25,8 @@ export type DisputeTable = Recorded & {
   evidenceComplete: number
   /** Those that the buyer was given, as JSON. */
   notices: string
+  /** The date of the last notice. Null while a notice is missing, or if nobody stated the date. */
+  noticesToldOn: Day | null
   /** The buyer agreed that papers name him. */
   mayName: number
   evidenceWanted: string | null

@@ -5,7 +5,8 @@ import {type Deadlines, deadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
 
-const rules = {
+export const counterRules = {
+  notices: 'consumer-protection/consumer-told-four-things',
   mediation: 'consumer-protection/mediation-in-90-days',
   referral: 'consumer-protection/unsettled-referred-in-30-days',
   permission: 'public-sector-development/permission-in-time',
@@ -13,13 +14,13 @@ const rules = {
 }
 
 const numbers = {
-  evidenceDays: {rule: 'consumer-protection/consumer-told-four-things', name: 'evidenceDays'},
-  mostMeetings: {rule: rules.mediation, name: 'mostMeetings'},
+  evidenceDays: {rule: counterRules.notices, name: 'evidenceDays'},
+  mostMeetings: {rule: counterRules.mediation, name: 'mostMeetings'},
 }
 
-export type Law = Deadlines<keyof typeof rules, keyof typeof numbers>
+export type Law = Deadlines<keyof typeof counterRules, keyof typeof numbers>
 
-export const lawOf = (deps: Deps, db: Reader): Promise<Law> => deadlines(deps, db, rules, numbers)
+export const lawOf = (deps: Deps, db: Reader): Promise<Law> => deadlines(deps, db, counterRules, numbers)
 
 /** Something to do; `what` is a message key. */
 export type Due = {what: string; dueOn: Day | null}

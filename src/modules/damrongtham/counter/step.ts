@@ -120,6 +120,9 @@ const within = (from: Day | null, to: Day | null) => (day: Day | null, context: 
 export const dayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.actDay(), thaiDate().superRefine(within(from, to)))
 
+export const optionalActDayWithin = (from: Day | null, to: Day | null, extras: {help?: true} = {}) =>
+  field.parsedBy(field.actDay({...extras, optional: true}), optionalThaiDate().superRefine(within(from, to)))
+
 export const plannedDayWithin = (from: Day | null, to: Day | null) =>
   field.parsedBy(field.date(), thaiDate().superRefine(within(from, to)))
 export const optionalDayWithin = (from: Day | null, to: Day | null) =>

@@ -4,6 +4,7 @@ import type {Task} from '#services/tasks'
 import {disputesUnderWay} from '../consumer/consumer.store.ts'
 import {duesOfDispute} from '../consumer/consumer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
+import {readRecordsBegin} from '../permission/explanations.ts'
 import {requestsUnderWay} from '../permission/permission.store.ts'
 import {duesOfRequest, requestPath} from '../permission/permission.ts'
 import {type Due, firstTasks, lawOf} from './law.ts'
@@ -16,6 +17,10 @@ export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[
     requestsUnderWay(db, ability),
     lawOf(deps, db),
   ])
+  const recordsBeginOn = await readRecordsBegin(
+    deps,
+    requests.map(({request}) => request),
+  )
   const tasks = (dues: Due[], key: string, number: string, href: string) =>
     dues.map(({what, dueOn}) => ({label: {key: what}, about: {key, values: {number}}, href, dueOn}))
   return firstTasks([
@@ -24,7 +29,7 @@ export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[
     ),
     ...requests.flatMap((it) =>
       tasks(
-        duesOfRequest({...it, law, today}),
+        duesOfRequest({...it, law, today, recordsBeginOn}),
         'permission.title',
         matterNumber(it.request),
         requestPath(it.request.id),

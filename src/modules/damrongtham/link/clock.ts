@@ -4,8 +4,12 @@ import type {Deps, Reader} from '#core'
 import {certain, deadlines} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
-const report = 'interior/agency-reports-in-15-days'
-const reminder = 'interior/silent-agency-reminded'
+export const linkRules = {
+  sending: 'interior/matter-sent-on',
+  report: 'interior/agency-reports-in-15-days',
+  reminder: 'interior/silent-agency-reminded',
+}
+const {report, reminder} = linkRules
 
 const numbers = {
   days: {rule: report, name: 'days'},

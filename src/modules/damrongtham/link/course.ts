@@ -1,8 +1,12 @@
 // What its entries make of a link: one by one as they come, or all anew after a correction.
 import type {Day} from '#thai'
 import type {LinkClock} from './clock.ts'
-import {acts, isAct} from './entry.ts'
+import {isAct} from './entry.ts'
 import type {ActName, EntryTable, LinkTable} from './tables.ts'
+
+/** The columns of a link that decide what its next entry changes. */
+export type Course = Pick<LinkTable, 'state' | 'receivedOn' | 'countsFrom' | 'reportedOn' | 'lastNewsOn' | 'reminders'>
+export type CourseEntry = Pick<EntryTable, 'id' | 'kind' | 'onDay' | 'dueOn' | 'onPaper'>
 
 type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
 
@@ -10,14 +14,14 @@ type EntryDays = {onDay: Day; dueOn: Day | null; onPaper: boolean}
  * Any word from the agency shows that it has the letter. It gains no time by confirming late; only the centre can enter
  * a later receipt, from a paper that proves it.
  */
-function receiptOf(name: ActName, link: LinkTable, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
+function receiptOf(name: ActName, link: Course, {onDay, onPaper}: EntryDays, clock: LinkClock): Partial<LinkTable> {
   if (link.receivedOn !== null) return {}
   const deemedOn = link.countsFrom ?? onDay
   const countsFrom = (name === 'receipt' && onPaper) || onDay < deemedOn ? onDay : deemedOn
   return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
 }
 
-export function changesOf(name: ActName, link: LinkTable, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
+export function changesOf(name: ActName, link: Course, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
   const {onDay, dueOn} = days
   // a paper of an earlier day, entered late, takes no reminder back
   const news = onDay > (link.lastNewsOn ?? '')
@@ -30,6 +34,7 @@ export function changesOf(name: ActName, link: LinkTable, days: EntryDays, clock
     'not-ours': {...heard, state: 'not-ours', reportedOn},
     accepted: {state: 'checked'},
     more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
+    reminded: onDay < (link.lastNewsOn ?? '') ? {} : {reminders: link.reminders + 1},
     ended: {state: 'ended'},
     disclosed: {informant: 'needed'},
     revealed: {},
@@ -43,11 +48,16 @@ export function asSent(sentOn: Day, clock: LinkClock) {
   return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
 }
 
-function replayed(link: LinkTable, {kind, onDay, dueOn, onPaper}: EntryTable, clock: LinkClock): Partial<LinkTable> {
+/** Returns the changes that a stored entry makes to its link. */
+export function replayEntry(
+  link: Course,
+  {kind, onDay, dueOn, onPaper}: CourseEntry,
+  clock: LinkClock,
+): Partial<LinkTable> {
   if (kind === 'reminder') return {reminders: link.reminders + 1}
   if (kind === 'dissolved') return {state: 'not-ours', lastNewsOn: onDay}
   if (!isAct(kind)) return kind === 'moved' ? {} : {state: 'ended'}
-  return acts[kind].inner ? {} : changesOf(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
+  return changesOf(kind, link, {onDay, dueOn, onPaper: onPaper === 1}, clock)
 }
 
 /**
@@ -59,7 +69,7 @@ export function courseOf(start: LinkTable, entries: readonly EntryTable[], clock
   const lapsed: EntryTable[] = []
   for (const entry of entries) {
     if ((entry.kind === 'accepted' || entry.kind === 'more') && link.state === 'sent') lapsed.push(entry)
-    else Object.assign(link, replayed(link, entry, clock))
+    else Object.assign(link, replayEntry(link, entry, clock))
   }
   const {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders} = link
   return {course: {state, receivedOn, countsFrom, dueOn, reportedOn, lastNewsOn, reminders}, lapsed}

@@ -52,7 +52,7 @@ export async function enterAct(
   if (right?.body && isSameBody(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
   const clock = await linkClock(deps, tx.db)
   const onPaper = isOnPaper(tx.ability, act, link)
-  const onDay = (onPaper || name === 'receipt' ? input.onDay : null) ?? tx.today
+  const onDay = (onPaper || act.isDated || name === 'receipt' ? input.onDay : null) ?? tx.today
   const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(tx.today)) : null
   const accountId = name === 'revealed' ? tx.actor.accountId : null
   const letter = (onPaper && input.letter) || null

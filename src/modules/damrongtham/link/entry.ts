@@ -15,6 +15,8 @@ export type Act = {
   words?: 'required' | 'optional'
   /** The agency is not shown it. */
   inner?: true
+  /** The centre states the date of its own act. */
+  isDated?: true
 }
 
 const isSent = ({state}: LinkTable) => state === 'sent'
@@ -26,7 +28,8 @@ export const acts: Record<ActName, Act> = {
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
   accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional'},
   more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required'},
-  ended: {by: 'edit', when: (link) => isLive(link) && link.state !== 'answered', words: 'required'},
+  reminded: {by: 'edit', when: isWithAgency, words: 'required', inner: true, isDated: true},
+  ended: {by: 'edit', when: (link) => isLive(link) && link.state !== 'answered', words: 'required', isDated: true},
   disclosed: {
     by: 'settle',
     when: (link, origin) => isWithAgency(link) && mayBeNamed(origin) && !namesInformant(link, origin),
@@ -74,7 +77,7 @@ export function entryProblems(
   {onDay, dueOn, words: text}: Entered,
   today: Day,
 ): Problem[] {
-  const earliest = link.receivedOn ?? link.sentOn ?? today
+  const earliest = (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
   const found: [string, boolean, string, Day?][] = [
     ['words', acts[name].words === 'required' && text === null, 'form.required'],
     ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],

@@ -20,7 +20,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
-import {dayWithin, plannedDayWithin} from '../counter/step.ts'
+import {dayWithin, optionalActDayWithin, plannedDayWithin} from '../counter/step.ts'
 import {correctionPage, hasWrongField, titled} from '../desk/matter-form.ts'
 import {pictureProblems, pictureWidgets} from '../field/pictures.ts'
 import {matters, petitionerOf} from '../matter/matter.store.ts'
@@ -89,7 +89,8 @@ function correctionRoutes(router: Routes, deps: Deps): void {
       const today = deps.clock.today()
       const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
       // an agency types only the day of its receipt; its other entries are of the day on which it made them
-      const paperDay = entry.onPaper ? dayWithin(receivedOn, today) : null
+      const ownDay = act?.isDated ? optionalActDayWithin(sentOn, today) : null
+      const paperDay = entry.onPaper ? dayWithin(receivedOn, today) : ownDay
       return {
         onDay: entry.kind === 'receipt' ? dayWithin(sentOn, reportedOn ?? today) : paperDay,
         dueOn: entry.kind === 'more' ? plannedDayWithin(entry.onDay, null) : null,
@@ -133,7 +134,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
         const agencies = name === 'not-ours' && (await agenciesOf(db, unitId, clock.today()))
         const options = agencies && agencyOptions(agencies.filter(({id}) => id !== agencyId))
         return {
-          onDay: dayLabel ? {label: dayLabel, optional: false} : null,
+          onDay: dayLabel ? {label: dayLabel, optional: false} : act.isDated ? {} : null,
           letter: onPaper ? {} : null,
           words: act.words ? {label: `link.act.${name}.words`, optional: act.words === 'optional'} : null,
           ...(options ? {agencyId: {label: 'link.act.not-ours.agencyId', options}} : {agencyId: null, outside: null}),

@@ -1,12 +1,10 @@
 import {
   type Ability,
-  type Batch,
   canSome,
   entity,
   namesFrom,
   type Reader,
   type RecordKind,
-  readBatch,
   rowById,
   visible,
   withEvents,
@@ -225,14 +223,3 @@ export const overdueByAgency = (db: Reader, ability: Ability, today: Day) =>
     .orderBy('late', 'desc')
     .orderBy('agencyName')
     .execute()
-
-/** What was given up before it went out binds nobody. */
-export function linksToEvaluate(db: Reader, which: Batch) {
-  const query = db
-    .selectFrom('link')
-    .select(['id', 'unitId', 'letter', 'agencyId', 'agencyName', 'state', 'exempt', 'asked', 'reminders'])
-    .select(['readyOn', 'sentOn', 'countsFrom', 'reportedOn', 'lastNewsOn'])
-    .where('hidden', '=', 0)
-    .where((where) => where('state', '<>', 'ended').or('sentOn', 'is not', null))
-  return 'ids' in which && which.ids.length === 0 ? [] : readBatch(query, 'id', which)
-}

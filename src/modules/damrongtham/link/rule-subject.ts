@@ -1,8 +1,11 @@
 import {can} from '#core'
-import type {RuleSubject, Subject} from '#core/rules'
+import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {linksToEvaluate} from './link.store.ts'
-import {linkPath, linkSubject} from './link.ts'
+import {linkClock, linkRules} from './clock.ts'
+import {linkSubject} from './link.ts'
+import {lapsedAnswer, listSilences, reminderOccurrences} from './occurrences.ts'
+import {linkResolvingForm} from './resolving-forms.ts'
+import {linksToEvaluate} from './rule-subject.store.ts'
 
 /** Each pause is counted from the day on which the reminder before it was due. */
 export const reminderDay = (lastNewsOn: Day, input: number, pauses: readonly number[]): Day =>
@@ -14,6 +17,7 @@ const linkFacts: Subject = {
   name: 'service-link',
   label: {th: 'หนังสือส่งต่อของศูนย์ดำรงธรรม', en: 'Service Link letter'},
   facts: {
+    doneOn: occurrenceFacts.doneOn,
     matterReceivedOn: {type: 'date', label: {th: 'วันที่ศูนย์รับเรื่องหรือรับเรื่องคืน', en: 'day the matter came, or came back'}},
     sentOn: {type: 'date', label: {th: 'วันที่ส่งหนังสือ', en: 'day the letter was sent'}},
     agencyReceivedOn: {type: 'date', label: {th: 'วันที่หน่วยงานรับหนังสือ', en: 'day the agency received it'}},
@@ -55,25 +59,37 @@ export const linkRuleSubject: RuleSubject = {
   subject: linkFacts,
   record: linkSubject,
   keeper: 'centre-head',
-  mend: linkPath,
+  mend: linkResolvingForm,
   // Nobody reads the results of a hidden link.
   mayMend: (ability, record) => can(ability, 'edit', linkSubject, {...record, hidden: 0}),
-  facts: async ({db}, which) =>
-    (await linksToEvaluate(db, which)).map((link) => ({
-      id: link.id,
-      label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
-      unitId: link.unitId,
-      owedBy: {unitId: link.agencyId, rules: ['interior/agency-reports-in-15-days']},
-      facts: {
-        matterReceivedOn: link.readyOn,
-        sentOn: link.sentOn,
-        // an agency owes no answer to what the centre took back
-        agencyReceivedOn: link.state === 'sent' || link.reportedOn !== null ? link.countsFrom : null,
-        agencyReportedOn: link.reportedOn,
-        lastNewsOn: link.state === 'sent' ? link.lastNewsOn : null,
-        remindersSince: link.reminders,
-        addresseeExempt: link.exempt === 1,
-        worded: link.asked === 1 ? 'request' : 'order',
-      },
-    })),
+  async facts(deps, which, on = null) {
+    const links = await linksToEvaluate(deps.db, which)
+    if (links.length === 0) return []
+    const clock = await linkClock(deps, deps.db)
+    const today = on ?? deps.clock.today()
+    return links.map((link) => {
+      const silences = listSilences(link, clock)
+      return {
+        id: link.id,
+        label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
+        unitId: link.unitId,
+        owedBy: {unitId: link.agencyId, rules: [linkRules.report]},
+        facts: {
+          matterReceivedOn: link.readyOn,
+          sentOn: link.sentOn,
+          // an agency owes no answer to what the centre took back
+          agencyReceivedOn: link.state === 'sent' || link.reportedOn !== null ? link.countsFrom : null,
+          agencyReportedOn: link.reportedOn,
+          lastNewsOn: link.state === 'sent' ? link.lastNewsOn : null,
+          remindersSince: link.reminders,
+          addresseeExempt: link.exempt === 1,
+          worded: link.asked === 1 ? 'request' : 'order',
+        },
+        occurrences: {
+          [linkRules.report]: lapsedAnswer(link, silences, clock, today),
+          [linkRules.reminder]: reminderOccurrences(silences, clock, today),
+        },
+      }
+    })
+  },
 }

@@ -69,6 +69,7 @@ export type ActName =
   | 'not-ours'
   | 'accepted'
   | 'more'
+  | 'reminded'
   | 'ended'
   | 'disclosed'
   | 'revealed'

@@ -7,6 +7,7 @@ import {addDays, fiscalYearOf} from '#thai'
 import type {State} from '#web'
 import {lawOf} from '../counter/law.ts'
 import {named, type StepWithdrawal, stepsFrom, type Taken, takeStep} from '../counter/step.ts'
+import {readRecordsBegin} from './explanations.ts'
 import type {DelayCorrection, ManualInput, RequestCorrection, RequestInput} from './permission.fields.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {requestSteps} from './permission.steps.ts'
@@ -40,12 +41,13 @@ export async function receiveRequest(tx: Tx, deps: Deps, manualId: string, input
 }
 
 export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Promise<Case> {
-  const [manual, delays, law] = await Promise.all([
+  const [manual, delays, law, recordsBeginOn] = await Promise.all([
     manualOf(db, request.manualId),
     delaysOf(db, [request.id]),
     lawOf(deps, db),
+    readRecordsBegin({...deps, db}, [request]),
   ])
-  return {request, manual, delays, law, today: deps.clock.today()}
+  return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
 }
 
 /** @throws Refusal not-found, forbidden, conflict, invalid */

@@ -1,10 +1,13 @@
 import {can} from '#core'
-import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
+import {fullBatch, occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
 import {type Day, daysBetween} from '#thai'
+import {counterRules, lawOf} from '../counter/law.ts'
 import {matterNumber} from '../matter/matter.ts'
+import {explanationOccurrences, readRecordsBegin} from './explanations.ts'
 import {agenciesOfManuals, delaysOf, requestsToEvaluate} from './permission.store.ts'
-import {requestPath, requestSubject} from './permission.ts'
+import {requestSubject} from './permission.ts'
+import {requestResolvingForm} from './resolving-forms.ts'
 
 const day = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
 
@@ -12,6 +15,7 @@ const subject: Subject = {
   name: 'permission-request',
   label: {th: 'คำขออนุญาต', en: 'request for a permission'},
   facts: {
+    ...occurrenceFacts,
     completeOn: day('วันที่เอกสารครบถ้วน', 'day it was complete'),
     dueByManualOn: {...day('วันครบกำหนดตามคู่มือ', 'last day by the manual'), plan: true},
     decidedOn: day('วันที่พิจารณาแล้วเสร็จ', 'day of the decision'),
@@ -33,12 +37,19 @@ export const requestRuleSubject: RuleSubject = {
   subject,
   record: requestSubject,
   keeper: 'centre-head',
-  async facts({db}, which, on = null) {
+  async facts(deps, which, on = null) {
+    const {db} = deps
     const rows = await fullBatch(
       which,
       (some) => requestsToEvaluate(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
+    if (rows.length === 0) return []
+    const timing = {
+      law: await lawOf(deps, db),
+      today: on ?? deps.clock.today(),
+      recordsBeginOn: await readRecordsBegin(deps, rows, on),
+    }
     const delays = await delaysOf(db, idsOf(rows))
     const letters = Map.groupBy(
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
@@ -48,7 +59,8 @@ export const requestRuleSubject: RuleSubject = {
       db,
       rows.map(({manualId}) => manualId),
     )
-    return rows.map(({id, unitId, completeOn, dueOn, decidedOn, toldOn, ...row}) => {
+    return rows.map((row) => {
+      const {id, unitId, completeOn, dueOn, decidedOn, toldOn} = row
       const days = (letters.get(id) ?? []).map(({explainedOn}) => explainedOn)
       const explained = {lastExplainedOn: days.at(-1) ?? null, longestSilenceDays: longestSilence(dueOn, days)}
       return {
@@ -57,9 +69,12 @@ export const requestRuleSubject: RuleSubject = {
         owedBy: {unitId: agencies.get(row.manualId) ?? null},
         label: `คำขอที่ ${matterNumber(row)}`,
         facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
+        occurrences: {
+          [counterRules.delay]: explanationOccurrences({...timing, request: row, delays: letters.get(id) ?? []}),
+        },
       }
     })
   },
-  mend: requestPath,
+  mend: requestResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', requestSubject, record),
 }

@@ -4,7 +4,8 @@ import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {field, plainOptions} from '#web'
 import {choices, problemAt} from '#web/fields'
-import {dayWithin, letter, longText, optionalDayWithin, type Steps, stepOf} from '../counter/step.ts'
+import {dayWithin, letter, longText, optionalDayWithin, orderProblems, type Steps, stepOf} from '../counter/step.ts'
+import {wasDelayed} from './explanations.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
 import {type Case, isLate, listIn} from './permission.ts'
@@ -30,15 +31,20 @@ const documentsStep = step({
   },
 })
 
+/** A letter that was sent before the decision can still be entered after the decision. */
 const delay = step({
-  offered: (it) => isLate(it) && 'next',
+  offered: (it) =>
+    isLate(it)
+      ? 'next'
+      : wasDelayed(it.request, it.today) && it.request.decision !== 'mistaken' && !it.request.destroyedOn && 'also',
   fields: ({request, delays, today}) => ({
     why: longText({}),
-    expectedOn: optionalDayWithin(today, null),
-    explainedOn: dayWithin(delays.at(-1)?.explainedOn ?? request.dueOn, today),
+    expectedOn: optionalDayWithin(request.dueOn, null),
+    explainedOn: dayWithin(delays.at(-1)?.explainedOn ?? request.dueOn, request.decidedOn ?? today),
     letter,
   }),
-  values: ({today}) => ({explainedOn: today}),
+  values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
+  check: ({explainedOn, expectedOn}) => orderProblems([explainedOn, ['expectedOn', expectedOn]]),
   async take(tx, deps, {request}, input) {
     const id = await delays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})
     await requests.update(tx, request, {})

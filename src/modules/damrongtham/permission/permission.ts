@@ -1,9 +1,10 @@
 // A request for a permission, made at the one-stop counter under one edition of a public manual.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import type {Due, Law} from '../counter/law.ts'
+import type {Due} from '../counter/law.ts'
 import {deskPath} from '../matter/matter.ts'
-import type {DelayTable, ManualTable, RequestTable} from './tables.ts'
+import {nextExplanationDay, type RequestTimeline} from './explanations.ts'
+import type {ManualTable, RequestTable} from './tables.ts'
 
 export const requestSubject = 'PermissionRequest'
 export const manualSubject = 'PermissionManual'
@@ -20,7 +21,7 @@ export const listIn = (json: string): string[] => JSON.parse(json)
 
 export const contactPurpose = (requestId: string): string => `applicant ${requestId}`
 
-export type Case = {request: RequestTable; manual: ManualTable; delays: readonly DelayTable[]; law: Law; today: Day}
+export type Case = RequestTimeline & {manual: ManualTable}
 
 export const hasResultLetter = ({toldOn, decision}: RequestTable): boolean =>
   toldOn !== null && decision !== 'withdrawn' && decision !== 'mistaken'
@@ -28,17 +29,17 @@ export const hasResultLetter = ({toldOn, decision}: RequestTable): boolean =>
 export const isLate = ({request: {state, dueOn}, today}: Pick<Case, 'request' | 'today'>): boolean =>
   state === 'complete' && dueOn !== null && dueOn < today
 
-export function duesOfRequest(it: Omit<Case, 'manual'>): Due[] {
-  const {request, delays, law} = it
+export function duesOfRequest(it: RequestTimeline): Due[] {
+  const {request, law} = it
   const {state, dueOn, decidedOn, supplyBy, completeOn} = request
   const due = (what: string, dueOn: Day | null) => ({what: `permission.due.${what}`, dueOn})
-  const facts = {completeOn, dueByManualOn: dueOn, decidedOn, lastExplainedOn: delays.at(-1)?.explainedOn ?? null}
+  const facts = {completeOn, dueByManualOn: dueOn, decidedOn}
   if (state === 'incomplete') return [due('papers', supplyBy)]
   if (state === 'decided' && decidedOn) return [due('telling', law.dueOn('permission', facts))]
   if (state !== 'complete' || !dueOn) return []
   return [
     due('decision', law.dueOn('permission', facts)),
-    ...(isLate(it) ? [due('delay', law.dueOn('delay', facts))] : []),
+    ...(isLate(it) ? [due('delay', nextExplanationDay(it))] : []),
   ]
 }
 

@@ -1,5 +1,6 @@
 import {calendarDuty} from '#modules/compliance'
-import {reportsPath} from './report.ts'
+import {unrecordedIn} from './report.store.ts'
+import {periodOf, reportPath, reportsPath} from './report.ts'
 import {reportingSubject, sendings} from './reporting.store.ts'
 import {sentReportSubject} from './sent-report.ts'
 
@@ -28,5 +29,12 @@ export const reportingRuleSubject = calendarDuty({
       : {owedMonthEndsOn: endsOn, sentOn: row?.firstSentOn ?? null},
   hasNoGaps: true,
   href: ({startsOn}) => `${reportsPath}?month=${startsOn.slice(0, 7)}`,
+  async form({startsOn, endsOn}, _fact, {deps: {db, clock}, isPast}) {
+    const today = clock.today()
+    const period = periodOf({month: startsOn.slice(0, 7)}, today)
+    if (today <= endsOn || (await unrecordedIn(db, period, today))?.isWhole) return reportPath(period)
+    // The earliest sending counts, so the form for a report on paper also corrects a late result.
+    return reportPath(period, isPast ? '/from-paper' : '/sending')
+  },
   task: 'calendarDuty.task.centreReport',
 })

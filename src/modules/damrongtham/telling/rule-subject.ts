@@ -1,40 +1,68 @@
 // The rules on answering and routing a complaint hold for the centre's matters too.
 
-import {can} from '#core'
+import {can, type Reader} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {readSetting, settingRows} from '#services/settings'
-import {addDays} from '#thai'
-import {answerClock, isOpen, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
+import {addDays, type Day} from '#thai'
+import {answerClock, isOpen, matterNumber, matterSubject} from '../matter/matter.ts'
+import {answerDeadline} from './deadline.ts'
+import {matterResolvingForm} from './resolving-forms.ts'
 import {mattersToJudge} from './telling.store.ts'
-import {tellingRule, thai} from './telling.ts'
+import {routingRule, tellingRule, thai} from './telling.ts'
+
+type JudgedMatter = Awaited<ReturnType<typeof mattersToJudge>>[number]
+
+/**
+ * Finds the matters whose topic belongs to HR, and which the centre kept without a written reason. A matter that the
+ * centre worked on to its end still counts, if the topic belonged to HR on the closing date too.
+ */
+async function findMisrouted(db: Reader, matters: readonly JudgedMatter[], today: Day): Promise<Set<JudgedMatter>> {
+  const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
+  const topics = await topicsOn(today)
+  const suspects = matters.filter(({topic, hasReason}) => topics.includes(topic ?? '') && !hasReason)
+  const misrouted = suspects.filter(isOpen)
+  const finished = suspects.filter(({outcome}) => outcome === 'solved' || outcome === 'not-solved')
+  for (const [day, closed] of Map.groupBy(finished, ({closedOn}) => closedOn ?? today)) {
+    const topicsThen = await topicsOn(day)
+    misrouted.push(...closed.filter(({topic}) => topicsThen.includes(topic ?? '')))
+  }
+  return new Set(misrouted)
+}
 
 export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
-  borrows: [tellingRule, 'interior/complaint-routed'],
+  borrows: [tellingRule, routingRule],
   record: matterSubject,
   keeper: 'centre-head',
-  mend: matterPath,
+  mend: matterResolvingForm,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   turningDays: async (db, after) =>
     (await settingRows(db, 'centre.hrTopics'))
       .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
       .flatMap((day) => (day > after ? {id: null, day} : [])),
-  async facts({db, clock}, which) {
-    const forHr = await readSetting(db, 'centre.hrTopics', clock.today())
-    return (await mattersToJudge(db, which)).map((matter) => ({
+  async facts(deps, which) {
+    const matters = await mattersToJudge(deps.db, which)
+    if (matters.length === 0) return []
+    const misrouted = await findMisrouted(deps.db, matters, deps.clock.today())
+    const deadlineOf = await answerDeadline(deps)
+    const wasWithdrawnInTime = (matter: JudgedMatter) =>
+      matter.outcome === 'withdrawn' && matter.toldOn === null && (matter.closedOn ?? '') <= (deadlineOf(matter) ?? '')
+    return matters.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,
       label: thai('matter.title', {number: matterNumber(matter)}),
       facts: {
         receivedOn: answerClock(matter).from,
-        reachable: matter.replyWay !== 'none' && (matter.outcome !== 'withdrawn' || matter.toldOn !== null),
+        reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),
         acknowledgedOn: answerClock(matter).toldOn,
         progressToldOn: null,
-        // its topic says so, unless whoever sorted it wrote why it is not
-        againstOfficialUnderGovernor: isOpen(matter) && forHr.includes(matter.topic ?? '') && !matter.hasReason,
-        routedTo: matter.state === 'new' ? null : 'damrongtham',
+        againstOfficialUnderGovernor: misrouted.has(matter),
+        routedTo: matter.state === 'new' || matter.state === 'joined' ? null : 'damrongtham',
         screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
+      },
+      occurrences: {
+        [tellingRule]: matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
       },
     }))
   },

@@ -164,12 +164,12 @@ export const unanswered = (db: Reader, ability: Ability, since: Day, most: numbe
     .limit(most)
     .execute()
 
-/** One that was joined is answered with the other; one that was handed over is judged as a docket. */
+/** A matter that was handed over is judged as a docket. */
 export function mattersToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
-    .select(['firstReceivedOn', 'firstToldOn'])
+    .select(['firstReceivedOn', 'firstToldOn', 'closedOn'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('matterNote')
@@ -179,7 +179,7 @@ export function mattersToJudge(db: Reader, which: Batch) {
           .where('words', '!=', thai('sorting.end.ours')),
       ).as('hasReason'),
     )
-    .where('state', 'not in', ['joined', 'handed-over'])
+    .where('state', '<>', 'handed-over')
     .where(isGenuine)
   return readBatch(query, 'id', which)
 }

@@ -38,6 +38,8 @@ export type Helped = (typeof helpedAnswers)[number] | 'unreached'
 
 export const tellingRule = 'prime-minister/complaint-answered-in-15-days'
 
+export const routingRule = 'interior/complaint-routed'
+
 export const longest = 8000
 
 /** Records and papers are in Thai, whatever the language of the page. */

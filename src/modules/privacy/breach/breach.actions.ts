@@ -11,7 +11,15 @@ import {lawOf, ownProvince} from '../law.ts'
 import type {Facts, Notice, Supplement, Telling} from './breach.fields.ts'
 import {noticeTemplate, sentSupplement, supplementReason, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachSubject, hoursLater, partsUnwritten, type StepName, steps} from './breach.ts'
+import {
+  type BreachTable,
+  breachSubject,
+  hoursLater,
+  noticeCompletedOn,
+  partsUnwritten,
+  type StepName,
+  steps,
+} from './breach.ts'
 
 // The trail of a period as evidence. Others will read it, so it says who did what and when, and nothing of the records.
 
@@ -67,25 +75,29 @@ export async function recordBreach(tx: Tx, deps: Deps, input: Facts): Promise<st
   return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
 }
 
-type Correction = Facts & {wrongScans: string[]; reason: string | null}
+type Correction = Facts & {wrongScans: string[]; reason: string | null; completedOn?: Day | null}
 
 export async function changeFacts(
   tx: Tx,
   deps: Deps,
   id: string,
-  {wrongScans, reason, ...input}: Correction,
+  {wrongScans, reason, completedOn, ...input}: Correction,
   version: number,
 ) {
   const row = await lockFor(tx, 'facts', id, version)
   await removeScans(tx, breachSubject, id, {wrongScans, reason})
   const lateReason = row.notifiedAt ? row.lateReason : input.lateReason
-  await breaches.change(tx, row, await columnsOf(tx, deps, {...input, lateReason}, row.knownAt))
+  const columns = await columnsOf(tx, deps, {...input, lateReason}, row.knownAt)
+  await breaches.change(tx, row, {...columns, completedOn: completedOn ?? row.completedOn})
 }
 
 /** A notice in time matters more than a whole one: what it lacks is sent after it. */
 async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partial<BreachTable> & OriginalInput) {
   const {scan, signerChanges, ...changes} = input
-  const sent = {...changes, lastSentOn: on, partsMissing: JSON.stringify(partsUnwritten(row))}
+  const missing = partsUnwritten(row)
+  const earlier = noticeCompletedOn(row)
+  const completedOn = earlier === null && missing.length === 0 ? (row.completedOn ?? on) : (earlier ?? row.completedOn)
+  const sent = {...changes, lastSentOn: on, completedOn, partsMissing: JSON.stringify(missing)}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
   const template = row.notifiedAt ? sentSupplement : noticeTemplate
   await archiveIssued(tx, deps, template, row.id, {on, reason: row.notifiedAt && supplementReason})
@@ -94,7 +106,7 @@ async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partia
 }
 
 export async function sendNotice(tx: Tx, deps: Deps, id: string, input: Notice, version: number) {
-  const {notifiedOn, notifiedTime, ...rest} = input
+  const {notifiedOn, notifiedTime, withoutReason: _, ...rest} = input
   const row = await lockFor(tx, 'notice', id, version)
   await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: bangkokInstant(notifiedOn, notifiedTime)})
 }
@@ -129,7 +141,7 @@ export async function attachEvidence(tx: Tx, deps: Deps, id: string, uploads: re
 }
 
 const unsent = {
-  notice: {notifiedAt: null, lastSentOn: null, letter: null, partsMissing: null},
+  notice: {notifiedAt: null, lastSentOn: null, completedOn: null, letter: null, partsMissing: null},
   telling: {toldOn: null, toldHow: null, remedy: null},
 }
 

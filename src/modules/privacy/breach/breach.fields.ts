@@ -1,7 +1,7 @@
 // The fields of a breach's forms, and the rules between them.
 import type {Tx} from '#core'
 import type {OriginalInput} from '#services/documents'
-import {bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
+import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {choices, problemAt, requiredText, thaiDate} from '#web/fields'
 import {type BreachTable, breachKinds, hasPassed, risks} from './breach.ts'
@@ -41,7 +41,13 @@ export const factFields = {
   measures: long,
   lateReason: long,
 }
-export const noticeFields = {notifiedOn: field.actDay(), notifiedTime: time, letter, lateReason: long}
+export const noticeFields = {
+  notifiedOn: field.actDay(),
+  notifiedTime: time,
+  letter,
+  lateReason: long,
+  withoutReason: field.checkbox({optional: true}),
+}
 export const supplementFields = {lastSentOn: field.actDay(), letter}
 export const tellingFields = {
   toldOn: field.actDay(),
@@ -50,7 +56,7 @@ export const tellingFields = {
 }
 
 export type Facts = Input<typeof factFields>
-export type Notice = Input<typeof noticeFields> & OriginalInput
+export type Notice = Omit<Input<typeof noticeFields>, 'withoutReason'> & {withoutReason?: boolean} & OriginalInput
 export type Supplement = Input<typeof supplementFields> & OriginalInput
 export type Telling = Input<typeof tellingFields>
 
@@ -68,11 +74,25 @@ export const checkFacts = (
   ...(risk === 'none' && row?.notifiedAt ? [problemAt('risk', 'dataBreach.problem.notified')] : []),
 ]
 
-export function checkNotice({notifiedOn, notifiedTime, lateReason}: Partial<Notice>, row: BreachTable, moment: Moment) {
+/** A notice becomes complete between its first letter and its latest supplement. */
+export function checkCompletion(completedOn: Day | null | undefined, {notifiedAt, lastSentOn}: BreachTable) {
+  if (!completedOn || !notifiedAt || !lastSentOn) return []
+  const from = bangkokDay(notifiedAt)
+  const isBetween = from <= completedOn && completedOn <= lastSentOn
+  return isBetween ? [] : [problemAt('completedOn', 'dataBreach.problem.completedOn', {from, to: lastSentOn})]
+}
+
+export function checkNotice(
+  {notifiedOn, notifiedTime, lateReason, withoutReason}: Partial<Notice>,
+  row: BreachTable,
+  moment: Moment,
+) {
   if (!notifiedOn || !notifiedTime) return []
   const at = bangkokInstant(notifiedOn, notifiedTime)
   if (!hasPassed(at, moment)) return [problemAt('notifiedTime', 'privacy.ahead')]
   if (at < row.knownAt) return [problemAt('notifiedTime', 'dataBreach.problem.early')]
   const due = {due: formatInstant(row.dueAt, 'th')}
-  return at > row.dueAt && lateReason === null ? [problemAt('lateReason', 'dataBreach.problem.late', due)] : []
+  return at > row.dueAt && lateReason === null && !withoutReason
+    ? [problemAt('lateReason', 'dataBreach.problem.late', due)]
+    : []
 }

@@ -25,6 +25,7 @@ import {problemAt} from '#web/fields'
 import {privacyCrumb} from '../privacy.ts'
 import * as act from './breach.actions.ts'
 import {
+  checkCompletion,
   checkFacts,
   checkNotice,
   dayBetween,
@@ -36,7 +37,15 @@ import {
 import {breachBadge, breachCrumbs, breachPage} from './breach.page.ts'
 import {noticeTemplate, printPages, supplementDraft, tellingTemplate} from './breach.papers.ts'
 import {breaches} from './breach.store.ts'
-import {type BreachTable, breachesPath, breachPath, breachSubject, type StepName, steps} from './breach.ts'
+import {
+  type BreachTable,
+  breachesPath,
+  breachPath,
+  breachSubject,
+  noticeCompletedOn,
+  type StepName,
+  steps,
+} from './breach.ts'
 
 const one = breachPath(':id')
 const saving = {page: (_: unknown, t: Translate) => ({verb: t('privacy.save')})}
@@ -97,6 +106,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     ...step('facts'),
     fields: {
       ...factFields,
+      completedOn: field.actDay({optional: true}),
       wrongScans,
       reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
     },
@@ -105,14 +115,17 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       return {wrongScans: choice, reason: choice && {}}
     },
     // once the notice has gone, the moment from which its hours ran stays as it is
-    adapt: ({notifiedAt}) => (notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
+    adapt: (row) => ({
+      ...(row.notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
+      ...(noticeCompletedOn(row) === null && {completedOn: null}),
+    }),
     values: ({knownAt, kinds, ...row}) => ({
       ...row,
       knownOn: bangkokDay(knownAt),
       knownTime: bangkokMinute(knownAt).slice(11),
       kinds: JSON.parse(kinds),
     }),
-    check: (input, row) => checkFacts(input, row, moment()),
+    check: (input, row) => [...checkFacts(input, row, moment()), ...checkCompletion(input.completedOn, row)],
     ...versioned(act.changeFacts),
   })
   form('notice', {

@@ -24,6 +24,8 @@ export type BreachTable = Recorded & {
   /** Of the first notice, which decides whether it was in time. */
   notifiedAt: string | null
   lastSentOn: Day | null
+  /** The date of the first letter after which no part was missing. Older rows lack it: see `noticeCompletedOn`. */
+  completedOn: Day | null
   letter: string | null
   lateReason: string | null
   /** JSON: what the latest notice lacked. */
@@ -52,6 +54,17 @@ export const partsUnwritten = (row: BreachTable): string[] =>
 
 export const partsMissing = (row: BreachTable): string[] =>
   row.partsMissing === null ? partsUnwritten(row) : JSON.parse(row.partsMissing)
+
+/** Whether a letter of this date went out by the last day of the notice, or together with the notice. */
+export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
+  day <= bangkokDay(dueAt) || day <= bangkokDay(notifiedAt ?? dueAt)
+
+/** Returns null while a part is missing, and undefined if an older row does not prove that all parts were in time. */
+export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
+  if (row.notifiedAt === null || partsMissing(row).length > 0) return null
+  const lastSentOn = row.lastSentOn ?? bangkokDay(row.notifiedAt)
+  return row.completedOn ?? (isSentInTime(row, lastSentOn) ? lastSentOn : undefined)
+}
 
 /** What the office still owes. */
 export function owed(row: BreachTable): ('notice' | 'supplement' | 'telling')[] {

@@ -21,7 +21,12 @@ const logRuleSubject: RuleSubject = {
   },
   record: logSubject,
   keeper: 'privacy-officer',
-  mend: () => '/duties/privacy/retention',
+  // No form brings lost lines back. The administrator can examine what is left.
+  mend: (_id, _fact, {caller}) => ({
+    href: trafficPath,
+    isAllowed: canSome(caller.ability, 'take', logSubject),
+    role: 'administrator',
+  }),
   async facts({db, clock}, which, on = null) {
     const log = await theLog(db)
     const today = dayNow(clock)

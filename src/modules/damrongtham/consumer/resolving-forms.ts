@@ -1,0 +1,31 @@
+// The forms that resolve the results of a consumer's dispute.
+import {can} from '#core'
+import type {MendContext, RuleSubject} from '#core/rules'
+import {counterRules} from '../counter/law.ts'
+import {isOpen, matterPath, matterSubject} from '../matter/matter.ts'
+import {disputeProgress} from './consumer.store.ts'
+import {disputePath, noticesMissing, owesReferralAfterClosing} from './consumer.ts'
+
+type Progress = NonNullable<Awaited<ReturnType<typeof disputeProgress>>>
+
+/** Returns null if the dispute can take no step, for example while an agency has the matter. */
+function findFormName(matter: Progress, {ruleId, isPast}: MendContext): string | null {
+  if (isPast) return 'correction'
+  if (ruleId === counterRules.notices)
+    return isOpen(matter) && noticesMissing(matter).length > 0 ? 'sheet' : 'correction'
+  if (ruleId === counterRules.referral)
+    return matter.state === 'ours' || owesReferralAfterClosing(matter) ? 'referral' : null
+  if (ruleId !== counterRules.mediation || matter.state !== 'ours') return null
+  if (matter.lastResult === null) return 'record'
+  return matter.lastResult === 'agreed' ? 'agreement' : 'unsettled'
+}
+
+export const disputeResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
+  const matter = await disputeProgress(context.deps.db, id)
+  const name = matter && findFormName(matter, context)
+  return {
+    href: name ? `${disputePath(id)}/${name}` : matterPath(id),
+    isAllowed: matter !== undefined && can(context.caller.ability, 'edit', matterSubject, matter),
+    role: 'centre-officer',
+  }
+}

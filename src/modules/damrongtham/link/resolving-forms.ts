@@ -1,0 +1,54 @@
+// The forms that resolve the results of a Service Link letter. A finder returns null if no form can help.
+import {can} from '#core'
+import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
+import {decisionPath, decisionsOf, penApproval} from '#services/approvals'
+import {linkClock, linkRules} from './clock.ts'
+import {entriesOf, linkById} from './link.store.ts'
+import {isWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
+import {listSilences, reminderOccurrences} from './occurrences.ts'
+import {linksToEvaluate} from './rule-subject.store.ts'
+import {pendingApproval} from './signer.ts'
+import type {LinkTable} from './tables.ts'
+
+type FormFinder = (link: LinkTable, context: MendContext) => Promise<ResolvingForm | null>
+
+const findSendingForm: FormFinder = async ({id, state}, {deps: {db}, caller: {ability}}) => {
+  if (state === 'returned') return `${linkPath(id)}/correct`
+  if (state !== 'proposed') {
+    const [request] = await decisionsOf(db, linkSubject, id)
+    return (await penApproval(db, ability, request)) ? `${linkPath(id)}/signed-day` : null
+  }
+  const request = await pendingApproval(db, id)
+  if (!request) return null
+  const href = decisionPath(request.id)
+  return can(ability, 'decide', 'DecisionStep', request) ? {href, isAllowed: true} : `${href}/paper`
+}
+
+const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => {
+  if (!isPast) return state === 'sent' ? `${linkPath(id)}/answer` : null
+  const first = (await entriesOf(db, [id])).findLast(({kind}) => ['answer', 'not-ours', 'ended'].includes(kind))
+  // The centre corrects only the entries that it typed itself.
+  return first && (first.onPaper || first.kind === 'ended') ? `${linkEntryPath(id, first.id)}/correction` : null
+}
+
+const findReminderForm: FormFinder = async (link, {deps, occurrence, isPast}) => {
+  const [judged] = isPast ? await linksToEvaluate(deps.db, {ids: [link.id]}) : []
+  if (judged?.entries.some(({kind}) => kind === 'reminded')) {
+    const clock = await linkClock(deps, deps.db)
+    const reminders = reminderOccurrences(listSilences(judged, clock), clock, deps.clock.today())
+    const entry = reminders.find(({key}) => key === occurrence)?.entry
+    if (entry?.kind === 'reminded') return `${linkEntryPath(link.id, entry.id)}/correction`
+  }
+  return isWithAgency(link) ? `${linkPath(link.id)}/reminded` : null
+}
+
+const finders = {
+  [linkRules.sending]: findSendingForm,
+  [linkRules.report]: findAnswerForm,
+  [linkRules.reminder]: findReminderForm,
+}
+
+export const linkResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
+  const link = await linkById(context.deps.db, id)
+  return (link && (await finders[context.ruleId]?.(link, context))) ?? linkPath(id)
+}

@@ -1,0 +1,47 @@
+// Reads links with the dates of their entries, for the rules.
+import {type Batch, type Reader, readBatch, readInBatches} from '#core'
+import {idsOf} from '#lib'
+import {linkSubject} from './link.ts'
+
+/** A letter that was given up before it went out binds nobody. */
+const judgedLinks = (db: Reader) =>
+  db
+    .selectFrom('link')
+    .innerJoin('matter', 'matter.id', 'link.matterId')
+    .select(['link.id', 'link.unitId', 'link.letter', 'link.agencyId', 'link.agencyName', 'link.state', 'link.exempt'])
+    .select(['link.asked', 'link.reminders', 'link.readyOn', 'link.sentOn', 'link.countsFrom', 'link.reportedOn'])
+    .select(['link.lastNewsOn', 'matter.closedOn as matterClosedOn', 'matter.outcome as matterOutcome'])
+    .select(({selectFrom}) =>
+      selectFrom('paperRecord')
+        .select(({fn}) => fn.min('paperRecord.recordedOn').as('day'))
+        .whereRef('paperRecord.subjectId', '=', 'link.id')
+        .where('paperRecord.subject', '=', linkSubject)
+        .where('paperRecord.fromPaper', '=', 1)
+        .where('link.signature', 'is', null)
+        .as('importedOn'),
+    )
+    .where('link.hidden', '=', 0)
+    .where((where) => where('link.state', '<>', 'ended').or('link.sentOn', 'is not', null))
+
+const datedEntries = (db: Reader) =>
+  db
+    .selectFrom('linkEntry')
+    .select(['id', 'linkId', 'kind', 'onDay', 'dueOn', 'onPaper'])
+    .select(({selectFrom}) =>
+      selectFrom('issuedPaper')
+        .select(({fn}) => fn.min('issuedPaper.issuedOn').as('day'))
+        .where('issuedPaper.kind', '=', 'link-reminder')
+        .whereRef('issuedPaper.subjectId', '=', 'linkEntry.id')
+        .as('firstIssuedOn'),
+    )
+    .orderBy('id')
+
+export async function linksToEvaluate(db: Reader, which: Batch) {
+  if ('ids' in which && which.ids.length === 0) return []
+  const links = await readBatch(judgedLinks(db), 'link.id', which)
+  const entries = await readInBatches(idsOf(links), (ids) => datedEntries(db).where('linkId', 'in', ids))
+  const entriesByLink = Map.groupBy(entries, ({linkId}) => linkId)
+  return links.map((link) => ({...link, entries: entriesByLink.get(link.id) ?? []}))
+}
+
+export type JudgedLink = Awaited<ReturnType<typeof linksToEvaluate>>[number]

@@ -1,0 +1,47 @@
+// The explanations that a delayed request owes. The rule and the tasks read the same list.
+import type {Deps} from '#core'
+import type {Occurrence} from '#core/rules'
+import {beginningOfRecords, intervalOccurrences} from '#modules/compliance'
+import type {Day} from '#thai'
+import type {Law} from '../counter/law.ts'
+import type {DelayTable, RequestTable} from './tables.ts'
+
+export type RequestTimeline = {
+  request: RequestTable
+  delays: readonly DelayTable[]
+  law: Law
+  today: Day
+  recordsBeginOn: Day | null
+}
+
+/** Whether the manual's last day passed without a decision. */
+export const wasDelayed = ({dueOn, decidedOn}: RequestTable, today: Day): boolean =>
+  dueOn !== null && dueOn < today && dueOn < (decidedOn ?? today)
+
+/** Reads the day on which the centre's records begin. Only delayed requests need that day. */
+export async function readRecordsBegin(deps: Deps, requests: readonly RequestTable[], on: Day | null = null) {
+  const isNeeded = requests.some((request) => wasDelayed(request, on ?? deps.clock.today()))
+  return isNeeded ? (await beginningOfRecords(deps, 'permission-request', on)).named : null
+}
+
+export function explanationOccurrences({request, delays, law, today, recordsBeginOn}: RequestTimeline): Occurrence[] {
+  const {completeOn, dueOn, decidedOn} = request
+  if (dueOn === null || !wasDelayed(request, today)) return []
+  return intervalOccurrences({
+    startsOn: dueOn,
+    acts: delays.map(({explainedOn}) => explainedOn),
+    endedOn: decidedOn,
+    today,
+    recordsBeginOn,
+    deadlineAfter: (countsFrom) => law.dueOn('delay', {completeOn, countsFrom}),
+  })
+}
+
+/** Returns the deadline of the oldest explanation that is still owed. */
+export function nextExplanationDay(timeline: RequestTimeline): Day | null {
+  const {request, law, recordsBeginOn} = timeline
+  const deadlines = explanationOccurrences(timeline)
+    .filter(({facts}) => facts.doneOn === null)
+    .map(({facts}) => law.dueOn('delay', {...facts, completeOn: request.completeOn}))
+  return deadlines.find((day) => day !== null && day >= (recordsBeginOn ?? day)) ?? null
+}

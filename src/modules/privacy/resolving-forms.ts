@@ -1,0 +1,40 @@
+// The forms that resolve the results of a data subject's request and of a data breach.
+import {can, hasRole} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {breachById} from './breach/breach.store.ts'
+import {
+  type BreachTable,
+  breachPath,
+  isSentInTime,
+  noticeCompletedOn,
+  owed,
+  partsUnwritten,
+  type StepName,
+} from './breach/breach.ts'
+import {requestById} from './request/request.store.ts'
+import {requestPath, requestSubject} from './request/request.ts'
+
+/** The date of an answer is corrected by withdrawing the answer and entering it again. */
+export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
+  const request = await requestById(deps.db, id)
+  if (!request || request.destroyedOn || request.state === 'withdrawn') return requestPath(id)
+  // Nobody answers a request about their own data.
+  const isOwn = request.officialId !== null && request.officialId === caller.actor.officialId
+  return {
+    href: `${requestPath(id)}/${request.answeredOn ? 'withdrawal' : 'answer'}`,
+    isAllowed: can(caller.ability, 'answer', requestSubject, request),
+    role: isOwn && hasRole(caller.actor, 'privacy-officer') ? 'head-of-office' : 'privacy-officer',
+  }
+}
+
+function findBreachStep(breach: BreachTable): StepName {
+  const [next] = owed(breach)
+  if (next) return next === 'supplement' && partsUnwritten(breach).length > 0 ? 'facts' : next
+  const completedOn = noticeCompletedOn(breach)
+  return completedOn && isSentInTime(breach, completedOn) ? 'mistake' : 'facts'
+}
+
+export const breachResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps}) => {
+  const breach = await breachById(deps.db, id)
+  return breach && !breach.destroyedOn ? `${breachPath(id)}/${findBreachStep(breach)}` : breachPath(id)
+}

@@ -1,0 +1,67 @@
+import {changeSetting} from '#services/settings'
+import {dataBreach, dataRequest} from '../../support/privacy/duties.ts'
+import {privacyOffice} from '../../support/privacy/privacy.ts'
+import type {Rows} from '../row.ts'
+
+export const rows: Rows = {
+  deadlines: [
+    {
+      rule: 'data-protection/access-in-30-days',
+      arrange: async (t) => ({
+        ...(await dataRequest(t, 'see')),
+        dueOn: '2027-02-03',
+        perform: (answeredOn, form) => form.send({answeredOn, state: 'granted', answer: 'ให้สำเนาแล้ว'}),
+      }),
+    },
+    {
+      rule: 'data-protection/erasure-or-objection-answered',
+      arrange: async (t) => ({
+        ...(await dataRequest(t, 'erase')),
+        dueOn: '2027-02-03',
+        perform: (answeredOn, form) => form.send({answeredOn, state: 'granted', answer: 'ลบแล้ว'}),
+      }),
+    },
+    {
+      rule: 'data-protection/breach-in-72-hours',
+      step: 'notice',
+      arrange: async (t) => ({
+        ...(await dataBreach(t, 'notice')),
+        dueOn: '2027-01-16',
+        perform: (notifiedOn, form) => form.send({notifiedOn, notifiedTime: '0.00', withoutReason: 'yes'}),
+      }),
+    },
+    {
+      rule: 'data-protection/breach-in-72-hours',
+      step: 'supplement',
+      arrange: async (t) => ({
+        ...(await dataBreach(t, 'supplement')),
+        dueOn: '2027-01-16',
+        perform: (lastSentOn, form) => form.send({lastSentOn}),
+      }),
+    },
+    {
+      rule: 'data-protection/breach-in-72-hours',
+      step: 'telling',
+      arrange: async (t) => ({
+        ...(await dataBreach(t, 'telling')),
+        dueOn: '2027-01-16',
+        perform: (toldOn, form) => form.send({toldOn, toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'}),
+      }),
+    },
+  ],
+  breaches: [],
+  enforced: [
+    {
+      rules: ['data-protection/traffic-log-90-days'],
+      async prove(t) {
+        const {bySystem} = await privacyOffice(t)
+        const keepFor = (value: string) =>
+          bySystem((tx) =>
+            changeSetting(tx, 'traffic.keptDays', {value, from: null, to: null, reason: 'ปรับระยะเวลา', version: 0}),
+          )
+        await t.throwsAsync(keepFor('89'))
+        await t.notThrowsAsync(keepFor('91'))
+      },
+    },
+  ],
+}

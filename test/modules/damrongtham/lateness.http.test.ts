@@ -1,0 +1,118 @@
+import test from 'ava'
+import {notices} from '#modules/damrongtham/consumer/consumer.ts'
+import type {Situation} from '../../duties/row.ts'
+import {checkedResults} from '../../duties/scenarios.ts'
+import {putRight} from '../../support/damrongtham/centre-corrections.ts'
+import {tasksOf} from '../../support/damrongtham/counter.ts'
+import {
+  consumerDispute,
+  consumerSheet,
+  permissionRequest,
+  sentLetter,
+  triagedMatter,
+} from '../../support/damrongtham/duties.ts'
+
+const reminderRule = 'interior/silent-agency-reminded'
+const noticeRule = 'consumer-protection/consumer-told-four-things'
+const delayRule = 'public-sector-development/permission-delay-explained'
+const answerRule = 'prime-minister/complaint-answered-in-15-days'
+
+const states = async (office: Situation, rule: string) =>
+  (await checkedResults(office, rule, {full: true}))
+    .map(({state}) => state)
+    .filter((state) => state !== 'not-applicable')
+
+test('each reminder keeps its result after news and after the answer', async (t) => {
+  const office = await sentLetter(t)
+  const {link, night, on, contact, owner} = office
+  t.deepEqual(await states(office, reminderRule), [])
+  await night('2027-02-15')
+  await night('2027-03-01')
+  on('2027-03-09')
+  t.deepEqual(await states(office, reminderRule), ['late', 'met', 'open'])
+  await link.act(contact, 'progress', {words: 'กำลังซ่อม'})
+  t.deepEqual(await states(office, reminderRule), ['late', 'met', 'past'])
+  await link.act(owner, 'reminded', {onDay: '2027-03-08', words: 'โทรศัพท์'})
+  await night('2027-04-08')
+  await link.act(contact, 'answer', {words: 'ซ่อมแล้ว'})
+  t.deepEqual(await states(office, reminderRule), ['late', 'met', 'met', 'met'])
+})
+
+test('an overdue answer stays a breach unless the letter was withdrawn by its last day', async (t) => {
+  const office = await sentLetter(t)
+  const {link, on, owner} = office
+  on('2027-02-07')
+  await link.act(owner, 'ended', {words: 'ศูนย์ดำเนินการเอง'})
+  t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), ['past'])
+  await putRight(t, owner, (await link.page()).entries[0].correct, {words: 'ศูนย์ดำเนินการเอง', onDay: '2027-02-06'})
+  t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), [])
+})
+
+test('neither joining nor a late withdrawal removes an overdue reply to the petitioner', async (t) => {
+  const office = await triagedMatter(t)
+  const {matter, on, sorted} = office
+  const situation = {...office, subjectId: matter.id}
+  on('2027-01-20')
+  await matter.put({state: 'joined', joinedToId: (await sorted()).id})
+  t.deepEqual(await states(situation, answerRule), ['open'])
+  await matter.put({state: 'closed', joinedToId: null, outcome: 'withdrawn', closedOn: '2027-01-20'})
+  t.deepEqual(await states(situation, answerRule), ['past'])
+  await matter.put({closedOn: '2027-01-19'})
+  t.deepEqual(await states(situation, answerRule), [])
+})
+
+test('a matter for HR that the centre solved without a reason stays misrouted', async (t) => {
+  const office = await triagedMatter(t)
+  await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
+  t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
+  await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ'})
+  t.like(await checkedResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
+})
+
+test('undated notices are met only if the sheet was saved in time, and a closed matter takes their date', async (t) => {
+  const office = await consumerDispute(t)
+  const {deps, matter, on, take} = office
+  const savedAt = (recordedAt: string) =>
+    deps.db
+      .updateTable('consumerDispute')
+      .set({notices: JSON.stringify(notices), recordedAt})
+      .execute()
+  on('2027-02-01')
+  await savedAt('2027-01-04T16:59:00.000Z')
+  t.deepEqual(await states(office, noticeRule), ['met'])
+  await savedAt('2027-01-04T17:00:00.000Z')
+  t.deepEqual(await states(office, noticeRule), ['undecided'])
+  await matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-02-01'})
+  await take('correction', {noticesToldOn: '2027-01-04'})
+  t.deepEqual(await states(office, noticeRule), ['met'])
+})
+
+test('a sheet that is sent without the date of the notices keeps the recorded date', async (t) => {
+  const office = await consumerDispute(t)
+  office.on('2027-02-01')
+  await office.take('sheet', {...consumerSheet, notices: [...notices], noticesToldOn: '2027-01-20'})
+  await office.take('sheet', {...consumerSheet, notices: [...notices]})
+  t.deepEqual(await states(office, noticeRule), ['late'])
+})
+
+test('a second meeting that was held in time can be entered after the time for mediation', async (t) => {
+  const office = await consumerDispute(t, 'again')
+  office.on('2027-04-14')
+  await office.take('invitation', {plannedOn: '2027-04-07', beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
+  await office.take('record', {heldOn: '2027-04-07', present: 'สองฝ่าย', result: 'failed'})
+  t.deepEqual(await states(office, 'consumer-protection/mediation-in-90-days'), ['met'])
+})
+
+test('a skipped explanation is a task until the decision, and its letter can be entered afterwards', async (t) => {
+  const office = await permissionRequest(t)
+  const {deps, on, take} = office
+  on('2027-02-14')
+  await take('delay', {why: 'รอตรวจสถานที่', explainedOn: '2027-02-14'})
+  t.deepEqual(await states(office, delayRule), ['late', 'open', 'due'])
+  t.is((await tasksOf(deps, office, 'permission.due.')).delay, '2027-02-13')
+  on('2027-02-25')
+  await take('decision', {decision: 'granted', decidedOn: '2027-02-18'})
+  t.deepEqual(await states(office, delayRule), ['late', 'past'])
+  await take('delay', {why: 'รอลงนาม', explainedOn: '2027-02-16', expectedOn: '2027-02-18'})
+  t.deepEqual(await states(office, delayRule), ['late', 'late'])
+})

@@ -1,0 +1,25 @@
+import test from 'ava'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {dataBreach} from '../../support/privacy/duties.ts'
+
+test('a further supplement does not make a complete notice late, and an older breach asks for the date', async (t) => {
+  const breach = await dataBreach(t, 'supplement')
+  const {deps, owner, take} = breach
+  const result = async () => (await checkedResults(breach, 'data-protection/breach-in-72-hours', {full: true}))[0]
+  const forgetDate = () => deps.db.updateTable('dataBreach').set({completedOn: null}).execute()
+  await take('supplement', {lastSentOn: '2027-01-15'})
+  await forgetDate()
+  t.like(await result(), {state: 'met'})
+  setToday(deps, '2027-02-01')
+  await take('supplement', {lastSentOn: '2027-02-01'})
+  t.like(await result(), {state: 'met'})
+  await forgetDate()
+  const undated = await result()
+  t.like(undated, {state: 'undecided'})
+  const {mend} = (await owner.getJson(`/compliance/results/${undated?.id}`)).json()
+  for (const completedOn of ['2027-01-13', '2027-02-02'])
+    t.truthy((await owner.postJson(mend.href, {completedOn})).json().error.fields.completedOn)
+  await formAt(t, owner, mend.href).send({completedOn: '2027-01-15'})
+  t.like(await result(), {state: 'met'})
+})

@@ -1,0 +1,44 @@
+// Records of the centre that owe a duty. Each result can be passed to the scenarios in test/duties.
+import type {ExecutionContext} from 'ava'
+import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
+import {putRight, type Typed} from './centre-corrections.ts'
+import {linkOffice} from './links.ts'
+
+/** A triaged matter that was received on 4 January 2027. */
+export async function triagedMatter(t: ExecutionContext, nature: 'complaint' | 'consumer' = 'complaint') {
+  const office = await linkOffice(t)
+  return {...office, owner: office.head, matter: await office.sorted({nature})}
+}
+
+/** A letter that went to a district on 15 January 2027. */
+export async function sentLetter(t: ExecutionContext) {
+  const office = await triagedMatter(t)
+  return {...office, link: await office.matter.sent()}
+}
+
+export const consumerSheet = {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'}
+
+/** A dispute without notices. With `result`, its first meeting was held on 7 January 2027. */
+export async function consumerDispute(t: ExecutionContext, result?: 'agreed' | 'again' | 'failed') {
+  const office = await triagedMatter(t, 'consumer')
+  const take = (step: string, fields: Typed) =>
+    putRight(t, office.owner, `${office.matter.address}/consumer/${step}`, fields)
+  office.on(result ? '2027-01-15' : '2027-01-04')
+  await take('sheet', consumerSheet)
+  if (result) {
+    await take('invitation', {plannedOn: '2027-01-07', beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
+    await take('record', {heldOn: '2027-01-07', present: 'สองฝ่าย', result})
+  }
+  return {...office, take}
+}
+
+/** A complete request whose last day by the manual is 30 January 2027. */
+export async function permissionRequest(t: ExecutionContext) {
+  const office = await linkOffice(t)
+  const owner = office.officer
+  const manual = {title: 'ค้าของเก่า', agency: 'ปกครอง', steps: 'ยื่น', papers: 'คำขอ', days: '15', fee: '0'}
+  const request = {applicant: 'นายคำพอง', contact: '089', papers: 'คำขอ', receivedOn: '2027-01-15'}
+  const published = await owner.post(`${manualsPath}/new`, manual)
+  const {location} = await owner.post(`${published.location}/request`, request)
+  return {...office, owner, take: (step: string, fields: Typed) => putRight(t, owner, `${location}/${step}`, fields)}
+}

@@ -1,0 +1,26 @@
+// Requests and data breaches that owe a duty. Each result can be passed to the scenarios in test/duties.
+import type {ExecutionContext} from 'ava'
+import {breachesAt, pathOf, privacyOffice, requestsAt} from './privacy.ts'
+
+/** A request that was received on 4 January 2027. */
+export async function dataRequest(t: ExecutionContext, kind: 'see' | 'erase') {
+  const {deps, guardian: owner} = await privacyOffice(t)
+  const letter = {kind, from: 'public', applicant: 'นางมี นา', contact: '042', identifiedBy: 'บัตร', words: 'ตามคำขอ'}
+  t.is((await owner.post(`${requestsAt}/new`, {...letter, receivedOn: '2027-01-04'})).status, 303)
+  return {deps, owner}
+}
+
+const known = {title: 'อีเมลผิดผู้รับ', knownOn: '2027-01-13', knownTime: '14.30', kinds: 'confidentiality', risk: 'some'}
+const parts = {nature: 'บัญชีเงินเดือน', persons: '18', contact: '042', effects: 'อาจถูกแอบอ้าง', measures: 'เรียกคืนแล้ว'}
+
+/** A data breach that owes only one step, by 16 January 2027. */
+export async function dataBreach(t: ExecutionContext, owes: 'notice' | 'supplement' | 'telling') {
+  const {deps, guardian: owner} = await privacyOffice(t)
+  const facts = {...known, ...(owes !== 'supplement' && parts), ...(owes === 'telling' && {risk: 'high'})}
+  const path = pathOf(await owner.postJson(`${breachesAt}/new`, facts))
+  const take = async (step: string, fields: object) =>
+    t.is((await owner.postJson(`${path}/${step}`, fields)).status, 200)
+  if (owes !== 'notice') await take('notice', {notifiedOn: '2027-01-14', notifiedTime: '9.00'})
+  if (owes === 'supplement') await take('facts', {...known, ...parts})
+  return {deps, owner, take}
+}
