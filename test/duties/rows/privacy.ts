@@ -1,4 +1,3 @@
-import {changeSetting} from '#services/settings'
 import {dataBreach, dataRequest} from '../../support/privacy/duties.ts'
 import {privacyOffice} from '../../support/privacy/privacy.ts'
 import type {Rows} from '../row.ts'
@@ -54,13 +53,10 @@ export const rows: Rows = {
     {
       rules: ['data-protection/traffic-log-90-days'],
       async prove(t) {
-        const {bySystem} = await privacyOffice(t)
-        const keepFor = (value: string) =>
-          bySystem((tx) =>
-            changeSetting(tx, 'traffic.keptDays', {value, from: null, to: null, reason: 'ปรับระยะเวลา', version: 0}),
-          )
-        await t.throwsAsync(keepFor('89'))
-        await t.notThrowsAsync(keepFor('91'))
+        const {admin} = await privacyOffice(t)
+        const keepFor = (value: string) => admin.post('/settings/traffic.keptDays', {value, reason: 'ปรับระยะเวลา'})
+        t.is((await keepFor('89')).status, 422)
+        t.is((await keepFor('91')).status, 303)
       },
     },
   ],
