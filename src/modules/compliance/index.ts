@@ -52,6 +52,7 @@ export {forgetResults} from './forget.store.ts'
 export type {Deadlines} from './number-in-force.ts'
 export {deadlines, lawNumbers, numberSources} from './number-in-force.ts'
 export {provinceUnit} from './office-parameter.store.ts'
+export {recordsBeginOf} from './records-begin.ts'
 
 /** For a last day that is counted from a recorded day and without holidays. @throws Error when its rule gave none */
 export function certain(dueOn: Day | null): Day {

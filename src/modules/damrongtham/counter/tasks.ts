@@ -19,6 +19,7 @@ export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[
   ])
   const recordsBeginOn = await readRecordsBegin(
     deps,
+    db,
     requests.map(({request}) => request),
   )
   const tasks = (dues: Due[], key: string, number: string, href: string) =>

@@ -1,7 +1,7 @@
 // The explanations that a delayed request owes. The rule and the tasks read the same list.
-import type {Deps} from '#core'
+import type {Deps, Reader} from '#core'
 import type {Occurrence} from '#core/rules'
-import {beginningOfRecords, intervalOccurrences} from '#modules/compliance'
+import {intervalOccurrences, recordsBeginOf} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {Law} from '../counter/law.ts'
 import type {DelayTable, RequestTable} from './tables.ts'
@@ -19,9 +19,10 @@ export const wasDelayed = ({dueOn, decidedOn}: RequestTable, today: Day): boolea
   dueOn !== null && dueOn < today && dueOn < (decidedOn ?? today)
 
 /** Reads the day on which the centre's records begin. Only delayed requests need that day. */
-export async function readRecordsBegin(deps: Deps, requests: readonly RequestTable[], on: Day | null = null) {
-  const isNeeded = requests.some((request) => wasDelayed(request, on ?? deps.clock.today()))
-  return isNeeded ? (await beginningOfRecords(deps, 'permission-request', on)).named : null
+export async function readRecordsBegin({clock, modules}: Deps, db: Reader, requests: readonly RequestTable[]) {
+  const today = clock.today()
+  if (!requests.some((request) => wasDelayed(request, today))) return null
+  return (await recordsBeginOf(db, modules, today)).get('permission-request') ?? null
 }
 
 export function explanationOccurrences({request, delays, law, today, recordsBeginOn}: RequestTimeline): Occurrence[] {

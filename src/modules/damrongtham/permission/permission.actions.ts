@@ -45,7 +45,7 @@ export async function caseOf(deps: Deps, db: Reader, request: RequestTable): Pro
     manualOf(db, request.manualId),
     delaysOf(db, [request.id]),
     lawOf(deps, db),
-    readRecordsBegin({...deps, db}, [request]),
+    readRecordsBegin(deps, db, [request]),
   ])
   return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
 }

@@ -1,10 +1,11 @@
 import {can} from '#core'
 import {fullBatch, occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
+import {beginningOfRecords} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
 import {counterRules, lawOf} from '../counter/law.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {explanationOccurrences, readRecordsBegin} from './explanations.ts'
+import {explanationOccurrences} from './explanations.ts'
 import {agenciesOfManuals, delaysOf, requestsToEvaluate} from './permission.store.ts'
 import {requestSubject} from './permission.ts'
 import {requestResolvingForm} from './resolving-forms.ts'
@@ -48,7 +49,7 @@ export const requestRuleSubject: RuleSubject = {
     const timing = {
       law: await lawOf(deps, db),
       today: on ?? deps.clock.today(),
-      recordsBeginOn: await readRecordsBegin(deps, rows, on),
+      recordsBeginOn: (await beginningOfRecords(deps, subject.name, on)).named,
     }
     const delays = await delaysOf(db, idsOf(rows))
     const letters = Map.groupBy(
