@@ -1,0 +1,48 @@
+// The explanations that a delayed request owes. The rule and the tasks read the same list.
+import type {Deps, Reader} from '#core'
+import type {Occurrence} from '#core/rules'
+import {intervalOccurrences, recordsBeginOf} from '#modules/compliance'
+import type {Day} from '#thai'
+import type {Law} from '../counter/law.ts'
+import type {DelayTable, RequestTable} from './tables.ts'
+
+export type RequestTimeline = {
+  request: RequestTable
+  delays: readonly DelayTable[]
+  law: Law
+  today: Day
+  recordsBeginOn: Day | null
+}
+
+/** Whether the manual's last day passed without a decision. */
+export const wasDelayed = ({dueOn, decidedOn}: RequestTable, today: Day): boolean =>
+  dueOn !== null && dueOn < today && dueOn < (decidedOn ?? today)
+
+/** Reads the day on which the centre's records begin. Only delayed requests need that day. */
+export async function readRecordsBegin({clock, modules}: Deps, db: Reader, requests: readonly RequestTable[]) {
+  const today = clock.today()
+  if (!requests.some((request) => wasDelayed(request, today))) return null
+  return (await recordsBeginOf(db, modules, today)).get('permission-request') ?? null
+}
+
+export function explanationOccurrences({request, delays, law, today, recordsBeginOn}: RequestTimeline): Occurrence[] {
+  const {completeOn, dueOn, decidedOn} = request
+  if (dueOn === null || !wasDelayed(request, today)) return []
+  return intervalOccurrences({
+    startsOn: dueOn,
+    acts: delays.map(({explainedOn}) => explainedOn),
+    endedOn: decidedOn,
+    today,
+    recordsBeginOn,
+    deadlineAfter: (countsFrom) => law.dueOn('delay', {completeOn, countsFrom}),
+  })
+}
+
+/** Returns the deadline of the oldest explanation that is still owed. */
+export function nextExplanationDay(timeline: RequestTimeline): Day | null {
+  const {request, law, recordsBeginOn} = timeline
+  const deadlines = explanationOccurrences(timeline)
+    .filter(({facts}) => facts.doneOn === null)
+    .map(({facts}) => law.dueOn('delay', {...facts, completeOn: request.completeOn}))
+  return deadlines.find((day) => day !== null && day >= (recordsBeginOn ?? day)) ?? null
+}
