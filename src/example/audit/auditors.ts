@@ -33,13 +33,13 @@ export async function auditors(deps: Deps): Promise<void> {
     for (const unit of await auditUnits(tx.db))
       await confirmIndependence(tx, deps, unit.id, {confirmedOn: today, fiscalYear, limits: null})
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
-    await recordTraining(tx, deps, self, {
+    await recordTraining(tx, self, {
       topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ',
       heldOn: past,
       fiscalYear,
       hours: 42,
     })
-    await recordTraining(tx, deps, self, {
+    await recordTraining(tx, self, {
       topic: 'การบริหารงานตรวจสอบภายในภาครัฐ',
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
@@ -62,8 +62,8 @@ export async function auditors(deps: Deps): Promise<void> {
   })
   await as('auditor', async (tx, self) => {
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
-    await recordTraining(tx, deps, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, fiscalYear, hours: 18})
-    await recordTraining(tx, deps, self, {
+    await recordTraining(tx, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, fiscalYear, hours: 18})
+    await recordTraining(tx, self, {
       topic: 'การเขียนรายงานผลการตรวจสอบ',
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
@@ -81,7 +81,7 @@ export async function auditors(deps: Deps): Promise<void> {
       recordLeave(tx, {officialId, kind, fromDay: addDays(april, from), toDay: addDays(april, to), note}),
     )
   await as('auditor-2', async (tx, self) => {
-    await recordTraining(tx, deps, self, {
+    await recordTraining(tx, self, {
       topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น',
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,

@@ -12,6 +12,12 @@ export const countedYearField = field.integer(2500, 2700, {
   optional: true,
 })
 
+export const trainingYearField = field.integer(2500, 2700, {
+  label: 'audit.yearlyAct.year',
+  help: 'audit.yearlyAct.trainingYearHelp',
+  optional: true,
+})
+
 export const correctedYearField = field.integer(2500, 2700, {label: 'audit.yearlyAct.year', optional: true})
 
 /** `dateField` names the form field that holds `day`. */
@@ -35,11 +41,11 @@ export async function resolveCountedYear(tx: Tx, deps: Deps, owed: OwedYearly, a
 /** Links to a form for the act of one year. */
 export const withCountedYear = (path: string, year: number): string => withQuery(path, {year: String(year)})
 
-/** The year that a new form shows: that of the link unless it has not begun, or else the oldest overdue year. */
-export async function suggestCountedYear(deps: Deps, owed: OwedYearly, {year = ''}: Record<string, string>) {
+/** The year that a new form shows: that of the link unless it has not begun, or else the oldest overdue year of `owed`. */
+export async function suggestCountedYear(deps: Deps, owed: OwedYearly | null, {year = ''}: Record<string, string>) {
   const today = deps.clock.today()
   const suggested = /^\d{4}$/.test(year)
     ? Math.min(Number(year), fiscalYearOf(today))
-    : await oldestOverdueYear(deps, owed, today)
+    : owed && (await oldestOverdueYear(deps, owed, today))
   return {fiscalYear: suggested === null ? null : String(suggested)}
 }

@@ -51,10 +51,11 @@ test('only the auditor corrects or withdraws an acknowledgement', async (t) => {
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['open', 'due'])
 })
 
-test('a training from before the upgrade counts for the year of its date until somebody states another year', async (t) => {
+test('a training, also from before the upgrade, counts for the year of its date until somebody states another year', async (t) => {
   const {deps, chief, owner, auditorId, auditorPage} = await yearlyOffice(t)
   setToday(deps, '2027-10-05')
   await send(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
+  t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
   await deps.db.updateTable('auditorTraining').set({fiscalYear: null}).execute()
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
   await formAt(t, owner, (await read(chief, auditorPage)).trainings[0].correction).send({fiscalYear: '2570', reason})

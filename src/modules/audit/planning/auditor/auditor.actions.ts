@@ -1,6 +1,6 @@
 import {type Action, can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
-import type {Day} from '#thai'
+import {type Day, fiscalYearOf} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
 import type {Acknowledgement, Confirmation, Duty, Training} from './auditor.fields.ts'
@@ -13,7 +13,7 @@ import {
   trainings,
   visibleAuditor,
 } from './auditor.store.ts'
-import {ethicsRule, hoursOf, independenceRule, minutesOf, trainingRule} from './auditor.ts'
+import {ethicsRule, hoursOf, independenceRule, minutesOf} from './auditor.ts'
 
 /** @throws Refusal not-found: no auditor this reader may see; forbidden */
 async function auditorFor(tx: Tx, id: string, action: Action<'Auditor'>): Promise<AuditorRow> {
@@ -51,11 +51,13 @@ export const dutyWithdrawal = duties.withdrawal({
 })
 
 /** @throws Refusal invalid at `heldOn`: in the future */
-export async function recordTraining(tx: Tx, deps: Deps, id: string, input: Training): Promise<void> {
+export async function recordTraining(tx: Tx, id: string, input: Training): Promise<void> {
   const {unitId} = await auditorFor(tx, id, 'train')
   const {topic, heldOn, hours} = input
   const act = {dateField: 'heldOn', day: heldOn, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveCountedYear(tx, deps, {rule: trainingRule, ownerId: id}, act)
+  validateYearlyAct(tx, act)
+  // A whole course must not go to an earlier year that lacks a few hours, unless somebody says so.
+  const fiscalYear = input.fiscalYear ?? fiscalYearOf(heldOn)
   const row = {officialId: id, topic, heldOn, fiscalYear, minutes: minutesOf(hours)}
   await trainings.add(tx, row, 'training-recorded', {unitId, after: {hours}})
 }

@@ -3,7 +3,7 @@ import type {Problem} from '#lib'
 import {type Day, plainNumber} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
-import {countedYearField} from '../../yearly-act.ts'
+import {countedYearField, trainingYearField} from '../../yearly-act.ts'
 import {dutyKinds} from './auditor.ts'
 
 export const dutyFields = {
@@ -41,7 +41,7 @@ export const trainingFields = {
   topic: field.text(255, {label: 'audit.training.topic'}),
   heldOn: field.actDay({label: 'audit.training.heldOn', help: 'audit.training.heldOnHelp'}),
   hours: field.custom({kind: 'number', label: 'audit.training.hoursField', help: 'audit.training.hoursHelp'}, hours),
-  fiscalYear: countedYearField,
+  fiscalYear: trainingYearField,
 }
 export type Training = Input<typeof trainingFields>
 

@@ -48,7 +48,7 @@ import {
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath, confirmationPath, ethicsRule, independenceRule, trainingRule} from './auditor.ts'
+import {auditorPath, auditorsPath, confirmationPath, ethicsRule, independenceRule} from './auditor.ts'
 
 const one = `${auditorsPath}/:id`
 
@@ -109,8 +109,8 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     postTo: `${one}/trainings`,
     load: auditorFor('train'),
     fields: trainingFields,
-    suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: trainingRule, ownerId: id}, queryOf(ctx)),
-    run: (tx, {id}, input) => recordTraining(tx, deps, id, input),
+    suggest: (_, ctx) => suggestCountedYear(deps, null, queryOf(ctx)),
+    run: (tx, {id}, input) => recordTraining(tx, id, input),
     flash: 'audit.said.trainingRecorded',
   })
   form('removeTraining', {
