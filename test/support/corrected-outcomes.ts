@@ -14,6 +14,16 @@ export const correctedOutcomes: Correction[] = [
     ],
   },
   {
+    rule: 'comptroller-general/accepted-risk-taken-up',
+    reason: 'A report after the deadline stays late.',
+    cases: [['รายงานช้า ถือว่าแก้ไขแล้ว', 'outcome met → breached']],
+  },
+  {
+    rule: 'comptroller-general/obstruction-reported',
+    reason: 'A report after the deadline stays late.',
+    cases: [['รายงานช้า ถือว่าแก้ไขแล้ว', 'outcome met → breached']],
+  },
+  {
     rule: 'comptroller-general/annual-report-made',
     reason: 'The annual report is owed for every year, including a year without an approved plan.',
     cases: [['แผนยังไม่อนุมัติ', 'outcome not-applicable → breached']],

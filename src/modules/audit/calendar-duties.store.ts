@@ -1,11 +1,14 @@
 // What an audit unit owes every year.
+
 import {actSubject, calendarDuty, oncePerPeriod, sinceLastTime} from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
+import {annualReportForm} from './follow-up/annual-report/resolving-forms.ts'
 import {auditorsPath} from './planning/auditor/auditor.ts'
 import {chartersPath} from './planning/charter/audit-charter.ts'
 import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlan} from './planning/plan/plan.rule-subject.ts'
+import {planApprovalForm} from './planning/plan/resolving-forms.ts'
 
 const ofUnit = {owedBy: 'audit-unit', keeper: 'chief-auditor'} as const
 
@@ -38,6 +41,7 @@ const plan = calendarDuty({
     submittedBy: [row?.proposedOn, row?.approvedOn].filter(Boolean).sort()[0] ?? null,
   }),
   href: ({fiscalYear}) => `${auditPath}?year=${fiscalYear}`,
+  form: ({fiscalYear}, _, context) => planApprovalForm(fiscalYear, context),
   recordHref: planPath,
   task: 'calendarDuty.task.auditPlan',
 })
@@ -51,8 +55,13 @@ const report = calendarDuty({
   action: 'draft',
   rows: (db, unitId) =>
     db.selectFrom('annualAuditReport').select(['id', 'fiscalYear', 'notedOn']).where('unitId', '=', unitId).execute(),
-  facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, yearReportedOn: row?.notedOn ?? null}),
+  facts: ({endsOn, row}) => ({
+    fiscalYearEndsOn: endsOn,
+    yearReportedOn: row?.notedOn ?? null,
+    doneOn: row?.notedOn ?? null,
+  }),
   href: () => annualReportsPath,
+  form: ({fiscalYear}, _, context) => annualReportForm(fiscalYear, context),
   recordHref: annualReportPath,
   task: 'calendarDuty.task.auditReport',
 })

@@ -16,22 +16,21 @@ for (const [kind, name] of Object.entries({
   obstruction: 'obstruction-reported',
   'accepted-risk': 'accepted-risk-taken-up',
 }))
-  test(`${kind} is owed to the governor until it is reported, whatever else was`, async (t) => {
+  test(`${kind} is owed to the governor until it is reported, and a late report stays a breach`, async (t) => {
     const rule = `comptroller-general/${name}`
     const {deps, chief, address} = await audited(t)
     t.like(await storedResult(deps, chief.client, rule), {outcome: 'not-applicable'})
     const list = await send(t, chief, `${address}/referrals/new`, {...noted, kind})
-    await send(t, chief, `${list}/new`, {...noted, kind, arisesOn: '2/12/2569', settledOn: '2/12/2569'})
-    t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: list})
     const [{edit}] = (await read(chief, list)).items
+    t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: edit})
     await send(t, chief, edit, {...noted, kind, settledOn: '10/1/2570', version: '1'})
     t.is((await chief.client.post(edit, {...noted, version: '1'})).status, 409)
-    t.like(await storedResult(deps, chief.client, rule), {outcome: 'met'})
+    t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: edit})
     t.deepEqual(await outcomesOn(deps, rule, '2026-11-30', '2026-12-05', '2027-01-09', '2027-01-10'), [
       'not-applicable',
       'due',
       'breached',
-      'met',
+      'breached',
     ])
   })
 
@@ -40,7 +39,7 @@ test('an expert is approved by his first day, and a mistaken entry is withdrawn'
   const {deps, chief, address} = await audited(t)
   const list = await send(t, chief, `${address}/referrals/new`, {...noted, kind: 'expert', arisesOn: '1/2/2570'})
   await send(t, chief, `${list}/new`, {...noted, kind: 'expert', settledOn: '2/12/2569'})
-  t.like(await storedResult(deps, chief.client, rule), {outcome: 'breached', mend: list})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['breached', 'due'])
   t.deepEqual(await htmlProblems((await chief.client.get(list)).text), [])
   await send(t, chief, (await read(chief, list)).items[0].mistake, {reason: 'ผิดงาน'})
   t.deepEqual(await outcomesOn(deps, rule, '2027-02-01', '2027-02-02'), ['due', 'breached'])
@@ -68,23 +67,26 @@ test('only the head records a matter for the governor, with possible days, and t
 test('an approved plan is to be carried out, and its year reported on', async (t) => {
   const carriedOut = 'comptroller-general/annual-plan-carried-out'
   const reported = 'comptroller-general/annual-report-made'
-  const {deps, chief, unit, plan, engagement} = await opened(t)
+  const {deps, chief, unit, engagement} = await opened(t)
   const put = (changes: Partial<EngagementTable>) =>
     past(deps, async (_, tx) =>
       engagements.change(tx, await engagements.locked(tx, idIn(engagement), null), changes, 'corrected'),
     )
-  t.like(await storedResult(deps, chief.client, carriedOut), {outcome: 'due', mend: plan})
+  t.like(await storedResult(deps, chief.client, carriedOut), {outcome: 'due', mend: `${engagement}/preparation`})
   await put({fieldworkEndedOn: deps.clock.today()})
   t.like(await storedResult(deps, chief.client, carriedOut), {outcome: 'met'})
   await put({fieldworkEndedOn: '2028-10-05', cancelledOn: '2028-10-09'})
   t.deepEqual(
     await outcomesOn(deps, carriedOut, '2026-01-01', '2028-09-30', '2028-10-04', '2028-10-05', '2028-10-09'),
-    ['not-applicable', 'due', 'breached', 'met', 'breached'],
+    ['not-applicable', 'due', 'breached', 'breached', 'breached'],
   )
 
   const note = (fiscalYear: number) =>
     past(deps, (_, tx) => annualReports.insert(tx, {unitId: unit, fiscalYear, state: 'noted', notedOn: '2028-11-01'}))
-  t.like(await storedResult(deps, chief.client, reported), {outcome: 'due', mend: '/audit/annual-reports'})
+  t.like(await storedResult(deps, chief.client, reported), {
+    outcome: 'due',
+    mend: '/audit/annual-reports/new?year=2570',
+  })
   await note(2570)
   t.deepEqual(await outcomesOn(deps, reported, '2028-12-29'), ['breached', 'due', 'due'])
   await note(2571)

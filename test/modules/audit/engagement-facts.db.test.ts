@@ -221,9 +221,14 @@ test('of serious findings the one longest unreported counts, else the one that t
   t.deepEqual(await days(), ['2027-01-13', null])
 })
 
-test('a cancelled engagement is not judged, but was before; one not opened yet was not', async (t) => {
+test('an engagement cancelled before its start is not judged, but was before; one not opened yet was not', async (t) => {
   const {deps, place} = await auditUnit(t)
-  const id = await engagementIn(deps, place, {state: 'cancelled', cancelledOn: '2026-12-10', cancelReason: 'ซ้ำ'})
+  const id = await engagementIn(deps, place, {
+    state: 'cancelled',
+    cancelledOn: '2026-12-10',
+    cancelReason: 'ซ้ำ',
+    startedOn: null,
+  })
   t.is(await factsOf(deps, id), undefined)
   t.truthy(await factsOf(deps, id, '2026-12-09'))
   t.is(await factsOf(deps, id, '2026-12-10'), undefined)

@@ -167,11 +167,11 @@ export const audit = (...dates: string[]): Story =>
     await distribute(office, audit, finding)
     yield workDayAfter(office.today, 2)
     await repay(office, audit, finding, dice.between(500, 3000))
-    model.release(firstFollowUp)
+    firstFollowUp.doneOn = office.today
     const nextFollowUp = model.owe(duties.followUp(office.today))
     yield workDayAfter(office.today, dice.pick([3, 4, 16]))
     await repay(office, audit, finding, finding.baht)
-    model.release(nextFollowUp)
+    nextFollowUp.doneOn = office.today
     action.doneOn = office.today
     await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {words: 'แก้ไขครบถ้วน'})
     await advance(office, audit)

@@ -1,18 +1,20 @@
 import type {Deps} from '#core'
 import {checkAll, lawNumbers, loadRules} from '#modules/compliance'
+import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
 import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'
 
 /** The outcomes of a rule on each of these days, by what is recorded now. */
 export async function outcomesOn(deps: Deps, rule: string, ...days: string[]): Promise<string[]> {
-  const name = loadRules(deps).rules.get(rule)?.subject.name
+  const loaded = loadRules(deps).rules.get(rule)!
+  const {name} = loaded.subject
   const all = ruleSubjectsOf(deps.modules)
   const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!
   const {evaluate} = await lawNumbers(deps, rule)
   const outcomes = []
   for (const day of days)
-    for (const {facts} of await ruleSubject.facts(deps, {after: null, limit: 10}, day))
-      outcomes.push(evaluate(facts, day).outcome)
+    for (const record of await ruleSubject.facts(deps, {after: null, limit: 10}, day))
+      for (const {facts} of splitByOccurrence(loaded, record)) outcomes.push(evaluate(facts, day).outcome)
   return outcomes
 }
 

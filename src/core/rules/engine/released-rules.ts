@@ -1,6 +1,8 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
+
 import type {RuleFile} from '#core/rules'
+import {formerAuditPlanFacts} from './former-facts/audit-plan.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -21,11 +23,15 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
   'civil-service/probation-evaluated': ['1fb100e2604609d0'],
   'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5'],
+  'comptroller-general/accepted-risk-taken-up': ['31a10ea109fa5df1'],
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
-  'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
+  'comptroller-general/annual-plan-carried-out': ['6706d60f547e5649'],
+  'comptroller-general/annual-plan-from-risk-assessment': ['382dcf64d913cf30'],
+  'comptroller-general/annual-report-made': ['85f2ccbf66dde184', 'fe0131885d840eaa'],
   'comptroller-general/charter-reviewed-yearly': ['585b3eea2ed018b5'],
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
+  'comptroller-general/obstruction-reported': ['ba8944ae5ae24376'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b'],
   'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26'],
   'data-protection/access-in-30-days': ['98ba1859a0becd80'],
@@ -47,6 +53,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'public-sector-development/pmqa-first-target': ['a62112f8e1770fee'],
   'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f'],
   'state-audit/demand-completed': ['9a2cf6a721c17614'],
+  'state-audit/demand-reported': ['fca9923fb9dba07c'],
 }
 
 /** For each rule and parameter, the numbers that were shipped earlier. An import accepts the ranges that these allowed. */
@@ -110,6 +117,7 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 
 /** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
 export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
+  ...formerAuditPlanFacts,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',
@@ -159,4 +167,5 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
   'internal-auditors/independence-confirmed-yearly': [byLatestAct('audit-unit', 'independenceConfirmedOn')],
   'internal-auditors/internal-assessment-yearly': [byLatestAct('quality-programme', 'lastInternalAssessmentOn')],
   'state-audit/demand-completed': [byClosure('demandReceivedOn', later({than: 'demandReceivedOn', days: 'days'}))],
+  'state-audit/demand-reported': [byLatestOfFinding('demandReceivedOn', 'demandRepliedOn')],
 }

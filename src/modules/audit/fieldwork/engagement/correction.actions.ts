@@ -17,7 +17,6 @@ import {sentWithStep} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {distributions, distributionsOf} from '../report/report.store.ts'
 import {members, membersOf} from '../team/team.store.ts'
-import {isReportedOnPaper} from './at-report.ts'
 import {dayOfState} from './correction.ts'
 import {recordStep} from './engagement.actions.ts'
 import type {Correctable} from './engagement.fields.ts'
@@ -42,7 +41,6 @@ export async function typedOf(db: Reader, row: EngagementTable, today: Day) {
     signer: approval?.name ?? null,
     // a start from paper is corrected at its mark, which shows the day too
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
-    reportSubmittedOn: isReportedOnPaper(row) ? row.reportSubmittedOn : null,
     draftLetter: sentWithStep(sent, 'draft-report')?.letter ?? null,
   }
   const names = (Object.keys(correctableFields) as (keyof Correctable)[]).filter(
@@ -91,7 +89,8 @@ type Correction = Correctable & {reason: string}
 /** @throws Refusal not-found, forbidden; conflict: nothing differs; invalid, with all days at once */
 export const engagementCorrection = engagements.correction({
   action: 'lead',
-  async apply(tx, row, input: Correction, {deps}) {
+  async apply(tx, row, typed: Correction, {deps}) {
+    const input = {...typed, reportSubmittedOn: typed.reportSubmittedOn ?? row.reportSubmittedOn}
     const {values, names, approval, sent} = await typedOf(tx.db, row, tx.today)
     const changed = names.filter((name) => input[name] !== values[name])
     if (changed.length === 0) throw conflict('followUp.problem.nothingCorrected')

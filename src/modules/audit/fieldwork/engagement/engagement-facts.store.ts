@@ -5,21 +5,22 @@ import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely
 import {type Batch, type Database, type Reader, type Recorded, readInBatches} from '#core'
 import {idsOf} from '#lib'
 import {isGoneOn} from '#modules/personnel'
-import {holidayCalendar} from '#services/settings'
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {referralsOf} from '../../follow-up/referral/referral.store.ts'
-import {referralFacts} from '../../follow-up/referral/referral.ts'
+import type {Referral} from '../../follow-up/referral/referral.ts'
 import {lastDaysOf} from '../team/departure.store.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {type AtReport, atReportOf, readAtReport} from './at-report.ts'
-import {type SeriousFinding, worstOf} from './serious-finding.ts'
+import type {SeriousFinding} from './serious-finding.ts'
 import type {EngagementTable} from './tables.ts'
 
-type EngagementFacts = {
+export type EngagementFacts = {
   engagement: EngagementRow
   inApprovedPlan: boolean
-  serious: SeriousFinding | null
-  referred: ReturnType<typeof referralFacts>
+  /** Null unless the engagement had been cancelled by the day of the check. */
+  cancelledOn: Day | null
+  serious: SeriousFinding[]
+  referrals: Referral[]
   /** Frozen with the report; before that, the present facts. */
   atReport: Partial<AtReport> | undefined
 }
@@ -32,20 +33,33 @@ export async function engagementFacts(db: Reader, which: Batch, at: At): Promise
   const rows = await engagementsToJudge(db, which, at)
   if (rows.length === 0) return []
   const inPlan = await itemsInForce(db, rows)
-  const serious = await seriousFindings(db, rows)
   const ids = idsOf(rows)
+  const serious = await seriousFindings(db, ids)
   const referrals = Map.groupBy(await referralsOf(db, ids), ({engagementId}) => engagementId)
-  const frozen = new Map(rows.map((row) => [row.id, readAtReport(row, at.day)]))
-  const notReported = rows.filter(({id}) => frozen.get(id) === null)
-  const live = await liveCounts(db, notReported, at.day)
-  return rows.map((row) => ({
-    engagement: row,
-    inApprovedPlan: inPlan(row, at.day),
-    serious: serious.get(row.id) ?? null,
-    referred: referralFacts(referrals.get(row.id) ?? [], at.day),
-    atReport: frozen.get(row.id) ?? live(row),
-  }))
+  const counts = new Map(rows.map((row) => [row.id, readAtReport(row, at.day) ?? undefined]))
+  const notReported = rows.filter(({id}) => !counts.get(id))
+  // A cancelled engagement keeps the team that it had when it was cancelled.
+  for (const [day, group] of Map.groupBy(notReported, (row) => cancellationBy(row, at.day) ?? at.day)) {
+    const live = await liveCounts(db, group, day)
+    for (const row of group) counts.set(row.id, live(row))
+  }
+  return rows.map((row) => {
+    const cancelledOn = cancellationBy(row, at.day)
+    // The edition that drops an audit cancels the engagement on the same day.
+    const planDays = cancelledOn ? [addDays(cancelledOn, -1), cancelledOn] : [at.day]
+    return {
+      engagement: row,
+      cancelledOn,
+      inApprovedPlan: planDays.some((day) => inPlan(row, day)),
+      serious: serious.get(row.id) ?? [],
+      referrals: referrals.get(row.id) ?? [],
+      atReport: counts.get(row.id),
+    }
+  })
 }
+
+const cancellationBy = ({cancelledOn}: EngagementRow, day: Day) =>
+  cancelledOn && cancelledOn <= day ? cancelledOn : null
 
 async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<EngagementRow[]> {
   const engagements = db
@@ -61,17 +75,25 @@ async function engagementsToJudge(db: Reader, which: Batch, at: At): Promise<Eng
   return (which.after === null ? some : some.where('engagement.id', '>', which.after)).execute()
 }
 
-/** Cancelled engagements are not checked and, for a past day, neither are those opened later. */
+/**
+ * A cancelled engagement is checked only if its fieldwork had started or it has a matter for the governor. For a past
+ * day, engagements that were opened later are left out.
+ */
 const stood =
   ({day, past}: At) =>
   (where: ExpressionBuilder<Database, 'engagement'>): Expression<SqlBool> => {
-    if (!past) return where('engagement.state', '<>', 'cancelled')
+    const hasDuties = where.or([
+      where('engagement.state', '<>', 'cancelled'),
+      where('engagement.cancelledOn', '>', day),
+      where('engagement.startedOn', 'is not', null),
+      where('engagement.id', 'in', where.selectFrom('auditReferral').select('auditReferral.engagementId')),
+    ])
+    if (!past) return hasDuties
     const opened = where.or([
       where('engagement.recordedAt', '<', `${day}T17:00:00.000Z`),
       where('engagement.startedOn', '<=', day),
     ])
-    const alive = where.or([where('engagement.cancelledOn', 'is', null), where('engagement.cancelledOn', '>', day)])
-    return where.and([opened, alive])
+    return where.and([opened, hasDuties])
   }
 
 /**
@@ -104,26 +126,18 @@ async function itemsInForce(db: Reader, rows: readonly EngagementRow[]) {
   }
 }
 
-/** For each engagement, the serious finding that was reported worst. */
-async function seriousFindings(db: Reader, rows: readonly EngagementRow[]): Promise<Map<string, SeriousFinding>> {
+/** The serious findings of each engagement, oldest first. */
+async function seriousFindings(db: Reader, ids: readonly string[]): Promise<Map<string | null, SeriousFinding[]>> {
   const found = await db
     .selectFrom('finding')
-    .select(['engagementId', 'seriousNotedOn as notedOn', 'seriousReportedOn as reportedOn'])
-    .where('engagementId', 'in', idsOf(rows))
+    .select(['id', 'engagementId', 'seriousNotedOn as notedOn', 'seriousReportedOn as reportedOn'])
+    .where('engagementId', 'in', ids)
     .where('seriousNotedOn', 'is not', null)
     .where('state', '<>', 'withdrawn')
+    .orderBy('id')
+    .$narrowType<{notedOn: Day}>()
     .execute()
-  if (found.length === 0) return new Map()
-  const calendar = await holidayCalendar(db)
-  const worst = new Map<string, SeriousFinding>()
-  for (const [engagementId, some] of Map.groupBy(found, (each) => each.engagementId ?? '')) {
-    const one = worstOf(
-      some.map(({notedOn, reportedOn}) => ({notedOn: notedOn ?? '', reportedOn})),
-      calendar,
-    )
-    if (one) worst.set(engagementId, one)
-  }
-  return worst
+  return Map.groupBy(found, ({engagementId}) => engagementId)
 }
 
 /** The facts of engagements whose report has not gone up, from the records. */
@@ -143,7 +157,8 @@ async function liveCounts(
   const counts = new Map<string, AtReport>()
   for (const engagement of rows) {
     const {id} = engagement
-    const officials = (team.get(id) ?? []).map(({officialId}) => officialId)
+    const neverStarted = engagement.startedOn === null && cancellationBy(engagement, day) !== null
+    const officials = neverStarted ? [] : (team.get(id) ?? []).map(({officialId}) => officialId)
     const impairments = await impairmentsOf(db, engagement, officials, day)
     const counted = {engagement, impairments, papers: papers.get(id) ?? [], objectives: objectives.get(id)?.length ?? 0}
     counts.set(id, atReportOf({...counted, disclosed: disclosures.has(id)}))

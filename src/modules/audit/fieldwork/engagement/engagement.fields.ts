@@ -61,7 +61,7 @@ export const correctableFields = {
   draftIssuedOn: stepDay('draftIssuedOn'),
   draftLetter: letter('auditCorrection.field.draftLetter'),
   responseDueOn: field.omissible(field.plannedDay({label: 'engagement.fact.responseDueOn'})),
-  reportSubmittedOn: stepDay('reportSubmittedOn'),
+  reportSubmittedOn: field.actDay({label: 'engagement.fact.reportSubmittedOn', optional: true}),
   closedOn: stepDay('closedOn'),
 }
 export type Correctable = Input<typeof correctableFields>

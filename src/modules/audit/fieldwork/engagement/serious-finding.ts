@@ -1,7 +1,7 @@
-// Chooses the serious finding by which an engagement is judged, because the rules check a single pair of dates.
+// Chooses the serious finding that an office's own rules see, because those rules check a single pair of dates.
 import {addDays, type Calendar, type Day, isWorkingDay} from '#thai'
 
-export type SeriousFinding = {notedOn: Day; reportedOn: Day | null}
+export type SeriousFinding = {id: string; notedOn: Day; reportedOn: Day | null}
 
 /** The one that has waited longest to be reported. If all are reported, the one that took the most working days. */
 export function worstOf(findings: readonly SeriousFinding[], calendar: Calendar): SeriousFinding | undefined {

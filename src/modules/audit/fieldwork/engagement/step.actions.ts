@@ -52,7 +52,7 @@ export async function comeInto(
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
   const file = await readEngagementFile(tx.db, starting, tx.today)
   // an engagement that was recorded afterwards has the dates of the events, not of the typing
-  const last = lastDay(engagement)
+  const last = lastStepDay(engagement)
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = blocksBefore(to, file, tx.today)
   if (blocks.length > 0) throw blocked(blocks)
@@ -73,7 +73,7 @@ export async function comeBack(tx: Tx, engagement: EngagementTable, text: string
 }
 
 /** The latest day on which anything happened in it. */
-const lastDay = (of: EngagementTable): Day | null =>
+export const lastStepDay = (of: EngagementTable): Day | null =>
   stepDays
     .map((name) => of[name])
     .filter((day) => day !== null)

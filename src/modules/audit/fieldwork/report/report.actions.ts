@@ -2,6 +2,7 @@ import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
 import {decisionsOf, type Ended, propose} from '#services/approvals'
 import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
 import {answersReported} from '../../follow-up/finding/answer/answer.actions.ts'
 import {editionsOf} from '../../follow-up/finding/edition/edition.store.ts'
@@ -15,7 +16,7 @@ import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isOver} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {blocked, comeBack, comeInto} from '../engagement/step.actions.ts'
+import {blocked, comeBack, comeInto, lastStepDay} from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeam} from '../team/team.ts'
 import {applyOrders, withdrawOrders} from './order.actions.ts'
@@ -104,7 +105,7 @@ export async function proposeReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  input: {route: string | null; note: string | null},
+  {submittedOn, ...input}: {route: string | null; note: string | null; submittedOn?: Day | null},
 ): Promise<string> {
   const {engagement, report} = await draftOf(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
@@ -120,13 +121,18 @@ export async function proposeReport(
   if (engagement.reportDecidedOn !== null) {
     const blocks = blocksBefore('final-report', file, tx.today)
     if (blocks.length > 0) throw blocked(blocks)
-  } else
-    await comeInto(tx, engagement, 'final-report', tx.today, {
-      reportSubmittedOn: tx.today,
+  } else {
+    const day = submittedOn ?? tx.today
+    const previous = lastStepDay(engagement) ?? day
+    if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
+    if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
+    await comeInto(tx, engagement, 'final-report', day, {
+      reportSubmittedOn: day,
       atReport: JSON.stringify(
         atReportOf({...file, objectives: file.small.objective.length, disclosed: disclosure !== null}),
       ),
     })
+  }
   const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
   engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId

@@ -41,3 +41,5 @@ export const distributionFields = {
   way: field.select(channels, 'distribution.way', {label: 'distribution.wayLabel'}),
 }
 export type NewDistribution = Input<typeof distributionFields>
+
+export const submittedOn = field.actDay({label: 'report.submittedOn', help: 'report.submittedOnHelp', optional: true})

@@ -38,7 +38,7 @@ import {distributionPath} from './distribution.ts'
 import {draftReportLetter, isDraftLetterOpen} from './draft-letter.page.ts'
 import {recordWrittenDay} from './order.actions.ts'
 import {dropRevision, proposeReport, putOrder, removeOrder, reviseReport, writeReport} from './report.actions.ts'
-import {orderFields, reportFields, writtenDayFields} from './report.fields.ts'
+import {orderFields, reportFields, submittedOn, writtenDayFields} from './report.fields.ts'
 import {crumbsTo, paperReportPage, reportPage} from './report.page.ts'
 import {reportApproval, reportSheet} from './report.paper.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
@@ -139,15 +139,19 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       fields: {reason: correctionReason},
       run: (tx, {id}, {reason}) => action(tx, id, reason),
     })
+  const proposal = auditProposal(
+    reportApproval,
+    reportSheet.name,
+    (_: Reported, t) => t('report.one'),
+    ({report}) => report?.state === 'draft',
+  )
   form('proposal', {
     path: `${one}/proposal`,
     load: (ctx) => withReport(ctx, deps, 'propose'),
-    ...auditProposal(
-      reportApproval,
-      reportSheet.name,
-      (_: Reported, t) => t('report.one'),
-      ({report}) => report?.state === 'draft',
-    ),
+    ...proposal,
+    fields: {...proposal.fields, submittedOn},
+    // An amended report keeps the date of the first submission.
+    adapt: ({reportDecidedOn}: Reported) => (reportDecidedOn === null ? {} : {submittedOn: null}),
     run: (tx, {id}, input) => proposeReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })

@@ -14,7 +14,7 @@ import {changeObjective, concludeEngagement} from '../engagement/engagement.acti
 import {objectivesOf} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {proposeReport, putOrder, removeOrder, writeReport} from '../report/report.actions.ts'
-import {orderFields, reportFields} from '../report/report.fields.ts'
+import {orderFields, reportFields, submittedOn} from '../report/report.fields.ts'
 import {reportApproval} from '../report/report.paper.ts'
 import {ordersOf, reportsOf} from '../report/report.store.ts'
 import {draftedOrder, reportMatter, reportPath} from '../report/report.ts'
@@ -53,6 +53,7 @@ const fields = {
   ...reportFields,
   propose: field.checkbox({help: true}),
   ...proposal.fields,
+  submittedOn,
 }
 
 type Loaded = Awaited<ReturnType<typeof load>>
@@ -101,7 +102,7 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     widgets: async ({report, proposes}) => ({
       summary: {rows: 6},
       rating: {options: wordOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating)},
-      ...(!proposes && {propose: null, route: null, note: null}),
+      ...(!proposes && {propose: null, route: null, note: null, submittedOn: null}),
     }),
     values: ({engagement, report, objectives, stored}) => ({
       ...report,
@@ -125,7 +126,8 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
       requireSeen(read, version)
       await conclude(tx, read, input)
       await write(tx, read, input)
-      return input.propose ? proposeReport(tx, deps, read.engagement.id, {route: input.route, note: input.note}) : null
+      const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
+      return input.propose ? proposeReport(tx, deps, read.engagement.id, submission) : null
     },
     redirect: (decisionId, {engagement}) => (decisionId ? proposal.redirect(decisionId) : reportPath(engagement.id)),
     flash: (decisionId) => (decisionId ? 'audit.said.proposed' : 'report.said.written'),
@@ -192,7 +194,7 @@ async function sectionsOf(deps: Deps, read: Loaded, t: Translate) {
     },
     {
       title: t('engagement.go.final-report'),
-      fields: ['propose', 'route', 'note'],
+      fields: ['propose', 'route', 'note', 'submittedOn'],
       note: proposes ? null : t(blocks.length > 0 ? 'stage.note.blocked' : 'stage.note.headProposes'),
       links: blocks.map(({message, href}) => ({label: t(message.key, message.values), href})),
     },

@@ -12,6 +12,7 @@ import {
   formGroup,
   loadById,
   panelsOf,
+  queryOf,
   type Routes,
   readerOf,
   show,
@@ -53,6 +54,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     postTo: annualReportsPath,
     load: loadOwnUnit(deps, 'draft', 'AnnualAuditReport'),
     fields: {year: yearField},
+    values: (_, ctx) => ({year: queryOf(ctx).year}),
     async widgets(_, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const reports = await visibleAnnualReports(deps.db, ctx.state.caller.ability)

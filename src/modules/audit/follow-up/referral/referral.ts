@@ -27,7 +27,7 @@ export type Referral = Recorded & {
 
 export const referralsPath = (engagementId: string): string => `${engagementPath(engagementId)}/referrals`
 
-/** The rules look at one of each kind: the first that fails its duty on that day, else the last. `rows`: oldest first. */
+/** An office's own rules see one referral of each kind: the oldest that is open on that day, or else the last. */
 export function referralFacts(rows: readonly Referral[], day: Day) {
   const isOpen = ({settledOn}: Referral) => settledOn === null || settledOn > day
   const noted = (kind: Referral['kind']) => {

@@ -6,6 +6,7 @@ import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {dropReason} from './plan-item.store.ts'
+import {readPlanProgress} from './plan-progress.store.ts'
 import {basisFor} from './planning-basis.ts'
 
 export type PlanFacts = {
@@ -18,6 +19,7 @@ export type PlanFacts = {
   subjects: number
   subjectsNotScored: number
   itemsNotDone: number
+  carriedOutOn: Day | null
   yearReportedOn: Day | null
 }
 
@@ -27,7 +29,7 @@ export async function planFacts(db: Reader, which: Batch, day: Day): Promise<Pla
   const units = [...new Set(plans.map(({unitId}) => unitId))]
   const allEditions = await editionsOf(db, units)
   const editions = editionsToEvaluate(allEditions.filter(({planId}) => plans.some(({id}) => id === planId)))
-  const notDone = await itemsNotDone(db, allEditions, day)
+  const progressOf = await readPlanProgress(db, allEditions, day)
   const reports = await db
     .selectFrom('annualAuditReport')
     .select(['unitId', 'fiscalYear', 'notedOn'])
@@ -57,7 +59,7 @@ export async function planFacts(db: Reader, which: Batch, day: Day): Promise<Pla
       ),
       longTermPlanCited: (edition?.longTermPlanId ?? null) !== null,
       highRiskLeftOut: left.get(plan.id) ?? 0,
-      itemsNotDone: notDone.filter(({planId}) => planId === plan.id).length,
+      ...progressOf(plan.id),
       yearReportedOn: reports.find((one) => one.unitId === plan.unitId && one.fiscalYear === year)?.notedOn ?? null,
     }
   })
@@ -90,35 +92,6 @@ function editionsToEvaluate(editions: PlanEditionTable[]): Map<string, PlanEditi
   return toEvaluate
 }
 
-/**
- * The items of the editions in force on a day whose fieldwork had not ended, and that no later plan had dropped.
- * Consulting ends with its report.
- */
-async function itemsNotDone(db: Reader, editions: PlanEditionTable[], day: Day): Promise<{planId: string}[]> {
-  const approved = editions.filter(
-    ({state, approvedOn}) => ['approved', 'superseded'].includes(state) && approvedOn !== null && approvedOn <= day,
-  )
-  const inForce = new Map(approved.map(({planId, id}) => [planId, id]))
-  if (inForce.size === 0) return []
-  const dropped = db
-    .selectFrom('planDrop')
-    .select('lineageId')
-    .where('editionId', 'in', [...inForce.values()])
-  const done = db
-    .selectFrom('engagement')
-    .select(({fn}) => fn.coalesce('planItemId', 'id').as('lineageId'))
-    .where((where) => where('fieldworkEndedOn', '<=', day).or('reportSubmittedOn', '<=', day))
-    .where((where) => where('cancelledOn', 'is', null).or('cancelledOn', '>', day))
-  return db
-    .selectFrom('planItem')
-    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
-    .select('planEdition.planId')
-    .where('planItem.editionId', 'in', [...inForce.values()])
-    .where('planItem.lineageId', 'not in', done)
-    .where('planItem.lineageId', 'not in', dropped)
-    .execute()
-}
-
 /** By plan, the high-risk items within the unit's remit that are neither in the edition nor left out with a reason. */
 async function leftOut(
   db: Reader,
@@ -129,7 +102,18 @@ async function leftOut(
   const bounds = new Map(plans.map(({id, unitId, fiscalYear}) => [id, basisFor(bases, unitId, fiscalYear).highFrom]))
   const ids = [...editions.values()].map(({id}) => id)
   if (ids.length === 0) return new Map()
-  const rows = await db
+  const rows = await unexplainedSubjects(db, ids)
+    .where('auditable.risk', '>=', Math.min(...bounds.values()))
+    .execute()
+  const counts = new Map<string, number>()
+  for (const {planId, risk} of rows)
+    if (risk !== null && risk >= (bounds.get(planId) ?? 0)) counts.set(planId, (counts.get(planId) ?? 0) + 1)
+  return counts
+}
+
+/** Selects the subjects within the unit's remit that these editions leave out without a reason. */
+export const unexplainedSubjects = (db: Reader, editionIds: string[]) =>
+  db
     .selectFrom('planEdition')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
     .innerJoin('auditable', (join) =>
@@ -137,10 +121,9 @@ async function leftOut(
         .onRef('auditable.unitId', '=', 'annualAuditPlan.unitId')
         .onRef('auditable.fiscalYear', '=', 'annualAuditPlan.fiscalYear'),
     )
-    .select(['annualAuditPlan.id as planId', 'auditable.risk'])
-    .where('planEdition.id', 'in', ids)
+    .select(['annualAuditPlan.id as planId', 'auditable.id', 'auditable.risk'])
+    .where('planEdition.id', 'in', editionIds)
     .where('auditable.withinRemit', '=', 1)
-    .where('auditable.risk', '>=', Math.min(...bounds.values()))
     .where(dropReason, 'is', null)
     .where((where) =>
       where.not(
@@ -164,12 +147,6 @@ async function leftOut(
         ),
       ),
     )
-    .execute()
-  const counts = new Map<string, number>()
-  for (const {planId, risk} of rows)
-    if (risk !== null && risk >= (bounds.get(planId) ?? 0)) counts.set(planId, (counts.get(planId) ?? 0) + 1)
-  return counts
-}
 
 /** A province has one plan a year, so there are few. */
 export async function allPlanIds(db: Reader): Promise<string[]> {

@@ -6,7 +6,7 @@ import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
-import {type Ctx, field, formGroup, loadById, type Routes, readerOf, show, translatorFor} from '#web'
+import {type Ctx, field, formGroup, loadById, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {agencies, agencyOptions} from '../../agencies.ts'
 import {checkPublication, fromPaperPage, planPaperFields} from '../../from-paper/approval.fields.ts'
 import {planCorrection, recordPlanApproval, requireItems} from '../../from-paper/plan.actions.ts'
@@ -102,6 +102,7 @@ function newPlanRoutes(router: Routes, deps: Deps): void {
     postTo: plansPath,
     load: loadOwnUnit(deps, 'draft', 'AnnualAuditPlan'),
     fields: {year: field.custom({kind: 'select', label: 'audit.fiscalYear'}, fiscalYear())},
+    values: (_, ctx) => ({year: queryOf(ctx).year}),
     async widgets(_, t, {state}) {
       const now = fiscalYearOf(deps.clock.today())
       const planned = new Set((await visiblePlans(deps.db, state.caller.ability)).map((plan) => plan.fiscalYear))

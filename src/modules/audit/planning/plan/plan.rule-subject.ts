@@ -1,14 +1,15 @@
-import type {RuleSubject, Subject} from '#core/rules'
-import {fiscalYearEnd, fiscalYearStart} from '#thai'
+import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
+import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {approverKeys, approvers} from '../../approver.ts'
-import {annualReportsPath} from '../../follow-up/annual-report/annual-report.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {allPlanIds, planFacts} from './annual-audit-plan-facts.store.ts'
+import {carriedOutRule, planResolvingForm, riskAssessmentRule} from './resolving-forms.ts'
 
 export const annualAuditPlan: Subject = {
   name: 'annual-audit-plan',
   label: {th: 'แผนการตรวจสอบประจำปี', en: 'annual internal audit plan'},
   facts: {
+    doneOn: occurrenceFacts.doneOn,
     fiscalYear: {type: 'int', label: {th: 'ปีงบประมาณของแผน', en: 'fiscal year of the plan'}},
     fiscalYearStartsOn: {
       type: 'date',
@@ -58,13 +59,7 @@ export const annualAuditPlan: Subject = {
   },
 }
 
-const places: Record<string, string> = {
-  riskAssessedOn: '#risk',
-  subjects: '#risk',
-  subjectsNotScored: '#risk',
-  longTermPlanCited: '#foundation',
-  highRiskLeftOutWithoutReason: '#left-out',
-}
+const singleAct = (doneOn: Day | null) => [{key: '', name: '', facts: {doneOn}}]
 
 /** Annual audit plans, as the rules check them. */
 export const planRuleSubject: RuleSubject = {
@@ -75,7 +70,7 @@ export const planRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   yearsWork: {
     href: planPath,
-    rule: 'comptroller-general/annual-plan-carried-out',
+    rule: carriedOutRule,
     action: 'draft',
     task: 'calendarDuty.task.audits',
   },
@@ -100,9 +95,13 @@ export const planRuleSubject: RuleSubject = {
         subjects: found.subjects,
         subjectsNotScored: found.subjectsNotScored,
       },
+      occurrences: {
+        [carriedOutRule]: singleAct(found.carriedOutOn),
+        [riskAssessmentRule]: singleAct(found.riskAssessedOn),
+      },
     }))
   },
-  mend: (id, fact) => (fact === 'yearReportedOn' ? annualReportsPath : `${planPath(id)}${places[fact] ?? ''}`),
+  mend: planResolvingForm,
   touchedBy: {
     hears: [
       'RiskAssessment',

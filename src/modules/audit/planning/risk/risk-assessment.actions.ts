@@ -123,20 +123,28 @@ async function assessmentFor(tx: Tx, unitId: string, year: number): Promise<Risk
  * Concludes the risk assessment of the year, which only the head can do. From this day the plan may be based on it.
  * @throws Refusal conflict: the universe is empty, or a thing has no score
  */
-export async function concludeAssessment(tx: Tx, unitId: string, {year, summary}: {year: number; summary: string}) {
+export async function concludeAssessment(
+  tx: Tx,
+  unitId: string,
+  {year, summary, assessedOn}: {year: number; summary: string; assessedOn?: string | null},
+) {
   const row = await assessmentFor(tx, unitId, year)
   if (isConcluded(row)) throw conflict('audit.problem.concluded')
   if (row.things === 0) throw conflict('risk.problem.empty', toUniverse(year))
   if (row.assessed < row.things) throw conflict('risk.problem.notWhole')
+  if (assessedOn && assessedOn > tx.today) throw invalidField('assessedOn', 'audit.problem.notYet')
   // typing the scores of a paper later, or correcting them, does not move its day
   const onPaper = await assessedOnPaper(tx.db, row)
   const completed = {
-    completedOn: row.completedOn ?? onPaper ?? tx.today,
+    completedOn: assessedOn ?? row.completedOn ?? onPaper ?? tx.today,
     correctingSince: null,
     completedByName: row.completedOn ? row.completedByName : tx.actor.name,
     summary,
   }
-  await riskAssessments.change(tx, row, completed, 'concluded', {after: {fiscalYear: year}, reason: summary})
+  await riskAssessments.change(tx, row, completed, 'concluded', {
+    after: {fiscalYear: year, ...(assessedOn && {day: assessedOn})},
+    reason: summary,
+  })
   if ((await planOfYear(tx.db, unitId, year))?.approvedOn) await freezeAssessment(tx, row)
 }
 

@@ -28,6 +28,7 @@ import {drawRiskMemo, riskMemo} from './risk-assessment.paper.ts'
 import {assessmentOf, heatOf, opinionsOf} from './risk-assessment.store.ts'
 import {carryPath, formatRisk, isConcluded, notWhole, riskOfYear, riskPath, scoresOf} from './risk-assessment.ts'
 import {requestedYear, riskForms, riskPanels} from './risk-forms.ts'
+import {assessedOnPaper} from './risk-freeze.ts'
 import {gridPathOf} from './risk-grid.ts'
 import {type Grounded, groundsOf} from './risk-grounds.store.ts'
 
@@ -99,7 +100,11 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...yearField,
       summary: field.textarea(8000, {label: 'audit.risk.summary', help: 'audit.risk.summaryHelp', rows: 6}),
+      assessedOn: field.actDay({label: 'risk.assessedOn', help: 'risk.assessedOnHelp', optional: true}),
     },
+    // A date that was recorded from paper is corrected at its mark.
+    adapt: async ({unit, year}) =>
+      (await assessedOnPaper(deps.db, {unitId: unit.id, fiscalYear: year})) ? {assessedOn: null} : {},
     values: async ({unit, year}) => ({summary: (await assessmentOf(deps.db, unit.id, year))?.summary}),
     page: ({year}, t) => ({
       title: t('audit.risk.conclude'),

@@ -94,15 +94,17 @@ test('as of a past day a finding stands as its follow-up tells: closed, reopened
   t.is(first?.dueOn, undefined, 'the day before the first extension is not on record')
 })
 
-test('a batch of findings is one query, of a past day two, however many they are', async (t) => {
+test('a batch of findings costs the same queries, however many they are', async (t) => {
   const {deps, place} = await auditUnit(t)
   for (let at = 0; at < 70; at++) await findingIn(deps, place)
   const queries = countQueries(deps)
-  const some = await findingRuleSubject.facts(deps, {after: null, limit: 50})
-  t.is(some.length, 50)
-  t.is(queries.count(), 1)
-  queries.reset()
-  const rest = await findingRuleSubject.facts(deps, {after: some[49]?.id ?? null, limit: 50}, '2027-01-01')
-  t.is(rest.length, 20)
-  t.is(queries.count(), 2)
+  for (const on of [null, '2027-01-01']) {
+    const [first] = await findingRuleSubject.facts(deps, {after: null, limit: 1}, on)
+    queries.reset()
+    await findingRuleSubject.facts(deps, {after: null, limit: 1}, on)
+    const alone = queries.count()
+    queries.reset()
+    t.is((await findingRuleSubject.facts(deps, {after: first?.id ?? null, limit: 100}, on)).length, 69)
+    t.is(queries.count(), alone)
+  }
 })

@@ -27,7 +27,7 @@ export async function demandDays(
   if (!isDemand(input)) return {}
   if (input.receivedOn === null) throw invalidField('receivedOn', 'others.problem.demandReceived')
   const {dueOn} = await deadlines(deps, db, rules)
-  const facts = {demandReceivedOn: input.receivedOn, demandRepliedOn: repliedOn}
+  const facts = {demandReceivedOn: input.receivedOn, countsFrom: repliedOn ?? input.receivedOn}
   if (input.dueOn !== wasDueOn) within('dueOn', input.dueOn, dueOn('end', facts))
   return {replyDueOn: within('replyDueOn', input.replyDueOn, dueOn('report', facts))}
 }
@@ -36,5 +36,5 @@ export async function demandDays(
 export async function nextReplyDay(deps: Deps, db: Reader, row: FindingTable, sentOn: Day, typed: Day | null) {
   if (!isDemand(row) || !isFollowedUp(row)) return typed
   const {dueOn} = await deadlines(deps, db, rules)
-  return within('nextDueOn', typed, dueOn('report', {demandReceivedOn: row.receivedOn, demandRepliedOn: sentOn}))
+  return within('nextDueOn', typed, dueOn('report', {countsFrom: sentOn}))
 }

@@ -1,4 +1,4 @@
-// The facts about findings that the rules check: one query for each batch, and one more for a past day.
+// The facts about findings that the rules check: a constant number of queries for each batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
 import {type Batch, type Database, inBatches, type Reader, readInBatches} from '#core'
@@ -15,7 +15,7 @@ const findings = (db: Reader) =>
     .selectFrom('finding')
     .select(['id', 'unitId', 'number', 'title', 'issuedOn', 'dueOn', 'respondedOn', 'lastFollowedUpOn', 'closedOn'])
     .select(['closureVerified', 'reissuedOn', 'engagementId', 'source', 'receivedOn', 'agencyId'])
-    .select(['doneReportedOn', 'verifiedOn'])
+    .select(['doneReportedOn', 'verifiedOn', 'recordedAt'])
     .select(parts.map((part) => isWritten(part).as(part)))
     .orderBy('id')
 
@@ -39,18 +39,19 @@ const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<Sql
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
+export type StoredStep = Step & {id: string}
 
 /** What has happened to each finding since its issue, in order of day. */
 export async function followUpsOf(db: Reader, ids: readonly string[]) {
-  const rows: Step[] = []
+  const rows: StoredStep[] = []
   await inBatches([...ids], async (some) => {
     const found = db
       .selectFrom('followUp')
-      .select(['findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent'])
+      .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent'])
       .where(notWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
-  const byDay = (steps: Step[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
+  const byDay = (steps: StoredStep[]) => withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
   return new Map([...Map.groupBy(rows, ({findingId}) => findingId)].map(([id, steps]) => [id, byDay(steps)]))
 }
 

@@ -1,18 +1,17 @@
-import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
 import {idsOf} from '#lib'
-import {beginningOfRecords, deadlines, intervalOccurrences} from '#modules/compliance'
-import {findingPath} from '../finding.ts'
+import {beginningOfRecords, deadlines} from '#modules/compliance'
 import {type Completion, earliest} from '../follow-up/follow-up.ts'
 import {repliesTo} from '../others/others.store.ts'
 import {isDemand, lastReply} from '../others/others.ts'
+import {findingRules, intervalsWhileOpen, knownFollowUps, responseOccurrences} from './occurrences.ts'
+import {findingResolvingForm} from './resolving-forms.ts'
 import {
   completionThen,
   type FindingFacts,
   findingFacts,
   followUpDays,
   followUpsOf,
-  isFollowUp,
   standingOf,
   standingThen,
 } from './rule-subject.store.ts'
@@ -57,8 +56,6 @@ const auditFinding: Subject = {
   },
 }
 
-const followUpRule = 'comptroller-general/finding-followed-up'
-
 const owedByAgency = [
   'comptroller-general/finding-responded',
   'internal-auditors/agreed-action-on-time',
@@ -78,12 +75,16 @@ export const findingRuleSubject: RuleSubject = {
     const followUps = await followUpsOf(db, idsOf(rows))
     const demands = rows.filter(isDemand).map(({id}) => id)
     const replies = (await repliesTo(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
-    const {dueOn} = await deadlines(deps, db, {followUp: followUpRule})
+    const {dueOn} = await deadlines(deps, db, findingRules)
     const {named: recordsBeginOn} = await beginningOfRecords(deps, auditFinding.name, on)
     const today = on ?? deps.clock.today()
     return rows.map((row) => {
       const steps = followUps.get(row.id) ?? []
       const standing = on === null ? standingOf(row) : standingThen(row, steps, on)
+      const known = knownFollowUps(row, steps)
+      const period = {endedOn: row.closedOn, today, recordsBeginOn}
+      const demandReceivedOn = isDemand(row) ? row.receivedOn : null
+      const sent = replies.filter(({findingId, withdrawnReason}) => findingId === row.id && withdrawnReason === null)
       return {
         id: row.id,
         unitId: row.unitId,
@@ -94,30 +95,31 @@ export const findingRuleSubject: RuleSubject = {
           ...partsOf(row),
           issuedOn: issuedOn(row, on),
           respondedOn: row.respondedOn,
-          demandReceivedOn: isDemand(row) ? row.receivedOn : null,
-          demandRepliedOn: lastReply(replies.filter(({findingId}) => findingId === row.id))?.sentOn ?? null,
+          demandReceivedOn,
+          demandRepliedOn: lastReply(sent)?.sentOn ?? null,
           ...standing,
           ...completionFacts(on === null ? row : completionThen(row, steps, on)),
         },
         occurrences: {
-          [followUpRule]: intervalOccurrences({
-            startsOn: row.issuedOn ?? today,
-            acts: steps.filter(isFollowUp).map(({onDay}) => onDay),
-            endedOn: standing.closedOn,
-            today,
-            recordsBeginOn,
+          [findingRules.followUp]: intervalsWhileOpen(steps, {
+            ...period,
+            startsOn: known.startsOn,
+            acts: known.followUps.map(({onDay}) => onDay),
             deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
           }),
+          [findingRules.demandReport]: intervalsWhileOpen(steps, {
+            ...period,
+            startsOn: demandReceivedOn,
+            acts: sent.map(({sentOn}) => sentOn),
+            deadlineAfter: (countsFrom) => dueOn('demandReport', {countsFrom}),
+          }),
+          [findingRules.response]: responseOccurrences(row, steps, today, (day) => dueOn('response', {issuedOn: day})),
         },
       }
     })
   },
   turningDays: followUpDays,
-  mend(id, _fact, {caller, ruleId, unitId, isPast}) {
-    if (ruleId !== followUpRule || isPast) return findingPath(id)
-    const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
-    return {href: `${findingPath(id)}/follow-ups`, isAllowed, role: 'auditor'}
-  },
+  mend: findingResolvingForm,
 }
 
 /** The agency's report dates the completion, but meets no rule before it is verified: until then that is undecided. */

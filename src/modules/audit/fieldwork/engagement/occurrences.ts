@@ -1,0 +1,61 @@
+// Gives each serious finding and each matter for the governor a result of its own.
+import type {Occurrence} from '#core/rules'
+import {numberedOccurrence} from '#modules/compliance'
+import type {Day} from '#thai'
+import type {EngagementFacts} from './engagement-facts.store.ts'
+
+export const reportRule = 'comptroller-general/audit-report-within-two-months'
+export const seriousFindingRule = 'comptroller-general/serious-finding-reported-at-once'
+
+/** For each kind of referral, its rule and the names of its two dates in that rule. */
+export const referralDuties = [
+  {
+    kind: 'obstruction',
+    rule: 'comptroller-general/obstruction-reported',
+    from: 'obstructedOn',
+    done: 'obstructionReportedOn',
+  },
+  {
+    kind: 'accepted-risk',
+    rule: 'comptroller-general/accepted-risk-taken-up',
+    from: 'riskAcceptedOn',
+    done: 'riskTakenUpOn',
+  },
+  {kind: 'expert', rule: 'comptroller-general/expert-terms-approved', from: 'expertStartsOn', done: 'expertApprovedOn'},
+] as const
+
+const withNames = (all: Omit<Occurrence, 'name'>[]): Occurrence[] =>
+  all.map((each, index) => ({...each, name: all.length > 1 ? numberedOccurrence(index + 1).name : ''}))
+
+export function engagementOccurrences(
+  {engagement, cancelledOn, serious, referrals}: EngagementFacts,
+  today: Day,
+  reportDeadline: (fieldworkEndedOn: Day) => Day | null,
+): Record<string, Occurrence[]> {
+  const {closedOn, fieldworkEndedOn} = engagement
+  const hasLapsed = cancelledOn !== null || (closedOn !== null && closedOn <= today)
+  const occurrences: Record<string, Occurrence[]> = {
+    [seriousFindingRule]: withNames(
+      serious.map(({id, notedOn, reportedOn}) => ({
+        key: id,
+        facts: {seriousFindingNotedOn: notedOn, seriousFindingReportedOn: reportedOn},
+        hasLapsed,
+      })),
+    ),
+  }
+  for (const {kind, rule, from, done} of referralDuties)
+    occurrences[rule] = withNames(
+      referrals
+        .filter((referral) => referral.kind === kind)
+        .map(({id, arisesOn, settledOn}) => {
+          const neverBegan = kind === 'expert' && cancelledOn !== null && cancelledOn < arisesOn
+          return {key: id, facts: {[from]: neverBegan ? null : arisesOn, [done]: settledOn}}
+        }),
+    )
+  // A cancellation ends the duty to report, but a report that was already overdue stays a breach.
+  if (cancelledOn && fieldworkEndedOn) {
+    const wasOverdue = (reportDeadline(fieldworkEndedOn) ?? cancelledOn) < cancelledOn
+    occurrences[reportRule] = [{key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed}]
+  }
+  return occurrences
+}

@@ -1,0 +1,75 @@
+// Finds the form that resolves an engagement's result. The head of the unit may send all of these forms.
+import {can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {findingPath} from '../../follow-up/finding/finding.ts'
+import {referralsPath} from '../../follow-up/referral/referral.ts'
+import {paperEntryForm} from '../../paper-entry-form.ts'
+import {impairmentsOf} from '../team/impairment.store.ts'
+import {keyOf} from '../team/impairment.ts'
+import {membersOf} from '../team/team.store.ts'
+import {isOn, teamPath} from '../team/team.ts'
+import {type EngagementRow, engagementById} from './engagement.store.ts'
+import {engagementPath, isOver} from './engagement.ts'
+import {referralDuties, reportRule, seriousFindingRule} from './occurrences.ts'
+
+/** These facts are frozen with the report, so no form changes them. The link shows what they were taken from. */
+const sections: Record<string, string> = {
+  auditorsWithinLookBack: '/team',
+  impairmentsUndisclosed: '/team',
+  workingPapersUnreviewed: '/papers',
+  workingPapersSelfReviewed: '/papers',
+  hasObjectives: '#objectives',
+  hasScope: '#plan',
+  hasConclusion: '#conclusion',
+}
+
+export async function engagementResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, caller, unitId} = context
+  const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
+  const engagement = isAllowed ? await engagementById(deps.db, id) : undefined
+  const form = engagement && (await formPath(engagement, fact, context))
+  return {href: form ?? `${engagementPath(id)}${sections[fact] ?? ''}`, isAllowed, role: 'chief-auditor'}
+}
+
+async function formPath(engagement: EngagementRow, fact: string, context: MendContext): Promise<string | null> {
+  const {deps, ruleId, occurrence} = context
+  const {id, state, startedOn, reportSubmittedOn} = engagement
+  const path = engagementPath(id)
+  const correction = `${path}/correction`
+  if (referralDuties.some(({rule}) => rule === ruleId))
+    return occurrence ? `${referralsPath(id)}/${occurrence}/edit` : referralsPath(id)
+  switch (ruleId) {
+    case seriousFindingRule:
+      return occurrence && !isOver(engagement) ? `${findingPath(occurrence)}/urgent-report` : null
+    case reportRule:
+      if (state === 'draft-report') return `${path}/draft-report`
+      return state === 'response' ? `${path}/reporting` : correction
+    case 'internal-auditors/work-programme-approved-first':
+      return correction
+    case 'comptroller-general/engagement-in-approved-plan':
+      if (startedOn === null) return isOver(engagement) ? null : `${path}/cancellation`
+      return (await paperEntryForm(deps.db, {subject: 'Engagement', id}, 'fieldwork-begun')) ?? correction
+    case 'comptroller-general/auditor-one-year-look-back':
+    case 'internal-auditors/impairments-disclosed':
+      return reportSubmittedOn === null && !isOver(engagement) ? teamForm(engagement, fact, context) : null
+    default:
+      return null
+  }
+}
+
+/** An impaired auditor leaves the team. The head of the unit discloses his own impairment, unless it is a look-back. */
+async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: MendContext) {
+  const today = clock.today()
+  const team = (await membersOf(db, engagement.id)).filter((member) => isOn(member, today))
+  const isLookBack = fact === 'auditorsWithinLookBack'
+  const officialIds = team.map(({officialId}) => officialId)
+  const impairment = (await impairmentsOf(db, engagement, officialIds, today)).find(({kind, bars, disclosed}) =>
+    isLookBack ? kind === 'look-back' : bars && !disclosed,
+  )
+  const member = team.find(({officialId}) => officialId === impairment?.officialId)
+  if (!impairment || !member) return null
+  const path = teamPath(engagement.id)
+  if (!isLookBack && member.officialId === caller.actor.officialId)
+    return `${path}/impairments/${keyOf(impairment)}/disclosure`
+  return `${path}/members/${member.id}/${member.toDay === null ? 'removal' : 'correction'}`
+}

@@ -1,0 +1,67 @@
+// The duties that one finding can owe several times: follow-ups, reports to the Auditor General, and responses.
+import type {Occurrence} from '#core/rules'
+import {intervalOccurrences, numberedOccurrence} from '#modules/compliance'
+import {bangkokDay, type Day} from '#thai'
+import {type FindingFacts, isFollowUp, type StoredStep} from './rule-subject.store.ts'
+
+export const findingRules = {
+  followUp: 'comptroller-general/finding-followed-up',
+  response: 'comptroller-general/finding-responded',
+  demandReport: 'state-audit/demand-reported',
+}
+
+type Origin = Pick<FindingFacts, 'engagementId' | 'source' | 'issuedOn' | 'lastFollowedUpOn' | 'recordedAt'>
+
+/**
+ * Returns the date from which a finding's follow-ups are fully known, and the follow-ups since. An import states only the
+ * last follow-up, so the intervals before that follow-up are not judged.
+ */
+export function knownFollowUps(finding: Origin, steps: readonly StoredStep[]) {
+  const followUps = steps.filter(isFollowUp)
+  const [first, ...later] = followUps
+  if (!first) return {startsOn: finding.lastFollowedUpOn ?? finding.issuedOn, followUps}
+  const isImported = finding.engagementId === null && finding.source === 'own'
+  return isImported && first.onDay <= bangkokDay(finding.recordedAt)
+    ? {startsOn: first.onDay, followUps: later}
+    : {startsOn: finding.issuedOn, followUps}
+}
+
+type Duty = Omit<Parameters<typeof intervalOccurrences>[0], 'startsOn'> & {startsOn: Day | null}
+
+/** Lists the intervals of a duty that rests while the finding is closed, and counts anew from each reopening. */
+export function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): Occurrence[] {
+  if (duty.startsOn === null) return []
+  const datesOf = (kind: StoredStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
+  const closures = datesOf('closed')
+  const occurrences = [duty.startsOn, ...datesOf('reopened')].flatMap((startsOn, index) =>
+    intervalOccurrences({
+      ...duty,
+      startsOn,
+      acts: duty.acts.filter((day) => day > (closures[index - 1] ?? '')),
+      endedOn: closures[index] ?? duty.endedOn,
+    }),
+  )
+  // The gap before the office's records has no name, and takes no number.
+  const numbered = occurrences
+    .filter(({name}) => name)
+    .map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))
+  return [...occurrences.filter(({name}) => !name), ...numbered]
+}
+
+/** An amendment gives the agency its time anew. A deadline that had already passed without a response stays a breach. */
+export function responseOccurrences(
+  {issuedOn, reissuedOn}: FindingFacts,
+  steps: readonly StoredStep[],
+  today: Day,
+  deadlineAfter: (issuedOn: Day) => Day | null,
+): Occurrence[] {
+  if (issuedOn === null || reissuedOn === null) return []
+  const reissues = steps.filter(({kind, onDay}) => kind === 'amended' && onDay <= reissuedOn && onDay <= today)
+  const missed = reissues.flatMap(({onDay}, index) => {
+    const from = reissues[index - 1]?.onDay ?? issuedOn
+    const isOverdue = (deadlineAfter(from) ?? onDay) < onDay
+    return isOverdue ? [{facts: {issuedOn: from, respondedOn: null, closedOn: null}, hasLapsed: true}] : []
+  })
+  if (missed.length === 0) return []
+  return [...missed, {facts: {}}].map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))
+}

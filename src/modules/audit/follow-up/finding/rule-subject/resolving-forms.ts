@@ -1,0 +1,57 @@
+// Finds the form that resolves a finding's result. The auditors also record what the agency sends by letter.
+import {can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {paperEntryForm} from '../../../paper-entry-form.ts'
+import {editionsOf} from '../edition/edition.store.ts'
+import {editionPath, isWaiting, whyNoEdition} from '../edition/edition.ts'
+import {findingPath} from '../finding.ts'
+import {type FindingRow, findingFor} from '../follow-up/follow-up.store.ts'
+import {isFollowedUp, notHeard} from '../follow-up/follow-up.ts'
+import {findingRules, knownFollowUps} from './occurrences.ts'
+import {followUpsOf} from './rule-subject.store.ts'
+
+export async function findingResolvingForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, caller, unitId} = context
+  const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
+  const finding = isAllowed ? await findingFor(deps.db, caller.ability, 'inspect', id) : undefined
+  return {href: (finding && (await formPath(finding, context))) ?? findingPath(id), isAllowed, role: 'auditor'}
+}
+
+async function formPath(finding: FindingRow, context: MendContext): Promise<string | null> {
+  const {deps, ruleId, isPast} = context
+  const {id, state} = finding
+  const path = findingPath(id)
+  // Only the last reply can be withdrawn, so a late reply is corrected from the list of replies.
+  if (ruleId === findingRules.demandReport) return isPast ? `${path}#letter` : `${path}/source-reply`
+  if (ruleId === findingRules.followUp && isPast) return followUpCorrection(finding, context)
+  if (!isFollowedUp(finding))
+    return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
+  if (ruleId === findingRules.followUp) return `${path}/follow-ups`
+  if (ruleId === 'internal-auditors/finding-five-parts') return wordingForm(finding, context)
+  if (ruleId === findingRules.response)
+    return isPast
+      ? paperEntryForm(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
+      : `${path}/answer-letter`
+  if (!completionRules.includes(ruleId)) return null
+  // The earliest verification dates the completion, so the same form corrects a date that was typed too late.
+  return `${path}/${notHeard(finding, deps.clock.today()) ? 'answer-letter' : 'verification'}`
+}
+
+const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
+
+/** Follow-ups answer the intervals in order, unless a closure has left intervals unanswered before a reopening. */
+async function followUpCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
+  const steps = (await followUpsOf(deps.db, [finding.id])).get(finding.id) ?? []
+  const step = knownFollowUps(finding, steps).followUps[Number(occurrence) - 1]
+  const canWithdraw = step?.kind === 'followed-up' || isFollowedUp(finding)
+  if (!step || !canWithdraw || steps.some(({kind}) => kind === 'reopened')) return null
+  return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
+}
+
+async function wordingForm(finding: FindingRow, {deps}: MendContext) {
+  const {id, engagementState} = finding
+  if (engagementState === null) return `${findingPath(id)}/correction`
+  if (whyNoEdition(finding, {state: engagementState})) return null
+  const waiting = (await editionsOf(deps.db, id)).find(isWaiting)
+  return waiting ? editionPath(waiting.id) : `${findingPath(id)}/editions/amendment`
+}

@@ -1,0 +1,13 @@
+import type {Reader} from '#core'
+import {entryPath, paperEntriesOf} from '#services/from-paper'
+
+/** Returns the form that corrects or withdraws an act, or null if the act was not recorded from paper. */
+export async function paperEntryForm(
+  db: Reader,
+  record: {subject: string; id: string},
+  act: string,
+  form: 'correction' | 'withdrawal' = 'correction',
+): Promise<string | null> {
+  const entry = (await paperEntriesOf(db, record)).find((each) => each.act === act)
+  return entry ? `${entryPath(entry.id)}/${form}` : null
+}

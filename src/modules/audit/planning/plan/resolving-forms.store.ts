@@ -1,0 +1,52 @@
+// Reads the state of a plan that decides which form resolves its results.
+import type {Reader} from '#core'
+import {unexplainedSubjects} from './annual-audit-plan-facts.store.ts'
+
+/** Selects plans with their latest edition first, and with the risk assessment of their year. */
+const planStates = (db: Reader) =>
+  db
+    .selectFrom('annualAuditPlan as plan')
+    .innerJoin('planEdition as edition', 'edition.planId', 'plan.id')
+    .leftJoin('riskAssessment as risk', (join) =>
+      join.onRef('risk.unitId', '=', 'plan.unitId').onRef('risk.fiscalYear', '=', 'plan.fiscalYear'),
+    )
+    .select(['plan.id', 'plan.fiscalYear', 'edition.id as editionId', 'edition.state'])
+    .select(['risk.things', 'risk.assessed', 'risk.completedOn', 'risk.correctingSince', 'risk.frozenAt'])
+    .select(({exists, selectFrom}) =>
+      exists(selectFrom('planItem').select('planItem.id').whereRef('planItem.editionId', '=', 'edition.id')).as(
+        'hasItems',
+      ),
+    )
+    .orderBy('edition.number', 'desc')
+    .limit(1)
+
+export const planStateById = (db: Reader, id: string) => planStates(db).where('plan.id', '=', id).executeTakeFirst()
+
+export const planStateOfYear = (db: Reader, unitId: string, fiscalYear: number) =>
+  planStates(db).where('plan.unitId', '=', unitId).where('plan.fiscalYear', '=', fiscalYear).executeTakeFirst()
+
+export type PlanState = NonNullable<Awaited<ReturnType<typeof planStateById>>>
+
+export const highestUnexplainedRisk = (db: Reader, editionId: string) =>
+  unexplainedSubjects(db, [editionId])
+    .orderBy('auditable.risk', 'desc')
+    .orderBy('auditable.id')
+    .limit(1)
+    .executeTakeFirst()
+
+/** The engagements of an edition's items, including those that were carried over from an earlier year. */
+export const auditsOfEdition = (db: Reader, editionId: string) =>
+  db
+    .selectFrom('engagement')
+    .select(['id', 'kind', 'state'])
+    .select(({fn}) => fn.coalesce('fieldworkEndedOn', 'reportSubmittedOn').as('endedOn'))
+    .where((where) =>
+      where(
+        where.fn.coalesce('planItemId', 'id'),
+        'in',
+        db.selectFrom('planItem').select('lineageId').where('editionId', '=', editionId),
+      ),
+    )
+    .where('state', '<>', 'cancelled')
+    .orderBy('id')
+    .execute()

@@ -1,0 +1,98 @@
+// Finds the form that resolves a result of an annual audit plan.
+import {can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {fiscalYearEnd} from '#thai'
+import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
+import {paperEntryForm} from '../../paper-entry-form.ts'
+import {approvalRefs} from '../../paper-refs.ts'
+import {gridPath, riskOfYear, riskPath} from '../risk/risk-assessment.ts'
+import {riskAct} from '../risk/risk-freeze.ts'
+import {universePath} from '../universe/auditable.ts'
+import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
+import {
+  auditsOfEdition,
+  highestUnexplainedRisk,
+  type PlanState,
+  planStateById,
+  planStateOfYear,
+} from './resolving-forms.store.ts'
+
+export const carriedOutRule = 'comptroller-general/annual-plan-carried-out'
+export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-assessment'
+
+const subject = 'AnnualAuditPlan'
+
+/** Restricts a form to the head of the unit. A plain path is offered to every auditor. */
+const forHead = (href: string, {caller, unitId}: MendContext): ResolvingForm => ({
+  href,
+  isAllowed: can(caller.ability, 'propose', subject, {unitId}),
+  role: 'chief-auditor',
+})
+
+export async function planResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, ruleId} = context
+  const path = planPath(id)
+  const plan = await planStateById(deps.db, id)
+  if (!plan) return path
+  if (ruleId === carriedOutRule) return forHead(await auditForm(plan, context), context)
+  if (ruleId === riskAssessmentRule || fact === 'subjects' || fact === 'subjectsNotScored')
+    return assessmentForm(plan, context)
+  if (plan.state !== 'draft') return nextApprovalStep(plan, context)
+  if (fact === 'longTermPlanCited') return `${path}/foundation`
+  const omitted = fact === 'highRiskLeftOutWithoutReason' && (await highestUnexplainedRisk(deps.db, plan.editionId))
+  return omitted ? `${path}/omissions/${omitted.id}` : nextApprovalStep(plan, context)
+}
+
+/** Finds the form for the duty to have a year's plan approved. The plan may not have been started yet. */
+export async function planApprovalForm(fiscalYear: number, context: MendContext): Promise<ResolvingForm> {
+  const {deps, unitId, isPast} = context
+  const plan = await planStateOfYear(deps.db, unitId ?? '', fiscalYear)
+  if (!plan) return `${plansPath}/new?year=${fiscalYear}`
+  if (!isPast) return nextApprovalStep(plan, context)
+  const correction = await paperEntryForm(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
+  return forHead(correction ?? planPath(plan.id), context)
+}
+
+async function nextApprovalStep({id, state, hasItems}: PlanState, context: MendContext): Promise<ResolvingForm> {
+  const path = planPath(id)
+  if (state === 'draft') return hasItems ? forHead(`${path}/proposal`, context) : `${path}/items/new`
+  if (state !== 'proposed') return `${path}/editions/new`
+  const [request] = await approvalRefs(context.deps.db, subject, id)
+  return forHead(request?.href ?? path, context)
+}
+
+async function assessmentForm(plan: PlanState, context: MendContext): Promise<ResolvingForm> {
+  const {id, fiscalYear, things, assessed} = plan
+  const year = `?year=${fiscalYear}`
+  const correction =
+    context.ruleId === riskAssessmentRule && (await paperEntryForm(context.deps.db, {subject, id}, riskAct))
+  if (correction) return forHead(correction, context)
+  if (plan.frozenAt)
+    return plan.state === 'proposed'
+      ? nextApprovalStep(plan, context)
+      : forHead(`${riskPath}/correction${year}`, context)
+  if (!things) return `${universePath}/new${year}`
+  // The button that reopens a concluded assessment is on the assessment's page.
+  if (plan.completedOn && !plan.correctingSince) return forHead(riskOfYear(fiscalYear), context)
+  return assessed === things ? forHead(`${riskPath}/conclusion${year}`, context) : `${gridPath}${year}`
+}
+
+const nextAuditSteps: Record<string, string> = {
+  planned: '/preparation',
+  notified: '/programme',
+  'programme-approved': '/start',
+  fieldwork: '/fieldwork-end',
+}
+
+/** Returns the next step of the first unfinished audit, or the correction of an audit that ended late. */
+async function auditForm({id, editionId, fiscalYear}: PlanState, {deps, isPast}: MendContext): Promise<string> {
+  const audits = await auditsOfEdition(deps.db, editionId)
+  if (isPast) {
+    const late = audits.find(({endedOn}) => endedOn !== null && endedOn > fiscalYearEnd(fiscalYear))
+    return late ? `${engagementPath(late.id)}/correction` : planPath(id)
+  }
+  const audit = audits.find(({endedOn}) => endedOn === null)
+  // The list has a button for each audit that nobody has opened yet.
+  if (!audit) return `${engagementsPath}?year=${fiscalYear}`
+  return engagementPath(audit.id) + (isConsulting(audit) ? '#advice' : (nextAuditSteps[audit.state] ?? ''))
+}

@@ -1,0 +1,159 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {addDays} from '#thai'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {approval, idIn, item, read, send} from '../../support/audit/audit-plans.ts'
+import {asHead, evidence, importFindings, verifiedOn} from '../../support/audit/duties.ts'
+import {opened} from '../../support/audit/engagements.ts'
+import {audited, past} from '../../support/audit/findings.ts'
+import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {answered} from '../../support/audit/reports.ts'
+
+const results = (deps: Deps, name: string) => checkedResults({deps}, `comptroller-general/${name}`, {full: true})
+const states = async (deps: Deps, name: string) =>
+  (await results(deps, name)).map(({state, dueOn}) => `${state} ${dueOn}`)
+const followUp = 'finding-followed-up'
+const reportRule = 'audit-report-within-two-months'
+
+test('a telephone call about each of 15 long overdue findings removes no breach', async (t) => {
+  const office = await auditOffice(t)
+  const {deps, form} = asHead(t, office)
+  await importFindings(
+    t,
+    office,
+    Array.from({length: 15}, (_, index) => addDays('2027-01-15', -60 - 193 - index * 7)),
+  )
+  const overdue = (await results(deps, followUp)).filter(({state}) => state === 'open')
+  for (const id of new Set(overdue.map(({subjectId}) => subjectId)))
+    await form(`/audit/findings/${id}/follow-ups`).send({words: 'โทรศัพท์ติดตาม'})
+  const after = await results(deps, followUp)
+  t.deepEqual(
+    ['met', 'late', 'open'].map((name) => after.filter(({state}) => state === name).length),
+    [0, 15, overdue.length - 15],
+  )
+})
+
+test('an imported finding counts from its last follow-up, and a late result links to the follow-up that was late', async (t) => {
+  const office = await auditOffice(t)
+  const {deps, form} = asHead(t, office)
+  await importFindings(t, office, ['1/11/2569'])
+  const unanswered = ['open 2026-12-31', 'due 2027-03-01']
+  t.deepEqual(await states(deps, followUp), unanswered)
+  const linked = async () =>
+    form((await read(office.chief, `/compliance/results/${(await results(deps, followUp))[0]?.id}`)).mend.href)
+  await (await linked()).send({words: 'โทรศัพท์ติดตาม'})
+  t.deepEqual(await states(deps, followUp), ['late 2026-12-31', 'due 2027-03-16'])
+  await (await linked()).send({reason: 'ผิดเรื่อง'})
+  t.deepEqual(await states(deps, followUp), unanswered)
+})
+
+test('a finding that has only the date of its last follow-up counts from that date', async (t) => {
+  const {deps} = await answered(t)
+  await past(deps, (db) =>
+    db.updateTable('finding').set({issuedOn: '2026-01-05', lastFollowedUpOn: '2027-01-10'}).execute(),
+  )
+  t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
+})
+
+test('a closure keeps the missed follow-ups, and a reopened finding owes none for the time it was closed', async (t) => {
+  const office = await auditedAgency(t)
+  const {deps, form} = asHead(t, office)
+  const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
+  setToday(deps, '2027-05-20')
+  await form(`${finding}/verification`).send(verifiedOn('2027-05-20'), evidence)
+  await form(`${finding}/closure`).send({words: 'แก้ไขแล้ว'})
+  const missed = ['late 2027-03-11', 'past 2027-05-10']
+  t.deepEqual(await states(deps, followUp), missed)
+  setToday(deps, '2027-12-01')
+  await form(`${finding}/reopening`).send({words: 'เกิดซ้ำ'})
+  t.deepEqual(await states(deps, followUp), [...missed, 'due 2028-01-30'])
+})
+
+for (const [amendedOn, expected] of [
+  ['2027-02-09', ['due 2027-03-11']],
+  ['2027-02-10', ['past 2027-02-09', 'due 2027-03-12']],
+] as const)
+  test(`an amendment on ${amendedOn} restarts the time to respond, but erases no delay and postpones no follow-up`, async (t) => {
+    const office = await auditedAgency(t)
+    const {deps, form} = asHead(t, office)
+    const finding = `/audit/findings/${await office.issued()}`
+    setToday(deps, amendedOn)
+    const {location} = await form(`${finding}/editions/amendment`).send({cause: 'ขาดการสอบทาน', reason: 'พบข้อมูลใหม่'})
+    await send(t, office.auditor, `${location}/issue`, {letter: 'มห 1/5', version: '1'})
+    t.deepEqual(await states(deps, 'finding-responded'), [...expected])
+    t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
+  })
+
+test('each serious finding and each obstruction keeps its result when the engagement is cancelled', async (t) => {
+  const office = await audited(t)
+  const {deps, form} = asHead(t, office)
+  const {address, add, chief} = office
+  const finding = await add({severity: 'ร้ายแรง', seriousNotedOn: '5/1/2570'})
+  await add({severity: 'ร้ายแรง', seriousNotedOn: '12/1/2570'})
+  await form(`${finding}/urgent-report`).send({reportedOn: '8/1/2570', letter: 'มห 1/1'})
+  for (const [arisesOn, settledOn] of [
+    ['1/12/2569', '17/12/2569'],
+    ['2/12/2569', ''],
+    ['3/12/2569', '4/12/2569'],
+  ] as const)
+    await send(t, chief, `${address}/referrals/new`, {
+      kind: 'obstruction',
+      particulars: 'ไม่ส่งเอกสาร',
+      arisesOn,
+      settledOn,
+    })
+  await form(`${address}/cancellation`).send({reason: 'ตรวจต่อไม่ได้'})
+  t.deepEqual(await states(deps, 'serious-finding-reported-at-once'), ['late 2027-01-06', 'past 2027-01-13'])
+  t.deepEqual(await states(deps, 'obstruction-reported'), ['late 2026-12-16', 'open 2026-12-17', 'met 2026-12-18'])
+})
+
+for (const [cancelledOn, state] of [
+  ['2027-02-28', 'not-applicable'],
+  ['2027-03-01', 'past'],
+] as const)
+  test(`a report that is due on 28 February is ${state} after a cancellation on ${cancelledOn}`, async (t) => {
+    const office = await answered(t)
+    const {deps, form} = asHead(t, office)
+    setToday(deps, cancelledOn)
+    await form(`${office.address}/cancellation`).send({reason: 'ยุบหน่วยงาน'})
+    setToday(deps, '2027-06-01')
+    t.like(await results(deps, reportRule), [{state}])
+  })
+
+test('the date of a report lies between the draft and today, and can be corrected', async (t) => {
+  const office = await answered(t, {today: '2027-03-05'})
+  const {deps, form} = asHead(t, office)
+  const {chief, report, address} = office
+  await send(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
+  for (const submittedOn of ['4/1/2570', '6/3/2570']) {
+    const {error} = (await chief.client.postJson(`${report}/proposal`, {route: 'governor', submittedOn})).json()
+    t.deepEqual(Object.keys(error.fields), ['submittedOn'])
+  }
+  await send(t, chief, `${report}/proposal`, {route: 'governor'})
+  await form(`${address}/correction`).send({title: 'ตรวจการเงิน', reportSubmittedOn: '', reason: 'พิมพ์ผิด'})
+  t.deepEqual(await states(deps, reportRule), ['late 2027-02-28'])
+  await form(`${address}/correction`).send({reportSubmittedOn: '26/2/2570', reason: 'เสนอเป็นกระดาษไปก่อน'})
+  t.deepEqual(await states(deps, reportRule), ['met 2027-02-28'])
+})
+
+for (const [droppedOn, state] of [
+  ['2028-09-30', 'met'],
+  ['2028-10-01', 'late'],
+] as const)
+  test(`a plan whose last open audit is dropped on ${droppedOn} is ${state}`, async (t) => {
+    const office = await opened(t)
+    const {deps, chief, governor, plan, engagement} = office
+    await past(deps, (db) =>
+      db.updateTable('engagement').set({fieldworkEndedOn: '2027-12-01'}).where('id', '=', idIn(engagement)).execute(),
+    )
+    async function amend(change: () => Promise<unknown>) {
+      await send(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
+      await change()
+      await send(t, governor, `${await office.propose()}/signature`, approval)
+    }
+    await amend(() => send(t, chief, `${plan}/items`, item(office, {what: 'ตรวจพัสดุ'})))
+    setToday(deps, droppedOn)
+    await amend(async () => send(t, chief, (await read(chief, plan)).items[1].edit.replace(/edit$/, 'removal')))
+    t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
+  })

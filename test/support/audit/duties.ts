@@ -1,0 +1,60 @@
+// Situations in which the rules of findings, engagements and audit plans have results.
+import type {ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {formAt} from '../../duties/linked-form.ts'
+import {fieldwork, findingHeadings, tableOf} from '../moving-in/audit.ts'
+import type {auditOffice, Staff} from './audit-office.ts'
+import {approvedOnPaper, scan, unitWithPast} from './audit-paper.ts'
+import {read, send} from './audit-plans.ts'
+import {past} from './findings.ts'
+
+type Office = Awaited<ReturnType<typeof auditOffice>>
+
+export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const evidence = [{...scan, field: 'files'}]
+export const verifiedOn = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
+
+/** The situation of a row, which the head of the unit resolves. `form` opens a form as the head. */
+export const asHead = (t: ExecutionContext, {deps, chief}: Office) => ({
+  deps,
+  owner: chief.client,
+  form: (href: string) => formAt(t, chief.client, href),
+})
+
+/** Imports findings that were issued in March 2025, one for each date of a last follow-up. */
+export function importFindings(t: ExecutionContext, {chief}: Office, lastFollowUps: string[]) {
+  const lines = lastFollowUps.map(
+    (day, index) =>
+      `${treasury},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
+  )
+  return formAt(t, chief.client, '/audit/findings/import').send({}, tableOf([findingHeadings, ...lines]))
+}
+
+/** The only audit of the plan for 2570, with its start recorded from paper. */
+export async function startedOnPaper(t: ExecutionContext, dates: Record<string, string> = {}) {
+  const office = await unitWithPast(t)
+  const {chief, plan, record, auditors} = office
+  await record(`${plan}/from-paper`, approvedOnPaper)
+  const engagement = await send(t, chief, (await read(chief, '/audit/engagements')).unopened[0].open.action)
+  await record(`${engagement}/from-paper`, {...fieldwork, leadId: auditors[0] ?? '', ...dates})
+  return {...office, engagement}
+}
+
+/** Rewrites an auditor's career, so that he worked at the treasury until 30 September 2026. */
+export const cameFromTreasury = ({deps, id}: Office, {caller}: Staff) =>
+  past(deps, async (db) => {
+    const posting = await db
+      .selectFrom('officialPosting')
+      .selectAll()
+      .where('officialId', '=', caller.actor.officialId ?? '')
+      .executeTakeFirstOrThrow()
+    await db
+      .updateTable('officialPosting')
+      .set({unitId: id(treasury)})
+      .where('id', '=', posting.id)
+      .execute()
+    await db
+      .insertInto('officialPosting')
+      .values({...posting, id: newId(), validFrom: '2026-10-01'})
+      .execute()
+  })
