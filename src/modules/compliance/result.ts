@@ -52,6 +52,16 @@ export const urgenciesOf = (outcome: Outcome): number[] => [
 export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: number | null}): boolean =>
   outcome === 'breached' && urgency === 0
 
+/**
+ * Whether a result belongs on the to-do lists. A duty that was done late or has lapsed does not, although it stays a
+ * breach. An act without a deadline that was done wrongly does, until it is corrected.
+ */
+export const needsAction = (result: {outcome: Outcome; urgency: number | null; dueOn: Day | null}): boolean =>
+  pressing.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
+
+/** The condition for the breaches that fail `needsAction`. */
+export const isFinishedSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
+
 /** The unit by which permissions on a result's record go. */
 export const recordUnitOf = (row: {unitId: string | null; recordUnitId?: string | null}) =>
   row.recordUnitId ?? row.unitId
@@ -138,7 +148,13 @@ export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' |
 }
 
 /** The difference between new and stored results: results that are new, rows that differ, rows without a result. */
-export type Difference = {added: Found[]; differing: Map<string, Found>; gone: string[]}
+export type Difference = {
+  added: Found[]
+  differing: Map<string, Found>
+  gone: string[]
+  /** The results among `differing` whose occurrence has another key now. */
+  rekeyed?: {result: Found; formerKey: string}[]
+}
 
 /** Compares new results with the stored ones of the same records and rules; rows by their ids. */
 export function differenceOf(stored: readonly StoredResult[], found: readonly Found[]): Difference {
@@ -151,16 +167,18 @@ export function differenceOf(stored: readonly StoredResult[], found: readonly Fo
     if (!row) difference.added.push(each)
     else if (row.digest !== each.digest) difference.differing.set(row.id, each)
   }
+  const rekeyed = []
   const unmatched = Map.groupBy(before.size > 0 ? difference.added : [], recordAndRule)
   for (const row of before.values()) {
     const successor = successorOf(row, unmatched.get(recordAndRule(row)) ?? [])
     if (successor) {
       difference.differing.set(row.id, successor)
+      rekeyed.push({result: successor, formerKey: row.occurrence})
       unmatched.delete(recordAndRule(row))
     } else difference.gone.push(row.id)
   }
   const matched = new Set(difference.differing.values())
-  return {...difference, added: difference.added.filter((each) => !matched.has(each))}
+  return {...difference, rekeyed, added: difference.added.filter((each) => !matched.has(each))}
 }
 
 /**

@@ -43,7 +43,10 @@ export const rows: Rows = {
       arrange: async (t) => ({
         ...(await issuedFinding(t)),
         dueOn: '2027-02-09',
-        perform: (doneOn, form) => form.send({...approvedOnPaper, doneOn, stance: 'agree'}, [scan]),
+        perform: (doneOn, form) =>
+          form.send({...approvedOnPaper, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
+            scan,
+          ]),
       }),
     },
     {

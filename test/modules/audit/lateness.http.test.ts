@@ -65,6 +65,7 @@ test('a closure keeps the missed follow-ups, and a reopened finding owes none fo
   await form(`${finding}/closure`).send({words: 'แก้ไขแล้ว'})
   const missed = ['late 2027-03-11', 'past 2027-05-10']
   t.deepEqual(await states(deps, followUp), missed)
+  t.deepEqual(await states(deps, 'finding-responded'), ['past 2027-02-09'])
   setToday(deps, '2027-12-01')
   await form(`${finding}/reopening`).send({words: 'เกิดซ้ำ'})
   t.deepEqual(await states(deps, followUp), [...missed, 'due 2028-01-30'])
@@ -122,7 +123,8 @@ for (const [cancelledOn, state] of [
   })
 
 test('the date of a report lies between the draft and today, and can be corrected', async (t) => {
-  const office = await answered(t, {today: '2027-03-05'})
+  const office = await answered(t)
+  setToday(office.deps, '2027-03-05')
   const {deps, form} = asHead(t, office)
   const {chief, report, address} = office
   await send(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})

@@ -74,7 +74,7 @@ test('what is missing from before the records is not recorded; what they show, o
   }
   const plan = {fiscalYearStartsOn: '2026-10-01', approvedOn: null}
   const charter = {approvedOn: '2026-09-20', approvedBy: 'governor', publishedToAuditeesOn: null}
-  const finding = {issuedOn: '2025-03-01', closedOn: null, lastFollowedUpOn: '2026-06-01'}
+  const finding = {countsFrom: '2026-09-17', doneOn: null}
   for (const [id, facts, beginsOn, expected] of [
     ['annual-plan-approved-in-september', plan, '2026-10-01', 'undecided'],
     ['annual-plan-approved-in-september', plan, '2026-09-30', 'breached'],

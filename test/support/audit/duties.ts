@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {formAt} from '../../duties/linked-form.ts'
 import {fieldwork, findingHeadings, tableOf} from '../moving-in/audit.ts'
 import type {auditOffice, Staff} from './audit-office.ts'
-import {approvedOnPaper, scan, unitWithPast} from './audit-paper.ts'
+import {approvedOnPaper, fill, scan, unitWithPast} from './audit-paper.ts'
 import {read, send} from './audit-plans.ts'
 import {past} from './findings.ts'
 
@@ -22,12 +22,13 @@ export const asHead = (t: ExecutionContext, {deps, chief}: Office) => ({
 })
 
 /** Imports findings that were issued in March 2025, one for each date of a last follow-up. */
-export function importFindings(t: ExecutionContext, {chief}: Office, lastFollowUps: string[]) {
+export async function importFindings(t: ExecutionContext, {chief}: Office, lastFollowUps: string[]) {
   const lines = lastFollowUps.map(
     (day, index) =>
       `${treasury},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
   )
-  return formAt(t, chief.client, '/audit/findings/import').send({}, tableOf([findingHeadings, ...lines]))
+  const {location} = await fill(chief.client, '/audit/findings/import', {}, tableOf([findingHeadings, ...lines]))
+  t.is(location, '/audit/findings')
 }
 
 /** The only audit of the plan for 2570, with its start recorded from paper. */

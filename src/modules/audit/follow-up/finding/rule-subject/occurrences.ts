@@ -48,20 +48,28 @@ export function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): Oc
   return [...occurrences.filter(({name}) => !name), ...numbered]
 }
 
-/** An amendment gives the agency its time anew. A deadline that had already passed without a response stays a breach. */
+/**
+ * An amendment gives the agency its time anew, and a closure ends the duty to respond. In both cases, a deadline that
+ * had already passed without a response stays a breach.
+ */
 export function responseOccurrences(
-  {issuedOn, reissuedOn}: FindingFacts,
+  {issuedOn, reissuedOn, respondedOn, closedOn}: FindingFacts,
   steps: readonly StoredStep[],
   today: Day,
   deadlineAfter: (issuedOn: Day) => Day | null,
 ): Occurrence[] {
-  if (issuedOn === null || reissuedOn === null) return []
-  const reissues = steps.filter(({kind, onDay}) => kind === 'amended' && onDay <= reissuedOn && onDay <= today)
-  const missed = reissues.flatMap(({onDay}, index) => {
-    const from = reissues[index - 1]?.onDay ?? issuedOn
-    const isOverdue = (deadlineAfter(from) ?? onDay) < onDay
-    return isOverdue ? [{facts: {issuedOn: from, respondedOn: null, closedOn: null}, hasLapsed: true}] : []
+  if (issuedOn === null) return []
+  const reissues = steps
+    .filter(({kind, onDay}) => kind === 'amended' && onDay <= (reissuedOn ?? '') && onDay <= today)
+    .map(({onDay}) => onDay)
+  const periods = [issuedOn, ...reissues].flatMap((from, index): Omit<Occurrence, 'key' | 'name'>[] => {
+    const endedOn = reissues[index] ?? (respondedOn === null ? closedOn : null)
+    if (endedOn !== null && endedOn <= today && (deadlineAfter(from) ?? endedOn) < endedOn)
+      return [{facts: {issuedOn: from, respondedOn: null, closedOn: null}, hasLapsed: true}]
+    return index === reissues.length ? [{facts: {}}] : []
   })
-  if (missed.length === 0) return []
-  return [...missed, {facts: {}}].map((each, index) => ({...each, ...numberedOccurrence(index + 1)}))
+  return periods.map((each, index) => ({
+    ...each,
+    ...(periods.length > 1 ? numberedOccurrence(index + 1) : {key: '', name: ''}),
+  }))
 }
