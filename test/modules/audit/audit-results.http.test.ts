@@ -72,8 +72,9 @@ test("another body's finding is followed up, but not held to the unit's own form
     t.is(of(rule)?.outcome, 'not-applicable')
     t.regex(of(rule)?.sentence ?? '', /เป็นข้อตรวจพบของหน่วยงานอื่น/)
   }
-  t.is(of('finding-followed-up')?.outcome, 'breached')
-  t.is(ofFinding[0]?.record.label, 'ข้อตรวจพบของหน่วยงานอื่น ตรวจรับงานไม่ครบตามสัญญา')
+  const followUps = ofFinding.filter(({rule}) => rule.id.endsWith('/finding-followed-up'))
+  t.deepEqual(followUps.map(({outcome}) => outcome).sort(), ['breached', 'due'])
+  t.is(of('finding-responded')?.record.label, 'ข้อตรวจพบของหน่วยงานอื่น ตรวจรับงานไม่ครบตามสัญญา')
 })
 
 test('an agency is told nothing of the rules of its auditors, neither of its findings nor of the engagement', async (t) => {

@@ -3,6 +3,7 @@ import type {Deps} from '#core'
 import {addDays} from '#thai'
 import {checkedResults, setToday} from '../../duties/scenarios.ts'
 import {auditOffice} from '../../support/audit/audit-office.ts'
+import {fill} from '../../support/audit/audit-paper.ts'
 import {approval, idIn, item, read, send} from '../../support/audit/audit-plans.ts'
 import {asHead, evidence, importFindings, verifiedOn} from '../../support/audit/duties.ts'
 import {opened} from '../../support/audit/engagements.ts'
@@ -44,7 +45,7 @@ test('an imported finding counts from its last follow-up, and a late result link
     form((await read(office.chief, `/compliance/results/${(await results(deps, followUp))[0]?.id}`)).mend.href)
   await (await linked()).send({words: 'โทรศัพท์ติดตาม'})
   t.deepEqual(await states(deps, followUp), ['late 2026-12-31', 'due 2027-03-16'])
-  await (await linked()).send({reason: 'ผิดเรื่อง'})
+  t.is((await fill(office.chief.client, (await linked()).href, {reason: 'ผิดเรื่อง'}, [])).status, 303)
   t.deepEqual(await states(deps, followUp), unanswered)
 })
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type {Ability, Deps} from '#core'
+import type {Caller, Deps} from '#core'
 import type {Facts, Rule} from '#core/rules'
 import {clockOn} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
@@ -8,7 +8,7 @@ import {catalogueOf} from '#modules/compliance/catalogue.ts'
 import {judge} from '#modules/compliance/judging.ts'
 import {periodsByRule} from '#modules/compliance/law.ts'
 import {readingOf} from '#modules/compliance/reading.ts'
-import {mendOf} from '#modules/compliance/result.page.ts'
+import {findResolution} from '#modules/compliance/resolving-form.ts'
 import {ruleSubjectsOf} from '#modules/compliance/rule-subject.ts'
 import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
@@ -93,10 +93,12 @@ test('a result that lacks only a table of holidays leads to it, or says whom to 
   const rule = catalogueOf(deps).rules.get(independence) as Rule
   const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})
   const row = {subject: 'audit-unit', subjectId: '1', unitId: null, outcome: 'undecided', grounds, asOf: testDay}
-  const remedyWith = (ability: Ability) =>
-    mendOf(readingOf(deps, ability, 'th'), rule, row as Parameters<typeof mendOf>[2])
-  t.is(remedyWith((await consoleCaller(deps)).ability).mend?.href, '/settings/holidays/years/new?year=2578')
+  const remedyWith = (reader: Caller) =>
+    findResolution(deps, reader, readingOf(deps, reader.ability, 'th'), {...row, ruleId: rule.id} as Parameters<
+      typeof findResolution
+    >[3])
+  t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
   const unitId = (await seededUnits(deps)).named('จังหวัดมุกดาหาร').id
   const {caller} = await person(deps, {roles: ['chief-auditor'], unitId})
-  t.regex(remedyWith(caller.ability).ask ?? '', /ตารางวันหยุดราชการ/)
+  t.regex((await remedyWith(caller)).ask ?? '', /ตารางวันหยุดราชการ/)
 })

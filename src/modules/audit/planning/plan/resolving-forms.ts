@@ -50,7 +50,12 @@ export async function planApprovalForm(fiscalYear: number, context: MendContext)
   if (!plan) return `${plansPath}/new?year=${fiscalYear}`
   if (!isPast) return nextApprovalStep(plan, context)
   const correction = await paperEntryForm(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
-  return forHead(correction ?? planPath(plan.id), context)
+  return forHead(
+    correction ??
+      (await approvalRefs(deps.db, subject, plan.id)).findLast(({state}) => state === 'approved')?.href ??
+      planPath(plan.id),
+    context,
+  )
 }
 
 async function nextApprovalStep({id, state, hasItems}: PlanState, context: MendContext): Promise<ResolvingForm> {
