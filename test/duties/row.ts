@@ -25,6 +25,8 @@ export type OwedDuty = Situation & {
 export type DeadlineRow = {
   rule: string
   step?: string
+  /** For a duty of which the office learns only when it is done: the form that records the act. No result links to it. */
+  intakePath?: string
   /** Creates a duty that is not done yet, and leaves the clock on or before its last day. */
   arrange(t: ExecutionContext): Promise<OwedDuty>
   /** For a recurring duty, the last day of the following period if nothing is done. */

@@ -89,6 +89,20 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
     })
 }
 
+function testIntake(test: TestFn, {rule, arrange}: DeadlineRow, path: string): void {
+  for (const [daysLate, state] of ['met', 'late'].entries())
+    test(`${rule}: done ${daysLate} days late and typed a week later is ${state}`, async (t) => {
+      const duty = await arrange(t)
+      setToday(duty.deps, addDays(duty.dueOn, 7))
+      await duty.perform(addDays(duty.dueOn, daysLate), formAt(t, duty.owner, path))
+      const [result] = await checkedResults(duty, rule)
+      t.like(result, {state, dueOn: duty.dueOn})
+      if (result?.late) t.is((await duty.owner.get((await linkedForm(t, duty, result.id)).href)).status, 200)
+      setToday(duty.deps, addDays(duty.dueOn, 400))
+      t.like(await checkedResults(duty, rule, {full: true}), [{state}])
+    })
+}
+
 function testBreach(test: TestFn, {rule, arrange}: BreachRow): void {
   test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
     const breach = await arrange(t)
@@ -102,7 +116,9 @@ function testBreach(test: TestFn, {rule, arrange}: BreachRow): void {
 }
 
 export function testRows(test: TestFn, {deadlines, breaches, enforced}: Rows): void {
-  for (const row of deadlines) testDeadline(test, row)
+  for (const row of deadlines)
+    if (row.intakePath) testIntake(test, row, row.intakePath)
+    else testDeadline(test, row)
   for (const row of breaches) testBreach(test, row)
   for (const {rules, prove} of enforced) test(`Mukda enforces ${rules.join(', ')}`, prove)
 }
