@@ -4,6 +4,14 @@ type Correction = {rule: string; reason: string; cases: [name: string, differenc
 
 export const correctedOutcomes: Correction[] = [
   {
+    rule: 'civil-service/inquiry-time',
+    reason: 'The report of a delay is due on day 180, and a later report does not undo the breach.',
+    cases: [
+      ['ขยายสองครั้ง วันที่ 180 ยังไม่ได้รายงาน', 'dueOn 2027-10-03 → 2027-08-04'],
+      ['ขยายสองครั้ง วันที่ 181 รายงานแล้ว', 'outcome due → breached'],
+    ],
+  },
+  {
     rule: 'civil-service/probation-evaluated',
     reason:
       'An extension needs an evaluation of its own, and does not postpone the two evaluations of the first six months.',
@@ -50,6 +58,11 @@ export const correctedOutcomes: Correction[] = [
       ['วันที่ 31 ยังไม่ส่งคืน', 'outcome breached → due'],
       ['ส่งคืนในวันที่ 31', 'outcome breached → met'],
     ],
+  },
+  {
+    rule: 'prime-minister/gift-reported',
+    reason: 'The office’s own deadline for the order had passed, and a later return does not undo that.',
+    cases: [['รายงานวันที่ 2 ส่งคืนวันที่ 34 ก่อนมีคำสั่ง', 'outcome met → breached']],
   },
   {
     rule: 'prime-minister/ordination-leave',

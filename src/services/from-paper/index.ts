@@ -25,7 +25,7 @@ export {
 export {paperFields, requiredScans, scanChoice, scanKinds, wrongScans} from './paper-record.fields.ts'
 export {paperEntriesOf} from './paper-record.store.ts'
 export type {ActedOn, Paper, PaperAct, PaperFacts, PaperRecordTable} from './paper-record.ts'
-export {paperAct, scansOf} from './paper-record.ts'
+export {entryPath, paperAct, scansOf} from './paper-record.ts'
 export {typingIn} from './signature.actions.ts'
 export {offerSigners, type SignerNotes, signerNotes, signerWidget} from './signer.page.ts'
 export {

@@ -104,7 +104,7 @@ test('a rule is breached when one of its clocks was missed, and due on the day o
         const {outcome, dueOn} = judged(story, id)
         if (outcome === 'undecided' && clocks.some(({holiday}) => holiday === 'unknown')) continue
         const open = clocks.filter(({state}) => isOpen(state))
-        const isMissed = clocks.some(({state}) => state === 'overdue' || state === 'late')
+        const isMissed = clocks.some(({state}) => ['overdue', 'late', 'lapsed'].includes(state))
         const expected = isMissed ? 'breached' : open.length > 0 ? 'due' : clocks.length > 0 ? 'met' : 'not-applicable'
         assert.equal(`${id} ${outcome}`, `${id} ${expected}`)
         if (outcome === 'due')

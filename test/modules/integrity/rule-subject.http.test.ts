@@ -41,7 +41,7 @@ test('the results of a docket and of each accused follow its steps, and stand on
   for (const who of [accused, chief]) for (const at of [href, record.href]) t.is((await who.get(at)).status, 404)
 
   await put('accused-died', {}, '2027-01-10', other)
-  t.false((await lines()).map(ruleName).includes('decision-reported-up breached'))
+  t.true((await lines()).map(ruleName).includes('decision-reported-up breached'))
   await checkAll(deps, {asOf: '2026-12-01'})
   const then = deps.db.selectFrom('ruleResultOfDay').select(['ruleId', 'outcome']).where('subjectId', '=', him)
   t.deepEqual(await then.where('outcome', '!=', 'not-applicable').execute(), [

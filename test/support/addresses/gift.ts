@@ -27,6 +27,7 @@ export const giftAddresses: Record<string, May> = {
   ...form('/integrity/gifts/:id/withdrawal', officials),
   ...form('/integrity/gifts/:id/mistake', officials),
   'GET /integrity/gift-policies/:id': officials,
+  ...form('/integrity/gifts/:id/completeness', [...hr]),
   ...form('/integrity/gifts/:id/correction', [...hr]),
   ...form('/integrity/gifts/officials/:id/from-paper', [...hr]),
   ...form('/integrity/gift-policies/from-paper', [...hr]),

@@ -1,6 +1,7 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 import type {RuleFile} from '#core/rules'
+import {formerIntegrityFacts} from './former-facts/integrity.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -12,6 +13,8 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'administrative-procedure/resolution-majority': ['0dd6c479a00a0f1d'],
   'civil-service/employee-rise': ['bd231f641d57d738'],
   'civil-service/employee-rise-budget': ['09610ca9b744a34b'],
+  'civil-service/inquiry-time': ['d756defa72ab39cb'],
+  'civil-service/objection-decided': ['8e684b961435e61b'],
   'civil-service/pay-rise-arithmetic': ['9a819b4bed0e9b9b'],
   'civil-service/pay-rise-base-and-ceiling': ['4b05771f86247bb6'],
   'civil-service/pay-rise-budget': ['877250c6e5ff5af4'],
@@ -38,7 +41,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'internal-auditors/high-risk-units-planned-or-explained': ['f00606cfa2bb5c65'],
   'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
   'internal-auditors/internal-assessment-yearly': ['32d53da4c08c7fc9'],
-  'prime-minister/gift-reported': ['172f8682bb8e0dca'],
+  'prime-minister/gift-reported': ['172f8682bb8e0dca', 'ba87f17733b2db93'],
   'prime-minister/ordination-leave': ['f554a97d94142c59'],
   'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
   'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
@@ -132,6 +135,7 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
     },
   ],
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
+  ...formerIntegrityFacts,
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [
     {

@@ -18,8 +18,8 @@ type ClockKind = {
   steps: StepName[]
   /** One for all who are accused together. */
   joint?: true
-  /** `lapses`: once its day has passed there is nothing left to do. `catches-up`: done later, it is not late. */
-  after?: 'lapses' | 'catches-up'
+  /** `lapses`: once its day has passed there is nothing left to do. */
+  after?: 'lapses'
 }
 
 const office = (number: LawNumber, ...steps: StepName[]): ClockKind => ({whose: 'office', number, steps})
@@ -52,7 +52,7 @@ export const clockKinds = {
   answerCharge: person(null, 'heard'),
   firstMeeting: committee('firstMeetingDays', 'meeting'),
   inquiry: committee('inquiryDays', 'inquiry-reported'),
-  reportDelay: {...office('reportDelayDays', 'delay-reported'), joint: true, after: 'catches-up'},
+  reportDelay: {...office('reportDelayDays', 'delay-reported'), joint: true},
   sendToCommittee: office('sendToCommitteeDays', 'sent-to-committee'),
   askReview: {...office('askReviewDays', 'review-asked'), after: 'lapses'},
   actOnFinding: office('naccDays', 'sent-to-committee', 'penalty-ordered'),
@@ -115,7 +115,7 @@ export type ClockState = 'running' | 'overdue' | 'met' | 'late' | 'lapsed'
 
 export function clockState({name, metOn}: Clock, lastDay: Day, today: Day): ClockState {
   const {after} = clockKindOf(name)
-  if (metOn !== null) return metOn <= lastDay || after === 'catches-up' ? 'met' : 'late'
+  if (metOn !== null) return metOn <= lastDay ? 'met' : 'late'
   return today <= lastDay ? 'running' : after === 'lapses' ? 'lapsed' : 'overdue'
 }
 

@@ -5,7 +5,7 @@ import {all, ever, last, type Whose} from '../docket/standing.ts'
 import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
 import type {Law} from '../law.ts'
 import {penaltyOf} from '../penalty/course.ts'
-import {type CaseFacts, caseFacts} from '../rule-subject/case-facts.ts'
+import {type CaseFacts, caseFacts, openingOrder} from '../rule-subject/case-facts.ts'
 import {
   after,
   appealFacts,
@@ -70,11 +70,19 @@ function ofMinorCase({facts, start}: On): Clock[] {
   ]
 }
 
-function ofInquiry({facts, start, today}: On): Clock[] {
+function ofInquiry({whose, facts, start, today}: On): Clock[] {
   const {inquiryAppointedOn: lawOn, inquiryFirstMeetingOn: begunOn, inquiryFinishedOn: finishedOn, reportedUpOn} = facts
-  const nacc = start('tellNacc', facts.corruption ? facts.inquiryOrderedOn : null, facts.naccToldOn)
+  const inquiryOrderedOn = dayOf(openingOrder(whose))
+  const nacc = start('tellNacc', facts.corruption ? inquiryOrderedOn : null, facts.naccToldOn, {
+    facts: {inquiryOrderedOn},
+  })
   if (!facts.serious || lawOn === null) return nacc
-  const inquiry = start('inquiry', begunOn, finishedOn, {lawOn, addedDays: facts.inquiryExtendedDays})
+  // The report of a delay has its own clock, so the rule is asked as if that report had been made.
+  const inquiry = start('inquiry', begunOn, finishedOn, {
+    lawOn,
+    addedDays: facts.inquiryExtendedDays,
+    facts: {reportedUpOn: begunOn},
+  })
   const isLong = inquiry.some(({addedDays, dueOn}) => addedDays > 0 || dueOn < (finishedOn ?? today))
   const delay = start('reportDelay', isLong ? begunOn : null, reportedUpOn, {lawOn})
   return [
@@ -134,7 +142,7 @@ function ofHisService({dossier, whose, facts, start, law}: On): Clock[] {
   const order = penaltyFacts(dossier, whose)
   const isAccusedLater = facts.serious && facts.basis === 'inquiry' && accusedOn !== null && accusedOn > leftOn
   return [
-    ...start('inquireAfterLeaving', isAccusedLater ? leftOn : null, facts.inquiryOrderedOn),
+    ...start('inquireAfterLeaving', isAccusedLater && !last(whose, 'anew') ? leftOn : null, dayOf(openingOrder(whose))),
     ...start(
       'punishAfterLeaving',
       isOwn(facts) && !order.followsEarlierOrder ? order.officialLeftOn : null,

@@ -103,10 +103,12 @@ export type Details = {
     matter?: string
     /** The officer compared posts of different types. */
     rankConfirmed?: boolean
+    /** The order was signed on paper, and is recorded even if the committee is wrongly composed. */
+    asSigned?: true
     /** The post of the commander who appoints it together with the governor. */
     together?: string
   }
-  'members-changed': {members: Member[]; chairBelowAccused: boolean; rankConfirmed?: boolean}
+  'members-changed': {members: Member[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
   'chair-informed': Nothing
   /** The step's day is that of handing over or posting; `knownOn` is when he counts as knowing. */
   'order-served': {way: Service; knownOn: Day}

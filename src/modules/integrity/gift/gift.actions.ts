@@ -24,6 +24,7 @@ import type {Input, Upload} from '#web'
 import {type Change, requireOpen} from '../record-changes.ts'
 import {archiveGiftReport} from './archive.actions.ts'
 import type {
+  CompletenessInput,
   PaperRulingInput,
   paperReportFields,
   ReasonInput,
@@ -104,6 +105,7 @@ const all = {
   'paper-decision': {action: 'record', isOpen: (gift) => gift.state === 'reported' && !awaitsSending(gift)},
   settlement: {action: 'settle', isOpen: ({state, outcome}) => state !== 'withdrawn' && outcome === null},
   correction: {action: 'record', isOpen: ({state}) => state !== 'withdrawn'},
+  completeness: {action: 'record', isOpen: ({state}) => state !== 'withdrawn'},
   withdrawal: {action: 'report', isOpen: isChangeable},
 } satisfies Record<string, Change<GiftTable, 'Gift'>>
 
@@ -152,6 +154,13 @@ export async function settleGift(
   await gifts.change(tx, gift, {...input, state: gift.state === 'decided' ? 'closed' : gift.state}, 'settled')
   await archiveGiftReport(tx, deps, id, {isSamePaper: true})
   await attach(tx, gift, files)
+}
+
+/** Records or corrects which particulars the report lacked, and when the reporter supplied them. */
+export async function recordCompleteness(tx: Tx, id: string, input: CompletenessInput): Promise<void> {
+  const gift = await lockFor(tx, 'completeness', id, input.version)
+  const itemsMissing = input.itemsMissing.length > 0 ? JSON.stringify([...new Set(input.itemsMissing)]) : null
+  await gifts.change(tx, gift, {itemsMissing, completedOn: input.completedOn})
 }
 
 export async function withdrawGift(tx: Tx, id: string, {version, reason}: ReasonInput): Promise<void> {
@@ -259,7 +268,7 @@ export const giftReported: PaperAct = {
   },
   async correct(tx, {subjectId}, {doneOn, paperNumber}, deps) {
     const gift = await gifts.locked(tx, subjectId, null)
-    const next = gift.sentUpOn ?? gift.decidedOn
+    const [next] = [gift.completedOn, gift.sentUpOn, gift.decidedOn].filter((day) => day !== null).sort()
     if (doneOn < countsFrom(gift)) throw invalidField('doneOn', 'gift.problem.tooEarly', {day: countsFrom(gift)})
     if (next && doneOn > next) throw invalidField('doneOn', 'gift.problem.tooLate', {day: next})
     await gifts.change(tx, gift, {reportedOn: doneOn})

@@ -5,7 +5,7 @@ import {originalFields} from '#services/documents'
 import {paperFields} from '#services/from-paper'
 import {field, type Input, type Option, type Versioned} from '#web'
 import {optionalChoice} from '#web/fields'
-import {givers, itemKinds, outcomes} from './gift.ts'
+import {givers, itemKinds, outcomes, particulars} from './gift.ts'
 
 export const agencyOptions = async (db: Reader): Promise<Option[]> =>
   [...(await directoryOn(db)).values()]
@@ -81,6 +81,12 @@ export const settlementFields = {
   files,
 }
 export type SettlementInput = Versioned<typeof settlementFields>
+
+export const completenessFields = {
+  itemsMissing: field.checkboxes(particulars, 'gift.particular', {optional: true}),
+  completedOn: field.actDay({optional: true}),
+}
+export type CompletenessInput = Versioned<typeof completenessFields>
 
 export const reasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
 export type ReasonInput = Versioned<typeof reasonFields>

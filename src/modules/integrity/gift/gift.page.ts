@@ -5,7 +5,16 @@ import {listPage, type PageReader, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {factsOf, linksOf} from '../record-changes.ts'
 import {giftChanges} from './gift.actions.ts'
-import {giftName, giftPath, giftReportName, giftSubject, giftsPath, itemsOf, policiesPath} from './gift.ts'
+import {
+  giftName,
+  giftPath,
+  giftReportName,
+  giftSubject,
+  giftsPath,
+  itemsOf,
+  missingParticulars,
+  policiesPath,
+} from './gift.ts'
 import {isChangeable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
@@ -84,7 +93,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
     settledWords: settledText,
   } = gift
   const links = linksOf(giftChanges, gift, ability, t)
-  const main = links.find(({name}) => name !== 'withdrawal' && name !== 'correction') ?? null
+  const main = links.find(({name}) => !['withdrawal', 'correction', 'completeness'].includes(name)) ?? null
   const corrects = isChangeable(gift) && can(ability, 'report', giftSubject, gift)
   return {
     ...pageHead(giftName(gift), {label: t('gift.many'), href: giftsPath}),
@@ -110,6 +119,10 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
         ...{reporter, post, agency, reportedOn: day(gift.reportedOn), receiver, relation, knownOn: day(gift.knownOn)},
         ...{giver, giverIs: t(`gift.giverIs.${gift.giverIs}`), agencyId: giversAgency, giverAddress},
         ...{receivedOn: day(gift.receivedOn), occasion},
+        itemsMissing: missingParticulars(gift)
+          .map((name) => t(`gift.particular.${name}`))
+          .join(', '),
+        completedOn: day(gift.completedOn),
       },
       t,
     ),

@@ -33,7 +33,7 @@ import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
 import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
-import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf} from './gift.ts'
+import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf, missingParticulars} from './gift.ts'
 import {giftLaw} from './law.ts'
 import {isIssued, mayBeKept, rulingsOf} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
@@ -242,6 +242,16 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
       ...problemIf(outcome === 'handed-over' && settledWords === null, 'settledWords', 'gift.help.settledWords'),
     ],
     run: (tx, {id}, input, {version}) => act.settleGift(tx, deps, id, {...input, version}),
+  })
+  form('completeness', {
+    ...change('completeness'),
+    fields: fields.completenessFields,
+    values: (gift) => ({itemsMissing: missingParticulars(gift), completedOn: gift.completedOn}),
+    check: ({itemsMissing, completedOn}, {reportedOn}) => [
+      ...problemIf(completedOn && itemsMissing?.length === 0, 'itemsMissing', 'form.choiceRequired'),
+      ...dayProblems('completedOn', completedOn, clock.today(), reportedOn),
+    ],
+    run: (tx, {id}, input, {version}) => act.recordCompleteness(tx, id, {...input, version}),
   })
   form('withdrawal', {
     ...change('withdrawal'),

@@ -6,11 +6,12 @@ import {
   type Reader,
   rowById,
   type SqlCondition,
+  translator,
   visible,
   whoHas,
 } from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
-import {giftName, giftPath, giftSubject, itemsOf, policyPath, policySubject} from './gift.ts'
+import {giftName, giftPath, giftSubject, itemsOf, missingParticulars, policyPath, policySubject} from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
 export const gifts = entity('gift', {
@@ -19,6 +20,8 @@ export const gifts = entity('gift', {
   name: namesFrom('gift', giftName),
   say: {
     items: (items) => itemsOf({items}).map(({what, value}) => `${what} ${formatBaht(value)} บาท`),
+    itemsMissing: (itemsMissing) =>
+      missingParticulars({itemsMissing}).map((name) => translator('th')(`gift.particular.${name}`)),
     ofGovernor: (is) => is === 1,
   },
   unlogged: ['accountId', 'officialId', 'state'],

@@ -31,6 +31,15 @@ export const itemKinds = [
   'digital',
 ] as const
 
+/** The particulars that a report must state (GF-03). */
+export const particulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
+
+export const missingParticulars = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
+  JSON.parse(itemsMissing ?? '[]')
+
+export const isIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
+  itemsMissing !== null && completedOn === null
+
 /** `value` is an estimate, in satang. */
 export type Item = {what: string; kind: (typeof itemKinds)[number]; value: number}
 

@@ -1,7 +1,7 @@
 import {can, readBatch} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
 import {standingGifts} from './gift.store.ts'
-import {countsFrom, giftName, giftPath, giftSubject} from './gift.ts'
+import {countsFrom, giftName, giftSubject, isIncomplete, missingParticulars, particulars} from './gift.ts'
 
 const fact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({type, label: {th, en}})
 
@@ -16,15 +16,8 @@ const subject: Subject = {
     reportedOn: fact('date', 'วันที่รายงาน', 'day it was reported'),
     itemsMissing: {
       type: 'list',
-      values: ['receiver', 'giver', 'date', 'gift', 'value', 'reason'],
-      valueKeys: {
-        receiver: 'gift.field.receiver',
-        giver: 'gift.field.giver',
-        date: 'gift.field.receivedOn',
-        gift: 'gift.field.what',
-        value: 'gift.field.value',
-        reason: 'gift.field.occasion',
-      },
+      values: particulars,
+      valueKeys: Object.fromEntries(particulars.map((name) => [name, `gift.particular.${name}`])),
       label: {th: 'รายการที่ขาดในรายงาน', en: 'what the report lacks'},
     },
     returnOrderedOn: {
@@ -41,7 +34,7 @@ export const giftsRuleSubject: RuleSubject = {
   record: giftSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: giftPath,
+  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).giftResolvingForm(id, fact, context),
   mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
   async facts({db}, which, on) {
     const all = standingGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
@@ -54,9 +47,9 @@ export const giftsRuleSubject: RuleSubject = {
         fromRelative: gift.giverIs === 'relative',
         byFamily: gift.receiver !== null,
         receivedOn: countsFrom(gift),
-        reportedOn: gift.reportedOn,
-        // the form takes no report that lacks one
-        itemsMissing: [],
+        // An incomplete report counts from the date on which it was completed.
+        reportedOn: gift.completedOn ?? gift.reportedOn,
+        itemsMissing: isIncomplete(gift) ? missingParticulars(gift) : [],
         returnOrderedOn: gift.ruling === 'kept' ? null : gift.decidedOn,
         returnedOrHandedOverOn: gift.outcome === 'kept' ? null : gift.settledOn,
       },

@@ -23,6 +23,9 @@ export type GiftTable = Own & {
   /** Nobody in the province decides the governor's own. */
   ofGovernor: number
   reportedOn: Day
+  /** The required particulars that the report lacked, as a JSON list, and the date on which they were supplied. */
+  itemsMissing: string | null
+  completedOn: Day | null
   receivedOn: Day
   giver: string
   giverIs: 'connected' | 'colleague' | 'relative' | 'other'

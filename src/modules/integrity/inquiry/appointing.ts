@@ -43,7 +43,7 @@ const isJoint = (accused: readonly AccusedTable[]): boolean =>
   ['together', 'regulation'].includes(jointOf({accused}).appointer ?? '')
 
 /** An empty seat is said with all other faults, so no question here is required by itself. */
-function compositionAsks(joint: boolean, before: readonly Member[] = []) {
+function compositionAsks({fromPaper}: At, joint: boolean, before: readonly Member[] = []) {
   const first = (name: string) =>
     before
       .filter((member) => fieldOfMember(member) === name)
@@ -60,31 +60,50 @@ function compositionAsks(joint: boolean, before: readonly Member[] = []) {
     qualification: ask.optionalOne(ask.worded('inquiry.qualification', ['degree', 'training', 'experience']), {
       label: 'inquiry.field.qualification',
     }),
+    ...(fromPaper && {asSigned: ask.flag(field('asSigned'))}),
   }
 }
 
 type CompositionInput = Parameters<typeof membersTyped>[1] & {
   rankConfirmed: boolean
+  asSigned?: boolean | undefined
   qualified: string | null
   qualification: string | null
 }
 
-async function composed(at: At, input: CompositionInput, refuse: Refuse, before: readonly Member[] = []) {
+async function isChairBelow(at: At, members: readonly Member[], accused: readonly AccusedTable[]): Promise<boolean> {
+  const chair = members.find(({capacity}) => capacity === 'chair')
+  const posts = await postsHeldOn(
+    at.db,
+    accused.flatMap(({officialId}) => officialId ?? []),
+    at.today,
+  )
+  return accused.some((who) => chair && isBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who))
+}
+
+async function composed(
+  at: At,
+  input: CompositionInput,
+  refuse: Refuse,
+  accused: readonly AccusedTable[],
+  before: readonly Member[] = [],
+) {
   const members = await membersTyped(at, input, refuse, before)
-  const {qualified, qualification, rankConfirmed} = input
+  const {qualified, qualification, rankConfirmed, asSigned = false} = input
   const meant = members.filter(({name}) => qualified !== null && isCalled(name, qualified.replace(/\s*\(.*\)$/, '')))
   if (qualified !== null && meant.length === 0) refuse('qualified', 'inquiry.problem.notAMember', {name: qualified})
   if (qualified !== null && qualification === null) refuse('qualification', 'inquiry.problem.noQualification')
   return {
     members: members.map((member) => (member === meant[0] ? {...member, qualified: true} : member)),
-    chairBelowAccused: false,
+    chairBelowAccused: asSigned && (await isChairBelow(at, members, accused)),
     rankConfirmed,
+    ...(asSigned && {asSigned}),
   }
 }
 
 /** What the officer vouched for stays under the step. */
 const vouched = (answers: StepSummary): StepSummary =>
-  answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification)$/.test(label))
+  answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification|asSigned)$/.test(label))
 
 const fieldOfFault: Record<Fault, string> = {
   'too-few': 'members',
@@ -94,11 +113,20 @@ const fieldOfFault: Record<Fault, string> = {
   'chair-below': 'chair',
 }
 
-type Composed = {members: Member[]; rankConfirmed?: boolean; fewest: number; accused: readonly AccusedTable[]}
+/** An order from paper can be recorded with these faults, because the rule on composition reports them. */
+const judgedByRule: Fault[] = ['too-few', 'none-qualified']
+
+type Composed = {
+  members: Member[]
+  rankConfirmed?: boolean
+  asSigned?: true
+  fewest: number
+  accused: readonly AccusedTable[]
+}
 
 /** By the posts of today, as either may have changed since the order was typed. A `sittingChair` was compared before. */
 async function compositionProblems(at: At, order: Composed, sittingChair?: Member): Promise<Problem[]> {
-  const {members, rankConfirmed, fewest, accused} = order
+  const {members, rankConfirmed, asSigned, fewest, accused} = order
   const ids = [...members, ...accused].flatMap(({officialId}) => officialId ?? [])
   const posts = await postsHeldOn(at.db, ids, at.today)
   const today = (person: {officialId: string | null}) => posts.find(({officialId}) => officialId === person.officialId)
@@ -115,10 +143,12 @@ async function compositionProblems(at: At, order: Composed, sittingChair?: Membe
     const other = today(who) ?? who
     const below = isBelow(own ?? other, other)
     const values = {chair: own?.post ?? '-', name: who.name, post: other.post ?? '-'}
-    if (below) problems.push(problem('chair', 'chairBelow', values))
+    if (below && !asSigned) problems.push(problem('chair', 'chairBelow', values))
     if (below === null && !rankConfirmed) problems.push(problem('rankConfirmed', 'notComparable', values))
   }
-  const faults = compositionFaults(members, fewest, false)
+  const faults = compositionFaults(members, fewest, false).filter(
+    (fault) => !(asSigned && judgedByRule.includes(fault)),
+  )
   return [...problems, ...faults.map((fault) => problem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
 }
 
@@ -186,7 +216,7 @@ export const inquiryOrdered = stepKind({
       words: ask.lines(2000, {rows: 3}),
       namesChecked: ask.flag(field('namesChecked')),
       ...(joint && {together: ask.optionalText(240, field('together'))}),
-      ...compositionAsks(joint),
+      ...compositionAsks(at, joint),
     }
   },
   async details(at, input, refuse) {
@@ -200,7 +230,7 @@ export const inquiryOrdered = stepKind({
     return {
       accusedIds,
       serious: candidatesOf(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),
-      ...(await composed(at, input, refuse)),
+      ...(await composed(at, input, refuse, chosen(at, accusedIds))),
       fewest: await numberOf(at, 'leastMembers'),
       matter: text ?? '',
       ...(joint && input.together && {together: input.together}),
@@ -261,10 +291,10 @@ export const membersChanged = stepKind({
   isOrder: true,
   words: 'required',
   own: ['words'],
-  asks: (at) => compositionAsks(sitting(at).order.details.together !== undefined, sitting(at).members),
+  asks: (at) => compositionAsks(at, sitting(at).order.details.together !== undefined, sitting(at).members),
   async details(at, input, refuse) {
-    const {members} = sitting(at)
-    const order = await composed(at, input, refuse, members)
+    const {members, accused} = sitting(at)
+    const order = await composed(at, input, refuse, accused, members)
     const seats = (all: typeof members) =>
       all
         .map(({key, capacity, qualified}) => `${key} ${capacity} ${qualified}`)

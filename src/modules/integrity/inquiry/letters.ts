@@ -78,9 +78,9 @@ export const extended = stepKind({
   },
 })
 
-/** The latest serious inquiry, while the docket is open and nobody was sent this letter about it. */
+/** The latest serious inquiry, if this letter about it is not recorded. Closing a case does not excuse the letter. */
 function untold(now: Now, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
-  const inquiry = isEnd(now.docket.state) ? undefined : inquiryOf(now)
+  const inquiry = isEnd(now.docket.state) && now.docket.state !== 'final' ? undefined : inquiryOf(now)
   return inquiry?.order.details.serious && within(inquiry, kind).length === 0 ? inquiry : undefined
 }
 
@@ -146,7 +146,9 @@ export const naccTold = stepKind({
   by: 'edit',
   signed: true,
   when: (now) =>
-    untold(now, 'nacc-told') ? next(accusedIn(now).some((who) => isCorruption({...now, who}))) || 'possible' : false,
+    untold(now, 'nacc-told')
+      ? next(accusedIn(now).some((who) => isCorruption({...now, who}))) || possible(!isEnd(now.docket.state))
+      : false,
   letter: 'optional',
   words: 'optional',
   own: ['words'],

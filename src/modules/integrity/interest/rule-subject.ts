@@ -3,7 +3,8 @@ import type {RuleSubject} from '#core/rules'
 import {idsOf} from '#lib'
 import {appointmentSubject, rulesOfListedPosts} from '#modules/personnel'
 import {ownInterests, standingPostChanges} from './interest.store.ts'
-import {givingUpOf, interestSubject, postChangePath, postChangeSubject} from './interest.ts'
+import {givingUpOf, interestSubject, postChangeSubject} from './interest.ts'
+import {postChangeResolvingForm} from './resolving-forms.ts'
 
 /** Not the lines of the order themselves: whoever leaves is judged too, and not all who read an order may know this. */
 export const postChangesRuleSubject: RuleSubject = {
@@ -16,7 +17,7 @@ export const postChangesRuleSubject: RuleSubject = {
   record: postChangeSubject,
   keeper: 'hr-head',
   secret: true,
-  mend: postChangePath,
+  mend: (id, _fact, context) => postChangeResolvingForm(id, context),
   mayMend: (ability, record) => can(ability, 'declare', postChangeSubject, record),
   within: (db, {subject, id}) =>
     subject === 'Order' ? standingPostChanges(db).clearSelect().select('id').where('orderId', '=', id) : null,

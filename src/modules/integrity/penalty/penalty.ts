@@ -164,7 +164,8 @@ async function problems(at: At, {details, onDay}: Draft<'penalty-ordered'>): Pro
     const misread = [...resolutionProblems(at), ...resolvedRateProblems(at, details)]
     if (misread.length > 0) return misread
     if (plan?.hasLeft && leftOn(at) === null) return [problemAt('', 'leftUnrecorded')]
-    if (lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
+    // An order that was signed too late on paper is recorded, and the rule reports the breach.
+    if (!at.fromPaper && lastDay !== null && onDay > lastDay) return [problemAt('', 'lapsed', {day: lastDay})]
     if (onDay < resolvedOn) return [problemAt('', 'beforeResolution', {day: resolvedOn})]
   }
   return filing.problemsOfEffect(at, onDay, orderOf(details), becomesBy(at, penalty))

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 import {awaitsReview, basisOf, isCorruption, isSerious, leftOn} from '../branch/basis.ts'
 import type {Dossier, Step} from '../docket/dossier.ts'
 import {all, ever, last, type Whose} from '../docket/standing.ts'
-import {inquiryOf, objectionsOf, within} from '../inquiry/members.ts'
+import {inquiryOf, type Objection, objectionsOf, within} from '../inquiry/members.ts'
 import {decisionOf, endsSuspension, suspensionEnds} from '../penalty/course.ts'
 import {superiorOf} from '../power/power.ts'
 import {after, dayOf} from './facts.ts'
@@ -27,7 +27,7 @@ export function caseFacts(dossier: Dossier, whose: Whose, today: Day) {
     accusedOn: !order && (decision || quashed) ? null : dossier.docket.receivedOn,
     groundsFoundOn: grounds === decision ? null : dayOf(grounds),
     ...inquiryFacts(whose, order, decision),
-    ...objectionFacts(whose, today),
+    ...objectionFacts(currentObjection(whose, today)),
     findingReceivedOn: dayOf(finding),
     reviewPending: !decision && awaitsReview(whose),
     reviewAnsweredOn: dayOf(review),
@@ -39,6 +39,10 @@ export function caseFacts(dossier: Dossier, whose: Whose, today: Day) {
     finishedAnewOn: dayOf(after(whose, quashed, 'penalty-ordered', 'discharged', 'closed')[0]),
   }
 }
+
+/** The order that opened the serious inquiry. An order that replaces the committee opens no new inquiry. */
+export const openingOrder = (whose: Whose): Step | undefined =>
+  basisOf(whose) === 'inquiry' ? all(whose, 'inquiry-ordered').find(({details}) => details.serious) : undefined
 
 const daysAdded = (steps: Step<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
 
@@ -75,12 +79,17 @@ function inquiryFacts(whose: Whose, order: Step<'inquiry-ordered'> | undefined, 
 }
 
 /** Of several objections the first that is open, and else the last. */
-function objectionFacts(whose: Whose, today: Day) {
+function currentObjection(whose: Whose, today: Day) {
   const objections = objectionsOf(whose, today)
-  const {step, state, endedOn = null} = objections.find((each) => each.state === 'open') ?? objections.at(-1) ?? {}
+  return objections.find((each) => each.state === 'open') ?? objections.at(-1)
+}
+
+export function objectionFacts(objection: Objection | undefined) {
+  const {step, state, endedOn = null} = objection ?? {}
   return {
     objectionReceivedOn: dayOf(step),
     objectionDecidedOn: state === 'upheld' || state === 'refused' ? endedOn : null,
+    objectedMemberLeftOn: state === 'moot' ? endedOn : null,
     objectedMemberOut: state === 'upheld' || state === 'lapsed' || state === 'moot',
   }
 }

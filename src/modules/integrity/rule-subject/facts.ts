@@ -17,7 +17,7 @@ export const after = <K extends StepName>(whose: Whose, step: Step | undefined, 
 const before = <S extends Step>(steps: S[], step: Step | undefined): S[] =>
   steps.filter(({place}) => (place ?? 0) < (step?.place ?? 0))
 
-/** The proceedings against one accused. Once he has died, or his case is somebody else's, nothing of them binds. */
+/** The running proceedings against one accused. They are empty after a death or a hand-over of the case. */
 export function proceedingsOf({steps, proposed}: Dossier, who: AccusedTable): Whose {
   const isOver = ['accused-died', 'handed-over', 'joined'].includes(stateOf({steps, proposed, who}))
   return isOver ? {steps: [], proposed: [], who} : {steps, proposed, who}

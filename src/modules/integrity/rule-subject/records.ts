@@ -1,12 +1,12 @@
 // Dockets and their accused as records for the rules. Results are listed and exported, so no label bears a name.
-import type {Facts, RuleSubject} from '#core/rules'
+import type {Facts, RuleRecord, RuleSubject} from '#core/rules'
 import type {Day} from '#thai'
 import {dossiersOf} from '../docket/docket.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import type {Whose} from '../docket/standing.ts'
 import type {DocketTable} from '../docket/tables.ts'
-import {caseFacts} from './case-facts.ts'
-import {appealFacts, complaintFacts, grievanceFacts, penaltyFacts, proceedingsOf} from './facts.ts'
+import {type CaseDuties, caseDuties} from './case-duties.ts'
+import {complaintFacts, grievanceFacts, proceedingsOf} from './facts.ts'
+import {occurrenceReader} from './occurrences.ts'
 import {accusedToJudge, docketsToJudge} from './rule-subject.store.ts'
 
 type ReadFacts = RuleSubject['facts']
@@ -33,28 +33,32 @@ const ofDockets =
     }))
 
 const ofAccused =
-  (factsOf: (dossier: Dossier, whose: Whose, today: Day) => Facts): ReadFacts =>
-  async ({db, clock}, which, on = null) => {
-    const rows = await accusedToJudge(db, which)
-    return (await dossiersOf(db, rows)).flatMap((whole, at) => {
+  (duties: CaseDuties): ReadFacts =>
+  async (deps, which, on = null) => {
+    const rows = await accusedToJudge(deps.db, which)
+    const today = on ?? deps.clock.today()
+    const readOccurrences = occurrenceReader(deps, duties, today)
+    const found: RuleRecord[] = []
+    for (const [at, whole] of (await dossiersOf(deps.db, rows)).entries()) {
       const dossier = asOn(whole, on)
       const {docket, accused} = dossier
       const who = accused.find(({id}) => id === rows[at]?.accusedId)
-      if (!who) return []
-      const label = `${labelOf(docket)}${accused.length > 1 ? ` ผู้ถูกกล่าวหาคนที่ ${accused.indexOf(who) + 1}` : ''}`
-      return {
+      if (!who) continue
+      found.push({
         id: who.id,
         unitId: docket.unitId,
-        label,
-        facts: factsOf(dossier, proceedingsOf(dossier, who), clock.today()),
-      }
-    })
+        label: `${labelOf(docket)}${accused.length > 1 ? ` ผู้ถูกกล่าวหาคนที่ ${accused.indexOf(who) + 1}` : ''}`,
+        facts: duties.facts(dossier, proceedingsOf(dossier, who), today),
+        occurrences: await readOccurrences(dossier, who),
+      })
+    }
+    return found
   }
 
 export const records = {
   complaint: ofDockets('complaint', complaintFacts),
   grievance: ofDockets('grievance', grievanceFacts),
-  disciplinaryCase: ofAccused(caseFacts),
-  penaltyOrder: ofAccused(penaltyFacts),
-  appeal: ofAccused((_, whose) => appealFacts(whose)),
+  disciplinaryCase: ofAccused(caseDuties.disciplinaryCase),
+  penaltyOrder: ofAccused(caseDuties.penaltyOrder),
+  appeal: ofAccused(caseDuties.appeal),
 }

@@ -4,7 +4,7 @@ import type {RecordKind} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {idsOf} from '#lib'
 import {docketsFor, maySome} from '../docket/access.store.ts'
-import {docketPath, docketSubject} from '../docket/docket.ts'
+import {docketSubject} from '../docket/docket.ts'
 import {records} from './records.ts'
 import {accusedIn, stepDaysOfAccused, stepDaysOfDockets} from './rule-subject.store.ts'
 import {subjects} from './subjects.ts'
@@ -37,14 +37,14 @@ const byDocket = (name: keyof typeof subjects): RuleSubject => ({
   secret: true,
   facts: records[name],
   turningDays: stepDaysOfDockets,
-  mend: docketPath,
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).docketResolvingForm(id, context),
 })
 
 const byAccused = (name: keyof typeof subjects): RuleSubject => ({
   ...byDocket(name),
   record: accusedSubject,
   turningDays: stepDaysOfAccused,
-  mend: accusedPath,
+  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).caseResolvingForm(id, context),
   within: (db, page) => (page.subject === docketSubject ? accusedIn(db, [page.id]) : null),
   hasNoPage: true,
   touchedBy: {

@@ -77,6 +77,7 @@ const disciplinaryCase: Subject = {
     objectionReceivedOn: day('วันที่รับคำคัดค้าน', 'day the objection was received'),
     objectionDecidedOn: day('วันที่สั่งคำคัดค้าน', 'day the objection was decided'),
     objectedMemberOut: flag('กรรมการผู้ถูกคัดค้านพ้นจากหน้าที่', 'the member objected to is out'),
+    objectedMemberLeftOn: day('วันที่กรรมการผู้ถูกคัดค้านพ้นจากหน้าที่ด้วยเหตุอื่น', 'day the member left for another reason'),
     inquiryFirstMeetingOn: day('วันประชุมครั้งแรก', 'day of the first meeting'),
     chargeNotifiedOn: day('วันที่แจ้งข้อกล่าวหา', 'day the charge was notified'),
     extensions,

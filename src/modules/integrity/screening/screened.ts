@@ -101,6 +101,7 @@ export const screened = stepKind({
   async asks(at) {
     const offered = (await pastGovernor(at)) ? ends.filter((end) => end !== 'ours') : ends
     return {
+      ...(at.fromPaper && {proposedOn: ask.optionalDay({help: 'triage.screened.proposedOnHelp'})}),
       marks: ask.some(ask.worded('triage.mark', marksOf(at)), {optional: true, help: 'triage.screened.marksHelp'}),
       end: ask.one(ask.worded('triage.end', offered)),
       unsigned: ask.optionalOne(ask.worded('triage.unsigned', ['evidence', 'suspicion']), {
@@ -108,8 +109,11 @@ export const screened = stepKind({
       }),
     }
   },
-  details(at, {end, marks, unsigned}, refuse) {
-    const details = {end, proposedOn: at.today}
+  details(at, {end, marks, unsigned, proposedOn, onDay}, refuse) {
+    const {receivedOn} = at.docket
+    if (proposedOn && proposedOn < receivedOn) refuse('proposedOn', 'docket.problem.tooEarly', {day: receivedOn})
+    if (proposedOn && proposedOn > onDay) refuse('proposedOn', 'triage.problem.proposedLater')
+    const details = {end, proposedOn: proposedOn ?? at.today}
     if (end !== 'ours') return details
     if (!marks.includes('identified') || !marks.includes('enough')) refuse('marks', 'triage.problem.unclear')
     if (marks.includes('signed')) return details

@@ -1,0 +1,31 @@
+import {type Action, can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {ownInterests, postChanges} from './interest.store.ts'
+import {
+  awaitsDeclaration,
+  givingUpOf,
+  interestPath,
+  interestSubject,
+  postChangePath,
+  postChangeSubject,
+} from './interest.ts'
+
+/** Finds the form for the notice, the declaration or the next interest to give up, or the form that corrects its date. */
+export async function postChangeResolvingForm(id: string, {deps, caller, ruleId}: MendContext): Promise<ResolvingForm> {
+  const {ability} = caller
+  const change = await postChanges.one(deps.db, ability, id)
+  if (change?.state !== 'standing') return {href: postChangePath(id), isAllowed: false}
+  const offer = (form: string, action: Action<'PostChange'>) => ({
+    href: `${postChangePath(id)}/${form}`,
+    isAllowed: can(ability, action, postChangeSubject, change),
+  })
+  if (ruleId === 'anti-corruption/post-change-notified')
+    return change.naccToldOn ? offer('correction', 'correct') : offer('notice', 'notify')
+  const interests = givingUpOf(change, await ownInterests(deps.db, [change.officialId]))
+  const held = interests.find(({givenUpOn}) => givenUpOn === null)
+  if (held) return {href: `${interestPath(held.id)}/end`, isAllowed: can(ability, 'declare', interestSubject, held)}
+  const latest = interests.toSorted((one, other) => `${one.givenUpOn}`.localeCompare(`${other.givenUpOn}`)).at(-1)
+  if (latest)
+    return {href: `${interestPath(latest.id)}/correction`, isAllowed: can(ability, 'correct', interestSubject, latest)}
+  return awaitsDeclaration(change) ? offer('declaration', 'declare') : offer('correction', 'correct')
+}

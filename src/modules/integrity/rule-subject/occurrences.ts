@@ -1,0 +1,64 @@
+// Finds every occurrence of a duty in a case, so that a later step does not erase an earlier result.
+import type {Deps} from '#core'
+import type {Facts, LawNumbers, Occurrence} from '#core/rules'
+import {lawNumbers} from '#modules/compliance'
+import type {Day} from '#thai'
+import type {Dossier, Step} from '../docket/dossier.ts'
+import type {Whose} from '../docket/standing.ts'
+import type {AccusedTable} from '../docket/tables.ts'
+import {type CaseDuties, type CaseDuty, endingKinds} from './case-duties.ts'
+import {proceedingsOf} from './facts.ts'
+
+/** The proceedings just before the step `endedBy`, or the present proceedings. */
+type Snapshot = {whose: Whose; endedBy: Step | null}
+
+export function caseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
+  const {steps} = dossier
+  const earlier = steps.flatMap((endedBy, index) =>
+    endingKinds.has(endedBy.kind)
+      ? {whose: proceedingsOf({...dossier, steps: steps.slice(0, index), proposed: []}, who), endedBy}
+      : [],
+  )
+  return [...earlier, {whose: proceedingsOf(dossier, who), endedBy: null}]
+}
+
+/**
+ * Returns each occurrence with the last snapshot that contains it. The first occurrence has the empty key, so that it
+ * continues the result that the record had before the duty arose.
+ */
+export function traceDuty({startedBy}: CaseDuty, snapshots: readonly Snapshot[]) {
+  const latest = new Map<Step, Snapshot>()
+  for (const snapshot of snapshots)
+    for (const start of [startedBy(snapshot.whose) ?? []].flat()) latest.set(start, snapshot)
+  return [...latest].map(([start, snapshot], index) => ({...snapshot, start, key: index === 0 ? '' : start.id}))
+}
+
+/** Makes a function that reads the occurrences of one accused. The function loads each rule at most once. */
+export function occurrenceReader(deps: Deps, duties: CaseDuties, today: Day) {
+  const laws = new Map<string, Promise<LawNumbers>>()
+
+  /** A duty is dropped if it ended while it still had time, or if its time ran out before the complaint came. */
+  async function isDropped(ruleId: string, facts: Facts, endedOn: Day, receivedOn: Day): Promise<boolean> {
+    const law = await laws.getOrInsertComputed(ruleId, () => lawNumbers(deps, ruleId))
+    const {outcome, dueOn} = law.evaluate(facts, endedOn)
+    return outcome === 'due' || outcome === 'not-applicable' || (dueOn !== null && dueOn < receivedOn)
+  }
+
+  return async (dossier: Dossier, who: AccusedTable): Promise<Record<string, Occurrence[]>> => {
+    const snapshots = caseSnapshots(dossier, who)
+    const byRule: Record<string, Occurrence[]> = {}
+    for (const [ruleId, duty] of Object.entries(duties.rules)) {
+      const found: Omit<Occurrence, 'name'>[] = []
+      for (const {key, start, whose, endedBy} of traceDuty(duty, snapshots)) {
+        const facts = {...(endedBy && duties.facts(dossier, whose, today)), ...duty.facts?.(whose, start, today)}
+        if (endedBy && (await isDropped(ruleId, facts, endedBy.onDay, dossier.docket.receivedOn))) continue
+        found.push({key, facts, hasLapsed: endedBy !== null})
+      }
+      if (found.length === 0 && duty.facts)
+        found.push({key: '', facts: duty.facts(proceedingsOf(dossier, who), undefined, today)})
+      if (found.length > 0)
+        byRule[ruleId] = found.map((each, index) => ({...each, name: found.length > 1 ? `ครั้งที่ ${index + 1}` : ''}))
+    }
+    return byRule
+  }
+}

@@ -1,0 +1,172 @@
+// Finds the form that resolves a result of a docket or of one accused. The docket's clocks say which step is meant.
+import type {Caller} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {decisionPath} from '#services/approvals'
+import {type Clock, type ClockName, clockKindOf} from '../clock/clock.ts'
+import {clocksOf} from '../clock/clocks.ts'
+import {mayWithdraw} from '../correction/correction.ts'
+import {type Allowed, knownDocket} from '../docket/access.store.ts'
+import type {StepName} from '../docket/details.ts'
+import {dossierOf} from '../docket/docket.store.ts'
+import {complaintsPath, docketPath, newStepPath, stepPath, withParam} from '../docket/docket.ts'
+import type {Step} from '../docket/dossier.ts'
+import {ever, last, stepsOf} from '../docket/standing.ts'
+import {kindOf} from '../kinds.ts'
+import {type Law, lawNumbers, lawOf} from '../law.ts'
+import {openOn, whenOf} from '../step/step.actions.ts'
+import type {Now} from '../step/step.ts'
+import {caseDuties} from './case-duties.ts'
+import {caseSnapshots, traceDuty} from './occurrences.ts'
+import {docketOfAccused} from './rule-subject.store.ts'
+
+type Case = Now & {allowed: Allowed; law: Law}
+
+const unreadable: ResolvingForm = {href: complaintsPath, isAllowed: false}
+
+/** A caller lasts for one request, so a page with many results loads each record once. */
+const casesByCaller = new WeakMap<Caller, Map<string, Promise<Case | undefined>>>()
+
+const loadOnce = ({caller}: MendContext, id: string, load: () => Promise<Case | undefined>) =>
+  casesByCaller.getOrInsertComputed(caller, () => new Map()).getOrInsertComputed(id, load)
+
+const loadDocket = (id: string, context: MendContext) =>
+  loadOnce(context, id, async () => {
+    const {deps, caller} = context
+    const known = await knownDocket(deps.db, caller.ability, id)
+    if (!known) return undefined
+    const [dossier, law] = await Promise.all([dossierOf(deps.db, known.docket), lawOf({deps, db: deps.db})])
+    return {...dossier, allowed: known.allowed, law, who: null, today: deps.clock.today()}
+  })
+
+const loadAccused = (id: string, context: MendContext) =>
+  loadOnce(context, id, async () => {
+    const docket = await docketOfAccused(context.deps.db, context.caller.ability, id)
+    const now = docket && (await loadDocket(docket.id, context))
+    return now && {...now, who: now.accused.find((who) => who.id === id) ?? null}
+  })
+
+const offer = ({allowed, docket}: Case, href: string, action?: keyof Allowed | null): ResolvingForm => ({
+  href,
+  isAllowed: allowed[action ?? 'edit'],
+  ...(docket.desk && {role: docket.desk}),
+})
+
+/** No form changes the date of a step that was signed in Mukda. The docket's page offers its amendment and revocation. */
+const correctionOf = (now: Case, step: Step | undefined): ResolvingForm =>
+  step && mayWithdraw(step)
+    ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by)
+    : offer(now, docketPath(now.docket.id))
+
+/** The form of the first of these steps that is next, or that can be recorded at all. */
+function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possible'): ResolvingForm | undefined {
+  for (const kind of names.flatMap((name) => kindOf(name) ?? [])) {
+    const people = now.who ? [now.who] : now.accused
+    for (const who of kind.about === 'docket' ? [null] : people) {
+      const when = whenOf(kind, {...now, who})
+      if (needed === 'next' ? when !== 'next' : !openOn(kind, {...now, who}, true)) continue
+      const href = newStepPath(now.docket.id, kind.kind, who?.id)
+      return offer(now, kind.signed && !when ? withParam(href, 'paper=1') : href, kind.by)
+    }
+  }
+  return undefined
+}
+
+function pendingRequest(now: Case, names: readonly StepName[]): ResolvingForm | undefined {
+  const decisionId = ever({...now, steps: now.proposed}, ...names)[0]?.decisionId
+  return decisionId ? offer(now, decisionPath(decisionId)) : undefined
+}
+
+/** The steps that lead to a decision, in their order. */
+const preparingSteps: StepName[] = [
+  'screened',
+  'fact-finding-ordered',
+  'fact-finding-reported',
+  'grounds-decided',
+  'penalty-cancelled',
+  'anew',
+  'inquiry-ordered',
+  'members-changed',
+  'chair-informed',
+  'order-served',
+  'objection-decided',
+  'meeting',
+  'charged',
+  'charge-served',
+  'heard',
+  'inquiry-reported',
+  'sent-to-committee',
+  'resolved',
+  'discharged',
+  'sent-on',
+]
+
+function nextForm(now: Case, clock: Clock | undefined): ResolvingForm {
+  const names = clock ? clockKindOf(clock.name).steps : []
+  // A discharge that is merely possible gives the case up, so it is not proposed as the remedy.
+  const optional = names.filter((name) => name !== 'discharged')
+  return (
+    pendingRequest(now, names) ??
+    stepForm(now, names, 'next') ??
+    stepForm(now, optional, 'possible') ??
+    pendingRequest(now, preparingSteps) ??
+    stepForm(now, preparingSteps, 'next') ??
+    correctionOf(now, clock?.name === 'reportUp' ? last(now, 'reported-up') : undefined)
+  )
+}
+
+/** These clocks take their number from a rule that does not judge them. */
+const unjudgedClocks: ClockName[] = ['screen', 'object', 'answerObjection', 'askReview']
+
+const clocksOfRule = (now: Case, ruleId: string): Clock[] =>
+  clocksOf(now, now.law, now.today).filter(
+    ({name, number, accusedId, whose, metOn}) =>
+      number !== null &&
+      lawNumbers[number].rule === ruleId &&
+      !unjudgedClocks.includes(name) &&
+      (accusedId === null || accusedId === now.who?.id) &&
+      (whose !== 'person' || metOn !== null),
+  )
+
+/** The step that met one of the clocks after its deadline. */
+function lateStep(now: Case, clocks: Clock[]): Step | undefined {
+  const clock = clocks.find(({metOn, dueOn}) => metOn !== null && metOn > dueOn)
+  if (!clock) return undefined
+  const usual = ever(now, ...clockKindOf(clock.name).steps)
+  const isOnThatDay = ({onDay}: Step) => onDay === clock.metOn
+  return (
+    (clock.name === 'firstMeeting' ? usual.find(isOnThatDay) : usual.findLast(isOnThatDay)) ??
+    stepsOf(now).findLast(isOnThatDay) ??
+    usual.at(-1)
+  )
+}
+
+const isUnmet = ({metOn}: Clock) => metOn === null
+
+export async function docketResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+  const {ruleId, isPast} = context
+  const now = await loadDocket(id, context)
+  if (!now) return unreadable
+  const receiptCorrection = offer(now, `${docketPath(id)}/correction`)
+  if (now.docket.kind === 'grievance') return receiptCorrection
+  const clocks = clocksOfRule(now, ruleId)
+  if (ruleId === 'prime-minister/anonymous-complaint-needs-evidence')
+    return stepForm(now, ['added'], 'possible') ?? correctionOf(now, last(now, 'screened'))
+  if (!isPast) return nextForm(now, clocks.find(isUnmet))
+  const step = lateStep(now, clocks)
+  return step ? correctionOf(now, step) : receiptCorrection
+}
+
+export async function caseResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+  const {ruleId, isPast, occurrence} = context
+  const now = await loadAccused(id, context)
+  if (!now?.who) return unreadable
+  if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet))
+  const duty = Object.values(caseDuties).find(({rules}) => ruleId in rules)?.rules[ruleId]
+  const found = duty && traceDuty(duty, caseSnapshots(now, now.who)).find(({key}) => key === occurrence)
+  if (!found) return correctionOf(now, undefined)
+  const {start, whose} = found
+  // A decision on an objection that was signed in time can still be recorded from paper.
+  if (start.kind === 'objection') return stepForm(now, ['objection-decided'], 'possible') ?? correctionOf(now, start)
+  const then = {...now, steps: whose.steps}
+  return correctionOf(now, lateStep(then, clocksOfRule(then, ruleId)) ?? start)
+}

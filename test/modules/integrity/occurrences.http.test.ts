@@ -1,0 +1,116 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {
+  appointment,
+  type CaseStep,
+  committee,
+  confession,
+  dismissal,
+  hearing,
+  minorGrounds,
+  objection,
+  paperCase,
+  quashing,
+  screening,
+  seriousGrounds,
+  seriousReport,
+} from '../../support/integrity/paper-case.ts'
+import {reprimand, suspension} from '../../support/services/decided.ts'
+
+const states = async (deps: Deps, rule: string) => (await checkedResults({deps}, rule)).map(({state}) => state)
+const inquiry = [...seriousGrounds, ...appointment]
+
+test('a lapsed objection stays a breach beside a later objection that was decided, and names nobody', async (t) => {
+  const {deps, record, reference, night} = await paperCase(t, [...inquiry, objection])
+  await night()
+  await record([objection, ['objection-decided', {outcome: 'refused'}]], '2027-01-10')
+  t.like(await checkedResults({deps}, 'civil-service/objection-decided'), [
+    {state: 'past', label: `เรื่องลับที่ ${reference} (ครั้งที่ 1)`},
+    {state: 'met', label: `เรื่องลับที่ ${reference} (ครั้งที่ 2)`},
+  ])
+})
+
+test('a death drops a duty that still had time, and keeps a breach', async (t) => {
+  const {deps, record} = await paperCase(t, inquiry)
+  await record([['accused-died']], '2026-12-02')
+  t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['not-applicable'])
+  t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past'])
+  t.deepEqual(await states(deps, 'civil-service/inquiry-committee-composition'), ['met'])
+})
+
+test('a new committee erases neither a missed meeting nor a late notice', async (t) => {
+  const {deps, record} = await paperCase(t, inquiry)
+  await record([['nacc-told'], ...appointment], '2027-01-10')
+  t.deepEqual(await states(deps, 'civil-service/inquiry-time'), ['past', 'due'])
+  t.deepEqual(await states(deps, 'anti-corruption/inquiry-notified'), ['late'])
+})
+
+test('new proceedings keep the late decision of the first, and link to its correction', async (t) => {
+  const {deps, record, owner, page} = await paperCase(t, [...minorGrounds, confession])
+  await record([['penalty-ordered', reprimand]], '2026-12-18')
+  const {correct} = (await page()).steps[0]
+  await record([['appealed'], quashing, ['penalty-cancelled'], ['anew', {as: 'minor'}]], '2027-01-10')
+  const results = await checkedResults({deps}, 'civil-service/minor-case-time')
+  t.like(results, [{state: 'late'}, {state: 'due'}])
+  t.is((await owner.getJson(`/compliance/results/${results[0]?.id}`)).json().mend.href, correct)
+})
+
+test('an overlong suspension stays a breach after the official retires', async (t) => {
+  const {deps, record} = await paperCase(t, [...seriousGrounds, ['suspended', suspension]])
+  setToday(deps, '2027-12-01')
+  await record([['accused-left', {how: 'retired'}]], '2027-11-03')
+  t.deepEqual(await states(deps, 'civil-service/suspension-over-a-year'), ['past'])
+})
+
+test('letters that were forgotten stay open after the case is closed, and can be recorded late', async (t) => {
+  const extension: CaseStep = ['extended', {days: '60'}]
+  const {deps, record} = await paperCase(t, [...inquiry, ...hearing(), extension, extension])
+  setToday(deps, '2027-05-10')
+  await record(
+    [seriousReport, ...dismissal, ['penalty-served', {way: 'hand'}], ['reported-up'], ['closed']],
+    '2027-05-03',
+  )
+  for (const [rule, kind] of [
+    ['civil-service/inquiry-time', 'delay-reported'],
+    ['anti-corruption/inquiry-notified', 'nacc-told'],
+  ] as const) {
+    t.deepEqual(await states(deps, rule), ['open'])
+    await record([[kind]], '2027-05-10')
+    t.deepEqual(await states(deps, rule), ['late'])
+  }
+})
+
+test('an order from paper with a chair below the accused stays a breach after the chair is replaced', async (t) => {
+  const {deps, record, submit, colleague} = await paperCase(t, seriousGrounds)
+  const {name: chair} = await colleague('น้อย อาวุโส', [], {positionLevel: 'ปฏิบัติการ'})
+  t.is((await submit(['inquiry-ordered', {...committee, chair}])).status, 422)
+  await record([
+    ['inquiry-ordered', {...committee, chair, asSigned: 'yes'}],
+    ['members-changed', committee],
+  ])
+  t.deepEqual((await states(deps, 'civil-service/inquiry-committee-composition')).sort(), ['met', 'past'])
+})
+
+test('fact-finding counts from the stated date on which a paper reached the commander', async (t) => {
+  const {deps, submit} = await paperCase(t, [])
+  for (const [proposedOn, status] of [
+    ['2026-09-30', 422],
+    ['2026-11-03', 422],
+    ['2026-10-05', 303],
+  ] as const)
+    t.is((await submit(['screened', {...screening[1], proposedOn}])).status, status)
+  t.like(await checkedResults({deps}, 'civil-service/fact-finding-time'), [{dueOn: '2026-11-19'}])
+})
+
+test('a result links only those who may take the step, and leads to the request once the step is proposed', async (t) => {
+  const {deps, owner, governor, chair, accused, send} = await paperCase(t, inquiry)
+  const [result] = await checkedResults({deps}, 'anti-corruption/inquiry-notified')
+  const path = `/compliance/results/${result?.id}`
+  for (const reader of [governor, chair]) t.is((await reader.getJson(path)).json().mend, null)
+  t.is((await accused.get(path)).status, 404)
+  await send('nacc-told', {to: 'เลขาธิการ'})
+  const {href} = (await owner.getJson(path)).json().mend
+  t.regex(href, /^\/decisions\//)
+  t.is((await owner.get(href)).status, 200)
+})
