@@ -6,6 +6,7 @@ import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {kindOf} from '#modules/integrity/kinds.ts'
 import type {Day} from '#thai'
 import {scan, signer} from '../moving-in/case.ts'
+import {awaitsComparison, compared} from '../personnel/comparison.ts'
 import {act, reprimand, ruling} from '../services/decided.ts'
 import {prefilled} from './docket-corrections.ts'
 import {charge, inquiryOffice, report} from './inquiries.ts'
@@ -64,7 +65,10 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
 
   async function record(some: CaseStep[], onDay?: Day): Promise<void> {
     for (const step of some) {
-      const {status, text} = await submit(step, onDay)
+      const answer = await submit(step, onDay)
+      // A second person compares a decision from paper with its scan.
+      if (awaitsComparison(answer)) await compared(office.governor, answer)
+      const {status, text} = answer
       t.is(
         status,
         303,
