@@ -6,6 +6,7 @@ import {yearlyFormerFacts} from './former-facts/yearly.ts'
 import {formerCommitteeFacts} from './former-facts/committee.ts'
 import {formerCentreFacts} from './former-facts/centre.ts'
 import {formerAuditPlanFacts} from './former-facts/audit-plan.ts'
+import {formerIntegrityFacts} from './former-facts/integrity.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -18,6 +19,8 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'anti-corruption/disclosure-items-published': ['4db330e5f9c4266f'],
   'civil-service/employee-rise': ['bd231f641d57d738'],
   'civil-service/employee-rise-budget': ['09610ca9b744a34b'],
+  'civil-service/inquiry-time': ['d756defa72ab39cb'],
+  'civil-service/objection-decided': ['8e684b961435e61b'],
   'civil-service/pay-rise-arithmetic': ['9a819b4bed0e9b9b'],
   'civil-service/pay-rise-base-and-ceiling': ['4b05771f86247bb6'],
   'civil-service/pay-rise-budget': ['877250c6e5ff5af4'],
@@ -54,8 +57,8 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'internal-auditors/high-risk-units-planned-or-explained': ['f00606cfa2bb5c65'],
   'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
   'internal-auditors/internal-assessment-yearly': ['32d53da4c08c7fc9'],
-  'prime-minister/gift-reported': ['172f8682bb8e0dca'],
   'prime-minister/minutes-form-11': ['15403f7356a9f523'],
+  'prime-minister/gift-reported': ['172f8682bb8e0dca', 'ba87f17733b2db93'],
   'prime-minister/ordination-leave': ['f554a97d94142c59'],
   'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
   'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
@@ -155,6 +158,7 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
   ...yearlyFormerFacts,
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
   ...formerCentreFacts,
+  ...formerIntegrityFacts,
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [
     {
