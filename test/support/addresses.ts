@@ -967,6 +967,8 @@ export const addresses: Record<string, May> = {
   'POST /personnel/officials': registers,
   'GET /personnel/officials/:id': 'everybody',
   'GET /personnel/officials/:id/record': 'everybody',
+  'GET /personnel/officials/:id/probation-evaluation': registers,
+  'POST /personnel/officials/:id/probation-evaluation': registers,
   'GET /personnel/officials/:id/correction': registers,
   'POST /personnel/officials/:id/correction': registers,
   'GET /personnel/officials/duplicates': ['hr-head'],

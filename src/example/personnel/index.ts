@@ -1,5 +1,6 @@
 // What HR has added to the files of the example province since the import of the workbook. Some of it breaks the law,
 // so that there are results to show.
+
 import {type Caller, type Deps, transact} from '#core'
 import {officialOf} from '#modules/personnel'
 import {voidFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
@@ -17,6 +18,7 @@ import {liaisonDemo} from './liaison.ts'
 import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
 import {positionsDemo} from './position.ts'
+import {dateEvaluations} from './probation.ts'
 
 type Written = {nationalId: string; reason: string; fields: Record<string, string>}
 
@@ -75,6 +77,7 @@ export async function demo(deps: Deps): Promise<void> {
     const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
     const body = {...storedValues(row, 'th'), ...fields, ...begun, nationalId: '', version: String(row.version), reason}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
+    await dateEvaluations(deps, caller, row.id)
   }
   await ordersDemo(deps)
   await rosterDemo(deps, caller)

@@ -15,6 +15,7 @@ import {sign} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {governorName} from '../people.ts'
 import {type House, headOf, issued, powerToInstate, recorded, recordedOrderOf} from './order-house.ts'
+import {dateEvaluations} from './probation.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
   await newcomers(house)
@@ -104,6 +105,7 @@ async function newcomers(house: House): Promise<void> {
     ],
   ] as const) {
     const id = await newcomer(house, {...post, number: who.number}, {...who, enteredOn: entered})
+    await dateEvaluations(deps, house.caller, id)
     await recorded(house, ofProvince(house, kind, addDays(today, -12)), [openLine(id)])
   }
 }

@@ -1,13 +1,16 @@
 import {type Batch, type Deps, type Reader, readBatch, readInBatches} from '#core'
 import {fullBatch, type RuleRecord, type RuleSubject, type TurningDay} from '#core/rules'
 import {idsOf} from '#lib'
-import {type Day, fullName} from '#thai'
-import {standingOn} from './official/moment/moment.store.ts'
-import {officialPath} from './official/official.ts'
+import {addDays, type Day, fullName} from '#thai'
+import {holdingOn, standingOn} from './official/moment/moment.store.ts'
 import {readableNationalId} from './official/official-row.ts'
 import {leftService} from './official/official-status.ts'
+import {findOfficialForm} from './official/rule-subject/rule-subject.forms.ts'
 import {pastCircumstances} from './official/rule-subject/rule-subject.past.store.ts'
 import {type CircumstancesThen, circumstancesOn, official} from './official/rule-subject/rule-subject.ts'
+import {officialsOfResultOrders, readProbations} from './probation/history.store.ts'
+import {probationOccurrences} from './probation/occurrences.ts'
+import {probationRule, readRule} from './probation/probation.ts'
 
 const columns = [
   'id',
@@ -30,39 +33,86 @@ const columns = [
   'disciplinaryCaseOpenedOn',
   'enteredOn',
   'status',
+  'createdAt',
+  'changedAt',
 ] as const
 
-const everybody = (db: Reader) => db.selectFrom('official').select(columns)
+const absenceRule = 'civil-service/absence-over-15-days'
 
-/** Officials who have left service are no longer judged. */
-const inService = (db: Reader) => everybody(db).where('status', '<>', leftService)
+const everybody = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .select(columns)
+    .select(({exists, or, selectFrom}) =>
+      or([
+        exists(
+          selectFrom('officialCircumstancePast as past')
+            .select('past.id')
+            .whereRef('past.officialId', '=', 'official.id'),
+        ),
+        exists(
+          selectFrom('probationEvaluation as dated')
+            .select('dated.id')
+            .whereRef('dated.officialId', '=', 'official.id'),
+        ),
+      ]).as('hasHistory'),
+    )
 
-type RowOfToday = Awaited<ReturnType<ReturnType<typeof inService>['execute']>>[number]
+type RowOfToday = Awaited<ReturnType<ReturnType<typeof everybody>['execute']>>[number]
 
 /** For a past day, some values may not be known. */
 type Row = Omit<RowOfToday, keyof CircumstancesThen> & CircumstancesThen
 
-async function rowsOf(db: Reader, which: Batch, from: typeof inService): Promise<RowOfToday[]> {
+/** Officials who have left the service are read only if they may have had a probation or an absence. */
+const judgedToday = (db: Reader) =>
+  everybody(db).where((where) =>
+    where.or([
+      where('status', '<>', leftService),
+      where('onProbationSince', 'is not', null),
+      where('absentSince', 'is not', null),
+      where('id', 'in', db.selectFrom('officialCircumstancePast').select('officialId')),
+    ]),
+  )
+
+async function rowsOf(db: Reader, which: Batch, from: typeof everybody): Promise<RowOfToday[]> {
   if (!('ids' in which)) return readBatch(from(db), 'id', which)
   return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
 
-/** Those who were in service on another day, with their postings of that time. */
-const rowsOn = (db: Reader, which: Batch, day: Day): Promise<Row[]> =>
-  fullBatch(
-    which,
-    (some) => rowsOf(db, some, everybody),
-    (rows) => servingOn(db, rows, day),
-  )
-
 /** The birth date and the retirement day are the same on every day, so a correction applies to past days as well. */
-async function servingOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
-  const serving = (await standingOn(db, rows, day)).filter(({status}) => status !== leftService)
-  const ids = idsOf(serving)
-  const past = await pastCircumstances(db, ids)
-  return serving.map((row) => {
+async function rowsOn(db: Reader, rows: RowOfToday[], day: Day): Promise<Row[]> {
+  const standing = await standingOn(db, rows, day)
+  const past = await pastCircumstances(db, idsOf(standing))
+  return standing.map((row) => {
     const known = past.get(row.id)
     return known ? {...row, ...circumstancesOn(known, row, day)} : row
+  })
+}
+
+/** An official who has left the service stays in the checks only with a breach about probation or absence. */
+async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Promise<RuleRecord[]> {
+  const {db, keys, clock} = deps
+  const day = on ?? clock.today()
+  const rows: Row[] = on === null ? stored : await rowsOn(db, stored, on)
+  const probationers = stored.filter((row) => row.onProbationSince !== null || Number(row.hasHistory) === 1)
+  const probations = await readProbations(db, probationers)
+  const law = probationers.length > 0 ? await readRule(deps, probationRule) : null
+  const leavers = rows.filter((row) => row.status === leftService && (probations.has(row.id) || row.absentSince))
+  const exits = await holdingOn(db, 'officialStatus', idsOf(leavers), day)
+  const absenceLaw = leavers.length > 0 ? await readRule(deps, absenceRule) : null
+  return rows.flatMap((row): RuleRecord[] => {
+    const leftOn = (exits.get(row.id)?.validFrom ?? null) as Day | null
+    if (row.status === leftService && leftOn === null) return []
+    const record = factsOf(row, keys)
+    const begun = probations.get(row.id)
+    const steps = law && begun ? probationOccurrences(begun, law, leftOn) : []
+    if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRule]: steps}} : record]
+    const wasAbsent = absenceLaw?.evaluate(record.facts, addDays(leftOn, -1)).outcome === 'breached'
+    const wasLate = steps.some(({facts}) => law?.evaluate({...record.facts, ...facts}, day).outcome === 'breached')
+    if (!wasAbsent && !wasLate) return []
+    const facts = {...record.facts, onProbationSince: null, absentSince: wasAbsent ? row.absentSince : null}
+    const absence = {key: '', name: '', facts: {}, hasLapsed: true}
+    return [{...record, facts, occurrences: {[probationRule]: steps, [absenceRule]: [absence]}}]
   })
 }
 
@@ -119,11 +169,14 @@ function turningDays(db: Reader, after: Day, ids: string[] | null) {
 export const officialRuleSubject: RuleSubject = {
   subject: official,
   record: 'Official',
-  async facts({db, keys}, which, on = null) {
-    const rows = on === null ? await rowsOf(db, which, inService) : await rowsOn(db, which, on)
-    return rows.map((row) => factsOf(row, keys))
-  },
+  facts: (deps, which, on = null) =>
+    fullBatch(
+      which,
+      (batch) => rowsOf(deps.db, batch, on === null ? judgedToday : everybody),
+      (rows) => recordsOf(deps, rows, on),
+    ),
   turningDays,
-  mend: (id, fact) => `${officialPath(id)}/correction#f-${fact}`,
+  touchedBy: {hears: ['Order'], ids: officialsOfResultOrders},
+  mend: findOfficialForm,
   keeper: 'hr-head',
 }

@@ -21,6 +21,7 @@ import {establishmentRoutes} from './position/establishment.routes.ts'
 import {positionRoutes} from './position/position.routes.ts'
 import {positionFillRoutes} from './position/position-fill.routes.ts'
 import {positionImportRoutes} from './position/position-import.routes.ts'
+import {evaluationRoutes} from './probation/evaluation.routes.ts'
 import {probationRoutes} from './probation/probation.routes.ts'
 import {recordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
@@ -38,6 +39,7 @@ export const routes: DefinePages = (router, deps) => {
   staffDirectoryRoutes(router, deps)
   contractRoutes(router, deps)
   probationRoutes(router, deps)
+  evaluationRoutes(router, deps)
   importRoutes(router, deps)
   duplicateRoutes(router, deps)
   handoverRoutes(router, deps)

@@ -11,6 +11,7 @@ declare module '#core' {
     officialStatus: Dated & {status: string; isElsewhere?: number | null}
     officialEntry: EntryTable
     officialCircumstancePast: CircumstancePastTable
+    probationEvaluation: ProbationEvaluationTable
     officialTrigram: TrigramTable
   }
 }
@@ -112,6 +113,18 @@ export type CircumstancePastTable = Pick<
   | 'absenceExcused'
   | 'disciplinaryCaseOpenedOn'
 > & {id: string; officialId: string; untilDay: string; recordedAt: string; supersededAt: string | null}
+
+/** The date of one evaluation of the probation that began on `probationSince`. */
+export type ProbationEvaluationTable = {
+  id: string
+  officialId: string
+  probationSince: string
+  number: number
+  evaluatedOn: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
 
 /**
  * A dated row, true from `validFrom` on (null: the first day is not known). A corrected row is kept as superseded.

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {checkAll, provinceUnit} from '#modules/compliance'
 import type {Line} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
+import {formAt} from '../../duties/linked-form.ts'
 import {type Client, serve} from '../../support/app.ts'
 import {problemsIn} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
@@ -77,7 +78,7 @@ test('a number that its keeper sets alone is alerted', async (t) => {
 for (const [what, typed, cause, alerts] of [
   ['a moved day is alerted', {onProbationSince: '1/12/2569'}, /แก้ไขวันที่/, [null]],
   ['an emptied fact is alerted', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
-  ['a remedy is only listed', {probationEvaluations: '2'}, /บันทึกเพิ่ม/, []],
+  ['an evaluation without a date is alerted', {probationEvaluations: '2'}, /ไม่เข้าเกณฑ์/, [null]],
 ] as const)
   test(`of corrections that end a breach, ${what}`, async (t) => {
     const {deps, late, hr} = await officeInBreach(t)
@@ -90,6 +91,15 @@ for (const [what, typed, cause, alerts] of [
       [...alerts],
     )
   })
+
+test('a breach that ends because timely acts are recorded is only listed', async (t) => {
+  const {deps, late, hr} = await officeInBreach(t)
+  for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
+    await formAt(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
+  await runJobs(deps)
+  t.regex((await statementFor(hr)).removed[0].cause, /บันทึกเพิ่ม/)
+  t.deepEqual(await openAlerts(hr), [])
+})
 
 test('a late act that is withdrawn and entered again as in time is alerted', async (t) => {
   const {deps, as, governor, model} = await lawOffice(t)

@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
+import {checkedResults} from '../../duties/scenarios.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -88,19 +89,20 @@ test('Today names a few overdue evaluations with their days, counts more, and te
 test('each extension has its own evaluation, and a probation that is never decided does not stay met', async (t) => {
   const {hr, deps, begun} = await house(t)
   const {id} = await begun('ขยาย', '2026-03-15', 2)
-  const after = async (typed: Fields) => {
+  const after = async (stage: string, typed: Fields) => {
     t.is((await correct(hr, id, typed)).status, 303)
     await runJobs(deps)
-    const [{outcome}] = (await hr.getJson('/compliance/results?rule=civil-service/probation-evaluated')).json().items
+    const results = await checkedResults({deps}, 'civil-service/probation-evaluated')
+    const outcome = results.find((result) => result.occurrence === `1-${stage}`)?.outcome
     const [{last}] = (await hr.getJson(path)).json().items
     return [outcome, last.dueOn, last.done]
   }
-  t.deepEqual(await after({probationExtended: 'yes'}), ['breached', '2026-12-15', false])
-  t.deepEqual(await after({probationEvaluations: '3'}), ['met', '2026-12-15', true])
-  t.deepEqual(await after({probationExtendedAgain: 'yes'}), ['due', '2027-03-15', false])
+  t.deepEqual(await after('extension', {probationExtended: 'yes'}), ['breached', '2026-12-15', false])
+  t.deepEqual(await after('extension', {probationEvaluations: '3'}), ['undecided', '2026-12-15', true])
+  t.deepEqual(await after('second-extension', {probationExtendedAgain: 'yes'}), ['due', '2027-03-15', false])
   t.regex((await hr.get(`/personnel/officials/${id}`)).text, /ขยายเวลาแล้ว 2 ครั้ง/)
-  t.deepEqual(await after({probationEvaluations: '4'}), ['met', '2027-03-15', true])
-  t.deepEqual(await after({onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
+  t.deepEqual(await after('second-extension', {probationEvaluations: '4'}), ['met', '2027-03-15', true])
+  t.deepEqual(await after('result', {onProbationSince: '15/10/2568'}), ['breached', '2026-10-15', true])
   const refused = await correct(hr, id, {probationExtended: ''})
   t.is(refused.status, 422)
   t.regex(refused.text, /href="#f-probationExtendedAgain"/)

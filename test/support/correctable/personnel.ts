@@ -35,6 +35,7 @@ export const personnelCorrections: Record<string, CorrectedBy> = {
   },
   official_trigram: {derived: 'It is the search index of the files.'},
   succession: ['/personnel/officials/:id/handover'],
+  probation_evaluation: ['/personnel/officials/:id/probation-evaluation'],
   official_certification: ['/personnel/officials/:id/certifications/:row/withdrawal'],
   correction_request: ['/personnel/correction-requests/:id/answer', '/personnel/correction-requests/:id/reopening'],
   certificate: ['/personnel/certificates/:id/issue', '/personnel/certificates/:id/withdrawal'],

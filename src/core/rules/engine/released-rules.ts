@@ -1,6 +1,7 @@
 // Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 import type {RuleFile} from '#core/rules'
+import {formerPersonnelFacts} from './former-facts/personnel.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -19,7 +20,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-limit': ['6a5d1eb9f487d749'],
   'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
-  'civil-service/probation-evaluated': ['1fb100e2604609d0'],
+  'civil-service/probation-evaluated': ['1fb100e2604609d0', 'f72c792892aa686a'],
   'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5'],
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-report-made': ['85f2ccbf66dde184'],
@@ -110,6 +111,7 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 
 /** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
 export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
+  ...formerPersonnelFacts,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',

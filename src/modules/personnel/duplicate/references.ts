@@ -34,6 +34,7 @@ const open = {
     {table: 'officialSalary'},
     {table: 'officialStatus'},
     {table: 'officialCircumstancePast'},
+    {table: 'probationEvaluation'},
     {table: 'officialEntry'},
     {table: 'officialCertification'},
     {table: 'officialLeaveTotal', onePer: ['halfYearFrom'], ifBoth: 'keep'},

@@ -166,8 +166,12 @@ export function factsOf(person: Person, leave: Request, law: LeaveLaw, earlier =
 /** Stored leave is judged on top of what lies before it, whenever that was recorded. */
 export function storedFactsOf(person: Person, leave: LeaveTable, law: LeaveLaw): Facts {
   const earlier = withLeaves(person, (other) => firstHalf(other) < firstHalf(leave))
+  // Leave from before a break in service belongs to the service of that time.
+  const returned = person.breaks.findLast(({backOn}) => backOn !== null && backOn <= leave.fromDay)
+  const servingSince =
+    leave.fromDay < person.servingSince ? (returned?.backOn ?? person.enteredOn) : person.servingSince
   return {
-    ...factsOf(person, leave, law, earlier),
+    ...factsOf({...person, servingSince}, leave, law, earlier),
     ...(leave.signedAs && {signedAs: leave.signedAs}),
     approver: leave.approver,
     approvedOn: leave.state === 'approved' ? leave.decidedOn : null,

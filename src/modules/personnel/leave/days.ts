@@ -45,6 +45,11 @@ export const partsOf = (leave: Leave): Span[] =>
 
 export const daysInARow = (span: Span): number => (lastHalf(span) - firstHalf(span) + 1) / 2
 
+function hasWorkingHalf(first: number, last: number, calendar: Calendar): boolean {
+  for (let half = first; half <= last; half += 1) if (isWorkingDay(dayOfHalf(half), calendar) !== false) return true
+  return false
+}
+
 function workingHalves(first: number, last: number, calendar: Calendar): number {
   let count = 0
   for (let half = first; half <= last; half += 1) if (isWorkingDay(dayOfHalf(half), calendar) !== false) count += 1
@@ -72,7 +77,7 @@ export function runsOf<L extends Span>(leaves: readonly L[], calendar: Calendar)
   const runs: L[][] = []
   for (const leave of leaves.toSorted((one, other) => firstHalf(one) - firstHalf(other))) {
     const before = runs.at(-1)?.at(-1)
-    if (before && workingHalves(lastHalf(before) + 1, firstHalf(leave) - 1, calendar) === 0) runs.at(-1)?.push(leave)
+    if (before && !hasWorkingHalf(lastHalf(before) + 1, firstHalf(leave) - 1, calendar)) runs.at(-1)?.push(leave)
     else runs.push([leave])
   }
   return runs

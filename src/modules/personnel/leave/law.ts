@@ -38,6 +38,8 @@ export async function leaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader)
   return {
     calendar: await holidayCalendar(db),
     number,
+    isBreached: (facts: Facts, day: Day) =>
+      read.values().some(({evaluate}) => evaluate(facts, day).outcome === 'breached'),
     /** What the rules that apply say, for the partial `law/result`. Only a grave breach refuses; the others warn. */
     results: (facts: Facts, lang: Lang) =>
       [...read.values()].flatMap(({judge, severity, instrument, certainty}) => {

@@ -105,11 +105,23 @@ async function lockPerson(tx: Tx, officialId: string): Promise<Person> {
   return (await peopleOf(tx.db, [officialId])).get(officialId)!
 }
 
-/** The columns of a request, with what follows from the rules. @throws Refusal invalid */
-async function admitted(tx: Tx, deps: LeaveDeps, person: Person, input: LeaveInput, askedOn: Day) {
+/**
+ * Returns the columns of a request, with what follows from the rules. A grave breach refuses a request. Leave that has
+ * been approved is recorded as it was signed, and the checks report the breach.
+ * @throws Refusal invalid
+ */
+async function admitted(
+  tx: Tx,
+  deps: LeaveDeps,
+  person: Person,
+  input: LeaveInput,
+  {askedOn, state}: Pick<LeaveTable, 'askedOn' | 'state'>,
+) {
   const request = {...columnsOf(input), askedOn}
   const law = await leaveLaw(deps, tx.db)
-  const breaches = law.results(factsOf(person, request, law), deps.lang).filter(({refuses}) => refuses)
+  const breaches = law
+    .results(factsOf(person, request, law), deps.lang)
+    .filter(({refuses}) => refuses && state !== 'approved')
   const problems = [
     ...problemsOf(person, request, law),
     ...breaches.slice(0, 1).map(({sentence}) => problemAt('to', 'leave.problem.rule', {sentence})),
@@ -130,7 +142,7 @@ export async function askLeave(tx: Tx, deps: LeaveDeps, officialId: string, inpu
   const person = await lockPerson(tx, officialId)
   tx.require('ask', 'OfficialLeave', person)
   if (person.hasLeft) throw conflict('leave.problem.hasLeft')
-  const request = await admitted(tx, deps, person, input, tx.today)
+  const request = await admitted(tx, deps, person, input, {askedOn: tx.today, state: 'waiting'})
   return leaves.add(tx, {...request, officialId, state: 'waiting', cancelFromNoon: 0}, 'asked', {unitId: person.unitId})
 }
 
@@ -142,7 +154,10 @@ export async function recordLeave(tx: Tx, deps: LeaveDeps, officialId: string, i
   tx.require('record', 'OfficialLeave', person)
   const {decidedOn, decidedByName, signedAs} = input
   assertSigned(tx, decidedOn)
-  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, decidedOn)}, input, decidedOn)
+  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, decidedOn)}, input, {
+    askedOn: decidedOn,
+    state: 'approved',
+  })
   const approval = {
     state: 'approved',
     decidedOn,
@@ -228,13 +243,7 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
   const {row, person, at} = await locked(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
   if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
-  const request = await admitted(
-    tx,
-    deps,
-    {...person, unitId: unitAtDecision(person, row.decidedOn)},
-    input,
-    row.askedOn,
-  )
+  const request = await admitted(tx, deps, {...person, unitId: unitAtDecision(person, row.decidedOn)}, input, row)
   const approvedHalves = row.state === 'approved' ? await halvesOf(tx, request) : null
   const asSigned = row.decidedOn && (await frozenForm({...deps, db: tx.db}, person, {...row, ...request}, row))
   const changes = {...request, ...noCancellation, asSigned, approvedHalves, signedAs: input.signedAs ?? row.signedAs}

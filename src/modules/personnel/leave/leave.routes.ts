@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
 import {signerWidget} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
-import {fullName} from '#thai'
+import {fullName, type Lang} from '#thai'
 import {
   type Ctx,
   correctionReason,
@@ -24,6 +24,7 @@ import {
 } from '#web'
 import {problemAt} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
+import {factsOf} from './balance.ts'
 import {previewOf, spanText} from './count.page.ts'
 import {daysCounted, daysInARow, isCountable, withGaps} from './days.ts'
 import {effectsOf} from './effects.ts'
@@ -121,9 +122,17 @@ async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | '
   return {decidedByName: await signerWidget(typing, power, state.body.decidedOn)}
 }
 
-async function questionsOn(deps: Deps, officialId: string, input: LeaveInput, except?: string) {
+type Asking = {lang: Lang; isApproved: boolean; except?: string}
+
+async function questionsOn(deps: Deps, officialId: string, input: LeaveInput, {lang, isApproved, except}: Asking) {
   const person = withoutLeave((await peopleOf(deps.db, [officialId])).get(officialId)!, except)
-  return effectsOf(person, {...columnsOf(input), askedOn: deps.clock.today()}, await leaveLaw(deps, deps.db))
+  const request = {...columnsOf(input), askedOn: deps.clock.today()}
+  const law = await leaveLaw(deps, deps.db)
+  const breaches = isApproved ? law.results(factsOf(person, request, law), lang).filter(({refuses}) => refuses) : []
+  return [
+    ...breaches.map(({sentence}) => ({key: 'leave.count.breach', values: {sentence}})),
+    ...effectsOf(person, request, law),
+  ]
 }
 
 export function leaveRoutes(router: Routes, deps: Deps): void {
@@ -144,7 +153,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: checkOwnLeave,
-    questions: ({id}, input) => questionsOn(deps, id, input),
+    questions: ({id}, input, {state: {lang}}) => questionsOn(deps, id, input, {lang, isApproved: false}),
     run: (tx, {id}, input, {ctx}) => askLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -163,7 +172,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id}, shown) => withCount(deps, shown, id),
     check: checkLeave,
-    questions: ({id}, input) => questionsOn(deps, id, input),
+    questions: ({id}, input, {state: {lang}}) => questionsOn(deps, id, input, {lang, isApproved: true}),
     run: (tx, {id}, input, {ctx}) => recordLeave(tx, {...deps, lang: ctx.state.lang}, id, input),
     redirect: leavePath,
     created: true,
@@ -277,7 +286,8 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     view,
     model: ({id, officialId}, shown) => withCount(deps, shown, officialId, id),
     check: checkLeave,
-    questions: ({id, officialId}, input) => questionsOn(deps, officialId, input, id),
+    questions: ({id, officialId, state}, input, ctx) =>
+      questionsOn(deps, officialId, input, {lang: ctx.state.lang, isApproved: state === 'approved', except: id}),
     run: (tx, {id}, input, {version, ctx}) =>
       correctLeave(tx, {...deps, lang: ctx.state.lang}, id, {...input, version}),
   })

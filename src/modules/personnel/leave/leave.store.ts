@@ -1,10 +1,8 @@
 import {
   type Ability,
-  type Batch,
   cachedQuery,
   type Reader,
   type Recorded,
-  readBatch,
   readInBatches,
   rowById,
   type SqlCondition,
@@ -16,7 +14,6 @@ import {
 } from '#core'
 import {addDays, type Day} from '#thai'
 import type {Period} from './days.ts'
-import {capacities} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 export const leaves = withEvents('officialLeave', {
@@ -58,7 +55,7 @@ export const statements = withEvents('leaveStatement', {
 })
 
 /** Leave that holds its days: it is approved, or may still be. */
-const activeStates = ['waiting', 'approved'] as const
+export const activeStates = ['waiting', 'approved'] as const
 
 const readable = (ability: Ability) => visible(ability, 'read', 'OfficialLeave', 'official')
 
@@ -120,25 +117,6 @@ export async function activeLeaveOf(db: Reader, officialIds: readonly string[], 
 
 /** It checks no permission. */
 export const leaveOfId = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
-
-/** For a check: leave that waits or is not over, by these ids or after one. */
-export function leaveToJudge(db: Reader, which: Batch, day: Day) {
-  const open = db
-    .selectFrom('officialLeave')
-    .selectAll()
-    .where('state', 'in', activeStates)
-    .where((where) =>
-      where.or([
-        where('state', '=', 'waiting'),
-        where('toDay', '>=', day),
-        // a signed form often arrives when the leave is over, and too low a signer would then never be seen
-        ...capacities.flatMap((approver, at) =>
-          approver === 'none' ? [] : where('approver', '=', approver).and('signedAs', 'in', capacities.slice(0, at)),
-        ),
-      ]),
-    )
-  return readBatch(open, 'id', which)
-}
 
 export const totalOf = (db: Reader, officialId: string, halfYearFrom: Day) =>
   db

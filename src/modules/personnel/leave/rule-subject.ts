@@ -1,13 +1,12 @@
-// Leave as the subject of rules. Only what waits, is not over or was signed by too low an approver has stored results;
-// its page judges any leave.
+// Leave as the subject of rules. Finished leave has stored results only if it breaches a rule; its page judges any leave.
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
-import {storedFactsOf} from './balance.ts'
+import {hasAnyLeave, readLeaveToJudge} from './judged-leave.store.ts'
 import {leaveLaw} from './law.ts'
-import {leaveEventSubjects, leaveToJudge, leaveTouched} from './leave.store.ts'
-import {capacities, leaveKinds, leavePath, returnGrounds} from './leave.ts'
-import {peopleOf} from './person.store.ts'
+import {leaveEventSubjects, leaveTouched} from './leave.store.ts'
+import {capacities, leaveKinds, returnGrounds} from './leave.ts'
+import {findLeaveForm} from './resolving-forms.ts'
 
 const day = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
 const number = (th: string, en: string) => ({type: 'number', label: {th, en}}) as const
@@ -57,17 +56,10 @@ export const leaveRuleSubject: RuleSubject = {
   subject,
   record: 'OfficialLeave',
   async facts(deps, which, on) {
-    const rows = await leaveToJudge(deps.db, which, on ?? deps.clock.today())
-    if (rows.length === 0) return []
-    const law = await leaveLaw(deps, deps.db)
-    const ids = rows.map(({officialId}) => officialId)
-    const people = await peopleOf(deps.db, ids)
-    return rows.map((row) => {
-      const person = people.get(row.officialId)!
-      return {id: row.id, label: person.name, unitId: person.unitId, facts: storedFactsOf(person, row, law)}
-    })
+    if (!(await hasAnyLeave(deps.db))) return []
+    return readLeaveToJudge(deps.db, which, await leaveLaw(deps, deps.db), on ?? deps.clock.today())
   },
-  mend: (id, fact) => `${leavePath(id)}${['signedAs', 'approver'].includes(fact) ? '/correction' : ''}`,
+  mend: findLeaveForm,
   mayMend: (ability, {unitId}) => can(ability, 'record', 'OfficialLeave', {unitId}),
   touchedBy: {hears: leaveEventSubjects, ids: leaveTouched},
   keeper: 'hr-head',

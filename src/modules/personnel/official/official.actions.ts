@@ -9,6 +9,7 @@ import {orderedProblems} from '../order/ordered-values.ts'
 import {positionsNamed} from '../position/position-link.store.ts'
 import {keepsPost, kindAndNumber} from '../position/position-link.ts'
 import {postProblems} from '../position/post-to-fill.ts'
+import {moveEvaluations} from '../probation/evaluation.store.ts'
 import {lockProvince, visibleUnit} from '../unit/unit.store.ts'
 import type {OfficialRead} from '../workbook/reading.ts'
 import {
@@ -159,6 +160,7 @@ async function carryOut(tx: Tx, row: OfficialRow, change: Correction, reason: st
   const isPosted = steps.some(({kind, step}) => kind === 'posting' && step.pending === 0)
   const changed = {...change.row, positionId: isPosted ? positionId : row.positionId, changedAt: tx.now}
   if (!(await unlessIdTaken(updateOfficial(tx.db, row, changed)))) throw conflict('official.form.changedMeanwhile')
+  await moveEvaluations(tx, row, changed)
   await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
   tx.record({...happened('corrected', changed), before, after, reason})
 }

@@ -14,6 +14,7 @@ import {type Directory, unitDirectory, unitFilter} from '../unit/unit-directory.
 import {onProbation, type ProbationRow} from './probation.store.ts'
 import {
   type Evaluations,
+  evaluationPath,
   evaluationsOf,
   fieldsOf,
   type ProbationFilter,
@@ -126,7 +127,7 @@ function itemOf(row: Probation, {directory, today, ability, orders, t}: Reading)
     last: evaluations.last,
     badge: {tone: tones[standing], label: standingText(row, today, t)},
     order: order ? {label: t(`order.state.${order.state}`), href: orderPath(order.orderId)} : null,
-    record: records ? `${officialPath(row.id)}/correction#f-probationEvaluations` : null,
+    record: records ? evaluationPath(row.id) : null,
     results: drafts
       ? (['probation-passed', 'probation-failed'] as const).map((kind) => ({
           label: t(`personnel.probation.order.${kind}`),

@@ -6,9 +6,15 @@ import type {LawNumbers} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
 import type {Query} from '../official/list/list.ts'
-import {officialsPath} from '../official/official.ts'
+import {officialPath, officialsPath} from '../official/official.ts'
 
 export const probationsPath = `${officialsPath}/probations`
+export const evaluationPath = (officialId: string): string => `${officialPath(officialId)}/probation-evaluation`
+
+export const probationRule = 'civil-service/probation-evaluated'
+
+/** The probation itself and each extension end with an evaluation. */
+export const evaluationStages = ['initial', 'extension', 'second-extension'] as const
 
 /** `all`: everybody on probation. `evaluated`: only the order with the result is missing. */
 export const probationTabs = ['all', 'overdue', 'coming', 'evaluated'] as const
@@ -27,18 +33,22 @@ export const fieldsOf = ({tab, unit}: ProbationFilter, without = ''): [string, s
 /** The basis of the due days: the rule for all evaluations, and the office's own setting for the first one. */
 export type ProbationLaw = {firstMonths: number; all: LawNumbers}
 
-export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
+export function readRule(deps: Deps, ruleId: string): Promise<LawNumbers> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
-  if (!ask) throw new Error('no slice knows the law')
+  if (!ask) throw new Error('no module knows the law')
+  return ask(deps, ruleId)
+}
+
+export async function probationLaw(deps: Deps): Promise<ProbationLaw> {
   const [firstMonths, all] = await Promise.all([
     readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
-    ask(deps, 'civil-service/probation-evaluated'),
+    readRule(deps, probationRule),
   ])
   return {firstMonths, all}
 }
 
 /** How many evaluations the law asked for on the first day of probation, which decides. */
-function evaluationsAsked({periods}: LawNumbers, day: Day): number {
+export function evaluationsAsked({periods}: LawNumbers, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
   return Number(period?.parameters.evaluations)
 }
@@ -60,11 +70,10 @@ export type Evaluations = {
 export function evaluationsOf({onProbationSince, ...row}: OnProbation, {firstMonths, all}: ProbationLaw): Evaluations {
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain
-  // the probation itself and each extension end with an evaluation
   const evaluations = evaluationsAsked(all, since)
-  const stages = [evaluations, evaluations + 1, evaluations + 2].slice(0, extensions + 1).flatMap((count) => {
-    const dueOn = all.dueOn({onProbationSince, probationEvaluations: count - 1, probationExtended: true})
-    return dueOn ? [{dueOn, done: row.probationEvaluations >= count}] : []
+  const stages = evaluationStages.slice(0, extensions + 1).flatMap((probationStage, extension) => {
+    const dueOn = all.dueOn({onProbationSince, probationStage})
+    return dueOn ? [{dueOn, done: row.probationEvaluations >= evaluations + extension}] : []
   })
   const first = {dueOn: addMonths(since, firstMonths), done: row.probationEvaluations > 0}
   return {first, last: stages.at(-1) ?? first, next: [first, ...stages].find(({done}) => !done)?.dueOn ?? null}

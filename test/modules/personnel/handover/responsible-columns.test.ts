@@ -22,6 +22,7 @@ const reasons: Record<string, string> = {
     'correction_request.* course_participant.* data_request.official_id decision.names decoration_proposal.* ' +
     'difference.* ethics_breach.* ethics_question.* file.subject_id former_file.* gift.* handover_notice.* import_row.* ' +
     'individual_plan.official_id interest.* item_party.* keyed_line.* legal_hold.person official_certification.* ' +
+    'probation_evaluation.* ' +
     'official_circumstance_past.* official_entry.* official_leave.* official_leave_total.* official_posting.* ' +
     'official_salary.* official_status.* personnel_order_line.official_id post_change.* salary_line.* succession.*',
   'repeats the account beside it': 'assessment_assessor.assessor_id',

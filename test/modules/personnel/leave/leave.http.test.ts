@@ -343,13 +343,16 @@ test('the yearly table has approved days, and tells none from not recorded', asy
   t.regex(JSON.stringify(await parseSheet(await book.bytes())), /สมชาย.*อารี/)
 })
 
-test('the checks judge leave that is not over', async (t) => {
+test('the checks keep the breach of a finished leave, and store nothing for other finished leave', async (t) => {
   const {deps, id} = await leaveOffice(t)
-  await leaveIn(deps, id, ['sick', '2026-10-01', '2026-11-15'])
+  const lawful = await leaveIn(deps, id, ['personal', '2026-12-01', '2026-12-01'])
+  const finished = await leaveIn(deps, id, ['sick', '2026-10-01', '2026-11-23'])
   const long = await leaveIn(deps, id, ['sick', '2027-01-04', '2027-02-02'])
   await checkAll(deps)
   const results = deps.db.selectFrom('ruleResult').select(['subjectId', 'ruleId']).where('subject', '=', 'leave')
-  t.deepEqual(await results.where('outcome', '=', 'breached').execute(), [
+  t.deepEqual(await results.where('subjectId', '=', lawful).execute(), [])
+  t.deepEqual(await results.where('outcome', '=', 'breached').orderBy('subjectId').execute(), [
+    {subjectId: finished, ruleId: 'prime-minister/sick-leave-certificate'},
     {subjectId: long, ruleId: 'prime-minister/sick-leave-certificate'},
   ])
 })

@@ -3,6 +3,7 @@
 import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton, type Fact, fact} from '#web'
+import {evaluationPath} from '../../probation/probation.ts'
 import type {Dated} from '../../tables.ts'
 import {type Directory, labelOn} from '../../unit/unit-directory.ts'
 import {officialPath, postName} from '../official.ts'
@@ -159,7 +160,7 @@ function stretchOf(from: Day, to: Day, t: Translate): string {
 }
 
 /** Probation, absence and a disciplinary case, each only if the official has one. */
-export function followedUp(row: OfficialRow, may: May, locale: Locale): Fact[] {
+export function followedUp(row: OfficialRow, may: May, locale: Locale, mayCorrect: boolean): Fact[] {
   const {t} = locale
   const facts: Fact[] = []
   if (row.onProbationSince !== null && may('onProbationSince')) {
@@ -168,6 +169,8 @@ export function followedUp(row: OfficialRow, may: May, locale: Locale): Fact[] {
     const note = row.probationExtended === 1 ? `${counted} · ${extended}` : counted
     facts.push(dayFact('onProbationSince', row.onProbationSince, note, locale))
   }
+  if (mayCorrect && (row.onProbationSince !== null || row.probationEvaluations > 0))
+    facts.push(fact(t('probationEvaluation.many'), t('probationEvaluation.link'), {href: evaluationPath(row.id)}))
   if (row.absentSince !== null && may('absentSince')) {
     const cause = row.absenceExcused === null ? 'unknown' : row.absenceExcused === 1 ? 'yes' : 'no'
     facts.push(dayFact('absentSince', row.absentSince, t(`official.excused.${cause}`), locale))

@@ -144,7 +144,7 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     values: valuesOfToday(file, may),
     notices: noticesOf(file, may, today, t),
     person: personFacts(file, may, t),
-    followUp: followedUp(row, may, {lang, t}),
+    followUp: followedUp(row, may, {lang, t}, allowed.correct),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
     reveal: allowed.reveal && revealed === undefined ? revealOf(path, t) : null,
     days: daysOf(row, file.rows.status, may, {lang, t, today}),

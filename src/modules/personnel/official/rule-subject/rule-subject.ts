@@ -1,5 +1,5 @@
 import type {Fact, Subject, Term} from '#core/rules'
-import type {Day} from '#thai'
+import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {retirementDay} from '../../retirement/retirement.ts'
 import type {CircumstancePastTable, OfficialTable} from '../../tables.ts'
@@ -41,6 +41,33 @@ const oneMore: Term = {
   compute: ({than}) => (than as number) + 1,
 }
 
+const monthsParameter = {from: 'parameter', type: 'int'} as const
+
+/** The last day of a stage of probation. */
+const probationStageEnd: Term = {
+  gives: 'date',
+  params: {
+    since: {from: 'fact', type: 'date'},
+    stage: {from: 'fact', type: 'text'},
+    initial: monthsParameter,
+    extension: monthsParameter,
+    inAll: monthsParameter,
+  },
+  words: {
+    th: '{{initial}} เดือนนับแต่{{since}} ({{extension}} เดือนสำหรับการขยายเวลาครั้งแรก และ {{inAll}} เดือนสำหรับขั้นตอนหลังจากนั้น)',
+    en: '{{initial}} months after {{since}} ({{extension}} for the first extension, and {{inAll}} for later stages)',
+  },
+  compute: ({since, stage, initial, extension, inAll}) =>
+    addMonths(since as Day, Number(stage === 'initial' ? initial : stage === 'extension' ? extension : inAll)),
+}
+
+const stageKeys = {
+  initial: 'probationEvaluation.stage.initial',
+  extension: 'probationEvaluation.stage.extension',
+  'second-extension': 'probationEvaluation.stage.secondExtension',
+  result: 'probationEvaluation.stage.result',
+}
+
 export const official: Subject = {
   name: 'official',
   label: {th: 'บุคลากร', en: 'official'},
@@ -65,6 +92,25 @@ export const official: Subject = {
       absent: false,
       label: {th: 'การขยายเวลาทดลองปฏิบัติหน้าที่ราชการครั้งที่สอง', en: 'probation extended a second time'},
     },
+    probationStage: {
+      type: 'text',
+      values: Object.keys(stageKeys),
+      valueKeys: stageKeys,
+      absent: 'initial',
+      ofOccurrence: true,
+      label: {th: 'ขั้นตอนของการทดลองปฏิบัติหน้าที่ราชการ', en: 'stage of probation'},
+    },
+    probationStepOn: {
+      type: 'date',
+      ofOccurrence: true,
+      label: {th: 'วันที่ประเมินหรือมีคำสั่งผลการทดลอง', en: 'date of the probation evaluation or order'},
+    },
+    probationRecordedOn: {
+      type: 'date',
+      absent: null,
+      ofOccurrence: true,
+      label: {th: 'วันที่บันทึกการประเมินซึ่งไม่ได้ระบุวันที่', en: 'day an undated evaluation was recorded'},
+    },
     absentSince: {type: 'date', label: {th: 'วันแรกที่ขาดราชการ', en: 'first day of absence'}},
     absenceExcused: {type: 'flag', label: {th: 'เหตุอันสมควรของการขาดราชการ', en: 'absence excused'}},
     disciplinaryCaseOpenedOn: {
@@ -75,7 +121,7 @@ export const official: Subject = {
       },
     },
   },
-  terms: {retirementDay: retirementDayTerm, oneMore},
+  terms: {retirementDay: retirementDayTerm, oneMore, probationStageEnd},
 }
 
 /**

@@ -223,3 +223,13 @@ export const linesUndone = (db: Reader, actions: readonly OrderAction[], after: 
     .where('undoing.effectiveOn', '>', after)
     .where('line.action', 'in', actions)
     .execute()
+
+/** Reads the order of a line, with the line's official. */
+export const orderOfLine = (db: Reader, lineId: string) =>
+  db
+    .selectFrom('personnelOrderLine as line')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+    .selectAll('personnelOrder')
+    .select('line.officialId')
+    .where('line.id', '=', lineId)
+    .executeTakeFirst()

@@ -2,8 +2,9 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
-import {appoints, linePath, type OrderAction, orderPowers, resigns} from '../order.ts'
+import {appoints, type OrderAction, orderPowers, resigns} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
+import {findLineForm} from './resolving-forms.ts'
 import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched, linesUndone} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
 
@@ -84,29 +85,13 @@ const lineRuleSubject = (
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
   turningDays: (db, after) => linesUndone(db, actions, after),
-  mend: (id, fact) => `${linePath(id)}/facts${places[fact] ?? ''}`,
+  mend: findLineForm,
   within: (db, {subject: page, id}) => (page in pages ? lineIdsWithin(db, pages[page] ?? 'orderId', id) : null),
   touchedBy: {hears: ['Order', 'Official'], ids: linesTouched(actions)},
 })
 
 /** The pages that show the results of lines, and the column by which each finds its lines. */
 const pages: Readonly<Record<string, 'orderId' | 'officialId'>> = {Order: 'orderId', Official: 'officialId'}
-
-/**
- * The form field for each fact that can be answered on the page for a line's facts. Facts from the order itself are
- * not changed there.
- */
-const places: Readonly<Record<string, string>> = {
-  orderedBy: '#f-orderedBy',
-  delegationCited: '#f-delegationCited',
-  consentOnFile: '#f-consent',
-  provincialService: '#f-administration',
-  toLevelRank: '#f-lowerLevel',
-  fromLevelRank: '#f-lowerLevel',
-  submittedOn: '#f-submittedOn',
-  heldDays: '#f-heldDays',
-  politicalOrElection: '#f-politicalOrElection',
-}
 
 /** Their facts are kept with the declarations of interests. */
 export const rulesOfListedPosts = ['anti-corruption/post-change-notified', 'anti-corruption/interests-given-up']

@@ -93,10 +93,12 @@ test('an id sealed with a key that is lost is not known, and stops neither a che
 
 test('whatever a rule finds missing can be put right at its place in the form', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
+  const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
-  for (const fact of Object.keys(subject.facts)) {
-    const [path = '', place = ''] = officialRuleSubject.mend(people[0]?.id ?? '', fact).split('#')
+  const context = {deps, caller, unitId, ruleId: 'office/own-rule', occurrence: '', isPast: false}
+  for (const fact of Object.keys(subject.facts).filter((name) => !subject.facts[name]?.ofOccurrence)) {
+    const link = await officialRuleSubject.mend(people[0]?.id ?? '', fact, context)
+    const [path = '', place = ''] = (typeof link === 'string' ? link : link.href).split('#')
     const form = await client.get(path)
     t.is(form.status, 200)
     t.true(form.text.includes(`id="${place}"`), fact)

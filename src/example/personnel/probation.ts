@@ -1,0 +1,14 @@
+import {type Caller, type Deps, transact} from '#core'
+import {saveEvaluation} from '#modules/personnel/probation/evaluation.actions.ts'
+import {addDays, addMonths} from '#thai'
+
+/** Dates the evaluations that a file counts: one a week before the end of each quarter of the probation. */
+export async function dateEvaluations(deps: Deps, caller: Caller, id: string): Promise<void> {
+  const row = await deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+  const since = row.onProbationSince
+  for (let number = 1; since && number <= row.probationEvaluations; number += 1) {
+    const evaluatedOn = addDays(addMonths(since, 3 * number), -7)
+    const input = {evaluation: `${since}/${number}`, evaluatedOn, remove: false, reason: null}
+    await transact(deps, caller, (tx) => saveEvaluation(tx, id, input, row.version + number - 1))
+  }
+}

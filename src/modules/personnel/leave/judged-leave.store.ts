@@ -1,0 +1,128 @@
+// Selects the leave that has stored results: what waits, is not over, or breaches a rule.
+import {setImmediate} from 'node:timers/promises'
+import {type Batch, type Reader, readBatch} from '#core'
+import {idsOf} from '#lib'
+import type {Day} from '#thai'
+import {leftService} from '../official/official-status.ts'
+import {storedFactsOf} from './balance.ts'
+import {firstHalf} from './days.ts'
+import type {LeaveLaw} from './law.ts'
+import {activeStates, leaveEventSubjects} from './leave.store.ts'
+import {capacities} from './leave.ts'
+import {selectNearLimit} from './near-limit.ts'
+import {peopleOf} from './person.store.ts'
+import type {LeaveTable} from './tables.ts'
+
+const active = (db: Reader) => db.selectFrom('officialLeave').where('state', 'in', activeStates)
+
+const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) => state === 'waiting' || toDay >= day
+
+/** Reads the facts of some leave, and omits finished leave that breaches no rule. */
+async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
+  const rows = await readBatch(active(db).selectAll(), 'id', {ids})
+  if (rows.length === 0) return []
+  const people = await peopleOf(
+    db,
+    rows.map(({officialId}) => officialId),
+  )
+  return rows.flatMap((row) => {
+    const person = people.get(row.officialId)!
+    const facts = storedFactsOf(person, row, law)
+    return isOpen(row, day) || law.isBreached(facts, day)
+      ? [{id: row.id, label: person.name, unitId: person.unitId, facts}]
+      : []
+  })
+}
+
+const readUndecidedOrMissigned = (db: Reader) =>
+  active(db)
+    .select('id')
+    .where((where) =>
+      where.or([
+        where('state', '=', 'waiting'),
+        ...capacities.flatMap((approver, at) =>
+          approver === 'none' ? [] : where('approver', '=', approver).and('signedAs', 'in', capacities.slice(0, at)),
+        ),
+      ]),
+    )
+    .execute()
+
+/** For each official who has ever left the service, the day of the latest change of status. */
+async function readLatestReturns(db: Reader) {
+  const statuses = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
+  const rows = await statuses
+    .select(['officialId', 'validFrom'])
+    .where('status', '<>', leftService)
+    .where('officialId', 'in', statuses.select('officialId').where('status', '=', leftService))
+    .orderBy('validFrom')
+    .execute()
+  return new Map(rows.map(({officialId, validFrom}) => [officialId, validFrom]))
+}
+
+const officialsPerScan = 500
+
+/** Finds the ids of all leave that may need results, in order of id. */
+async function findCandidates(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
+  const found = new Set(idsOf(await readUndecidedOrMissigned(db)))
+  const returns = await readLatestReturns(db)
+  const officials = await db
+    .selectFrom('official')
+    .select(['id', 'personnelType', 'enteredOn'])
+    .where('id', 'in', db.selectFrom('officialLeave').select('officialId'))
+    .execute()
+  for (let from = 0; from < officials.length; from += officialsPerScan) {
+    const batch = officials.slice(from, from + officialsPerScan)
+    const rows = await db
+      .selectFrom('officialLeave')
+      .select(['id', 'officialId', 'kind', 'fromDay', 'toDay', 'startsAtNoon', 'endsAtNoon'])
+      .where('officialId', 'in', idsOf(batch))
+      // Asking for the active states would make the embedded database read by the index of states.
+      .where('state', 'not in', ['refused', 'cancelled'])
+      .execute()
+    for (const {id, toDay} of rows) if (toDay >= day) found.add(id)
+    const byOfficial = Map.groupBy(rows, ({officialId}) => officialId)
+    for (const {id, personnelType, enteredOn} of batch) {
+      const leaves = (byOfficial.get(id) ?? []).sort((one, other) => firstHalf(one) - firstHalf(other))
+      const backOn = returns.get(id) ?? enteredOn
+      const latestStartOn = backOn > enteredOn ? backOn : enteredOn
+      for (const leave of selectNearLimit(leaves, {personnelType, latestStartOn}, law)) found.add(leave.id)
+    }
+    await setImmediate()
+  }
+  return [...found].sort()
+}
+
+type Scan = {day: Day; lastEventId: string; ids: string[]}
+
+/** The latest scan of each database. A check reads its batches in transactions, which the common cache does not serve. */
+const scans = new WeakMap<object, Scan>()
+
+/** Scans for the first batch of a check. Later batches reuse the scan until a relevant record or rule changes. */
+async function candidatesAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
+  const {adapter} = db.getExecutor()
+  let scan = scans.get(adapter)
+  if (after === null || scan?.day !== day || (await isOutdated(db, scan))) {
+    const last = await db.selectFrom('event').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst()
+    scan = {day, lastEventId: last?.id ?? '', ids: await findCandidates(db, law, day)}
+    scans.set(adapter, scan)
+  }
+  return scan.ids.filter((id) => id > (after ?? ''))
+}
+
+async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
+  const events = await db.selectFrom('event').select('subject').where('id', '>', lastEventId).execute()
+  return events.some(({subject}) => [...leaveEventSubjects, 'OfficeParameter', 'RuleChange'].includes(subject))
+}
+
+/** Reads one batch of leave for a check. */
+export async function readLeaveToJudge(db: Reader, which: Batch, law: LeaveLaw, day: Day) {
+  if ('ids' in which) return readRecords(db, which.ids, law, day)
+  const ids = await candidatesAfter(db, which.after, law, day)
+  const records = []
+  while (ids.length > 0 && records.length < which.limit)
+    records.push(...(await readRecords(db, ids.splice(0, which.limit), law, day)))
+  return records.slice(0, which.limit)
+}
+
+export const hasAnyLeave = async (db: Reader): Promise<boolean> =>
+  (await db.selectFrom('officialLeave').select('id').limit(1).executeTakeFirst()) !== undefined

@@ -1,0 +1,14 @@
+import type {RuleSubject} from '#core/rules'
+import {visibleLeave} from './leave.store.ts'
+import {leavePath} from './leave.ts'
+import {may} from './waiting.ts'
+
+/** Finds the form that resolves a result about a leave. Short notice of an ordination is waived by the approval. */
+export const findLeaveForm: RuleSubject['mend'] = async (id, _, {deps, caller: {ability}, ruleId}) => {
+  const row = await visibleLeave(deps.db, ability, id)
+  const needsDecision = row?.state === 'waiting' && ruleId === 'prime-minister/ordination-leave'
+  return {
+    href: `${leavePath(id)}/${needsDecision ? 'decision' : 'correction'}`,
+    isAllowed: row !== undefined && ['waiting', 'approved'].includes(row.state) && may(ability, 'record', row),
+  }
+}

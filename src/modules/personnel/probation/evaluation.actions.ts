@@ -1,0 +1,81 @@
+import {assertUnchanged, type Tx} from '#core'
+import {invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
+import type {Day} from '#thai'
+import {problemAt} from '#web/fields'
+import {requireCorrect} from '../official/official.actions.ts'
+import {fieldsChanged} from '../official/official-correction.ts'
+import {lockVisibleOfficial, updateOfficial} from '../official/official-file.store.ts'
+import {archiveCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
+import {evaluations, readEvaluations} from './evaluation.store.ts'
+import {readProbations} from './history.store.ts'
+import type {Probation} from './history.ts'
+
+/** The limit of the counter in the official's form. */
+const maxEvaluations = 20
+
+/** Lists the evaluations that can be given a date: those that are counted, and the next one of each probation. */
+export const evaluationChoices = (probations: readonly Probation[]) =>
+  probations.flatMap((probation) =>
+    [...probation.evaluations, null].slice(0, maxEvaluations).map((stored, index) => ({
+      value: `${probation.since}/${index + 1}`,
+      number: index + 1,
+      probation,
+      stored,
+    })),
+  )
+
+export type EvaluationChoice = ReturnType<typeof evaluationChoices>[number]
+
+type EvaluationInput = {evaluation: string; evaluatedOn: Day | null; remove: boolean; reason: string | null}
+
+function validateEvaluation(
+  choice: EvaluationChoice,
+  {evaluatedOn, remove, reason}: EvaluationInput,
+  today: Day,
+): Problem[] {
+  const {probation, number, stored} = choice
+  const problems = stored?.evaluatedOn && !reason ? [problemAt('reason', 'form.required')] : []
+  if (remove) return stored?.evaluatedOn ? problems : [problemAt('remove', 'probationEvaluation.problem.undated')]
+  if (!evaluatedOn) return [problemAt('evaluatedOn', 'form.required'), ...problems]
+  const dates = probation.evaluations.map((evaluation) => evaluation.evaluatedOn)
+  const from = dates.slice(0, number - 1).findLast(Boolean) ?? probation.since
+  const to = dates.slice(number).find(Boolean) ?? today
+  if (from <= evaluatedOn && evaluatedOn <= to) return problems
+  return [problemAt('evaluatedOn', 'probationEvaluation.problem.outside', {from, to}), ...problems]
+}
+
+/**
+ * Records, corrects or withdraws the date of one evaluation, and keeps the counter in the file in step.
+ * @throws Refusal not-found, forbidden, conflict, invalid
+ */
+export async function saveEvaluation(
+  tx: Tx,
+  officialId: string,
+  input: EvaluationInput,
+  version: number,
+): Promise<void> {
+  const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
+  requireCorrect(tx, row)
+  assertUnchanged({version: row.version}, version)
+  const probations = (await readProbations(tx.db, [row])).get(officialId) ?? []
+  const choice = evaluationChoices(probations).find(({value}) => value === input.evaluation)
+  if (!choice) throw invalidField('evaluation', 'form.choiceUnknown')
+  const problems = validateEvaluation(choice, input, tx.today)
+  if (problems.length > 0) throw invalid(problems)
+
+  const {probation, number} = choice
+  const evaluatedOn = input.remove ? null : input.evaluatedOn
+  const changed = {...row, changedAt: tx.now}
+  if (probation.ownsCounter && number >= probation.evaluations.length)
+    changed.probationEvaluations = evaluatedOn ? number : number - 1
+  await updateOfficial(tx.db, row, changed)
+  await archiveCircumstances(tx.db, row, changed, {id: newId(), untilDay: tx.today, now: tx.now})
+
+  const existing = (await readEvaluations(tx.db, [officialId])).find(
+    (evaluation) => evaluation.probationSince === probation.since && evaluation.number === number,
+  )
+  const event = {...fieldsChanged(row, changed), unitId: row.unitId, ...(input.reason && {reason: input.reason})}
+  const key = {officialId, probationSince: probation.since, number}
+  if (evaluatedOn) await evaluations.put(tx, existing, {...key, evaluatedOn}, 'corrected', event)
+  else await evaluations.remove(tx, orNotFound(existing), 'corrected', event)
+}

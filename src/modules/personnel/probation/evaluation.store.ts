@@ -1,0 +1,24 @@
+import {type Reader, readInBatches, type Tx, withEvents} from '#core'
+import type {OfficialTable} from '../tables.ts'
+
+export const evaluations = withEvents('probationEvaluation', {
+  subject: 'Official',
+  of: 'officialId',
+  event: 'personnel.official',
+  as: {probationSince: 'onProbationSince', number: 'probationEvaluationNumber', evaluatedOn: 'probationEvaluatedOn'},
+  known: ['number'],
+})
+
+/** Reads the dated evaluations of some officials, without checking any permission. */
+export const readEvaluations = (db: Reader, officialIds: string[]) =>
+  readInBatches(officialIds, (ids) =>
+    db.selectFrom('probationEvaluation').selectAll().where('officialId', 'in', ids).orderBy('id'),
+  )
+
+/** Keeps the evaluations with their probation when its first day is corrected. The caller records the event. */
+export async function moveEvaluations(tx: Tx, before: OfficialTable, {onProbationSince}: OfficialTable): Promise<void> {
+  if (!before.onProbationSince || !onProbationSince || before.onProbationSince === onProbationSince) return
+  for (const row of await readEvaluations(tx.db, [before.id]))
+    if (row.probationSince === before.onProbationSince)
+      await evaluations.update(tx, row, {probationSince: onProbationSince})
+}

@@ -1,0 +1,45 @@
+import {type Reader, type Recorded, readInBatches} from '#core'
+import {idsOf} from '#lib'
+import {pastCircumstances} from '../official/rule-subject/rule-subject.past.store.ts'
+import {readEvaluations} from './evaluation.store.ts'
+import {listProbations, type Probation, type Probationer} from './history.ts'
+
+const resultActions = ['probation-passed', 'probation-failed'] as const
+
+/** Reads the running and ended probations of some officials, without checking any permission. */
+export async function readProbations(db: Reader, rows: readonly Probationer[]): Promise<Map<string, Probation[]>> {
+  const ids = idsOf(rows)
+  const past = await pastCircumstances(db, ids)
+  const dated = Map.groupBy(await readEvaluations(db, ids), ({officialId}) => officialId)
+  const orders = Map.groupBy(await readResultOrders(db, ids), ({officialId}) => officialId)
+  return new Map(
+    rows.map((row) => [
+      row.id,
+      listProbations(row, past.get(row.id) ?? [], dated.get(row.id) ?? [], orders.get(row.id) ?? []),
+    ]),
+  )
+}
+
+/** Finds the officials whose order on the result of probation has changed, since its date may have been corrected. */
+export async function officialsOfResultOrders(db: Reader, events: readonly Recorded[]): Promise<string[]> {
+  const lines = await readInBatches(new Set(events.map(({subjectId}) => subjectId)), (ids) =>
+    db
+      .selectFrom('personnelOrderLine')
+      .select('officialId')
+      .where('orderId', 'in', ids)
+      .where('action', 'in', resultActions),
+  )
+  return lines.map(({officialId}) => officialId)
+}
+
+const readResultOrders = (db: Reader, officialIds: string[]) =>
+  readInBatches(officialIds, (ids) =>
+    db
+      .selectFrom('personnelOrderLine as line')
+      .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
+      .select(['line.officialId', 'line.action', 'line.heldBefore', 'orderedOn', 'effectiveOn'])
+      .where('line.officialId', 'in', ids)
+      .where('line.action', 'in', resultActions)
+      .where('state', '=', 'applied')
+      .orderBy('effectiveOn'),
+  )

@@ -1,0 +1,75 @@
+// Reconstructs an official's probations from the file, its former values, the dated evaluations and the orders.
+import {bangkokDay, type Day} from '#thai'
+import type {CircumstancePastTable, OfficialTable, ProbationEvaluationTable} from '../tables.ts'
+import type {OnProbation} from './probation.ts'
+
+export type Probationer = OnProbation & Pick<OfficialTable, 'id' | 'createdAt' | 'changedAt'>
+
+type ResultOrder = {action: string; heldBefore: string | null; orderedOn: Day | null; effectiveOn: Day}
+
+/** An evaluation without a stated date was made on or before `recordedOn`, when the file already counted it. */
+export type ProbationEvaluation = {evaluatedOn: Day | null; recordedOn: Day}
+
+export type Probation = {
+  since: Day
+  extensions: number
+  evaluations: ProbationEvaluation[]
+  /** The date of the order on the result. */
+  decidedOn: Day | null
+  hasPassed: boolean
+  /** The day on which the file ceased to show the probation. */
+  closedOn: Day | null
+  /** Whether the counter in the file belongs to this probation. */
+  ownsCounter: boolean
+}
+
+/**
+ * Lists the probations, oldest first. A probation that was removed from the file without an order or a dated evaluation
+ * was entered by mistake, and is left out.
+ */
+export function listProbations(
+  row: Probationer,
+  past: readonly CircumstancePastTable[],
+  dated: readonly ProbationEvaluationTable[],
+  orders: readonly ResultOrder[],
+): Probation[] {
+  const passedSince = ({heldBefore}: ResultOrder): Day | null => JSON.parse(heldBefore ?? '{}').onProbationSince ?? null
+  const named = [row.onProbationSince, ...orders.map(passedSince), ...dated.map(({probationSince}) => probationSince)]
+  const starts = [...new Set(named)].filter((day) => day !== null).sort()
+  const states = past.toSorted((one, other) => one.recordedAt.localeCompare(other.recordedAt))
+  return starts.map((since) => {
+    const isInFile = since === row.onProbationSince
+    // An order on the result empties the first day and leaves the counter.
+    const ownsCounter = isInFile || (!row.onProbationSince && since === starts.at(-1) && row.probationEvaluations > 0)
+    const archived = states.findLast(({onProbationSince}) => onProbationSince === since)
+    const state = ownsCounter ? row : archived
+    const own = dated.filter(({probationSince}) => probationSince === since)
+    const count = Math.max(state?.probationEvaluations ?? 0, ...(isInFile ? [] : own.map(({number}) => number)))
+    const passed = orders.find((order) => passedSince(order) === since)
+    const order =
+      passed ?? orders.find(({action, effectiveOn}) => action === 'probation-failed' && effectiveOn >= since)
+    return {
+      since,
+      extensions: state ? state.probationExtended + state.probationExtendedAgain : 0,
+      evaluations: Array.from({length: count}, (_, index) => ({
+        evaluatedOn: own.find(({number}) => number === index + 1)?.evaluatedOn ?? null,
+        recordedOn: firstCountedOn(row, states, since, index + 1),
+      })),
+      decidedOn: order ? (order.orderedOn ?? order.effectiveOn) : null,
+      hasPassed: passed !== undefined,
+      closedOn: isInFile ? null : (archived?.untilDay ?? since),
+      ownsCounter,
+    }
+  })
+}
+
+/** Finds the first day on which the file is known to have counted an evaluation. */
+function firstCountedOn(row: Probationer, past: readonly CircumstancePastTable[], since: Day, number: number): Day {
+  const states = [...past, row]
+  const last = states.findLastIndex(({onProbationSince}) => onProbationSince === since)
+  // Each state began when the state before it was archived. A count that was lowered again proves nothing.
+  const first = states.findLastIndex((state, index) => index <= last && state.probationEvaluations < number) + 1
+  const instants = [row.createdAt, ...past.map(({recordedAt}) => recordedAt)].slice(first, last + 2)
+  const days = first <= last ? instants.map((instant) => bangkokDay(instant)) : []
+  return days.find((day) => day > since) ?? bangkokDay(row.changedAt)
+}

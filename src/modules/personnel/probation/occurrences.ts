@@ -1,0 +1,50 @@
+// The steps of a probation as occurrences of the rule on evaluations.
+import type {Facts, LawNumbers, Occurrence} from '#core/rules'
+import type {Day} from '#thai'
+import type {Probation, ProbationEvaluation} from './history.ts'
+import {evaluationStages, evaluationsAsked} from './probation.ts'
+
+const stageNames = {
+  initial: '',
+  extension: 'ขยายเวลาครั้งที่ 1',
+  'second-extension': 'ขยายเวลาครั้งที่ 2',
+  result: 'คำสั่งผลการทดลอง',
+}
+
+type Stage = keyof typeof stageNames
+
+/** The first stage of the first probation has no key, like the single result that earlier releases stored. */
+export const stageKey = (index: number, stage: Stage): string =>
+  index === 0 && stage === 'initial' ? '' : `${index + 1}-${stage}`
+
+export const isResultKey = (key: string): boolean => key.endsWith('-result')
+
+function evaluationFacts(evaluation: ProbationEvaluation | undefined): Facts {
+  if (evaluation?.evaluatedOn === null) return {probationRecordedOn: evaluation.recordedOn}
+  return {probationStepOn: evaluation?.evaluatedOn ?? null}
+}
+
+/** Lists the steps that an official's probations owe. `leftOn` is the day on which the official left the service. */
+export const probationOccurrences = (
+  probations: readonly Probation[],
+  law: LawNumbers,
+  leftOn: Day | null,
+): Occurrence[] =>
+  probations.flatMap(({since, extensions, evaluations, decidedOn, hasPassed, closedOn}, index) => {
+    const endedOn = closedOn ?? leftOn
+    const required = evaluationsAsked(law, since)
+    const step = (stage: Stage, facts: Facts): Occurrence => ({
+      key: stageKey(index, stage),
+      name: stageNames[stage],
+      facts: {onProbationSince: since, probationEvaluations: evaluations.length, probationStage: stage, ...facts},
+      hasLapsed: endedOn !== null,
+    })
+    const steps = evaluationStages
+      .slice(0, extensions + 1)
+      .map((stage, extension) => step(stage, evaluationFacts(evaluations[required + extension - 1])))
+    const awaitsOrder = closedOn === null && evaluations.length >= required + extensions
+    if (decidedOn || awaitsOrder) steps.push(step('result', {probationStepOn: decidedOn}))
+    if (endedOn === null || hasPassed) return steps
+    // A probation that was broken off does not owe the steps that still had time.
+    return steps.filter(({facts}) => facts.probationStepOn !== null || (law.dueOn(facts) ?? endedOn) < endedOn)
+  })

@@ -1,0 +1,5 @@
+import test from 'ava'
+import {rows} from './rows/personnel.ts'
+import {testRows} from './scenarios.ts'
+
+testRows(test, rows)

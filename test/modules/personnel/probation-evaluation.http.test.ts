@@ -1,0 +1,80 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {evaluationPath, probationRule} from '#modules/personnel/probation/probation.ts'
+import {formAt} from '../../duties/linked-form.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {officeWithFile} from '../../support/personnel/probation.ts'
+
+const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
+const leaving = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '2027-01-15'}
+const states = async (deps: Deps, rule = probationRule) =>
+  (await checkedResults({deps}, rule, {full: true})).map(({state}) => state)
+
+test('a late evaluation stays late after probation and service end, until its date is corrected', async (t) => {
+  const {deps, evaluate, pass, change} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-02')
+  t.deepEqual(await states(deps), ['late', 'due'])
+  await pass('2027-01-15')
+  t.deepEqual(await states(deps), ['late', 'met'])
+  await change(leaving)
+  t.deepEqual(await states(deps), ['late', 'met'])
+  await evaluate('2026-12-01', {evaluation: '2026-06-01/2', reason: 'พิมพ์ผิด'})
+  t.deepEqual(await states(deps), [])
+})
+
+test('a dated evaluation follows a corrected first day, and outlasts emptied fields', async (t) => {
+  const {deps, evaluate, change} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-20')
+  await change({onProbationSince: '2026-06-10'})
+  await change({onProbationSince: '', probationEvaluations: ''})
+  t.like(await checkedResults({deps}, probationRule), [{state: 'late', dueOn: '2026-12-10'}])
+})
+
+test('an evaluation that was counted after the deadline is undecided until the linked form dates it', async (t) => {
+  const {deps, owner} = await officeWithFile(t, {...overdue, probationEvaluations: '2'})
+  const result = (await checkedResults({deps}, probationRule)).find(({state}) => state === 'undecided')
+  const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
+  t.deepEqual(await htmlProblems((await owner.get(mend.href)).text), [])
+  await formAt(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
+  t.deepEqual(await states(deps), ['met', 'due'])
+})
+
+test('an evaluation that was counted before the deadline stays met after later changes', async (t) => {
+  const {deps, pass} = await officeWithFile(t, {onProbationSince: '2026-07-15', probationEvaluations: '2'})
+  setToday(deps, '2027-02-01')
+  await pass('2027-02-01')
+  t.deepEqual(await states(deps), ['met', 'met'])
+})
+
+test('leaving the service keeps the breaches that had arisen, and creates none', async (t) => {
+  for (const [onProbationSince, absentSince, expected] of [
+    ['2026-06-01', '2026-12-01', ['past']],
+    ['2026-08-01', '2027-01-10', []],
+  ] as const) {
+    const {deps} = await officeWithFile(t, {onProbationSince, absentSince, absenceExcused: 'no', ...leaving})
+    setToday(deps, '2027-12-01')
+    t.deepEqual(await states(deps), [...expected])
+    t.deepEqual(await states(deps, 'civil-service/absence-over-15-days'), [...expected])
+  }
+})
+
+test('impossible dates and unexplained corrections are refused, and a withdrawal reopens the duty', async (t) => {
+  const {deps, owner, id, as, evaluate} = await officeWithFile(t, overdue)
+  await evaluate('2026-12-01')
+  const version = String((await owner.getJson(evaluationPath(id))).json().form.version)
+  for (const [number, evaluatedOn, field] of [
+    [1, '2026-05-31', 'evaluatedOn'],
+    [1, '2026-12-02', 'evaluatedOn'],
+    [3, '2027-01-16', 'evaluatedOn'],
+    [3, '', 'evaluatedOn'],
+    [4, '2027-01-10', 'evaluation'],
+    [2, '2026-11-30', 'reason'],
+  ] as const) {
+    const {text} = await owner.post(evaluationPath(id), {evaluation: `2026-06-01/${number}`, evaluatedOn, version})
+    t.true(text.includes(`href="#f-${field}"`), `${number} ${evaluatedOn}`)
+  }
+  t.is((await (await as({roles: ['unit-head']})).get(evaluationPath(id))).status, 403)
+  await evaluate('', {evaluation: '2026-06-01/2', remove: 'yes', reason: 'ผิดคน'})
+  t.deepEqual(await states(deps), ['open'])
+})
