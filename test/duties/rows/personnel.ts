@@ -1,6 +1,7 @@
 import {correct} from '../../support/personnel/official-form.ts'
 import {idOf} from '../../support/personnel/personnel-file.ts'
 import {officeWithFile} from '../../support/personnel/probation.ts'
+import {formAt} from '../linked-form.ts'
 import type {BreachRow, DeadlineRow, Rows} from '../row.ts'
 
 type Typed = Record<string, string>
@@ -33,7 +34,17 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
     const {deps, owner, id} = await officeWithFile(t)
     const {location} = await owner.post('/personnel/orders', {subject: 'คำสั่ง', effectiveOn: '2027-02-01', ...heading})
     t.is((await owner.post(`${location}/lines`, {officialId: id, ...line})).status, 303)
-    return {deps, owner, resolve: (form) => form.send(right)}
+    return {
+      deps,
+      owner,
+      async resolve(form) {
+        await form.send(right)
+        if (!right.toPositionLevel) return
+        // A changed line may name another post, so HR states its administration again.
+        const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
+        await formAt(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({administration: 'provincial'})
+      },
+    }
   },
 })
 

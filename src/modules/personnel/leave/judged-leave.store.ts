@@ -5,7 +5,6 @@ import {idsOf} from '#lib'
 import type {Day} from '#thai'
 import {leftService} from '../official/official-status.ts'
 import {storedFactsOf} from './balance.ts'
-import {firstHalf} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {activeStates, leaveEventSubjects} from './leave.store.ts'
 import {capacities} from './leave.ts'
@@ -61,15 +60,11 @@ async function readLatestReturns(db: Reader) {
 
 const officialsPerScan = 500
 
-/** Finds the ids of all leave that may need results, in order of id. */
-async function findCandidates(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
+/** Finds the ids of all leave that needs results, in order of id. */
+async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
   const found = new Set(idsOf(await readUndecidedOrMissigned(db)))
   const returns = await readLatestReturns(db)
-  const officials = await db
-    .selectFrom('official')
-    .select(['id', 'personnelType', 'enteredOn'])
-    .where('id', 'in', db.selectFrom('officialLeave').select('officialId'))
-    .execute()
+  const officials = await db.selectFrom('official').select(['id', 'personnelType', 'enteredOn']).execute()
   for (let from = 0; from < officials.length; from += officialsPerScan) {
     const batch = officials.slice(from, from + officialsPerScan)
     const rows = await db
@@ -81,12 +76,21 @@ async function findCandidates(db: Reader, law: LeaveLaw, day: Day): Promise<stri
       .execute()
     for (const {id, toDay} of rows) if (toDay >= day) found.add(id)
     const byOfficial = Map.groupBy(rows, ({officialId}) => officialId)
-    for (const {id, personnelType, enteredOn} of batch) {
-      const leaves = (byOfficial.get(id) ?? []).sort((one, other) => firstHalf(one) - firstHalf(other))
+    const nearLimit = batch.flatMap(({id, personnelType, enteredOn}) => {
       const backOn = returns.get(id) ?? enteredOn
       const latestStartOn = backOn > enteredOn ? backOn : enteredOn
-      for (const leave of selectNearLimit(leaves, {personnelType, latestStartOn}, law)) found.add(leave.id)
-    }
+      return selectNearLimit(byOfficial.get(id) ?? [], {personnelType, latestStartOn}, law)
+    })
+    const unsettled = nearLimit.filter(({id}) => !found.has(id))
+    const unsettledIds = new Set(idsOf(unsettled))
+    for (const person of (
+      await peopleOf(
+        db,
+        unsettled.map(({officialId}) => officialId),
+      )
+    ).values())
+      for (const leave of person.leaves)
+        if (unsettledIds.has(leave.id) && law.isBreached(storedFactsOf(person, leave, law), day)) found.add(leave.id)
     await setImmediate()
   }
   return [...found].sort()
@@ -98,12 +102,12 @@ type Scan = {day: Day; lastEventId: string; ids: string[]}
 const scans = new WeakMap<object, Scan>()
 
 /** Scans for the first batch of a check. Later batches reuse the scan until a relevant record or rule changes. */
-async function candidatesAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
+async function scannedIdsAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
   const {adapter} = db.getExecutor()
   let scan = scans.get(adapter)
   if (after === null || scan?.day !== day || (await isOutdated(db, scan))) {
     const last = await db.selectFrom('event').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst()
-    scan = {day, lastEventId: last?.id ?? '', ids: await findCandidates(db, law, day)}
+    scan = {day, lastEventId: last?.id ?? '', ids: await scanLeave(db, law, day)}
     scans.set(adapter, scan)
   }
   return scan.ids.filter((id) => id > (after ?? ''))
@@ -117,7 +121,7 @@ async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
 /** Reads one batch of leave for a check. */
 export async function readLeaveToJudge(db: Reader, which: Batch, law: LeaveLaw, day: Day) {
   if ('ids' in which) return readRecords(db, which.ids, law, day)
-  const ids = await candidatesAfter(db, which.after, law, day)
+  const ids = await scannedIdsAfter(db, which.after, law, day)
   const records = []
   while (ids.length > 0 && records.length < which.limit)
     records.push(...(await readRecords(db, ids.splice(0, which.limit), law, day)))

@@ -1,7 +1,6 @@
 // A quick test that spares most finished leave the reading of its official's whole record.
-import {addMonths, type Day, fiscalYearOf} from '#thai'
-import {limitOf} from './balance.ts'
-import {daysCounted, daysInARow, firstHalf, type Leave, lastHalf, runsOf} from './days.ts'
+import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {daysInARow, firstHalf, type Leave, lastHalf, runsOf, sumOfDays} from './days.ts'
 import type {LeaveLaw} from './law.ts'
 import {isIllness} from './leave.ts'
 
@@ -10,43 +9,49 @@ type Service = {personnelType: string; latestStartOn: Day}
 
 /**
  * Selects the leave of one official that may exceed a limit. The test uses the lowest limits that can apply, so it may
- * select lawful leave, but must never omit a breach. `leaves` are in order of time.
+ * select lawful leave, but must never omit a breach.
  */
-export function selectNearLimit<L extends Leave>(
-  leaves: readonly L[],
-  service: Service,
-  {number, calendar}: LeaveLaw,
-): L[] {
-  const isEmployee = service.personnelType === 'พนักงานราชการ'
-  return leaves.filter((leave, index) => {
-    const {kind, fromDay} = leave
-    if (kind !== 'vacation' && kind !== 'sick' && kind !== 'personal') return true
-    const alike = leaves.filter(
-      (other, at) => at <= index && (kind === 'sick' ? isIllness(other.kind) : other.kind === kind),
-    )
-    function exceedsInYear(limit: number): boolean {
-      const year = fiscalYearOf(fromDay)
-      const inYear = alike.filter((other) => limitOf(other.kind) === kind && fiscalYearOf(other.toDay) >= year)
-      const exceeds = (count: (leave: Leave) => number) => inYear.reduce((sum, other) => sum + count(other), 0) > limit
-      return exceeds(daysInARow) && exceeds((other) => daysCounted(other, calendar))
-    }
-    if (kind === 'vacation')
-      return (
-        fromDay < addMonths(service.latestStartOn, number('sixMonths', 'months', fromDay)) ||
-        exceedsInYear(number(isEmployee ? 'employeeVacation' : 'vacation', 'days', fromDay))
-      )
-    const inARow = (lastHalf(leave) - firstHalf(runsOf(alike, calendar).at(-1)?.[0] ?? leave) + 1) / 2
-    const paid = number(isEmployee ? 'employeePaid' : kind, `${kind}Days`, fromDay)
-    if (kind === 'personal')
-      return (
-        inARow > number('approver', 'governorPersonalDays', fromDay) ||
-        exceedsInYear(Math.min(paid, number('personal', 'entryYearDays', fromDay)))
-      )
-    return (
-      inARow >= number('certificate', 'days', fromDay) ||
-      (isEmployee && inARow >= number('certificate', 'employeeDays', fromDay)) ||
-      inARow > number('approver', 'governorSickDays', fromDay) ||
-      exceedsInYear(paid)
-    )
+export function selectNearLimit<L extends Leave>(leaves: readonly L[], service: Service, law: LeaveLaw): L[] {
+  const inOrder = leaves.toSorted((one, other) =>
+    one.fromDay === other.fromDay ? one.startsAtNoon - other.startsAtNoon : one.fromDay < other.fromDay ? -1 : 1,
+  )
+  const earlier = new Map<string, Leave[]>()
+  return inOrder.filter((leave) => {
+    const alike = earlier.getOrInsertComputed(isIllness(leave.kind) ? 'sick' : leave.kind, () => [])
+    alike.push(leave)
+    return isNearLimit(leave, alike, service, law)
   })
+}
+
+/** `alike` is the leave of the same kind up to and including `leave`. */
+function isNearLimit(leave: Leave, alike: Leave[], service: Service, {number, calendar}: LeaveLaw): boolean {
+  const {kind, fromDay} = leave
+  const isEmployee = service.personnelType === 'พนักงานราชการ'
+  function exceedsInYear(limit: number): boolean {
+    const yearStart = fiscalYearStart(fiscalYearOf(fromDay))
+    const inYear = alike.filter(({toDay}) => toDay >= yearStart)
+    return inYear.reduce((sum, other) => sum + daysInARow(other), 0) > limit && sumOfDays(inYear, calendar) > limit
+  }
+  if (kind === 'vacation')
+    return (
+      fromDay < addMonths(service.latestStartOn, number('sixMonths', 'months', fromDay)) ||
+      exceedsInYear(number(isEmployee ? 'employeeVacation' : 'vacation', 'days', fromDay))
+    )
+  if (kind !== 'sick' && kind !== 'personal') return true
+  const runStart = alike.findLast(
+    (_, index) => index === 0 || runsOf(alike.slice(index - 1, index + 1), calendar).length > 1,
+  )
+  const inARow = (lastHalf(leave) - firstHalf(runStart ?? leave) + 1) / 2
+  const paid = number(isEmployee ? 'employeePaid' : kind, `${kind}Days`, fromDay)
+  if (kind === 'personal')
+    return (
+      inARow > number('approver', 'governorPersonalDays', fromDay) ||
+      exceedsInYear(Math.min(paid, number('personal', 'entryYearDays', fromDay)))
+    )
+  return (
+    inARow >= number('certificate', 'days', fromDay) ||
+    (isEmployee && inARow >= number('certificate', 'employeeDays', fromDay)) ||
+    inARow > number('approver', 'governorSickDays', fromDay) ||
+    exceedsInYear(paid)
+  )
 }
