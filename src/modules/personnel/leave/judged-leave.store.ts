@@ -12,13 +12,13 @@ import {selectNearLimit} from './near-limit.ts'
 import {peopleOf} from './person.store.ts'
 import type {LeaveTable} from './tables.ts'
 
-const active = (db: Reader) => db.selectFrom('officialLeave').where('state', 'in', activeStates)
+const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeStates.some((each) => each === state)
 
 const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) => state === 'waiting' || toDay >= day
 
 /** Reads the facts of some leave, and omits finished leave that breaches no rule. */
 async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
-  const rows = await readBatch(active(db).selectAll(), 'id', {ids})
+  const rows = (await readBatch(db.selectFrom('officialLeave').selectAll(), 'id', {ids})).filter(isActive)
   if (rows.length === 0) return []
   const people = await peopleOf(
     db,
@@ -33,18 +33,34 @@ async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
   })
 }
 
-const readUndecidedOrMissigned = (db: Reader) =>
-  active(db)
-    .select('id')
-    .where((where) =>
-      where.or([
-        where('state', '=', 'waiting'),
-        ...capacities.flatMap((approver, at) =>
-          approver === 'none' ? [] : where('approver', '=', approver).and('signedAs', 'in', capacities.slice(0, at)),
-        ),
-      ]),
-    )
-    .execute()
+const rowsPerRead = 5000
+
+/** Reads the table in its stored order, which is quicker than reading by official or by state. */
+async function readActiveSpans(db: Reader) {
+  const all = db
+    .selectFrom('officialLeave')
+    .select([
+      'id',
+      'officialId',
+      'kind',
+      'fromDay',
+      'toDay',
+      'startsAtNoon',
+      'endsAtNoon',
+      'state',
+      'approver',
+      'signedAs',
+    ])
+  const rows: Awaited<ReturnType<typeof all.execute>> = []
+  for (let wanted = 0; rows.length === wanted; wanted += rowsPerRead) {
+    rows.push(...(await readBatch(all, 'id', {after: rows.at(-1)?.id ?? null, limit: rowsPerRead})))
+    await setImmediate()
+  }
+  return rows.filter(isActive)
+}
+
+const isSignedTooLow = ({signedAs, approver}: Pick<LeaveTable, 'signedAs' | 'approver'>) =>
+  signedAs !== null && capacities.indexOf(signedAs) < capacities.indexOf(approver)
 
 /** For each official who has ever left the service, the day of the latest change of status. */
 async function readLatestReturns(db: Reader) {
@@ -62,20 +78,13 @@ const officialsPerScan = 500
 
 /** Finds the ids of all leave that needs results, in order of id. */
 async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
-  const found = new Set(idsOf(await readUndecidedOrMissigned(db)))
+  const spans = await readActiveSpans(db)
+  const found = new Set(idsOf(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
+  const byOfficial = Map.groupBy(spans, ({officialId}) => officialId)
   const returns = await readLatestReturns(db)
   const officials = await db.selectFrom('official').select(['id', 'personnelType', 'enteredOn']).execute()
   for (let from = 0; from < officials.length; from += officialsPerScan) {
     const batch = officials.slice(from, from + officialsPerScan)
-    const rows = await db
-      .selectFrom('officialLeave')
-      .select(['id', 'officialId', 'kind', 'fromDay', 'toDay', 'startsAtNoon', 'endsAtNoon'])
-      .where('officialId', 'in', idsOf(batch))
-      // Asking for the active states would make the embedded database read by the index of states.
-      .where('state', 'not in', ['refused', 'cancelled'])
-      .execute()
-    for (const {id, toDay} of rows) if (toDay >= day) found.add(id)
-    const byOfficial = Map.groupBy(rows, ({officialId}) => officialId)
     const nearLimit = batch.flatMap(({id, personnelType, enteredOn}) => {
       const backOn = returns.get(id) ?? enteredOn
       const latestStartOn = backOn > enteredOn ? backOn : enteredOn

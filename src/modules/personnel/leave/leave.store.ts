@@ -103,16 +103,19 @@ export const undecidedLeave = (db: Reader, ability: Ability) => undecided(db, {r
 /** Ordered by first day. It checks no permission. */
 export async function activeLeaveOf(db: Reader, officialIds: readonly string[], period: Period): Promise<LeaveTable[]> {
   if (officialIds.length === 0) return []
-  return db
-    .selectFrom('officialLeave')
-    .selectAll()
-    .where('officialId', 'in', officialIds)
-    .where('state', 'in', activeStates)
-    .where('fromDay', '<=', period.to)
-    .where('toDay', '>=', period.from)
-    .orderBy('fromDay')
-    .orderBy('startsAtNoon')
-    .execute()
+  return (
+    db
+      .selectFrom('officialLeave')
+      .selectAll()
+      .where('officialId', 'in', officialIds)
+      // Asking for the active states would let the embedded database read all leave by the index of states.
+      .where('state', 'not in', ['refused', 'cancelled'])
+      .where('fromDay', '<=', period.to)
+      .where('toDay', '>=', period.from)
+      .orderBy('fromDay')
+      .orderBy('startsAtNoon')
+      .execute()
+  )
 }
 
 /** It checks no permission. */
