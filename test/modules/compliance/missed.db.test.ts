@@ -6,6 +6,7 @@ import {newId} from '#lib'
 import {checkAll} from '#modules/compliance'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
+import {formAt} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -85,7 +86,8 @@ test('the workbook, an earlier year and the history of a result say missed too',
   t.like(await checkAll(deps, {asOf: '2026-09-30'}), {missed: 0})
   t.like(await checkAll(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
   const [item] = (await hr.getJson('/compliance/results?missed=yes')).json().items
-  await deps.db.updateTable('official').set({probationEvaluations: 2}).where('id', '=', id).execute()
+  for (const evaluatedOn of ['2026-10-15', '2026-12-15'])
+    await formAt(t, hr, `/personnel/officials/${id}/probation-evaluation`).send({evaluatedOn})
   await checkAll(deps, {full: true})
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
@@ -120,7 +122,8 @@ for (const format of earlyFormats)
     const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
     await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
     const deps = await upgraded(db, longJobs)
-    t.like(await db.selectFrom('ruleResult').selectAll().where('id', '=', old.id).execute(), [{outcome: 'breached'}])
+    const ofExtension = db.selectFrom('ruleResult').selectAll().where('occurrence', '=', '1-extension')
+    t.like(await ofExtension.where('subjectId', '=', old.subjectId).execute(), [{outcome: 'breached'}])
     await runJobs(deps)
     const results = db.selectFrom('ruleResult').select(['id', 'outcome', 'missed', 'digest']).orderBy('id')
     const atStart = await results.execute()
