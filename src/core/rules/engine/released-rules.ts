@@ -7,6 +7,7 @@ import {formerCommitteeFacts} from './former-facts/committee.ts'
 import {formerCentreFacts} from './former-facts/centre.ts'
 import {formerAuditPlanFacts} from './former-facts/audit-plan.ts'
 import {formerIntegrityFacts} from './former-facts/integrity.ts'
+import {formerPersonnelFacts} from './former-facts/personnel.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -29,9 +30,9 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-results-told': ['5bdbc1ee550e818e'],
   'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
-  'civil-service/probation-evaluated': ['1fb100e2604609d0'],
   'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5', '115ec8348a0c25b8'],
   'comptroller-general/accepted-risk-taken-up': ['31a10ea109fa5df1'],
+  'civil-service/probation-evaluated': ['1fb100e2604609d0', 'f72c792892aa686a'],
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-plan-carried-out': ['6706d60f547e5649'],
   'comptroller-general/annual-plan-from-risk-assessment': ['382dcf64d913cf30'],
@@ -133,6 +134,7 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
   ...formerCommitteeFacts,
   ...formerAuditPlanFacts,
+  ...formerPersonnelFacts,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',

@@ -1,0 +1,141 @@
+// Selects the leave that has stored results: what waits, is not over, or breaches a rule.
+import {setImmediate} from 'node:timers/promises'
+import {type Batch, type Reader, readBatch} from '#core'
+import {idsOf} from '#lib'
+import type {Day} from '#thai'
+import {leftService} from '../official/official-status.ts'
+import {storedFactsOf} from './balance.ts'
+import type {LeaveLaw} from './law.ts'
+import {activeStates, leaveEventSubjects} from './leave.store.ts'
+import {capacities} from './leave.ts'
+import {selectNearLimit} from './near-limit.ts'
+import {peopleOf} from './person.store.ts'
+import type {LeaveTable} from './tables.ts'
+
+const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeStates.some((each) => each === state)
+
+const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) => state === 'waiting' || toDay >= day
+
+/** Reads the facts of some leave, and omits finished leave that breaches no rule. */
+async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
+  const rows = (await readBatch(db.selectFrom('officialLeave').selectAll(), 'id', {ids})).filter(isActive)
+  if (rows.length === 0) return []
+  const people = await peopleOf(
+    db,
+    rows.map(({officialId}) => officialId),
+  )
+  return rows.flatMap((row) => {
+    const person = people.get(row.officialId)!
+    const facts = storedFactsOf(person, row, law)
+    return isOpen(row, day) || law.isBreached(facts, day)
+      ? [{id: row.id, label: person.name, unitId: person.unitId, facts}]
+      : []
+  })
+}
+
+const rowsPerRead = 5000
+
+/** Reads the table in its stored order, which is quicker than reading by official or by state. */
+async function readActiveSpans(db: Reader) {
+  const all = db
+    .selectFrom('officialLeave')
+    .select([
+      'id',
+      'officialId',
+      'kind',
+      'fromDay',
+      'toDay',
+      'startsAtNoon',
+      'endsAtNoon',
+      'state',
+      'approver',
+      'signedAs',
+    ])
+  const rows: Awaited<ReturnType<typeof all.execute>> = []
+  for (let wanted = 0; rows.length === wanted; wanted += rowsPerRead) {
+    rows.push(...(await readBatch(all, 'id', {after: rows.at(-1)?.id ?? null, limit: rowsPerRead})))
+    await setImmediate()
+  }
+  return rows.filter(isActive)
+}
+
+const isSignedTooLow = ({signedAs, approver}: Pick<LeaveTable, 'signedAs' | 'approver'>) =>
+  signedAs !== null && capacities.indexOf(signedAs) < capacities.indexOf(approver)
+
+/** For each official who has ever left the service, the day of the latest change of status. */
+async function readLatestReturns(db: Reader) {
+  const statuses = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
+  const rows = await statuses
+    .select(['officialId', 'validFrom'])
+    .where('status', '<>', leftService)
+    .where('officialId', 'in', statuses.select('officialId').where('status', '=', leftService))
+    .orderBy('validFrom')
+    .execute()
+  return new Map(rows.map(({officialId, validFrom}) => [officialId, validFrom]))
+}
+
+const officialsPerScan = 500
+
+/** Finds the ids of all leave that needs results, in order of id. */
+async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
+  const spans = await readActiveSpans(db)
+  const found = new Set(idsOf(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
+  const byOfficial = Map.groupBy(spans, ({officialId}) => officialId)
+  const returns = await readLatestReturns(db)
+  const officials = await db.selectFrom('official').select(['id', 'personnelType', 'enteredOn']).execute()
+  for (let from = 0; from < officials.length; from += officialsPerScan) {
+    const batch = officials.slice(from, from + officialsPerScan)
+    const nearLimit = batch.flatMap(({id, personnelType, enteredOn}) => {
+      const backOn = returns.get(id) ?? enteredOn
+      const latestStartOn = backOn > enteredOn ? backOn : enteredOn
+      return selectNearLimit(byOfficial.get(id) ?? [], {personnelType, latestStartOn}, law)
+    })
+    const unsettled = nearLimit.filter(({id}) => !found.has(id))
+    const unsettledIds = new Set(idsOf(unsettled))
+    for (const person of (
+      await peopleOf(
+        db,
+        unsettled.map(({officialId}) => officialId),
+      )
+    ).values())
+      for (const leave of person.leaves)
+        if (unsettledIds.has(leave.id) && law.isBreached(storedFactsOf(person, leave, law), day)) found.add(leave.id)
+    await setImmediate()
+  }
+  return [...found].sort()
+}
+
+type Scan = {day: Day; lastEventId: string; ids: string[]}
+
+/** The latest scan of each database. A check reads its batches in transactions, which the common cache does not serve. */
+const scans = new WeakMap<object, Scan>()
+
+/** Scans for the first batch of a check. Later batches reuse the scan until a relevant record or rule changes. */
+async function scannedIdsAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
+  const {adapter} = db.getExecutor()
+  let scan = scans.get(adapter)
+  if (after === null || scan?.day !== day || (await isOutdated(db, scan))) {
+    const last = await db.selectFrom('event').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst()
+    scan = {day, lastEventId: last?.id ?? '', ids: await scanLeave(db, law, day)}
+    scans.set(adapter, scan)
+  }
+  return scan.ids.filter((id) => id > (after ?? ''))
+}
+
+async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
+  const events = await db.selectFrom('event').select('subject').where('id', '>', lastEventId).execute()
+  return events.some(({subject}) => [...leaveEventSubjects, 'OfficeParameter', 'RuleChange'].includes(subject))
+}
+
+/** Reads one batch of leave for a check. */
+export async function readLeaveToJudge(db: Reader, which: Batch, law: LeaveLaw, day: Day) {
+  if ('ids' in which) return readRecords(db, which.ids, law, day)
+  const ids = await scannedIdsAfter(db, which.after, law, day)
+  const records = []
+  while (ids.length > 0 && records.length < which.limit)
+    records.push(...(await readRecords(db, ids.splice(0, which.limit), law, day)))
+  return records.slice(0, which.limit)
+}
+
+export const hasAnyLeave = async (db: Reader): Promise<boolean> =>
+  (await db.selectFrom('officialLeave').select('id').limit(1).executeTakeFirst()) !== undefined
