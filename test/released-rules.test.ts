@@ -6,9 +6,9 @@ import {translator} from '#core'
 import {type Rule, type RuleCase, type RuleFile, ruleSchema} from '#core/rules'
 import {conditionsFingerprint, evalRule, ruleOf, runCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {supersededConditions} from '#core/rules/engine/released-rules.ts'
+import {equivalentEditions, supersededConditions} from '#core/rules/engine/released-rules.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
-import {applyChanges, problemsOf} from '#modules/compliance/change/apply.ts'
+import {applyChanges, problemsOf, shippedFingerprint} from '#modules/compliance/change/apply.ts'
 import {numbersOf} from '#modules/compliance/change/change.fields.ts'
 import type {Edit} from '#modules/compliance/change/change.ts'
 import {problemText, ruleInFiles} from '#modules/compliance/change/rule-files.ts'
@@ -216,4 +216,27 @@ test('an old rule file is refused if its conditions were never released or its c
       cases.map((ruleCase) => ({...ruleCase, expect: 'met'})),
     ),
   )
+})
+
+test('a confirmation holds for an equivalent edition of its rule, and lapses for any other', (t) => {
+  const content = JSON.stringify({kind: 'confirm', instrument: 'ระเบียบ', clause: 'ข้อ 1', reviewBy: '2030-09-30'})
+  for (const [ruleId, [released = '']] of Object.entries(equivalentEditions)) {
+    const certaintyAfter = (fingerprint: string) => {
+      const change = {
+        id: '1',
+        ruleId,
+        kind: 'confirm',
+        fromDay: today,
+        content,
+        shippedFingerprint: fingerprint,
+      } as const
+      return applyChanges(shipped, [change], today).rules.get(ruleId)?.citation.certainty
+    }
+    t.is(
+      certaintyAfter(released),
+      'confirmed-office',
+      `${ruleId} is now ${shippedFingerprint(shipped.rules.get(ruleId))}`,
+    )
+    t.not(certaintyAfter('another edition'), 'confirmed-office')
+  }
 })

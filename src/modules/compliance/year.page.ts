@@ -6,7 +6,7 @@ import {pageHead} from '#web'
 import {trend} from '#web/charts'
 import {paths} from './addresses.ts'
 import {tilesOf} from './overview.page.ts'
-import {doubtOf, type Reading} from './reading.ts'
+import {breachTitleOf, doubtOf, type Reading} from './reading.ts'
 import {byUrgency} from './result.ts'
 import {outcomeCounts, outcomeHeads} from './rule.page.ts'
 import type {YearCount, YearRow} from './year.store.ts'
@@ -184,7 +184,9 @@ function changeList(
     const rule = catalogue.rules.get(row.ruleId)
     if (!rule) return []
     const {label, on, became, resultId} = row
-    const note = [rule.title[lang], labels.when(row), doubtOf(rule, t)].filter((part) => part !== null).join(' · ')
+    const note = [breachTitleOf(rule, {lang, t}), labels.when(row), doubtOf(rule, t)]
+      .filter((part) => part !== null)
+      .join(' · ')
     const href = resultId === null ? null : paths.result(resultId)
     return {label, href, rule: {id: rule.id, title: rule.title[lang]}, on, became, note}
   })

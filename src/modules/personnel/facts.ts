@@ -112,7 +112,7 @@ async function recordsOf(deps: Deps, stored: RowOfToday[], on: Day | null): Prom
     if (!wasAbsent && !wasLate) return []
     const facts = {...record.facts, onProbationSince: null, absentSince: wasAbsent ? row.absentSince : null}
     const absence = {key: '', name: '', facts: {}, hasLapsed: true}
-    return [{...record, facts, occurrences: {[probationRule]: steps, [absenceRule]: [absence]}}]
+    return [{...record, facts, onlyOccurrences: true, occurrences: {[probationRule]: steps, [absenceRule]: [absence]}}]
   })
 }
 

@@ -12,7 +12,7 @@ export {nothingMissing} from './judge.ts'
 export {isMissed, outcomeName, unconfirmedNumbers} from './missed.ts'
 export {dayOf, inForce, type OfficeParameter, type Period, periodsOf, type Standing} from './periods.ts'
 export {readFacts} from './read-facts.ts'
-export {formerNumbers} from './released-rules.ts'
+export {equivalentEditions, formerNumbers} from './released-rules.ts'
 export {
   evalRule,
   evalRules,

@@ -1,13 +1,13 @@
-// Lists how the shipped rules differ from those of earlier releases. This is the only file to extend when a rule gets
+// Lists how the shipped rules differ from those of earlier releases. Extend this file, or `former-facts`, when a rule gets
 // other conditions or facts: see "Changing a released rule" in docs/developing/rules.md.
 
 import type {RuleFile} from '#core/rules'
-import {yearlyFormerFacts} from './former-facts/yearly.ts'
-import {formerCommitteeFacts} from './former-facts/committee.ts'
-import {formerCentreFacts} from './former-facts/centre.ts'
 import {formerAuditPlanFacts} from './former-facts/audit-plan.ts'
+import {formerCentreFacts} from './former-facts/centre.ts'
+import {formerCommitteeFacts} from './former-facts/committee.ts'
 import {formerIntegrityFacts} from './former-facts/integrity.ts'
 import {formerPersonnelFacts} from './former-facts/personnel.ts'
+import {formerYearlyFacts} from './former-facts/yearly.ts'
 
 /**
  * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
@@ -30,9 +30,9 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'civil-service/pay-rise-results-told': ['5bdbc1ee550e818e'],
   'civil-service/pay-rise-suspension-and-sentence': ['0a88f70fcb0b5e73'],
   'civil-service/pay-rise-times-absent': ['f3afd05bf4542211'],
+  'civil-service/probation-evaluated': ['1fb100e2604609d0', 'f72c792892aa686a'],
   'civil-service/vacancy-filled-in-30-days': ['2579c8391b0cb3f5', '115ec8348a0c25b8'],
   'comptroller-general/accepted-risk-taken-up': ['31a10ea109fa5df1'],
-  'civil-service/probation-evaluated': ['1fb100e2604609d0', 'f72c792892aa686a'],
   'comptroller-general/annual-plan-approved-in-september': ['9e6c0f3fdefe6f03'],
   'comptroller-general/annual-plan-carried-out': ['6706d60f547e5649'],
   'comptroller-general/annual-plan-from-risk-assessment': ['382dcf64d913cf30'],
@@ -42,9 +42,9 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'comptroller-general/external-assessment-every-five-years': ['25a7e1ef86fb66b6'],
   'comptroller-general/finding-followed-up': ['d3fd433423e2a1a6'],
   'comptroller-general/finding-responded': ['20dbd571d4371d31'],
+  'comptroller-general/obstruction-reported': ['ba8944ae5ae24376'],
   'comptroller-general/risk-plan-yearly': ['db481234239059dc', 'fa410ae455a9968b', '0e78cddeb59ad045'],
   'consumer-protection/consumer-told-four-things': ['d04b2fbd07605efa', '3fc7ba1c10f4cf26', '930fcd323949547a'],
-  'comptroller-general/obstruction-reported': ['ba8944ae5ae24376'],
   'data-protection/access-in-30-days': ['98ba1859a0becd80'],
   'data-protection/breach-in-72-hours': ['270552403aa55f5f'],
   'interior/complaint-routed': ['21eede68cfd9e16f'],
@@ -58,8 +58,8 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'internal-auditors/high-risk-units-planned-or-explained': ['f00606cfa2bb5c65'],
   'internal-auditors/independence-confirmed-yearly': ['876941e29ec8763f'],
   'internal-auditors/internal-assessment-yearly': ['32d53da4c08c7fc9'],
-  'prime-minister/minutes-form-11': ['15403f7356a9f523'],
   'prime-minister/gift-reported': ['172f8682bb8e0dca', 'ba87f17733b2db93'],
+  'prime-minister/minutes-form-11': ['15403f7356a9f523'],
   'prime-minister/ordination-leave': ['f554a97d94142c59'],
   'prime-minister/vacation-after-six-months': ['9e6636329b0f9fd7'],
   'public-sector-development/agreement-weights': ['7cbcc4cb74ed1b4c'],
@@ -69,6 +69,35 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f'],
   'state-audit/demand-completed': ['9a2cf6a721c17614'],
   'state-audit/demand-reported': ['fca9923fb9dba07c'],
+}
+
+/**
+ * For each rule, the `shippedFingerprint` of editions that state the same duty, numbers and citation with other conditions.
+ * An office's confirmation of one of these editions holds for the others.
+ */
+export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
+  'anti-corruption/disclosure-items-published': ['8e8cd2a5ed88922c', '126fa7a1cdd59b6e'],
+  'civil-service/inquiry-time': ['9bf97178541bbc5e', 'b9b5ddcc1c82e1b7'],
+  'civil-service/objection-decided': ['a778d23341cecdda', '52179a5acd52bec1'],
+  'civil-service/pay-rise-results-told': ['134ba7c9cbc15f3c', 'a3f65a81e64c09bc'],
+  'civil-service/probation-evaluated': ['c8b4d8cd0c2b1315', '370ad5c464973964'],
+  'civil-service/vacancy-filled-in-30-days': ['577f71dfef0f5d7d', '50bd1a03976aea73'],
+  'comptroller-general/accepted-risk-taken-up': ['138f746d3342f125', '72a059ba355f932a'],
+  'comptroller-general/annual-plan-carried-out': ['787c10bca8b028a7', '77ff433aebd622d9'],
+  'comptroller-general/annual-plan-from-risk-assessment': ['461b94b6edd8f566', 'be73b4c3e96517fa'],
+  'comptroller-general/annual-report-made': ['00df5a4061ad0f87', '0347a77bf3984cdf'],
+  'comptroller-general/code-of-ethics-acknowledged': ['4b99958455a7d9d8', 'cf94124f93da37b9'],
+  'comptroller-general/external-assessment-every-five-years': ['55cdbd803a2d6e19', '4e5b9351d2e2e683'],
+  'comptroller-general/finding-followed-up': ['d60d739ad4c6f59c', '6d49384a67c0dfcb'],
+  'comptroller-general/obstruction-reported': ['cde9a7d74e2e7380', 'd5b7c12ed9e9dcb7'],
+  'comptroller-general/risk-plan-yearly': ['e38d5276a587e3d6', '016509ebe0be1677'],
+  'data-protection/breach-in-72-hours': ['aed6bca4b9748a9d', '0b55151cc4b3a6ca'],
+  'interior/silent-agency-reminded': ['d1b5446df0c9fb5d', '4d62ec5e8d1e937d'],
+  'internal-auditors/auditor-training-hours': ['1d83d5b1eab9577a', '01cc91afefad77b0'],
+  'prime-minister/gift-reported': ['7b35a9bb1a26529d', 'ba48ca4e42da7008'],
+  'prime-minister/minutes-form-11': ['560b8932c00f6ec1', '97192bc30e473039'],
+  'public-sector-development/permission-delay-explained': ['18a4c1f446445bdf', '22f011f0df23985e'],
+  'state-audit/demand-reported': ['f467b10dceb9ecb3', 'cb0e75a62160b9c2'],
 }
 
 /** For each rule and parameter, the numbers that were shipped earlier. An import accepts the ranges that these allowed. */
@@ -132,9 +161,12 @@ const byClosure = (appliesWith: string, deadline: object): FormerFacts => ({
 
 /** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
 export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
-  ...formerCommitteeFacts,
   ...formerAuditPlanFacts,
+  ...formerCentreFacts,
+  ...formerCommitteeFacts,
+  ...formerIntegrityFacts,
   ...formerPersonnelFacts,
+  ...formerYearlyFacts,
   'comptroller-general/charter-reviewed-yearly': [
     {
       subject: 'audit-charter',
@@ -157,10 +189,7 @@ export const formerFacts: Readonly<Record<string, readonly FormerFacts[]>> = {
     },
   ],
   'comptroller-general/code-of-ethics-acknowledged': [byLatestAct('auditor', 'ethicsAcknowledgedOn')],
-  ...yearlyFormerFacts,
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
-  ...formerCentreFacts,
-  ...formerIntegrityFacts,
   // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
   'interior/monthly-report-sent': [
     {

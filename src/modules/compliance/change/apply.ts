@@ -3,6 +3,7 @@ import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, typ
 import {
   type Catalogue,
   conditionsFingerprint,
+  equivalentEditions,
   evaluateByClosures,
   fingerprintOf,
   isMissed,
@@ -32,6 +33,13 @@ export const shippedFingerprint = (rule: Rule | undefined): string | null =>
         rule.citation.clause,
       ])
     : null
+
+/** Whether a shipped rule states another law than it did when the office made its change. */
+export function hasChangedSince(shipped: Rule | undefined, change: Applied): boolean {
+  const fingerprints = [change.shippedFingerprint, shippedFingerprint(shipped)]
+  const equivalent = equivalentEditions[change.ruleId] ?? []
+  return fingerprints[0] !== fingerprints[1] && !fingerprints.every((each) => equivalent.includes(each ?? ''))
+}
 
 /** A change that no longer fits, as after an upgrade, is left out, and its rule stays as it was without it. */
 export function applyChanges(shipped: Catalogue, approved: readonly Applied[], today: Day): OfficeCatalogue {
@@ -100,7 +108,7 @@ function applied(shipped: Catalogue, rule: Rule | undefined, change: Applied, to
   const hasBegun = fromDay <= today
   if (edit.kind === 'confirm') {
     // what the office read was another rule than the one that is shipped now
-    if (!hasBegun || change.shippedFingerprint !== shippedFingerprint(beneath)) return rule
+    if (!hasBegun || hasChangedSince(beneath, change)) return rule
     const {instrument, clause, reviewBy, numbers} = edit
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
     return withCasesFollowing(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))

@@ -7,7 +7,7 @@ import {type Ctx, callout, type PageReader, translatorFor} from '#web'
 import {crumbsTo, paths} from '../addresses.ts'
 import {catalogueOf, shippedCatalogue} from '../catalogue.ts'
 import {authorityOf} from '../result-list.ts'
-import {shippedFingerprint} from './apply.ts'
+import {hasChangedSince} from './apply.ts'
 import {numbersOf} from './change.fields.ts'
 import {changeBadge} from './change.page.ts'
 import {changesOfRule} from './change.store.ts'
@@ -19,7 +19,7 @@ const noticeDays = 30
 /** Until the office's next change of it, which is made with the new rule before its eyes. */
 function hasShippedChanged(deps: Deps, id: string): boolean {
   const latest = unrevoked(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
-  return latest !== undefined && latest.shippedFingerprint !== shippedFingerprint(shippedCatalogue(deps).rules.get(id))
+  return latest !== undefined && hasChangedSince(shippedCatalogue(deps).rules.get(id), latest)
 }
 
 function whyToRead(deps: Deps, {id, citation, versions}: Rule) {

@@ -47,6 +47,7 @@ export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, sou
   return inBothLanguages((t, lang) => [
     t('statement.counted'),
     t('statement.meaning'),
+    t('statement.onlyBreaches'),
     ...begun.map((key) => t('statement.recordsBegin', {name: t(settingField(key).label), day: String(setting(key))})),
     ...(begun.length > 0 ? [t('statement.beforeRecords')] : []),
     ...(off.length > 0

@@ -19,7 +19,9 @@ export const stageKey = (index: number, stage: Stage): string =>
 
 export const isResultKey = (key: string): boolean => key.endsWith('-result')
 
-function evaluationFacts(evaluation: ProbationEvaluation | undefined): Facts {
+function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed: boolean): Facts {
+  // An order that confirms the appointment follows the evaluations, so only their dates are unknown.
+  if (!evaluation && hasPassed) return {}
   if (evaluation?.evaluatedOn === null) return {probationRecordedOn: evaluation.recordedOn}
   return {probationStepOn: evaluation?.evaluatedOn ?? null}
 }
@@ -41,7 +43,7 @@ export const probationOccurrences = (
     })
     const steps = evaluationStages
       .slice(0, extensions + 1)
-      .map((stage, extension) => step(stage, evaluationFacts(evaluations[required + extension - 1])))
+      .map((stage, extension) => step(stage, evaluationFacts(evaluations[required + extension - 1], hasPassed)))
     const awaitsOrder = closedOn === null && evaluations.length >= required + extensions
     if (decidedOn || awaitsOrder) steps.push(step('result', {probationStepOn: decidedOn}))
     if (endedOn === null || hasPassed) return steps

@@ -19,7 +19,7 @@ const neverAssessed = {
   ],
 }
 
-export const yearlyFormerFacts = {
+export const formerYearlyFacts = {
   'comptroller-general/external-assessment-every-five-years': [
     {
       subject: 'quality-programme',
