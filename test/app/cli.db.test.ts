@@ -51,7 +51,9 @@ test.serial('an office takes in its units and its workbook, and is checked again
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
   const ahead = await run('forecast', '--as-of', '2027-09-30', '--until', '2027-10-01', '--json')
   t.like(ahead.json(), {asOf: '2027-09-30', until: '2027-10-01'})
-  const ethics = ahead.json().breaches.find(({rule}: {rule: string}) => rule.endsWith('/code-of-ethics-acknowledged'))
+  const ethics = (ahead.json().breaches as {rule: string}[]).find(({rule}) =>
+    rule.endsWith('/code-of-ethics-acknowledged'),
+  )
   t.like(ethics, {subject: 'auditor', breachedOn: '2027-10-01'})
   t.is((await run('check', '--as-of', '2027-10-01', '--json')).code, 1)
   t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)

@@ -33,7 +33,7 @@ export type DeadlineRow = {
   secondDueOn?: Day
 }
 
-export type Breach = Situation & {
+type Breach = Situation & {
   /** Resolves the breach, or corrects the record, beginning with the form that the result links to. */
   resolve(form: LinkedForm): Promise<unknown>
 }

@@ -76,8 +76,8 @@ test('a duty that is still due is assigned, waits on Today, and leaves it when t
 })
 
 quick(test)('a met duty that comes back is done only when its next day has moved, and stays done', (t) => {
-  const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01'} as const
-  const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01'} as const
+  const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
+  const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
   t.is(settledOn([met, met, breached]), null)
   t.is(settledOn([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]), '2027-01-20')
 })

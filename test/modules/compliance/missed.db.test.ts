@@ -153,7 +153,11 @@ test('earlier results that only missed a practice or a day of the office’s own
     recordedAt: '2026-03-01T00:00:00.000Z',
     grounds: JSON.stringify({reasons}),
   }))
-  await db.insertInto('ruleResultPast').values(rows).execute()
+  // The table does not have its later columns yet.
+  await db
+    .insertInto('ruleResultPast')
+    .values(rows as never)
+    .execute()
   await migrate(db)
   const found = db.selectFrom('ruleResultPast').select('missed').where('subject', '=', 'earlier').orderBy('id')
   t.deepEqual(

@@ -16,7 +16,12 @@ const numbers: Record<string, Record<string, number>> = {
   paternity: {paidWithinDays: 30},
   ordination: {paidDays: 120, paidAfterMonths: 12, employeePaidAfterMonths: 48},
 }
-const law: LeaveLaw = {calendar, number: (rule, name) => numbers[rule]![name]!, results: () => []}
+const law: LeaveLaw = {
+  calendar,
+  number: (rule, name) => numbers[rule]![name]!,
+  results: () => [],
+  isBreached: () => false,
+}
 
 const employee = {personnelType: 'พนักงานราชการ'}
 const since = (enteredOn: string, more: Partial<Person> = {}): Person => ({

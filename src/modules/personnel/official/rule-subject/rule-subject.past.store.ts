@@ -2,7 +2,7 @@ import {inBatches, type Reader, readInBatches, type Writer} from '#core'
 import type {Day} from '#thai'
 import type {CircumstancePastTable} from '../../tables.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {circumstanceFields, type PastCircumstances, pickCircumstances} from './rule-subject.ts'
+import {circumstanceFields, pickCircumstances} from './rule-subject.ts'
 
 /**
  * Keeps the former values of a file that is about to change, with the day until which they applied. A second change
@@ -37,7 +37,7 @@ export const supersedeCircumstances = (db: Writer, ids: string[], now: string) =
   )
 
 /** The former values by official, in order of day. Officials without any are left out. */
-export async function pastCircumstances(db: Reader, officialIds: string[]): Promise<Map<string, PastCircumstances[]>> {
+export async function pastCircumstances(db: Reader, officialIds: string[]) {
   const found = await readInBatches(officialIds, (batch) =>
     db
       .selectFrom('officialCircumstancePast')
