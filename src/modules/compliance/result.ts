@@ -167,8 +167,9 @@ export function differenceOf(stored: readonly StoredResult[], found: readonly Fo
     if (!row) difference.added.push(each)
     else if (row.digest !== each.digest) difference.differing.set(row.id, each)
   }
+  if (before.size === 0) return difference
   const rekeyed = []
-  const unmatched = Map.groupBy(before.size > 0 ? difference.added : [], recordAndRule)
+  const unmatched = Map.groupBy(difference.added, recordAndRule)
   for (const row of before.values()) {
     const successor = successorOf(row, unmatched.get(recordAndRule(row)) ?? [])
     if (successor) {

@@ -160,3 +160,16 @@ for (const [droppedOn, state] of [
     await amend(async () => send(t, chief, (await read(chief, plan)).items[1].edit.replace(/edit$/, 'removal')))
     t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
   })
+
+test('a closure that is typed late ends the duty to follow up on its own date', async (t) => {
+  const office = await auditedAgency(t)
+  const {deps, form} = asHead(t, office)
+  const finding = `/audit/findings/${await office.issued({toReturn: ''})}`
+  setToday(deps, '2027-05-20')
+  await form(`${finding}/verification`).send(verifiedOn('2027-03-01'), evidence)
+  t.deepEqual(await states(deps, followUp), ['met 2027-03-11', 'open 2027-04-30', 'due 2027-06-29'])
+  for (const onDay of ['2027-02-28', '2027-05-21'])
+    t.is((await fill(office.chief.client, `${finding}/closure`, {onDay, words: 'แก้ไขแล้ว'}, [])).status, 422)
+  await form(`${finding}/closure`).send({onDay: '2027-03-01', words: 'แก้ไขแล้ว'})
+  t.deepEqual(await states(deps, followUp), ['met 2027-03-11'])
+})

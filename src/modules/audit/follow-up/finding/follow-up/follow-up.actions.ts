@@ -201,10 +201,14 @@ export async function verifyFinding(
 }
 
 type FollowUpPayload = {words: string; version: number}
-type Closure = FollowUpPayload & {unreturnedReason?: string | null}
+type Closure = FollowUpPayload & {unreturnedReason?: string | null; onDay?: Day | null}
 
 /** Closes a finding. @throws Refusal conflict: not verified, or an edition waits; forbidden: barred; invalid: money is owed */
-export async function closeFinding(tx: Tx, id: string, {words, unreturnedReason, version}: Closure): Promise<void> {
+export async function closeFinding(
+  tx: Tx,
+  id: string,
+  {words, unreturnedReason, onDay, version}: Closure,
+): Promise<void> {
   const finding = await findingToFollow(tx, id, 'close', version)
   assertFollowedUp(finding)
   assertHeard(finding, tx.today)
@@ -213,13 +217,17 @@ export async function closeFinding(tx: Tx, id: string, {words, unreturnedReason,
   await assertUnbiased(tx, finding)
   const amount = balanceOf(finding).outstanding ?? 0
   if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
+  const closedOn = onDay ?? tx.today
+  const day = finding.lastFollowedUpOn ?? finding.verifiedOn
+  if (closedOn > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
+  if (onDay && onDay < day) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day})
   const closed: Partial<FindingTable> = {
     state: 'closed',
-    closedOn: tx.today,
+    closedOn,
     closureVerified: 1,
     extensionAskedOn: null,
   }
-  const step = {onDay: tx.today, words, unreturnedReason: unreturnedReason ?? null}
+  const step = {onDay: closedOn, words, unreturnedReason: unreturnedReason ?? null}
   const alert = {key: 'followUp.alert.unreturned', values: {amount}}
   await saveFollowUp(tx, finding, 'closed', step, closed, amount > 0 ? {alert} : {})
   await ensureTortCase(tx, finding)

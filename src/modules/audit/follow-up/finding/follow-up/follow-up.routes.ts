@@ -103,7 +103,11 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       requireHeard(row)
       if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
     },
-    fields: {words: followUpTextField('closure'), unreturnedReason},
+    fields: {
+      onDay: field.actDay({label: 'followUp.form.onDay', optional: true}),
+      words: followUpTextField('closure'),
+      unreturnedReason,
+    },
     widgets: (row) => ({unreturnedReason: unreturnedWidget(row)}),
     run: (tx, {id}, input, {version}) => closeFinding(tx, id, {...input, version}),
   })
