@@ -4,6 +4,7 @@ import {join} from 'node:path'
 import test from 'ava'
 import {openDatabase, readConfig} from '#core'
 import {readKeys} from '#lib'
+import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {dropTriggers, record} from '../services/seals/support.ts'
 import {depsOn} from '../support/app.ts'
 import {commandLine} from '../support/command-line.ts'
@@ -49,13 +50,16 @@ test.serial('an office takes in its units and its workbook, and is checked again
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 6})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  const ahead = await run('forecast', '--as-of', '2027-09-30', '--until', '2027-10-01', '--json')
-  t.like(ahead.json(), {asOf: '2027-09-30', until: '2027-10-01'})
+  // Yearly duties count from the first check of the real day.
+  const asOf = fiscalYearEnd(fiscalYearOf(String((await run('check', '--json')).json().asOf)))
+  const until = addDays(asOf, 1)
+  const ahead = await run('forecast', '--as-of', asOf, '--until', until, '--json')
+  t.like(ahead.json(), {asOf, until})
   const ethics = (ahead.json().breaches as {rule: string}[]).find(({rule}) =>
     rule.endsWith('/code-of-ethics-acknowledged'),
   )
-  t.like(ethics, {subject: 'auditor', breachedOn: '2027-10-01'})
-  t.is((await run('check', '--as-of', '2027-10-01', '--json')).code, 1)
+  t.like(ethics, {subject: 'auditor', breachedOn: until})
+  t.is((await run('check', '--as-of', until, '--json')).code, 1)
   t.is((await run('forecast', '--as-of', '2027-01-15', '--until', '2027-01-14')).code, 2)
   t.like((await run('trail', 'verify', '--json')).json(), {ok: true, problems: []})
   const file = join(folder, 'out.xlsx')

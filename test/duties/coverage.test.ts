@@ -41,7 +41,7 @@ test('every other rule is shown to be breachable, or is declared and shown to be
     [],
   )
   const proven = tables.flatMap(({enforced}) => enforced.flatMap((row) => row.rules))
-  t.deepEqual(new Set(proven), new Set(idsOf(rules.filter(({enforced}) => enforced))))
+  t.deepEqual([...new Set(proven)].sort(), idsOf(rules.filter(({enforced}) => enforced)).sort())
 })
 
 test('every file of rows has a test file that runs it', (t) => {

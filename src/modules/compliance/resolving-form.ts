@@ -5,7 +5,7 @@ import {newHolidayYearPath} from '#services/settings'
 import {buddhistOffset} from '#thai'
 import {evaluationOf, type Reading, seesValues} from './reading.ts'
 import {partOf} from './result.page.ts'
-import {isPastBreach, pressing, recordUnitOf} from './result.ts'
+import {isPastBreach, needsAction, pressing, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 
 /** `mend` is the link for a reader who may send the form. `ask` tells any other reader who may. */
@@ -27,20 +27,21 @@ export async function findResolution(
   if (year) return holidayRemedy(reading, year + buddhistOffset)
   const record = {id: subjectId, unitId: recordUnitOf(row)}
   const isPast = evaluation !== null && isPastBreach(row)
+  const isFinished = isPast && !needsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
   const found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
   const keepsRecord = () => subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   const form = typeof found === 'string' ? {href: found, isAllowed: keepsRecord(), role: subject.keeper} : found
   if (form?.isAllowed)
     return {
-      mend: {label: t(isPast ? 'compliance.result.correct' : 'compliance.result.mend'), href: form.href},
+      mend: {label: t(isFinished ? 'compliance.result.correct' : 'compliance.result.mend'), href: form.href},
       ask: null,
     }
   const role = form?.role ?? subject.keeper
   if (!role) return {mend: null, ask: t('compliance.result.askKeeper')}
   return {
     mend: null,
-    ask: t(isPast ? 'compliance.result.ask' : 'compliance.result.whoResolves', {whom: t(`role.${role}`)}),
+    ask: t(isFinished ? 'compliance.result.ask' : 'compliance.result.whoResolves', {whom: t(`role.${role}`)}),
   }
 }
 

@@ -40,6 +40,7 @@ const untold: Reasons = {
   'repeats its event as a sentence for the overseers': 'alert.message',
   'follows from the signer’s name and the register': 'paperRecord.unverified paperRecord.signerOffice',
   'is what the finding held before the step': 'followUp.wasReturned',
+  'is logged as probationEvaluationNumber': 'probationEvaluation.number',
   'is told by their numbers': 'reportOrder.findingIds',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',

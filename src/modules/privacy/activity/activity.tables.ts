@@ -33,6 +33,7 @@ const ownActivities = {
     official: inFile,
     official_trigram: 'passing',
     official_entry: {subjects: ['OfficialEntry', 'OfficialFamily'], by: 'entryId'},
+    probation_evaluation: inFile,
     certificate: inFile,
     correction_request: inFile,
     personnel_order_line: {subjects: ['OrderLine'], by: 'id'},
