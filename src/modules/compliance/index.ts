@@ -33,9 +33,10 @@ export {
   type PeriodRead,
   periodId,
 } from './calendar-duty/calendar-duty.ts'
-export {intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
+export {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from './calendar-duty/intervals.ts'
 export {type OwedYearly, oldestOverdueYear} from './calendar-duty/overdue-year.ts'
 export {beginningOfRecords, daysAhead} from './calendar-duty/periods.ts'
+export {type Round, roundField, roundFormPath, roundWidget, suggestLinkedRound} from './calendar-duty/round-field.ts'
 export {calendarDuty} from './calendar-duty/rule-subject.ts'
 export {
   allocateActs,

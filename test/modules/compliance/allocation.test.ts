@@ -2,7 +2,8 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {Facts} from '#core/rules'
 import {allocateActs, fiscalYearsBetween, intervalOccurrences, type YearlyAct, yearlyDates} from '#modules/compliance'
-import {addDays, addYears, type Day, fiscalYearOf} from '#thai'
+import type {IntervalAct} from '#modules/compliance/calendar-duty/intervals.ts'
+import {addDays, addYears, type Day, daysBetween, fiscalYearOf} from '#thai'
 
 const options = {seed: 2570, numRuns: 500}
 const startsOn = '2026-10-01'
@@ -66,12 +67,52 @@ testAllocation<YearlyAct>('fiscal years', {
 
 const afterInterval = (day: Day) => addDays(day, 200)
 
-testAllocation<Day>('intervals', {
-  act: (days) => days,
-  dayOf: (day) => day,
+const intervalsOf = (acts: IntervalAct[], recordsBeginOn: Day | null, today: Day) =>
+  intervalOccurrences({startsOn, acts, recordsBeginOn, today, endedOn: null, deadlineAfter: afterInterval})
+
+const intervalAct = (days: fc.Arbitrary<Day>): fc.Arbitrary<IntervalAct> =>
+  fc.record({day: days, roundCountsFrom: fc.option(dayWithin(0, 2800), {freq: 2})})
+
+testAllocation<IntervalAct>('intervals', {
+  act: intervalAct,
+  dayOf: ({day}) => day,
   deadlineAfter: afterInterval,
-  occurrences: (acts, recordsBeginOn, today) =>
-    intervalOccurrences({startsOn, acts, recordsBeginOn, today, endedOn: null, deadlineAfter: afterInterval}),
+  occurrences: intervalsOf,
+})
+
+test('intervals: an act answers exactly the unanswered round that it names', (t) => {
+  const today = addDays(startsOn, 2000)
+  const property = fc.property(fc.array(intervalAct(dayWithin(0, 1999)), {maxLength: 6}), (acts) => {
+    const before = intervalsOf(acts, null, today)
+    return before
+      .filter(({act}) => act === null)
+      .every(({key, countsFrom}) => {
+        const act = {day: today, roundCountsFrom: countsFrom}
+        const after = intervalsOf([...acts, act], null, today)
+        return before.every((round, index) => after[index]?.act === (round.key === key ? act : round.act))
+      })
+  })
+  t.notThrows(() => fc.assert(property, options))
+})
+
+/** Gives the start of the round that each act answers. All dates are days since the duty began. */
+function answeredStarts(...pairs: [day: number, named: number][]) {
+  const acts = pairs.map(([day, named]) => ({day: addDays(startsOn, day), roundCountsFrom: addDays(startsOn, named)}))
+  const rounds = intervalsOf(acts, null, addDays(startsOn, 2000))
+  return acts.map((act) => daysBetween(startsOn, String(rounds.find((round) => round.act === act)?.countsFrom)))
+}
+
+test('intervals: when an earlier act shifts the rounds, a timely act stays timely and a late act takes the nearest round', (t) => {
+  t.deepEqual(answeredStarts([1000, 800], [150, 0]), [950, 0])
+  t.deepEqual(answeredStarts([1000, 600], [150, 0]), [550, 0])
+})
+
+test('intervals: an act that names a later round answers the round that runs on its date', (t) => {
+  t.deepEqual(answeredStarts([500, 800]), [400])
+})
+
+test('intervals: a late act does not displace the round that a timely act of the same day names', (t) => {
+  t.deepEqual(answeredStarts([1000, 200], [1000, 800]), [200, 800])
 })
 
 test('an act without a stated year counts for its own year, and only a surplus act makes up for an earlier year', (t) => {

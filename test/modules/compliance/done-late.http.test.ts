@@ -50,7 +50,7 @@ test('a duty that was done late stays a breach, and leaves the to-do lists and i
 
 test('a reader who may not send the resolving form is told who can', async (t) => {
   const {governor, read, first} = await neglectedFinding(t)
-  t.regex((await read(first)).mend.href, /follow-ups$/)
+  t.regex((await read(first)).mend.href, /follow-ups\?round=1$/)
   const {mend, ask} = (await governor.client.getJson(first)).json()
   t.is(mend, null)
   t.regex(ask, /ผู้ที่ดำเนินการเรื่องนี้ได้: .*ตรวจสอบ/)

@@ -6,6 +6,7 @@ import {duplicateNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
 import {
   type Consequence,
+  type Ctx,
   correctionReason,
   type Fields,
   field,
@@ -24,7 +25,7 @@ type Step<Case, F extends Fields = Fields> = {
   fields(it: Case): F
   values?(it: Case): object | null
   /** A past day that is only suggested must still be listed as entered late. */
-  suggest?(it: Case): object
+  suggest?(it: Case, ctx: Ctx): object
   /** Rules over several fields. */
   check?(input: Partial<Input<F>>, it: Case, deps: Deps): Problem[] | Promise<Problem[]>
   take(tx: Tx, deps: Deps, it: Case, input: Input<F>): Promise<void>
@@ -90,7 +91,7 @@ export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
     // a step that is not offered is refused as that, whatever was typed
     adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : unread(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
-    suggest: ({step, it}: Loaded<Case>) => step.suggest?.(it),
+    suggest: ({step, it}: Loaded<Case>, ctx: Ctx) => step.suggest?.(it, ctx),
     page({name}: Loaded<Case>, t: Translate) {
       const stepText = (part: string) => t(`${keyPrefix}.step.${name}.${part}`)
       return {title: stepText('title'), lead: stepText('lead'), verb: stepText('submit')}

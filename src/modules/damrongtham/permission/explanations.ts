@@ -1,7 +1,6 @@
 // The explanations that a delayed request owes. The rule and the tasks read the same list.
 import type {Deps, Reader} from '#core'
-import type {Occurrence} from '#core/rules'
-import {intervalOccurrences, recordsBeginOf} from '#modules/compliance'
+import {type IntervalOccurrence, intervalOccurrences, type Round, recordsBeginOf} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {Law} from '../counter/law.ts'
 import type {DelayTable, RequestTable} from './tables.ts'
@@ -25,12 +24,18 @@ export async function readRecordsBegin({clock, modules}: Deps, db: Reader, reque
   return (await recordsBeginOf(db, modules, today)).get('permission-request') ?? null
 }
 
-export function explanationOccurrences({request, delays, law, today, recordsBeginOn}: RequestTimeline): Occurrence[] {
+export function explanationOccurrences({
+  request,
+  delays,
+  law,
+  today,
+  recordsBeginOn,
+}: RequestTimeline): IntervalOccurrence[] {
   const {completeOn, dueOn, decidedOn} = request
   if (dueOn === null || !wasDelayed(request, today)) return []
   return intervalOccurrences({
     startsOn: dueOn,
-    acts: delays.map(({explainedOn}) => explainedOn),
+    acts: delays.map(({id, explainedOn, roundCountsFrom}) => ({id, day: explainedOn, roundCountsFrom})),
     endedOn: decidedOn,
     today,
     recordsBeginOn,
@@ -38,11 +43,20 @@ export function explanationOccurrences({request, delays, law, today, recordsBegi
   })
 }
 
+/** Lists the occurrences with their deadlines. */
+export function explanationRounds(timeline: RequestTimeline): Round[] {
+  const {request, law} = timeline
+  return explanationOccurrences(timeline).map((occurrence) => ({
+    ...occurrence,
+    dueOn: law.dueOn('delay', {completeOn: request.completeOn, countsFrom: occurrence.countsFrom}),
+  }))
+}
+
 /** Returns the deadline of the oldest explanation that is still owed. */
 export function nextExplanationDay(timeline: RequestTimeline): Day | null {
-  const {request, law, recordsBeginOn} = timeline
-  const deadlines = explanationOccurrences(timeline)
-    .filter(({facts}) => facts.doneOn === null)
-    .map(({facts}) => law.dueOn('delay', {...facts, completeOn: request.completeOn}))
+  const {recordsBeginOn} = timeline
+  const deadlines = explanationRounds(timeline)
+    .filter(({act}) => act === null)
+    .map(({dueOn}) => dueOn)
   return deadlines.find((day) => day !== null && day >= (recordsBeginOn ?? day)) ?? null
 }

@@ -1,4 +1,6 @@
 // The fields of a manual, and of a request at the counter.
+
+import {roundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions} from '#web'
 import {choices, words} from '#web/fields'
@@ -54,6 +56,7 @@ export const delayCorrectionFields = {
   why: longText({}),
   expectedOn: field.date({optional: true}),
   explainedOn: field.actDay(),
+  roundCountsFrom: roundField,
   letter,
   reason: correctionReason,
 }

@@ -1,5 +1,6 @@
 import {can, canSome, type Deps, type Reader, type Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound} from '#lib'
+import {roundField, roundWidget} from '#modules/compliance'
 import {showDestroyed} from '#services/disposal'
 import {showIssued} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -8,6 +9,7 @@ import {formatDay} from '#thai'
 import {
   type Ctx,
   correctionForm,
+  field,
   formGroup,
   listPage,
   loadById,
@@ -33,6 +35,7 @@ import {
 } from '../counter/step.ts'
 import {correctionPage} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
+import {explanationRounds} from './explanations.ts'
 import {manualRoutes} from './manual.routes.ts'
 import {
   caseOf,
@@ -132,6 +135,20 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     ...shared,
     ...correctionForm(deps, delayCorrection),
     fields: delayCorrectionFields,
+    // A correction that is sent without the round keeps the stored choice.
+    adapt: ({entry}, {method, state}) =>
+      method === 'POST' && state.body.roundCountsFrom === undefined
+        ? {
+            roundCountsFrom: field.parsedBy(
+              roundField,
+              roundField.schema.transform(() => entry.roundCountsFrom),
+            ),
+          }
+        : {},
+    widgets({it, entry}, t) {
+      const otherLetters = it.delays.filter(({id}) => id !== entry.id)
+      return roundWidget(explanationRounds({...it, delays: otherLetters}), t, entry.roundCountsFrom)
+    },
     check: ({explainedOn}, {it: {request, delays, today}, at}) =>
       orderProblems([
         delays[at - 1]?.explainedOn ?? request.completeOn,
@@ -148,6 +165,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       return {...request, name, step: named(requestSteps, name), it: await caseOf(deps, deps.db, request)}
     },
     ...stepForm<Case>(deps, 'permission', takeRequestStep),
+    widgets: ({it}, t) => roundWidget(explanationRounds(it), t),
     version: ({version}) => version,
   })
 }

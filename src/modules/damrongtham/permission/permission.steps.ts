@@ -1,11 +1,12 @@
 // What follows the counter. No step can ask for a paper that the first note did not name.
 
+import {roundField, suggestLinkedRound} from '#modules/compliance'
 import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {field, plainOptions} from '#web'
 import {choices, problemAt} from '#web/fields'
 import {dayWithin, letter, longText, optionalDayWithin, orderProblems, type Steps, stepOf} from '../counter/step.ts'
-import {wasDelayed} from './explanations.ts'
+import {explanationRounds, wasDelayed} from './explanations.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
 import {type Case, isLate, listIn} from './permission.ts'
@@ -31,19 +32,21 @@ const documentsStep = step({
   },
 })
 
-/** A letter that was sent before the decision can still be entered after the decision. */
+/** A letter that was sent before the decision can still be entered after the decision, or after a later letter. */
 const delay = step({
   offered: (it) =>
     isLate(it)
       ? 'next'
       : wasDelayed(it.request, it.today) && it.request.decision !== 'mistaken' && !it.request.destroyedOn && 'also',
-  fields: ({request, delays, today}) => ({
+  fields: ({request, today}) => ({
     why: longText({}),
     expectedOn: optionalDayWithin(request.dueOn, null),
-    explainedOn: dayWithin(delays.at(-1)?.explainedOn ?? request.dueOn, request.decidedOn ?? today),
+    explainedOn: dayWithin(request.dueOn, request.decidedOn ?? today),
+    roundCountsFrom: roundField,
     letter,
   }),
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
+  suggest: (it, ctx) => suggestLinkedRound(explanationRounds(it), ctx),
   check: ({explainedOn, expectedOn}) => orderProblems([explainedOn, ['expectedOn', expectedOn]]),
   async take(tx, deps, {request}, input) {
     const id = await delays.add(tx, {...input, requestId: request.id}, 'explained', {unitId: request.unitId})

@@ -73,12 +73,14 @@ export const requestOf = (db: Reader, id: string) => rowById(db, 'permissionRequ
 
 export const delayOf = (db: Reader, id: string) => rowById(db, 'permissionDelay', id)
 
+/** Reads the letters in the order of their dates, which can differ from the order of entry. */
 export const delaysOf = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('permissionDelay')
     .selectAll()
     .where('requestId', 'in', ['', ...ids])
     .where('withdrawnOn', 'is', null)
+    .orderBy('explainedOn')
     .orderBy('id')
     .execute()
 

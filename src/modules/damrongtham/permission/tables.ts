@@ -56,6 +56,8 @@ export type RequestTable = Recorded & {
 export type DelayTable = Recorded & {
   requestId: string
   explainedOn: Day
+  /** The date from which the round that the letter answers counts. Null if no round was chosen. */
+  roundCountsFrom: Day | null
   why: string
   expectedOn: Day | null
   /** It was entered by mistake. The row stays for the paper that was issued under its id. */

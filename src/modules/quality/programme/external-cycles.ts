@@ -34,7 +34,8 @@ export function externalCycles(history: ExternalHistory): Occurrence[] {
     else if (doneOn >= recordsBeginOn) break
     startsOn = doneOn
   }
-  const since = intervalOccurrences({...history, startsOn, acts: acts.filter((day) => day > startsOn), endedOn: null})
+  const laterActs = acts.filter((day) => day > startsOn).map((day) => ({day}))
+  const since = intervalOccurrences({...history, startsOn, acts: laterActs, endedOn: null})
   return [...beforeRecords, ...since.map(({facts}) => facts)].map((facts, index) => ({
     key: String(facts.countsFrom),
     name: numberedOccurrence(index + 1).name,

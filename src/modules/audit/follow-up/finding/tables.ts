@@ -157,6 +157,8 @@ export type FollowUpTable = Recorded & {
   kind: FollowUpKind
   withdrawsId: string | null
   onDay: string
+  /** The date from which the round that the follow-up answers counts. Null if no round was chosen. */
+  roundCountsFrom: string | null
   words: string
   percent: number | null
   newDueOn: string | null
@@ -174,6 +176,8 @@ export type SourceReplyTable = Recorded & {
   findingId: string
   letter: string
   sentOn: string
+  /** The date from which the round that the reply answers counts. Null if no round was chosen. */
+  roundCountsFrom: string | null
   wasDueOn: string | null
   words: string | null
   withdrawnReason: string | null

@@ -1,6 +1,8 @@
 // The fields of the forms that follow up a finding.
 
 import {acceptedFiles} from '#lib/file-kinds'
+import {roundField} from '#modules/compliance'
+import type {Day} from '#thai'
 import {field, type Versioned} from '#web'
 import {balanceOf, type Repaid} from '../balance.ts'
 
@@ -14,8 +16,13 @@ const returned = field.money(
   {label: 'followUp.form.returned', help: 'followUp.form.returnedHelp', optional: true},
 )
 
-export const followUpFields = {onDay, words: followUpTextField('follow-ups', 8000), returned}
-export type FollowedUp = Versioned<typeof followUpFields>
+export const followUpFields = {
+  onDay,
+  roundCountsFrom: roundField,
+  words: followUpTextField('follow-ups', 8000),
+  returned,
+}
+export type FollowedUp = Omit<Versioned<typeof followUpFields>, 'roundCountsFrom'> & {roundCountsFrom?: Day | null}
 
 export const extensionFields = {
   outcome: field.radios(['grant', 'refuse'], 'followUp.outcome', {label: 'followUp.form.extension.outcome'}),

@@ -1,5 +1,6 @@
 import {type Action, can, type Deps, type Reader} from '#core'
 import {conflict, forbidden, orNotFound, Refusal} from '#lib'
+import {roundWidget, suggestLinkedRound} from '#modules/compliance'
 import {
   type Ctx,
   correctionReason,
@@ -17,6 +18,7 @@ import {owesAfterClosure} from '../balance.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
+import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
 import {
   assertFollowedUp,
@@ -67,7 +69,11 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       if (!owesAfterClosure(row)) assertFollowedUp(row)
     },
     fields: followUpFields,
-    widgets: returnedIfOwed,
+    widgets: async (row, t) => ({
+      ...returnedIfOwed(row),
+      ...roundWidget(await readFindingRounds(deps, row, 'followUp'), t),
+    }),
+    suggest: async (row, ctx) => suggestLinkedRound(await readFindingRounds(deps, row, 'followUp'), ctx),
     run: (tx, {id}, input, {version}) => recordFollowUp(tx, id, {...input, version}),
   })
   form('extension', {

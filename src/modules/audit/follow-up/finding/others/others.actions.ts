@@ -129,12 +129,23 @@ export async function recordReply(
     ...(input.also.every((other) => same.has(other)) ? [] : [problemAt('also', 'form.choiceUnknown')]),
   ]
   if (problems.length > 0) throw invalid(problems)
-  const {letter, sentOn, words: text, nextDueOn} = input
+  const {letter, sentOn, words: text, nextDueOn, roundCountsFrom = null} = input
   for (const findingId of [id, ...input.also]) {
     const each = await findings.locked(tx, findingId, null)
     await requireUnbarred(tx, each)
-    const reply = await replies.insert(tx, {findingId, letter, sentOn, words: text, wasDueOn: each.replyDueOn})
-    const replyDueOn = await nextReplyDay(deps, tx.db, each, sentOn, nextDueOn)
+    const reply = await replies.insert(tx, {
+      findingId,
+      letter,
+      sentOn,
+      roundCountsFrom,
+      words: text,
+      wasDueOn: each.replyDueOn,
+    })
+    // The reply for an earlier round can be entered afterwards. The next reply still counts from the latest one.
+    const latestSentOn = (await repliesTo(tx.db, [findingId]))
+      .filter(({withdrawnReason}) => withdrawnReason === null)
+      .reduce((latest, sent) => (sent.sentOn > latest ? sent.sentOn : latest), sentOn)
+    const replyDueOn = await nextReplyDay(deps, tx.db, each, latestSentOn, nextDueOn)
     await findings.change(tx, each, {replyDueOn}, 'source-replied', {
       ...reply.payload,
       ...(text && {reason: text}),

@@ -1,6 +1,8 @@
 // The fields of a finding of another body, and of the reply to that body.
 
 import {acceptedFiles} from '#lib/file-kinds'
+import {roundField} from '#modules/compliance'
+import type {Day} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {anyTicked, problemAt, requiredText} from '#web/fields'
 import {otherSources} from './others.ts'
@@ -61,9 +63,10 @@ export const checkDays = ({issuedOn = '', ...days}: Partial<OtherFinding>) =>
 export const replyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),
+  roundCountsFrom: roundField,
   also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, anyTicked()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),
 }
-export type Reply = Omit<Versioned<typeof replyFields>, 'files'>
+export type Reply = Omit<Versioned<typeof replyFields>, 'files' | 'roundCountsFrom'> & {roundCountsFrom?: Day | null}

@@ -6,6 +6,8 @@ import {fact, type PanelsFor} from '#web'
 import {auditablePath} from '../../../planning/universe/auditable.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
+import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
+import type {SourceReplyTable} from '../tables.ts'
 import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
 import {lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
 
@@ -25,6 +27,15 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
   const works = can(ability, 'follow-up', 'Finding', row)
   const last = lastReply(sent)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
+  const rounds = sent.some((reply) => reply.roundCountsFrom) ? await readFindingRounds(deps, row, 'demandReport') : []
+  /** A reply that names its round is measured against the deadline of that round. */
+  function describeLateness(reply: SourceReplyTable) {
+    const round = reply.roundCountsFrom ? rounds.find(({act}) => act?.id === reply.id) : undefined
+    const dueOn = round?.dueOn ?? reply.wasDueOn
+    return dueOn !== null && reply.sentOn > dueOn
+      ? t('others.sentLate', {days: daysBetween(dueOn, reply.sentOn)})
+      : null
+  }
   const model = {
     standing: replyStanding(row, last, clock.today(), t),
     facts: [
@@ -38,10 +49,7 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
     replies: sent.toReversed().map((reply) => ({
       letter: reply.letter,
       sentOn: reply.sentOn,
-      late:
-        reply.wasDueOn !== null && reply.sentOn > reply.wasDueOn
-          ? t('others.sentLate', {days: daysBetween(reply.wasDueOn, reply.sentOn)})
-          : null,
+      late: describeLateness(reply),
       words: reply.words,
       by: reply.recordedByName,
       withdrawnReason: reply.withdrawnReason,

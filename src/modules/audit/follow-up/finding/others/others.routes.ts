@@ -1,5 +1,6 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
+import {roundWidget, suggestLinkedRound} from '#modules/compliance'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, withdrawalForm} from '#web'
 import {agenciesById, agencyOptions} from '../../../agencies.ts'
@@ -11,6 +12,7 @@ import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
 import {assertFollowedUp} from '../follow-up/follow-up.actions.ts'
+import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import {severitiesOn} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
 import {demandDays} from './demand.ts'
@@ -90,12 +92,18 @@ export function otherFindingRoutes(router: Routes, deps: Deps): void {
   form('reply', {
     path: `${one}/source-reply`,
     fields: replyFields,
-    async widgets(row) {
+    async widgets(row, t) {
       const options = (await ofSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
-      return {also: options.length > 0 ? {options} : null}
+      return {
+        also: options.length > 0 ? {options} : null,
+        ...roundWidget(await readFindingRounds(deps, row, 'demandReport'), t),
+      }
     },
-    async suggest(row) {
-      return {also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id)}
+    async suggest(row, ctx) {
+      return {
+        also: (await ofSameLetter(deps.db, row)).filter(({replyDueOn}) => replyDueOn !== null).map(({id}) => id),
+        ...suggestLinkedRound(await readFindingRounds(deps, row, 'demandReport'), ctx),
+      }
     },
     version: (row) => row.version,
     lead: (row, t) => ({source: t(`followUp.source.${row.source}`), letter: row.sourceLetter ?? ''}),

@@ -1,8 +1,12 @@
 // The duties that one finding can owe several times: follow-ups, reports to the Auditor General, and responses.
 import type {Occurrence} from '#core/rules'
-import {intervalOccurrences, numberedOccurrence} from '#modules/compliance'
+import {type IntervalOccurrence, intervalOccurrences, numberedOccurrence} from '#modules/compliance'
 import {bangkokDay, type Day} from '#thai'
+import {isDemand} from '../others/others.ts'
+import type {SourceReplyTable} from '../tables.ts'
 import {type FindingFacts, isFollowUp, type StoredStep} from './rule-subject.store.ts'
+
+export const findingSubjectName = 'audit-finding'
 
 export const findingRules = {
   followUp: 'comptroller-general/finding-followed-up',
@@ -16,7 +20,7 @@ type Origin = Pick<FindingFacts, 'engagementId' | 'source' | 'issuedOn' | 'lastF
  * Returns the date from which a finding's follow-ups are fully known, and the follow-ups since. An import states only the
  * last follow-up, so the intervals before that follow-up are not judged.
  */
-export function knownFollowUps(finding: Origin, steps: readonly StoredStep[]) {
+function knownFollowUps(finding: Origin, steps: readonly StoredStep[]) {
   const followUps = steps.filter(isFollowUp)
   const [first, ...later] = followUps
   if (!first) return {startsOn: finding.lastFollowedUpOn ?? finding.issuedOn, followUps}
@@ -28,8 +32,30 @@ export function knownFollowUps(finding: Origin, steps: readonly StoredStep[]) {
 
 type Duty = Omit<Parameters<typeof intervalOccurrences>[0], 'startsOn'> & {startsOn: Day | null}
 
+type Timing = Omit<Duty, 'startsOn' | 'acts'>
+
+/** Lists the intervals in which the auditors must follow up a finding. */
+export function followUpOccurrences(finding: Origin, steps: readonly StoredStep[], timing: Timing) {
+  const {startsOn, followUps} = knownFollowUps(finding, steps)
+  const acts = followUps.map(({id, onDay, roundCountsFrom}) => ({id, day: onDay, roundCountsFrom}))
+  return intervalsWhileOpen(steps, {...timing, startsOn, acts})
+}
+
+/** Lists the intervals in which a report is owed to the Auditor General. Findings of other sources have none. */
+export function demandReportOccurrences(
+  finding: Pick<FindingFacts, 'source' | 'receivedOn'>,
+  steps: readonly StoredStep[],
+  replies: readonly SourceReplyTable[],
+  timing: Timing,
+) {
+  const acts = replies
+    .filter(({withdrawnReason}) => withdrawnReason === null)
+    .map(({id, sentOn, roundCountsFrom}) => ({id, day: sentOn, roundCountsFrom}))
+  return intervalsWhileOpen(steps, {...timing, startsOn: isDemand(finding) ? finding.receivedOn : null, acts})
+}
+
 /** Lists the intervals of a duty that rests while the finding is closed, and counts anew from each reopening. */
-export function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): Occurrence[] {
+function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []
   const datesOf = (kind: StoredStep['kind']) => steps.filter((step) => step.kind === kind).map(({onDay}) => onDay)
   const closures = datesOf('closed')
@@ -37,7 +63,7 @@ export function intervalsWhileOpen(steps: readonly StoredStep[], duty: Duty): Oc
     intervalOccurrences({
       ...duty,
       startsOn,
-      acts: duty.acts.filter((day) => day > (closures[index - 1] ?? '')),
+      acts: duty.acts.filter(({day}) => day > (closures[index - 1] ?? '')),
       endedOn: closures[index] ?? duty.endedOn,
     }),
   )

@@ -1,13 +1,17 @@
 // Finds the form that resolves a finding's result. The auditors also record what the agency sends by letter.
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
+import {roundFormPath} from '#modules/compliance'
 import {paperEntryForm} from '../../../paper-entry-form.ts'
 import {editionsOf} from '../edition/edition.store.ts'
 import {editionPath, isWaiting, whyNoEdition} from '../edition/edition.ts'
 import {findingPath} from '../finding.ts'
 import {type FindingRow, findingFor} from '../follow-up/follow-up.store.ts'
 import {isFollowedUp, notHeard} from '../follow-up/follow-up.ts'
-import {findingRules, knownFollowUps} from './occurrences.ts'
+import {repliesTo} from '../others/others.store.ts'
+import {lastReply} from '../others/others.ts'
+import {findingRules} from './occurrences.ts'
+import {readFindingRounds} from './rule-subject.rounds.ts'
 import {followUpsOf} from './rule-subject.store.ts'
 
 export async function findingResolvingForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
@@ -18,15 +22,15 @@ export async function findingResolvingForm(id: string, _fact: string, context: M
 }
 
 async function formPath(finding: FindingRow, context: MendContext): Promise<string | null> {
-  const {deps, ruleId, isPast} = context
+  const {deps, ruleId, occurrence, isPast} = context
   const {id, state} = finding
   const path = findingPath(id)
-  // Only the last reply can be withdrawn, so a late reply is corrected from the list of replies.
-  if (ruleId === findingRules.demandReport) return isPast ? `${path}#letter` : `${path}/source-reply`
+  if (ruleId === findingRules.demandReport)
+    return isPast ? replyCorrection(finding, context) : roundFormPath(`${path}/source-reply`, occurrence)
   if (ruleId === findingRules.followUp && isPast) return followUpCorrection(finding, context)
   if (!isFollowedUp(finding))
     return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
-  if (ruleId === findingRules.followUp) return `${path}/follow-ups`
+  if (ruleId === findingRules.followUp) return roundFormPath(`${path}/follow-ups`, occurrence)
   if (ruleId === 'internal-auditors/finding-five-parts') return wordingForm(finding, context)
   if (ruleId === findingRules.response)
     return isPast
@@ -39,12 +43,20 @@ async function formPath(finding: FindingRow, context: MendContext): Promise<stri
 
 const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
 
-/** Follow-ups answer the intervals in order, unless a closure has left intervals unanswered before a reopening. */
+/** Only the last reply can be withdrawn, so the result of an earlier reply links to the list of replies. */
+async function replyCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
+  const act = (await readFindingRounds(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
+  const isLast = act && act.id === lastReply(await repliesTo(deps.db, [finding.id]))?.id
+  return `${findingPath(finding.id)}${isLast ? '/source-reply/withdrawal' : '#letter'}`
+}
+
+/** Returns the form that withdraws the follow-up which answered the result's round. */
 async function followUpCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
+  const act = (await readFindingRounds(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
   const steps = (await followUpsOf(deps.db, [finding.id])).get(finding.id) ?? []
-  const step = knownFollowUps(finding, steps).followUps[Number(occurrence) - 1]
+  const step = steps.find(({id}) => id === act?.id)
   const canWithdraw = step?.kind === 'followed-up' || isFollowedUp(finding)
-  if (!step || !canWithdraw || steps.some(({kind}) => kind === 'reopened')) return null
+  if (!step || !canWithdraw) return null
   return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
 }
 

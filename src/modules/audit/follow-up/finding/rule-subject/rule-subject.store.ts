@@ -39,7 +39,7 @@ const isIssued = (where: ExpressionBuilder<Database, 'finding'>): Expression<Sql
 
 type FollowUpFacts = Pick<FollowUpTable, 'findingId' | 'kind' | 'onDay' | 'newDueOn' | 'wasDueOn'>
 type Step = FollowUpFacts & Pick<FollowUpTable, 'returned' | 'percent'>
-export type StoredStep = Step & {id: string}
+export type StoredStep = Step & Pick<FollowUpTable, 'id' | 'roundCountsFrom'>
 
 /** What has happened to each finding since its issue, in order of day. */
 export async function followUpsOf(db: Reader, ids: readonly string[]) {
@@ -47,7 +47,7 @@ export async function followUpsOf(db: Reader, ids: readonly string[]) {
   await inBatches([...ids], async (some) => {
     const found = db
       .selectFrom('followUp')
-      .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent'])
+      .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent', 'roundCountsFrom'])
       .where(notWithdrawn)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })

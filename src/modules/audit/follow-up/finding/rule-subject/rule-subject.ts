@@ -4,7 +4,13 @@ import {beginningOfRecords, deadlines} from '#modules/compliance'
 import {type Completion, earliest} from '../follow-up/follow-up.ts'
 import {repliesTo} from '../others/others.store.ts'
 import {isDemand, lastReply} from '../others/others.ts'
-import {findingRules, intervalsWhileOpen, knownFollowUps, responseOccurrences} from './occurrences.ts'
+import {
+  demandReportOccurrences,
+  findingRules,
+  findingSubjectName,
+  followUpOccurrences,
+  responseOccurrences,
+} from './occurrences.ts'
 import {findingResolvingForm} from './resolving-forms.ts'
 import {
   completionThen,
@@ -17,7 +23,7 @@ import {
 } from './rule-subject.store.ts'
 
 const auditFinding: Subject = {
-  name: 'audit-finding',
+  name: findingSubjectName,
   label: {th: 'ข้อตรวจพบ', en: 'audit finding'},
   facts: {
     ...occurrenceFacts,
@@ -81,7 +87,6 @@ export const findingRuleSubject: RuleSubject = {
     return rows.map((row) => {
       const steps = followUps.get(row.id) ?? []
       const standing = on === null ? standingOf(row) : standingThen(row, steps, on)
-      const known = knownFollowUps(row, steps)
       const period = {endedOn: row.closedOn, today, recordsBeginOn}
       const demandReceivedOn = isDemand(row) ? row.receivedOn : null
       const sent = replies.filter(({findingId, withdrawnReason}) => findingId === row.id && withdrawnReason === null)
@@ -101,16 +106,12 @@ export const findingRuleSubject: RuleSubject = {
           ...completionFacts(on === null ? row : completionThen(row, steps, on)),
         },
         occurrences: {
-          [findingRules.followUp]: intervalsWhileOpen(steps, {
+          [findingRules.followUp]: followUpOccurrences(row, steps, {
             ...period,
-            startsOn: known.startsOn,
-            acts: known.followUps.map(({onDay}) => onDay),
             deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
           }),
-          [findingRules.demandReport]: intervalsWhileOpen(steps, {
+          [findingRules.demandReport]: demandReportOccurrences(row, steps, sent, {
             ...period,
-            startsOn: demandReceivedOn,
-            acts: sent.map(({sentOn}) => sentOn),
             deadlineAfter: (countsFrom) => dueOn('demandReport', {countsFrom}),
           }),
           [findingRules.response]: responseOccurrences(row, steps, today, (day) => dueOn('response', {issuedOn: day})),

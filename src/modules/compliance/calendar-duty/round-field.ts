@@ -1,0 +1,46 @@
+// The form field in which a person states which round (interval) of a recurring duty an act answers.
+import type {Translate} from '#core'
+import type {Day} from '#thai'
+import {type Ctx, field, queryOf, withQuery} from '#web'
+import {optionalThaiDate} from '#web/fields'
+import type {IntervalOccurrence} from './intervals.ts'
+
+export type Round = IntervalOccurrence & {dueOn: Day | null}
+
+/** Forms declare this field as `roundCountsFrom`. Its value is the date from which the chosen round counts. */
+export const roundField = field.custom<Day | null>(
+  {
+    kind: 'select',
+    label: 'calendarDuty.round.label',
+    help: 'calendarDuty.round.help',
+    blank: 'calendarDuty.round.oldest',
+    optional: true,
+  },
+  optionalThaiDate(),
+)
+
+/** The gap before the office's records has no name, and cannot be chosen. */
+const unansweredRounds = (rounds: readonly Round[]) => rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
+
+/**
+ * Offers the unanswered rounds, or hides the field if there is nothing to choose between.
+ * @param stored the choice of an act that is being corrected, which stays available even if its round has shifted
+ */
+export function roundWidget(rounds: readonly Round[], t: Translate, stored: Day | null = null) {
+  const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn}) => ({
+    value: countsFrom,
+    label: t('calendarDuty.round.option', {number: key, day: dueOn ?? ''}),
+  }))
+  if (stored && !options.some(({value}) => value === stored))
+    options.push({value: stored, label: t('calendarDuty.round.stored', {day: stored})})
+  return {roundCountsFrom: options.length > 1 ? {options} : null}
+}
+
+/** Returns the address that opens a form with the round of a result's occurrence selected. */
+export const roundFormPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
+
+/** Returns the field's first value for a form that was opened through `roundFormPath`. */
+export function suggestLinkedRound(rounds: readonly Round[], ctx: Ctx) {
+  const {round} = queryOf(ctx)
+  return {roundCountsFrom: unansweredRounds(rounds).find(({key}) => key === round)?.countsFrom ?? null}
+}

@@ -1,0 +1,79 @@
+import test, {type ExecutionContext} from 'ava'
+import {addDays} from '#thai'
+import {formAt} from '../../duties/linked-form.ts'
+import {rows as centre} from '../../duties/rows/centre.ts'
+import {rows as findings} from '../../duties/rows/findings.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {fill} from '../../support/audit/audit-paper.ts'
+
+const followUp = {rule: 'comptroller-general/finding-followed-up', days: 60}
+const report = {rule: 'state-audit/demand-reported', days: 60}
+const delay = {rule: 'public-sector-development/permission-delay-explained', days: 7}
+
+/** Arranges a duty whose first four rounds are overdue. */
+async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
+  const row = [...findings.deadlines, ...centre.deadlines].find((each) => each.rule === rule)
+  if (!row) throw new Error(`${rule} has no row`)
+  const duty = await row.arrange(t)
+  const deadline = (round: number) => addDays(duty.dueOn, (round - 1) * days)
+  setToday(duty.deps, addDays(deadline(4), 2))
+  async function link(round: number): Promise<string> {
+    const result = (await checkedResults(duty, rule))[round - 1]
+    return (await duty.owner.getJson(`/compliance/results/${result?.id}`)).json().mend.href
+  }
+  return {
+    ...duty,
+    deadline,
+    link,
+    states: async () => (await checkedResults(duty, rule)).map(({state}) => state).join(' '),
+    answer: async (round: number, day: string) => duty.perform(day, formAt(t, duty.owner, await link(round))),
+  }
+}
+
+for (const duty of [followUp, report, delay]) {
+  test(`${duty.rule}: acts on the deadlines of the linked rounds meet those rounds, in any order`, async (t) => {
+    const {owner, answer, deadline, states} = await skippedRounds(t, duty)
+    await answer(3, deadline(3))
+    await answer(4, deadline(4))
+    t.is(await states(), 'open open met met due')
+    const {location} = (await answer(1, deadline(1))) as {location: string}
+    t.is(await states(), 'met open met met due')
+    t.true((await owner.get(location)).text.includes('วันเริ่มนับของรอบที่ดำเนินการ'), 'the history names the round')
+  })
+
+  test(`${duty.rule}: the form asks for the round only while several rounds are unanswered`, async (t) => {
+    const {deps, owner, deadline, link} = await skippedRounds(t, duty)
+    const href = await link(2)
+    t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 ครบกำหนดวันที่/)
+    setToday(deps, deadline(1))
+    const {status, text} = await owner.get(href)
+    t.deepEqual([status, text.includes('roundCountsFrom')], [200, false])
+  })
+}
+
+for (const duty of [followUp, report])
+  test(`${duty.rule}: a late result links to the withdrawal of the act that answered its round`, async (t) => {
+    const {owner, answer, deadline, link, states} = await skippedRounds(t, duty)
+    await answer(3, deadline(3))
+    await answer(1, addDays(deadline(4), 1))
+    t.is(await states(), 'late open met open due')
+    t.is((await fill(owner, await link(1), {reason: 'เลือกรอบผิด'}, [])).status, 303)
+    t.is(await states(), 'open open met open due')
+  })
+
+test('the correction of a delay letter changes its round, and keeps the round if the field is not sent', async (t) => {
+  const {deps, owner, answer, deadline, link, states} = await skippedRounds(t, delay)
+  await answer(2, deadline(4))
+  const href = await link(2)
+  async function correct(fields: Record<string, string>) {
+    const {version} = await deps.db.selectFrom('permissionRequest').select('version').executeTakeFirstOrThrow()
+    const letter = {why: 'รอลงนาม', explainedOn: deadline(4), reason: 'บันทึกผิด', version: String(version)}
+    return (await owner.postJson(href, {...letter, ...fields})).status
+  }
+  t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 /)
+  t.true((await correct({})) < 400)
+  t.is(await states(), 'open late open due')
+  t.is(await correct({roundCountsFrom: 'รอบสี่'}), 422)
+  await correct({roundCountsFrom: deadline(3)})
+  t.is(await states(), 'open open open met due')
+})
