@@ -1,4 +1,5 @@
 // One time that a duty falls due: a year's acknowledgement, the third follow-up, the second objection.
+import type {Day} from '#thai'
 import type {Fact, Facts} from './subject.ts'
 
 export type Occurrence = {
@@ -10,6 +11,8 @@ export type Occurrence = {
   facts: Facts
   /** Nobody can do the act any more, for example because the matter was closed. An overdue act stays a breach. */
   hasLapsed?: boolean
+  /** The first day of a forbidden state, for a rule without a deadline. The result counts in that day's fiscal year. */
+  beganOn?: Day
 }
 
 /** The facts of an occurrence that is one act. `doneOn` is left out if the act was done on an unknown date. */

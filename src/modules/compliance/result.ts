@@ -84,6 +84,7 @@ export function foundOf(
   const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
   const state = standing && breachState(rule, evaluation, standing)
   const isOpen = state === 'open' && !record.occurrence?.hasLapsed
+  const beganOn = state && record.occurrence?.beganOn
   const found = {
     subject: rule.subject.name,
     subjectId: record.id,
@@ -96,10 +97,11 @@ export function foundOf(
     missed: missed ? 1 : null,
     late: state === 'late' ? 1 : null,
     urgency: isOpen ? openBreach : byUrgency.indexOf(evaluation.outcome),
-    countsOn: standing && countsOn(rule, evaluation, standing.facts),
+    countsOn: beganOn ?? (standing && countsOn(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
-    dueOn: evaluation.dueOn,
+    // A forbidden state had to end on its first day. With that deadline, an ended state leaves the to-do lists.
+    dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
     grounds: writeGrounds(rule, evaluation),
     againOn,
