@@ -39,7 +39,12 @@ type Breach = Situation & {
 }
 
 /** A rule without a deadline that an office can breach. */
-export type BreachRow = {rule: string; arrange(t: ExecutionContext): Promise<Breach>}
+export type BreachRow = {
+  rule: string
+  /** The rule forbids a state that has dates. Ending the state leaves a past breach, which is on no to-do list. */
+  staysAfterEnding?: true
+  arrange(t: ExecutionContext): Promise<Breach>
+}
 
 /** Rules that declare `enforced`. The proof tries to breach them, and asserts the refusal or the computed value. */
 export type EnforcedRow = {rules: string[]; prove(t: ExecutionContext): Promise<void>}

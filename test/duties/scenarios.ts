@@ -3,7 +3,7 @@ import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
 import {clockOn} from '#lib'
 import {checkAll, loadRules} from '#modules/compliance'
-import {isPastBreach} from '#modules/compliance/result.ts'
+import {isPastBreach, needsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
 import {formAt} from './linked-form.ts'
 import type {BreachRow, DeadlineRow, Rows, Situation} from './row.ts'
@@ -103,7 +103,7 @@ function testIntake(test: TestFn, {rule, arrange}: DeadlineRow, path: string): v
     })
 }
 
-function testBreach(test: TestFn, {rule, arrange}: BreachRow): void {
+function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRow): void {
   test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
     const breach = await arrange(t)
     const failing = async (...outcomes: string[]) =>
@@ -111,7 +111,12 @@ function testBreach(test: TestFn, {rule, arrange}: BreachRow): void {
     const [result] = await failing('breached')
     if (!result) return t.fail('the rule is not breached')
     await breach.resolve(await linkedForm(t, breach, result.id))
-    t.false((await failing('breached', 'undecided')).some(({id}) => id === result.id))
+    const remaining = (await failing('breached', 'undecided')).filter(({id}) => id === result.id)
+    t.deepEqual(
+      remaining.map(({state}) => state),
+      staysAfterEnding ? ['past'] : [],
+    )
+    t.false(remaining.some(needsAction))
   })
 }
 
