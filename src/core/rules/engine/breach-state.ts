@@ -1,5 +1,6 @@
 // Tells a duty that is overdue from one that was done late. Both have the outcome `breached`.
 import {
+  type Condition,
   type Evaluation,
   type Facts,
   holdsWith,
@@ -33,7 +34,10 @@ export function breachState(
     return typeof actedOn === 'string' && actedOn <= asOf ? 'past' : 'open'
   }
   const failed = failedComparisons(version, evaluation.reasons)
-  const irreversible = [...failed].filter(([, reason]) => isExceeded(reason)).map(([leaf]) => leaf)
+  const causes = causesOfFailure(version.requires, failed)
+  const irreversible = [...failed]
+    .filter(([leaf, reason]) => causes.includes(leaf) && isExceeded(reason))
+    .map(([leaf]) => leaf)
   const isDone = holdsWith(version.requires, (leaf) => !failed.has(leaf) || irreversible.includes(leaf))
   // In a duty of several steps, an early step may have been late while the next step still has time.
   const awaitsNextStep = irreversible.length > 0 && evaluation.dueOn >= asOf
@@ -50,6 +54,13 @@ function failedComparisons({applies, requires}: Version, reasons: readonly Reaso
       return reason?.holds === false ? [[leaf, reason] as const] : []
     }),
   )
+}
+
+/** Leaves out a false comparison whose alternative holds, such as a deadline that moved to the next working day. */
+function causesOfFailure(condition: Condition, failed: ReadonlyMap<Leaf, Reason>): Leaf[] {
+  if (holdsWith(condition, (leaf) => !failed.has(leaf))) return []
+  if ('all' in condition) return condition.all.flatMap((part) => causesOfFailure(part, failed))
+  return 'any' in condition ? condition.any.flatMap((part) => causesOfFailure(part, failed)) : [condition]
 }
 
 const dateLimits = ['onOrBefore', 'before']
