@@ -4,6 +4,7 @@ import {translator} from '#core'
 import {daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
 import type {Leaf} from './condition.ts'
 import type {Evaluation, Reason} from './evaluation.ts'
+import {unstatedLateDates} from './late-dates.ts'
 import type {ComparedSo, Rule, Sentence} from './rule.ts'
 import {type Fact, factOf, type Known} from './subject.ts'
 
@@ -13,14 +14,20 @@ export const hole = /\{\{\s*([^}]*?)\s*\}\}/g
 /**
  * The rule's sentence for the outcome, with its `{{names}}` filled in: a fact's value; `expected.<fact>`, what the rule
  * compares it with; `late.<fact>`, by how many days it came after that; a parameter; `dueOn` or `nextOn`. An undecided
- * result names what is not recorded.
+ * result names what is not recorded. The date of a late act is added if the sentence does not state it.
  */
 export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): string {
   if (evaluation.outcome === 'undecided') return undecidedSentence(rule, evaluation, lang)
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
   const template = fittingSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
   const factNamed = (name: string) => factOf(rule.subject, name.replace(/^expected\./, ''))
-  return template.replace(hole, (_, name: string) => inText(named(name, evaluation), lang, factNamed(name)))
+  const sentence = template.replace(hole, (_, name: string) => inText(named(name, evaluation), lang, factNamed(name)))
+  const stated = [...template.matchAll(hole)].map(([, name = '']) => named(name, evaluation))
+  const lateDates = unstatedLateDates(rule, evaluation, stated).map(({fact, actual}) => {
+    const label = (factNamed(fact)?.label[lang] ?? fact).replace(/^./, (initial) => initial.toUpperCase())
+    return translator(lang)('rules.sentence.actDate', {label, day: inText(actual, lang)})
+  })
+  return [sentence, ...lateDates].join(' ')
 }
 
 /** The first special sentence that fits the result, or else the plain one. */

@@ -1,8 +1,10 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {sentenceOf} from '#core/rules'
+import {inText, leavesOf, sentenceOf} from '#core/rules'
+import {breachState} from '#core/rules/engine'
 import {evaluate} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {shippedCalendar} from '#thai'
 
 test('the day a finding is due is told by a rule that sets no day of its own', async (t) => {
   const catalogue = shippedCatalogue({modules})
@@ -21,4 +23,31 @@ test('the day a finding is due is told by a rule that sets no day of its own', a
   } as never)
   t.is(evaluation.outcome, 'met')
   t.regex(sentenceOf(rule, evaluation, 'th'), /1 กุมภาพันธ์ พ\.ศ\. 2570/)
+})
+
+test('the sentence of every shipped late case states the date of the late act, in both languages', async (t) => {
+  const catalogue = shippedCatalogue({modules})
+  const undated: string[] = []
+  let lateCases = 0
+  for (const rule of catalogue.rules.values())
+    for (const {name, asOf, facts} of rule.cases.filter(({expect}) => expect === 'breached')) {
+      const evaluation = await evaluate(catalogue, rule.id, {asOf, facts, calendar: shippedCalendar()})
+      // Only a breach without a deadline needs the facts, and such a breach is never late.
+      if (breachState(rule, evaluation, {facts: {}, asOf}) !== 'late') continue
+      lateCases += 1
+      const applies = rule.versions.find(({from}) => from === evaluation.version)?.applies
+      const reasons = evaluation.reasons.slice(applies ? leavesOf(applies).length : 0)
+      const lateDates = reasons.flatMap(({fact, operator, actual, holds}) => {
+        if (holds !== false || actual === null || fact === 'asOf') return []
+        if (fact === 'hoursBetween') return [String(facts.notifiedAt)]
+        return operator === 'onOrBefore' ? [actual] : []
+      })
+      for (const lang of ['th', 'en'] as const) {
+        const sentence = sentenceOf(rule, evaluation, lang)
+        if (!lateDates.some((date) => sentence.includes(` ${inText(date, lang)}`)))
+          undated.push(`${rule.id}, ${name}: ${sentence}`)
+      }
+    }
+  t.true(lateCases > 60)
+  t.deepEqual(undated, [])
 })

@@ -85,20 +85,25 @@ const breachedSaying = (breached: Json) =>
 test('how many days late it was can be named, across a leap day too', async (t) => {
   const catalogue = breachedSaying({th: 'ช้า {{late.answeredOn}} วัน', en: 'Days late: {{late.answeredOn}}.'})
   t.deepEqual(await sentences({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-05', catalogue), [
-    'ช้า 1 วัน',
-    'Days late: 1.',
+    'ช้า 1 วัน (วันตอบ: 17 มกราคม พ.ศ. 2570)',
+    'Days late: 1. Day answered: 17 January 2027.',
   ])
   const [, leap] = await sentences({receivedOn: '2028-02-13', answeredOn: '2028-03-01'}, '2028-03-05', catalogue)
-  t.is(leap, 'Days late: 2.')
+  t.is(leap, 'Days late: 2. Day answered: 1 March 2028.')
   const [, none] = await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-02-05', catalogue)
   t.is(none, 'Days late: none.')
+})
+
+test('the date of a late act is not added to a sentence that states it', async (t) => {
+  const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: '2027-01-17'}, '2027-02-05')
+  t.is(english, 'Not answered within 15 days, by 16 January 2027; answered: 17 January 2027.')
 })
 
 test('the first other sentence whose comparisons all came out so is said instead', async (t) => {
   const came = (holds: boolean) => ({fact: 'receivedOn', operator: 'known', holds})
   const inTime = (holds: boolean) => ({fact: 'answeredOn', operator: 'onOrBefore', holds})
   const said = (en: string, ...when: Json[]) => ({when, th: `ไทย ${en}`, en})
-  const answer = {receivedOn: '2027-01-01', answeredOn: '2027-01-17'}
+  const answer = {receivedOn: '2027-01-01', answeredOn: null}
   const saying = async (...instead: Json[]) =>
     (await sentences(answer, '2027-02-05', breachedSaying({th: 'ปกติ', en: 'plain', instead})))[1]
   t.is(await saying(said('one', came(true), inTime(false))), 'one')
