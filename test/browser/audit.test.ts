@@ -23,7 +23,7 @@ test.serial('the head of the audit unit finds a duty that must not be, and ends 
   await runJobs(deps)
   await page.reload()
   t.regex(await page.locator('#duties').innerText(), /สิ้นสุดแล้ว/)
-  t.is(await page.locator('.law', {hasText: 'ควบคู่กับ'}).getByText('ไม่เป็นไปตามเกณฑ์').count(), 0)
+  t.regex(await law.first().innerText(), /ไม่เป็นไปตามเกณฑ์/)
 })
 
 test.serial('an auditor records training and acknowledges the code of ethics', async (t) => {

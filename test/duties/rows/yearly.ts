@@ -26,6 +26,7 @@ async function runningAssessment(t: ExecutionContext) {
 
 const otherDuty = (rule: string, kind: string): BreachRow => ({
   rule,
+  staysAfterEnding: true,
   async arrange(t) {
     const office = await yearlyOffice(t)
     await send(t, office.chief, `${office.auditorPage}/duties`, {kind, what: 'หน้าที่อื่น', fromDay: '2026-10-01'})

@@ -45,7 +45,7 @@ test('those the register posts to the audit unit are its auditors, in name order
   t.is((await chief.get(`${list}/${elsewhere}`)).status, 404)
 })
 
-test('the head records a duty, which breaks the law until its last day', async (t) => {
+test('the head records a duty, which stays a breach after its last day', async (t) => {
   const {deps, sign, head, other} = await office(t)
   const chief = await sign('chief-auditor', head)
   const kept = {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay: '1 ต.ค. 2569', toDay: ''}
@@ -67,7 +67,7 @@ test('the head records a duty, which breaks the law until its last day', async (
   t.is((await chief.post(end, {toDay: '13 ม.ค. 2570', version: '1'})).status, 409, 'somebody was faster')
   await runJobs(deps)
   t.like((await said(chief, other)).duties[0], {toDay: '2027-01-14', end: null})
-  t.is(breaches(await said(chief, other)), broken - 1)
+  t.is(breaches(await said(chief, other)), broken)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 

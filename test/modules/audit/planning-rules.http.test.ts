@@ -118,7 +118,7 @@ test('an auditor trains forty hours by the end of the fiscal year, and acknowled
   await isMet(t, auditor, self, /จรรยาบรรณ/)
 })
 
-test('an auditor who sits on a committee or keeps money is warned of until the last day of it', async (t) => {
+test('an auditor who sits on a committee or keeps money stays in breach after the duty has ended', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t)
   const page = `/audit/auditors/${auditor.caller.actor.officialId}`
   for (const [kind, word, sentence] of [
@@ -127,11 +127,11 @@ test('an auditor who sits on a committee or keeps money is warned of until the l
   ] as const) {
     await send(t, chief, `${page}/duties`, {kind, what: 'หน้าที่', fromDay: '1 ต.ค. 2569', toDay: '14 ม.ค. 2570'})
     await runJobs(deps)
-    await isMet(t, chief, page, word)
+    await isBreached(t, chief, page, word, sentence)
     await dawns(deps, '2027-01-14')
     await isBreached(t, chief, page, word, sentence)
     await dawns(deps, '2027-01-15')
-    await isMet(t, chief, page, word)
+    await isBreached(t, chief, page, word, sentence)
   }
 })
 

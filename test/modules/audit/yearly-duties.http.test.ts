@@ -129,3 +129,9 @@ test('an assessment is judged as of its completion: neither late typing nor remo
   await formAt(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
   t.deepEqual(await statesOf(deps, 'internal-auditors/assessors-independent-and-qualified'), ['past'])
 })
+
+test('the forms of the acknowledgement and the confirmation say when the next one is due', async (t) => {
+  const {auditor, owner, auditorPage, unit} = await yearlyOffice(t)
+  t.regex((await auditor.client.get(`${auditorPage}/acknowledgement`)).text, /วันนี้ ต้องรับทราบครั้งถัดไปภายใน 12 เดือน/)
+  t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
+})

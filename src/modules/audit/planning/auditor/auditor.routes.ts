@@ -1,5 +1,6 @@
 import {type Action, can, canSome, type Deps, hasRole, type Translate} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
+import {deadlines} from '#modules/compliance'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
@@ -55,6 +56,12 @@ const one = `${auditorsPath}/:id`
 const group = {messages: 'audit', keyOf: (name: string) => `audit.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.auditors.title'), href: auditorsPath})
 const correctionFields = {fiscalYear: correctedYearField, reason: correctionReason}
+
+/** The help of a yearly act's date, with the number of months that the rule allows until the next act. */
+async function nextDueHelp(deps: Deps, rule: string, help: string) {
+  const law = await deadlines(deps, deps.db, {}, {months: {rule, name: 'months'}})
+  return {help, values: {months: law.number('months', deps.clock.today())}}
+}
 
 /** The independence of the audit unit and of each of its auditors. */
 export function auditorRoutes(router: Routes, deps: Deps): void {
@@ -135,6 +142,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     path: `${one}/acknowledgement`,
     load: auditorFor('acknowledge'),
     fields: acknowledgementFields,
+    widgets: async () => ({acknowledgedOn: await nextDueHelp(deps, ethicsRule, 'audit.acknowledgement.dayHelp')}),
     suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: ethicsRule, ownerId: id}, queryOf(ctx)),
     run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
@@ -176,6 +184,7 @@ function confirmationRoutes(router: Routes, deps: Deps): void {
   form('confirmation', {
     path,
     fields: confirmationFields,
+    widgets: async () => ({confirmedOn: await nextDueHelp(deps, independenceRule, 'audit.confirmation.dayHelp')}),
     suggest: ({id}, ctx) => suggestCountedYear(deps, {rule: independenceRule, ownerId: id}, queryOf(ctx)),
     run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',

@@ -4,12 +4,13 @@ import {idsOf} from '#lib'
 import {beginningOfRecords, deadlines, fiscalYearsBetween} from '#modules/compliance'
 import {isOutOn, timelines} from '#modules/personnel'
 import {modulesOff} from '#services/settings'
-import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fullName} from '#thai'
+import {bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
 import {standings} from '../../standing.ts'
 import {auditorsToJudge, auditorsToJudgeOn, auditUnits, everPostedAuditors, recordsOf} from './auditor.store.ts'
-import {ethicsRule, trainingRule} from './auditor.ts'
+import {committeeDutyRule, ethicsRule, incompatibleDutyRule, trainingRule} from './auditor.ts'
 import {auditor} from './auditor-facts.ts'
 import {ethicsOccurrences, trainingOccurrences} from './auditor-years.ts'
+import {otherDutyOccurrences} from './other-duties.ts'
 import {auditorForm} from './resolving-forms.ts'
 
 type Official = Awaited<ReturnType<typeof everPostedAuditors>>[number]
@@ -52,24 +53,38 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   const standingById = standings(ids, records, today)
   const {named, firstOn} = await beginningOfRecords(deps, auditor.name, on)
   const years = await yearsInUse(deps, named ?? firstOn ?? today, today)
+  const beginsOn = named ?? fiscalYearStart(fiscalYearOf(firstOn ?? today))
+  const judgedFrom = beginsOn < today ? beginsOn : today
   const law = await deadlines(deps, db, {ethics: ethicsRule}, {hours: {rule: trainingRule, name: 'hours'}})
   return officials.flatMap((official): RuleRecord[] => {
     const {id, enteredOn, createdAt} = official
     const timeline = timelineOf(id)
     const isInUnit = (posting?: {unitId: string | null}) => unitIds.includes(posting?.unitId ?? '')
-    function isAuditorOn(day: Day): boolean {
+    function isPostedOn(day: Day, undatedFrom: Day): boolean {
       if (day >= today) return presentUnits.has(id)
-      // An undated posting proves nothing about the time before the personnel file was created.
-      const posting = timeline.postings.findLast((each) => (each.day ?? bangkokDay(createdAt)) <= day)
+      const posting = timeline.postings.findLast((each) => (each.day ?? undatedFrom) <= day)
       return enteredOn <= day && isInUnit(posting) && !isOutOn(timeline, day)
     }
+    // An undated posting creates no yearly duties for the time before the personnel file was created.
+    const isAuditorOn = (day: Day) => isPostedOn(day, bangkokDay(createdAt))
     const recordsBeginOn = named && isAuditorOn(fiscalYearEnd(fiscalYearOf(named))) ? named : null
     const service = {today, years, recordsBeginOn, isAuditorOn, law}
     const isOwn = ({officialId}: {officialId: string}) => officialId === id
     const ethics = ethicsOccurrences(service, records.acknowledgements.filter(isOwn))
     const training = trainingOccurrences(service, records.trainings.filter(isOwn))
+    // A recorded duty is excused only by a posting whose date shows that the official joined the unit later.
+    const tenure = {today, judgedFrom, isAuditorOn: (day: Day) => isPostedOn(day, enteredOn)}
+    const duties = records.duties.filter(isOwn)
+    const seats = duties.filter(({kind}) => kind === 'committee')
+    const incompatible = duties.filter(({kind}) => kind !== 'committee')
+    const occurrences = {
+      [ethicsRule]: ethics,
+      [trainingRule]: training,
+      [committeeDutyRule]: otherDutyOccurrences(tenure, seats),
+      [incompatibleDutyRule]: otherDutyOccurrences(tenure, incompatible),
+    }
     const isFormer = !presentUnits.has(id)
-    if (isFormer && ethics.length + training.length === 0) return []
+    if (isFormer && Object.values(occurrences).flat().length === 0) return []
     const standing = standingById.get(id)
     const record = {
       id,
@@ -81,7 +96,7 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
         trainingHoursThisFiscalYear: standing?.trainingHours ?? 0,
         ethicsAcknowledgedOn: standing?.ethicsAcknowledgedOn ?? null,
       },
-      occurrences: {[ethicsRule]: ethics, [trainingRule]: training},
+      occurrences,
       onlyOccurrences: isFormer,
     }
     return [record]

@@ -145,8 +145,14 @@ export const trainingsOfPosted = (db: Reader, id: string) =>
     .orderBy('act.heldOn', 'desc')
     .execute()
 
-export const dutiesOfAuditor = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
-  db.selectFrom('auditorDuty').selectAll().where('officialId', '=', id).orderBy('fromDay').execute()
+/** Lists an auditor's other duties. A former auditor has no row. */
+export const dutiesOfPosted = (db: Reader, id: string): Promise<AuditorDutyTable[]> =>
+  postedAuditors(db)
+    .innerJoin('auditorDuty as duty', 'duty.officialId', 'official.id')
+    .selectAll('duty')
+    .where('official.id', '=', id)
+    .orderBy('duty.fromDay')
+    .execute()
 
 export const confirmationActs = (db: Reader, unitId: string) =>
   db

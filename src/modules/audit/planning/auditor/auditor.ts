@@ -13,6 +13,8 @@ export const auditorsPath = '/audit/auditors'
 export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
 export const confirmationPath = (unitId: string): string => `/audit/units/${unitId}/confirmation`
 
+export const incompatibleDutyRule = 'comptroller-general/auditor-no-incompatible-duty'
+export const committeeDutyRule = 'comptroller-general/auditor-committee-duty'
 export const ethicsRule = 'comptroller-general/code-of-ethics-acknowledged'
 export const trainingRule = 'internal-auditors/auditor-training-hours'
 export const independenceRule = 'internal-auditors/independence-confirmed-yearly'

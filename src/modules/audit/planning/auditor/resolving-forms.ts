@@ -4,7 +4,7 @@ import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {withCountedYear} from '../../yearly-act.ts'
-import {acknowledgementsOfPosted, confirmationActs, dutiesOfAuditor, trainingsOfPosted} from './auditor.store.ts'
+import {acknowledgementsOfPosted, confirmationActs, dutiesOfPosted, trainingsOfPosted} from './auditor.store.ts'
 import {auditorPath, confirmationPath, ethicsRule, isHeldOn, trainingRule} from './auditor.ts'
 
 export async function auditorForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
@@ -25,10 +25,15 @@ export async function auditorForm(id: string, fact: string, context: MendContext
     const href = late ? `${path}/trainings/${late.id}/edit` : withCountedYear(`${path}/trainings/new`, year)
     return {href, isAllowed: rows.length > 0 && may('train')}
   }
-  const duty = (await dutiesOfAuditor(deps.db, id)).find(
-    (each) => isHeldOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
+  const duty = (await dutiesOfPosted(deps.db, id)).find((each) =>
+    occurrence
+      ? each.id === occurrence
+      : isHeldOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
   )
-  return {href: duty ? `${path}/duties/${duty.id}/end` : `${path}#duties`, isAllowed: may('record')}
+  return {
+    href: duty ? `${path}/duties/${duty.id}/end` : `${path}#duties`,
+    isAllowed: (duty !== undefined || occurrence === '') && may('record'),
+  }
 }
 
 export async function confirmationForm(year: number, {deps, unitId, isPast}: MendContext): Promise<ResolvingForm> {

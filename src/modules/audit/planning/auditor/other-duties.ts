@@ -1,0 +1,39 @@
+// The duties that an official held besides auditing. Each duty stays a breach after it has ended.
+import {translator} from '#core'
+import type {Occurrence} from '#core/rules'
+import {addDays, type Day} from '#thai'
+import type {AuditorDutyTable} from '../../tables.ts'
+
+type Service = {today: Day; judgedFrom: Day; isAuditorOn(day: Day): boolean}
+
+/** Leaves room for the auditor's name and the dates in the label of a result. */
+const maxDescriptionLength = 100
+
+/** Returns one occurrence for each duty that the official held as an auditor between `judgedFrom` and today. */
+export function otherDutyOccurrences(service: Service, duties: readonly AuditorDutyTable[]): Occurrence[] {
+  const {today, isAuditorOn} = service
+  return duties.flatMap((duty) => {
+    const {id, kind, fromDay, toDay} = duty
+    const beganOn = firstDayAsAuditor(service, duty)
+    if (beganOn === null) return []
+    const what = duty.what.slice(0, maxDescriptionLength).toWellFormed()
+    return {
+      key: id,
+      name: translator('th')(toDay ? 'audit.duty.heldBetween' : 'audit.duty.heldSince', {
+        what,
+        fromDay,
+        toDay: toDay ?? '',
+      }),
+      facts: {otherDuties: kind === 'committee' ? [] : [kind], committeeDuties: kind === 'committee' ? 1 : 0},
+      beganOn,
+      hasLapsed: (toDay !== null && toDay < today) || !isAuditorOn(today),
+    }
+  })
+}
+
+function firstDayAsAuditor({today, judgedFrom, isAuditorOn}: Service, {fromDay, toDay}: AuditorDutyTable): Day | null {
+  const lastDay = toDay !== null && toDay < today ? toDay : today
+  for (let day = fromDay > judgedFrom ? fromDay : judgedFrom; day <= lastDay; day = addDays(day, 1))
+    if (isAuditorOn(day)) return day
+  return null
+}
