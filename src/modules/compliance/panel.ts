@@ -70,6 +70,8 @@ export function panelItem(reading: Reading, row: ResultRow, own: readonly string
   return {
     ...item,
     of: own.includes(row.subject) ? null : row.label,
+    // The label tells apart the results that one record has under one rule.
+    occurrenceLabel: own.includes(row.subject) && row.occurrence !== '' ? row.label : null,
     isMet: row.outcome === 'met',
     said: item.sentence ?? item.heading,
     citation: clause === null ? instrument : `${instrument} ${clause}`,
