@@ -34,10 +34,12 @@ type Kind =
 /**
  * `confidential`: the value never appears in a stored result or in a sentence. `valueKeys`: the messages that name
  * coded values. `ofOccurrence`: only the occurrences of a duty have the fact, so an office's own rule cannot use it.
+ * `disciplinary`: a rule that reads the fact counts only in the secret annex of the statement of compliance.
  */
 export type Fact = Kind & {
   label: Bilingual
   confidential?: true
+  disciplinary?: true
   ofOccurrence?: true
   valueKeys?: Readonly<Record<string, string>>
 }

@@ -155,6 +155,8 @@ export type ApprovalKind = {
     caller: Caller,
     deps: Deps,
   ): Promise<Sheet | Sheet[] | null>
+  /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
+  separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
   /** The records that the request's record is part of. The signer is warned of their rule results too. */
   parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
   /** A note on how certain its legal basis is. It is shown beside the open request and on its routing slip. */

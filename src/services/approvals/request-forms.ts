@@ -146,7 +146,9 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const signer = mine ? `&signer=${mine.accountId}` : ''
   const toSign = step && kind?.toSign && page.print ? `${page.print}?part=document${signer}` : null
   const refused = isDeparted ? callout('attention', null, t('decision.problem.departed')) : page.refused
-  return {...page, refused, amend, differences, warnings, toSign}
+  const annex = step && kind?.separateAnnex?.(caller.ability, decision.subjectId)
+  const separateAnnex = annex ? {...annex, label: t(annex.label)} : null
+  return {...page, refused, amend, differences, warnings, toSign, separateAnnex}
 }
 
 export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {

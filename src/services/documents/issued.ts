@@ -6,8 +6,10 @@ import {recordKinds} from '#core'
 import {idsOf, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor} from '#web'
+import {newElement} from './elements.ts'
 import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
+import {withMark} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
 import {withSignerNotes} from './layout/signer-notes.ts'
 import {
@@ -86,6 +88,8 @@ type IssuedQuery = {
   isProposed?: boolean
   /** Notes shown beside the document or its draft, mainly on what has happened to its subject since. */
   since?: Note[]
+  /** A line in Thai that is printed above the archived text, such as that the document has been replaced. */
+  stamp?: string
   /** Where this reader came from, if not from the page of its record. */
   back?: string
   /** This reader may not see what stood in it before a correction. */
@@ -113,6 +117,7 @@ export async function showIssued(
     drafting = false,
     isProposed = false,
     since = [],
+    stamp,
     back,
     latestOnly,
     withSeal = false,
@@ -172,7 +177,8 @@ export async function showIssued(
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await imprintOf(deps, row, main, {site, withSeal})
   const {issuedOn} = row
-  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {notes, imprint, actions, issuedOn})
+  const stamped = stamp ? withMark(main, newElement('p', 'draft-mark', stamp)) : main
+  await sendSheet(ctx, deps, withSignerNotes(stamped, notes, true), model, {notes, imprint, actions, issuedOn})
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

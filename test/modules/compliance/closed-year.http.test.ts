@@ -1,11 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {checkAll} from '#modules/compliance'
-import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {readOfficeFigures, readSecretTallies, requireYear} from '#modules/compliance/statement/figures.ts'
 import {countTallies} from '#modules/compliance/statement/statement.ts'
 import {serve} from '../../support/app.ts'
 import {fill} from '../../support/audit/audit-paper.ts'
 import {problemsIn} from '../../support/committee/meetings.ts'
-import {lawOffice} from './law-office.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {absence, lawOffice} from './law-office.ts'
 import {changeOfficial, onDay} from './support.ts'
 
 /** A request for personal data of 2 August 2570 has no recorded answer on 30 September. Today is 5 October. */
@@ -65,3 +66,78 @@ test('a wrong state that is corrected after 30 September stays a failure of its 
   t.deepEqual(await statusWith('2061-10-01'), [['open', 1]])
   t.deepEqual(await statusWith('2040-10-01'), [['past', 1]])
 })
+
+for (const [openedOn, status] of [
+  ['2027-03-01', 'met'],
+  ['2027-10-11', 'past'],
+] as const)
+  test(`an absence whose case of ${openedOn} is entered in October counts once in the closed year`, async (t) => {
+    const {deps, absent} = await lawOffice(t)
+    await checkAll(onDay(deps, '2027-02-01'))
+    const october = onDay(deps, '2027-10-12')
+    await changeOfficial(october, absent, {disciplinaryCaseOpenedOn: openedOn})
+    await checkAll(october)
+    const groups = await readSecretTallies(october, deps.db, await requireYear(october, deps.db, 2570))
+    t.deepEqual(
+      groups.flatMap(({tally}) => (tally.ruleId === absence ? tally.status : [])),
+      [status],
+    )
+  })
+
+test('a duty whose deadline has moved to the next year does not return to the closed year when it is missed', async (t) => {
+  const {deps, absent} = await lawOffice(t)
+  await changeOfficial(deps, absent, {onProbationSince: '2027-01-10', probationEvaluations: 0})
+  await checkAll(onDay(deps, '2027-09-30'))
+  await changeOfficial(deps, absent, {onProbationSince: '2027-05-10'})
+  for (const [day, status] of [
+    ['2027-10-05', 'due'],
+    ['2027-12-01', 'open'],
+  ] as const) {
+    const later = onDay(deps, day)
+    await checkAll(later)
+    const statusesIn = async (year: number) =>
+      (await readOfficeFigures(later, deps.db, year)).tallies.flatMap((tally) =>
+        tally.ruleId === 'civil-service/probation-evaluated' ? tally.status : [],
+      )
+    t.deepEqual([await statusesIn(2570), await statusesIn(2571)], [[], [status]])
+  }
+})
+
+for (const [what, change, expected] of [
+  ['discarded in October counts in no year', {state: 'discarded'}, [0, 0]],
+  ['signed in October counts only in the new year', {state: 'approved', orderedOn: '2027-10-02'}, [0, 1]],
+] as const)
+  test(`a faulty draft order that is ${what}`, async (t) => {
+    const {deps, hr, official} = await hrDesk(t)
+    const promotion = {
+      kind: 'promote',
+      subject: 'เลื่อนข้าราชการ',
+      effectiveOn: '1/2/2570',
+      cites: 'มาตรา 63',
+      delegationCited: 'no',
+    }
+    const order = (await hr.post('/personnel/orders', promotion)).location?.split('?')[0]
+    await hr.post(`${order}/lines`, {
+      officialId: official.id,
+      toPositionType: 'วิชาการ',
+      toPositionLevel: 'ชำนาญการพิเศษ',
+    })
+    await checkAll(deps)
+    const {ruleId} = await deps.db
+      .selectFrom('ruleResult')
+      .select('ruleId')
+      .where((where) => where.and({subject: 'appointment', outcome: 'breached'}))
+      .executeTakeFirstOrThrow()
+    await deps.db.updateTable('personnelOrder').set(change).execute()
+    const october = onDay(deps, '2027-10-05')
+    await checkAll(october, {full: true})
+    const years = await Array.fromAsync([2570, 2571], (year) => readOfficeFigures(october, deps.db, year))
+    t.deepEqual(
+      years.map(({tallies}) => tallies.filter((tally) => tally.ruleId === ruleId).length),
+      [...expected],
+    )
+    t.deepEqual(
+      years.flatMap(({removals}) => removals),
+      [],
+    )
+  })

@@ -19,18 +19,18 @@ import {changeOfficial, onDay} from './support.ts'
 
 const year = '/compliance/years/2570'
 const begin = `${year}/statement/new`
-const absence = 'civil-service/absence-over-15-days'
+const probation = 'civil-service/probation-evaluated'
 const retirement = 'civil-service/retirement-date'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
 const printed = async (who: Client, path: string) => plainText(sheetOf((await who.get(path)).text))
 const wordText = async (who: Client, path: string) =>
   (await documentOf(await bytesAt(who, `${path}?as=word`))).replace(/<[^>]+>/g, '')
 
-/** An office in which one official of the treasury has been absent for too long. */
+/** An office in which the probation of one official of the treasury was not evaluated in time. */
 async function office(t: ExecutionContext) {
   const people = await docketOffice(t)
   const {deps, accused, head, governor} = people
-  await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0})
+  await changeOfficial(deps, accused.officialId, {onProbationSince: '2026-06-01', probationEvaluations: 0})
   await checkAll(deps)
   async function save(path: string, typed: Record<string, string> = {}, who: Client = head) {
     const answer = await fill(who, path, typed, [])
@@ -68,7 +68,7 @@ test('the statement names neither the person concerned nor that person’s unit,
   const {deps, head, accused, misdateRetirement} = await office(t)
   await misdateRetirement()
   const later = onDay(deps, '2027-01-16')
-  await changeOfficial(later, accused.officialId, {absentSince: null})
+  await changeOfficial(later, accused.officialId, {onProbationSince: null})
   await checkAll(later)
   const reader = (await serve(t, later)).as(head.cookie)
   const model = await read(reader, `${year}/statement/print`)
@@ -83,13 +83,13 @@ test('a signed statement keeps its text and figures, shows what differs today, a
   t.is((await head.postJson(begin, {})).status, 409)
   t.regex(await printed(head, `${first}/print`), /\(ร่าง\).*1\. ข้อสรุป\s+จากการตรวจ.*ไม่ครบถ้วน/s)
   await save(`${first}/edit`, {conclusion: 'มีข้อบกพร่องหนึ่งเรื่อง', remarks: 'จะติดตามทุกเดือน'})
-  await save(`${first}/remedies/${absence}`, {owner: 'ฝ่ายวินัย', remedy: 'สืบสวนภายในเดือนนี้'})
+  await save(`${first}/remedies/${probation}`, {owner: 'ฝ่ายวินัย', remedy: 'สืบสวนภายในเดือนนี้'})
   t.regex(JSON.stringify((await read(head, first)).history), /ฝ่ายวินัย/)
   const request = await propose(first)
   t.regex(await wordText(head, `${request}/print`), /บันทึกข้อความ.*มีข้อบกพร่องหนึ่งเรื่อง.*ใบสั่งการ.*ฝ่ายวินัย/s)
   t.is(await decide(request), 303)
   const signed = await printed(governor, `${first}/print`)
-  t.regex(signed, /มีข้อบกพร่องหนึ่งเรื่อง.*จะติดตามทุกเดือน.*เกรียง เมืองมั่น.*ฝ่ายวินัย.*สืบสวนภายในเดือนนี้/s)
+  t.regex(signed, /มีข้อบกพร่องหนึ่งเรื่อง.*จะติดตามทุกเดือน.*เกรียง เมืองมั่น.*ลงนามในระบบ.*ฝ่ายวินัย.*สืบสวนภายในเดือนนี้/s)
   t.notRegex(signed, /\(ร่าง\)|%/)
   t.deepEqual((await read(head, first)).differences, [])
 
@@ -115,7 +115,14 @@ test('a signed statement keeps its text and figures, shows what differs today, a
   }
   t.is(await decide(await propose(second)), 303)
   t.like(await read(head, `${year}/statement/print`), {editionName: 'ฉบับที่ 2', total: {breached: 2}})
-  t.is(await printed(head, `${first}/print`), signed)
+  const superseded = await printed(head, `${first}/print`)
+  t.true(superseded.endsWith(signed.trimStart()))
+  for (const text of [
+    superseded,
+    await wordText(head, `${first}/print`),
+    (await workbook(head, `${first}/export.xlsx`)).text,
+  ])
+    t.regex(text, /เลิกใช้แล้ว ให้ใช้ฉบับที่ 2/)
   t.regex((await governor.get(`${first}/print`)).text, /ใช้แทนฉบับนี้/)
 })
 
@@ -216,6 +223,34 @@ test('secret matters change only the annex, which is frozen and hides a case fro
   t.deepEqual(await frozen.execute(), [])
 })
 
+test('a long absence and its disciplinary case count only in the secret annex', async (t) => {
+  const {deps, head, governor, accused, save, propose} = await office(t)
+  const edition = await save(begin)
+  const before = await read(head, `${edition}/print`)
+  await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0})
+  await checkAll(deps)
+  t.deepEqual(await read(head, `${edition}/print`), before)
+  const request = await propose(edition)
+  t.true((await governor.get(request)).text.includes(`${edition}/annex/print`))
+  for (const who of [head, governor]) t.like((await read(who, `${edition}/annex/print`)).total, {breached: 1})
+  await changeOfficial(deps, accused.officialId, {disciplinaryCaseOpenedOn: '2026-12-01'})
+  await checkAll(deps)
+  t.deepEqual((await read(head, edition)).differences, [])
+})
+
+test('each row of failures proposes its own units, and orders an act only if one is still owed', async (t) => {
+  const {deps} = await office(t)
+  const figures = await readOfficeFigures(deps, deps.db, 2570)
+  const tally = {ruleId: probation, isPractice: false, isExcepted: false, isPersonal: false, count: 1}
+  figures.tallies = [
+    {...tally, status: 'late', isOlder: false, unit: 'Treasury'},
+    {...tally, status: 'open', isOlder: true, unit: 'Health'},
+  ]
+  const {law, older} = reportByRule(figures, {}, 'en')
+  t.regex(`${law[0]?.owner} ${law[0]?.remedy}`, /\(Treasury\) Establish the cause/)
+  t.regex(`${older[0]?.owner} ${older[0]?.remedy}`, /\(Health\) (?!Establish the cause)/)
+})
+
 test('an enforced rule is listed separately, and its breach is still a breach of law', async (t) => {
   const {deps, misdateRetirement} = await office(t)
   const modules = [...deps.modules]
@@ -231,7 +266,7 @@ test('an enforced rule is listed separately, and its breach is still a breach of
   t.deepEqual(await partsWithRule(), ['law', 'enforced'])
 })
 
-test('the results of an order count in the statement only while the order is not secret', async (t) => {
+test('the results of an order count in the statement only while the order is signed and not secret', async (t) => {
   const {deps, hr, official} = await hrDesk(t)
   const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
   await checkAll(deps)
@@ -246,6 +281,8 @@ test('the results of an order count in the statement only while the order is not
   const order = (await hr.post('/personnel/orders', promotion)).location?.split('?')[0]
   await hr.post(`${order}/lines`, {officialId: official.id, toPositionType: 'วิชาการ', toPositionLevel: 'ชำนาญการพิเศษ'})
   await checkAll(deps)
+  t.deepEqual(await tallies(), before)
+  await deps.db.updateTable('personnelOrder').set({state: 'approved'}).execute()
   t.notDeepEqual(await tallies(), before)
   await deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
   t.deepEqual(await tallies(), before)

@@ -11,7 +11,7 @@ import {asShown, correct, officialIn as registered} from '../../support/personne
 import {withoutReplay} from '../../support/replay.ts'
 import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 import {absencePath, lawOffice} from './law-office.ts'
-import {changeOfficial, officialIn, onDay} from './support.ts'
+import {changeOfficial, officialIn, onDay, withoutRule} from './support.ts'
 
 const statementPath = '/compliance/years/2570/statement/print'
 const statementFor = async (client: Client) => (await client.getJson(statementPath)).json()
@@ -68,7 +68,14 @@ test('the memorandum and the list of removed breaches do not say whose absence i
   await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
   await runJobs(deps)
   t.regex((await removedFor(hr))[0].record, /นายหายไป/)
-  t.regex((await removedFor(await as({roles: ['chief-auditor']})))[0].record, /^ไม่แสดงชื่อ/)
+  t.deepEqual(await removedFor(await as({roles: ['chief-auditor']})), [])
+})
+
+test('a breach that a new release no longer finds is listed with that cause, and raises no alert', async (t) => {
+  const {deps, governor} = await officeInBreach(t)
+  await checkAll(withoutRule(deps, 'civil-service/probation-evaluated'))
+  t.regex((await removedFor(governor))[0].cause, /มากับโปรแกรม/)
+  t.deepEqual(await alertTexts(governor), [])
 })
 
 test('a number that its keeper sets alone is alerted', async (t) => {

@@ -47,7 +47,7 @@ test('the statement counts exactly the results that are not secret', async (t) =
   const isSecret = await Array.fromAsync(all, (record) => isSecretResult(deps, {...record, ruleId: ''}))
   t.true(isSecret.includes(true))
   t.deepEqual(
-    await records.where(openResults(deps.db, deps.modules)).execute(),
+    await records.where(openResults(deps.db, deps)).execute(),
     all.filter((_, at) => !isSecret[at]),
   )
 })
@@ -129,10 +129,11 @@ test('a year that ends without a risk plan is in breach, and a later confirmatio
   t.like(await lineOf(ruleId), {breached: 0, missed: 1})
 })
 
-test('a statement names what its author may not see, and a follow-up that was made up for', async (t) => {
+test('a statement names what its author may not see, and keeps a follow-up that was made up for as late', async (t) => {
   const {deps, chief, read} = await example(t)
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items
+  const before = await read(printed(2570))
   const later = onDay(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)
   const {version} = await deps.db
@@ -143,5 +144,7 @@ test('a statement names what its author may not see, and a follow-up that was ma
   const typed = {onDay: '16/1/2570', words: 'โทรสอบถาม', version: String(version)}
   t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
   await checkAll(later)
-  t.regex(JSON.stringify((await then.getJson(printed(2570))).json().removed), /หลังพบว่าพ้นกำหนด/)
+  const after = (await then.getJson(printed(2570))).json()
+  t.is(after.total.late + after.olderPast.late, before.total.late + before.olderPast.late + 1)
+  t.deepEqual(after.removed, before.removed)
 })

@@ -27,7 +27,12 @@ export async function complianceFigures(reader: Client, today: string): Promise<
       overview: count,
       list: (await read(href)).total,
       year: shownIn(year).count,
-      statement: statement.total[name] + statement.olderOpen[name] + statement.olderPast[name] + excepted,
+      statement:
+        statement.total[name] +
+        statement.olderOpen[name] +
+        statement.olderPast[name] +
+        statement.leftOut[name] +
+        excepted,
     }
   }
   for (const [at, name] of columns.entries()) {

@@ -2,6 +2,7 @@ import {insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {takeTurn} from '../check.store.ts'
 import type {Check} from '../check-steps.ts'
+import {isDraftWarning} from '../drafts.store.ts'
 import {resultsById} from '../result.store.ts'
 import type {Difference} from '../result.ts'
 import {secretSubjects} from '../rule-subject.ts'
@@ -17,7 +18,7 @@ export async function keepRemovals({db}: Tx, check: Check, {differing, gone}: Di
     const {id, subject, subjectId, ruleId, unitId, label, missed, occurrence} = breach
     if (secret.includes(subject) || stillCounts(breach, differing.get(id))) continue
     const why = await explain(db, check, breach, differing)
-    if (why)
+    if (why && !(await isDraftWarning(db, check.deps, breach)))
       rows.push({
         id: newId(),
         subject,
@@ -47,7 +48,10 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
   async function byLaw(cause: LawCause) {
     const author = await lawChangedBy(db, cause, ruleId, check.before.asOf ?? check.asOf)
     // found today, and removed by a change without an alert: the office is being set up
-    return isNew && !author ? null : because(cause, author, true)
+    if (isNew && !author) return null
+    return !author && isDueToRelease(check, breach, cause)
+      ? because('release', null, false)
+      : because(cause, author, true)
   }
   const rule = check.catalogue.rules.get(ruleId)
   if (!rule) return byLaw('rule')
@@ -63,10 +67,24 @@ async function explain(db: Reader, check: Check, breach: RuleResultTable, differ
   const ownCause = found ? recordCause(rule, breach, found, earlier) : 'withdrawn'
   const cause = isShiftedByAct(breach, differing) ? 'recorded' : ownCause
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? because(cause, editor, false) : null
+  if (!editor && isRestated(check, breach)) return byLaw('rule')
   if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : because('lapsed', null, false)
   // drafts, and the past of an office that moves in, are wrong for a while as they are typed
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
   return because(cause, editor, !isBeingTyped)
+}
+
+/** Whether the version that found the breach is no longer among the rule's versions. */
+const isRestated = ({periods}: Check, {ruleId, fingerprint}: RuleResultTable): boolean =>
+  !periods.get(ruleId)?.some((period) => period.fingerprint === fingerprint)
+
+/** Whether a change of the law that has no known author came with the software. The office may have dated a change ahead. */
+function isDueToRelease(check: Check, breach: RuleResultTable, cause: LawCause): boolean {
+  const {ruleId, asOf} = breach
+  const changes = check.deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
+  if (changes.some(({kind, fromDay}) => kind === 'add' || fromDay > asOf)) return false
+  if (cause === 'holiday' || isRestated(check, breach)) return true
+  return cause === 'rule' && !check.numbers.some((number) => number.rule === ruleId)
 }
 
 /** An act that is typed afterwards starts the following intervals anew, which ends their breaches too. */

@@ -57,7 +57,13 @@ export const markAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
 /** Those made in a period, and later ones of what was due in it. `isKnown`: whether the reader may know of the result. */
-export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: Day, to: Day) =>
+export const removalsWithin = (
+  db: Reader,
+  visible: Expression<SqlBool>,
+  isDraft: Expression<SqlBool>,
+  from: Day,
+  to: Day,
+) =>
   removals(db)
     .select(sql<number>`case when ${visible} then 1 else 0 end`.as('isKnown'))
     .select(
@@ -67,6 +73,7 @@ export const removalsWithin = (db: Reader, visible: Expression<SqlBool>, from: D
         'againSince',
       ),
     )
+    .where(sql<SqlBool>`not ${isDraft}`)
     .where('removedOn', '>=', from)
     .where(sql<SqlBool>`(rule_result.removed_on <= ${to} or exists (select 1 from rule_result_past as past
       where past.subject = rule_result.subject and past.subject_id = rule_result.subject_id

@@ -13,10 +13,10 @@ declare module '#core' {
 }
 
 /** The record is as it was, and is judged differently. */
-export const lawCauses = ['rule', 'setting', 'holiday'] as const
+export const lawCauses = ['rule', 'setting', 'holiday', 'release'] as const
 export type LawCause = (typeof lawCauses)[number]
 
-/** Their words are the messages `statement.cause.<cause>`. `recorded`, `renewed` and `lapsed` raise no alert. */
+/** Their words are the messages `statement.cause.<cause>`. `release`, `recorded`, `renewed` and `lapsed` raise no alert. */
 export type Cause = LawCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
 /** `changedBy`: the account that last changed the record, rule or setting, if that is known. */

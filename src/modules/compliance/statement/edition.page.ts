@@ -92,7 +92,11 @@ export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, ro
       .map((part) => ({
         id: part,
         title: t(`statement.part.${part}`),
-        lines: report[part].map((line) => ({...line, edit: mayEdit ? `${path}/remedies/${line.id}` : null})),
+        lines: report[part].map((line) => ({
+          ...line,
+          href: `${paths.results}?rule=${line.id}&outcome=breached`,
+          edit: mayEdit ? `${path}/remedies/${line.id}` : null,
+        })),
       })),
     ruleTables: ruleTables(report, t),
     scope: figures.scope[lang],

@@ -9,7 +9,7 @@ import {beginEdition, draftWithdrawal, editRemedy, editTexts, proposeEdition} fr
 import {editionsOfYear, statementEditions} from './edition.store.ts'
 import {assertDraft, crumbsOfYear, type Edition, editionPath, remediesOf, statementSubject} from './edition.ts'
 import {requireYear} from './figures.ts'
-import {proposeConclusion, proposeOwner} from './rule-report.ts'
+import {proposeConclusion, proposeOwner, proposeRemedy} from './rule-report.ts'
 import {figuresOfEdition, statementApproval} from './statement.paper.ts'
 
 const one = editionPath(':id')
@@ -49,7 +49,13 @@ export const editionRoutes: DefinePages = (router, deps) => {
     const row = await load(ctx)
     const figures = await figuresOfEdition(deps, db, row)
     const rule = orNotFound(figures.rules.find(({id}) => id === `${ctx.params.authority}/${ctx.params.rule}`))
-    return {...row, rule, proposedOwner: proposeOwner(figures, rule, 'th'), typed: remediesOf(row)[rule.id]}
+    return {
+      ...row,
+      rule,
+      proposedOwner: proposeOwner(figures.tallies, rule, 'th'),
+      proposedRemedy: proposeRemedy(figures.tallies, rule, 'th'),
+      typed: remediesOf(row)[rule.id],
+    }
   }
   const form = formGroup<Edition>(router, deps, {
     messages: 'statement',
@@ -79,16 +85,16 @@ export const editionRoutes: DefinePages = (router, deps) => {
     load: loadWithRule,
     requireOpen: assertDraft,
     fields: {owner: field.text(1000, {optional: true, help: true}), remedy: field.textarea(2000, {optional: true})},
-    values: ({typed, rule, proposedOwner}) => ({
+    values: ({typed, proposedOwner, proposedRemedy}) => ({
       owner: typed?.owner ?? proposedOwner,
-      remedy: typed?.remedy ?? rule.remedy.th,
+      remedy: typed?.remedy ?? proposedRemedy,
     }),
     version: ({version}) => version,
     lead: ({rule}, _t, ctx) => ({rule: rule.breachTitle[ctx.state.lang]}),
-    run: (tx, {id, rule, proposedOwner}, {owner, remedy}, {version}) =>
+    run: (tx, {id, rule, proposedOwner, proposedRemedy}, {owner, remedy}, {version}) =>
       editRemedy(tx, id, version, rule, {
         owner: unlessProposed(owner, proposedOwner),
-        remedy: unlessProposed(remedy, rule.remedy.th),
+        remedy: unlessProposed(remedy, proposedRemedy),
       }),
   })
   form('proposal', {

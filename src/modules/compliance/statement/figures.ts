@@ -7,13 +7,14 @@ import {notFound} from '#lib'
 import {catalogueOf, catalogueOn, rulesOf} from '../catalogue.ts'
 import {checkState} from '../check.store.ts'
 import {checkedDays} from '../day-result.store.ts'
+import {draftWarnings} from '../drafts.store.ts'
 import {breachTitleOf} from '../reading.ts'
 import {authorityOf} from '../result-list.ts'
 import {ruleSubjectsOf, secretSubjects} from '../rule-subject.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {readYear, type Year, yearFrom} from '../year.ts'
 import {describeLimits, describeUnseenRules, readRemovals} from './left-out.ts'
-import {isWhollySecret, openResults, secretResults} from './secrecy.store.ts'
+import {disciplinaryRules, isWhollySecret, openResults, secretResults} from './secrecy.store.ts'
 import {countResults, type ResultGroup} from './statement.store.ts'
 import {type Figures, inBothLanguages, type StatedRule, type Tally} from './statement.ts'
 
@@ -58,7 +59,10 @@ function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGr
 async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondition, by: 'unit_id' | 'subject_id') {
   const {rules} = catalogueOn(deps, period.asOf)
   const personal = ruleSubjectsOf(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
-  return (await countResults(db, among, period.year, period.asOf, period.source, by)).flatMap((group) => {
+  const {year, asOf, source} = period
+  const wasDraft = draftWarnings(db, deps, {on: asOf, includesDeleted: true})
+  const groups = await countResults(db, among, year, asOf, source, by, draftWarnings(db, deps), wasDraft)
+  return groups.flatMap((group) => {
     const {subject, groupId, ruleId} = group
     const rule = rules.get(ruleId)
     if (!rule) return []
@@ -72,9 +76,11 @@ async function readTallies(deps: Deps, db: Reader, period: Year, among: SqlCondi
       unit: null,
       count: Number(group.count),
     }
-    return {subject, groupId, tally}
+    return {subject, groupId, tally, isDraft: Number(group.isDraft) === 1}
   })
 }
+
+const isAct = ({isDraft}: {isDraft: boolean}) => !isDraft
 
 /** A group is named with its office, because many groups are called alike. */
 async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: Tally}[]) {
@@ -87,6 +93,7 @@ async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | 
 function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): StatedRule[] {
   const catalogue = catalogueOn(deps, asOf)
   const allSubjects = ruleSubjectsOf(deps.modules)
+  const secretRules = disciplinaryRules(deps)
   const placeOf = ({authority}: StatedRule) => (authorities as readonly string[]).indexOf(authority)
   return [...catalogue.rules.values()]
     .map((rule): StatedRule => {
@@ -101,7 +108,10 @@ function describeRules(deps: Deps, {asOf}: Year, listsEnforced: boolean): Stated
         enforced: rule.enforced ?? null,
         keepers: [...new Set(subjects.map(({keeper}) => keeper ?? 'head-of-office'))],
         isAlwaysListed:
-          listsEnforced && rule.enforced !== undefined && subjects.some((each) => !isWhollySecret(deps.modules, each)),
+          listsEnforced &&
+          !secretRules.includes(rule.id) &&
+          rule.enforced !== undefined &&
+          subjects.some((each) => !isWhollySecret(deps.modules, each)),
       }
     })
     .sort((one, other) => placeOf(one) - placeOf(other))
@@ -112,8 +122,8 @@ const datesOf = ({clock}: Deps, {year, asOf, source}: Year) => ({year, asOf, sou
 /** Counts all open results of the office. The figures depend neither on the reader nor on any secret matter. */
 export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<Figures> {
   const period = await requireYear(deps, db, year)
-  const open = openResults(db, deps.modules)
-  const groups = await readTallies(deps, db, period, open, 'unit_id')
+  const open = openResults(db, deps)
+  const groups = (await readTallies(deps, db, period, open, 'unit_id')).filter(isAct)
   const anonymous = groups.map(({groupId, tally}) => ({groupId: tally.isPersonal ? null : groupId, tally}))
   const limits = await describeLimits(deps, db, period)
   return {
@@ -126,22 +136,24 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
 }
 
 /** Counts the secret results of each record: all of them, or those that a reader may know of. */
-export const readSecretTallies = (deps: Deps, db: Reader, period: Year, among?: SqlCondition) =>
-  readTallies(deps, db, period, secretResults(db, deps.modules, among), 'subject_id')
+export const readSecretTallies = async (deps: Deps, db: Reader, period: Year, among?: SqlCondition) =>
+  (await readTallies(deps, db, period, secretResults(db, deps, among), 'subject_id')).filter(isAct)
 
 /** Counts the results that a reader may know of. Secret subjects are left out even for their readers. */
 export async function readOwnCounts(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
   const {db} = deps
   const secret = secretSubjects(deps.modules)
-  const groups = await readTallies(deps, db, period, visibleResults(db, deps, ability), 'unit_id')
+  const secretRules = disciplinaryRules(deps)
+  const visible = await readTallies(deps, db, period, visibleResults(db, deps, ability), 'unit_id')
+  const {counted = [], leftOut = []} = Object.groupBy(
+    visible.filter(({subject}) => !secret.includes(subject)),
+    ({isDraft, tally}) => (isDraft || secretRules.includes(tally.ruleId) ? 'leftOut' : 'counted'),
+  )
   return {
     ...datesOf(deps, period),
     rules: describeRules(deps, period, false),
-    tallies: await withUnitNames(
-      deps,
-      db,
-      groups.filter(({subject}) => !secret.includes(subject)),
-    ),
+    tallies: await withUnitNames(deps, db, counted),
+    leftOut: leftOut.map(({tally}) => tally),
     removals: [],
     scope: {th: [], en: []},
   }
@@ -151,10 +163,13 @@ export async function readOwnCounts(deps: Deps, ability: Ability, period: Year):
 export async function readExtractFigures(deps: Deps, ability: Ability, period: Year): Promise<Figures> {
   const {db} = deps
   const limits = await describeLimits(deps, db, period)
+  const secretRules = disciplinaryRules(deps)
   const unseen = describeUnseenRules(deps, ability)
   return {
     ...(await readOwnCounts(deps, ability, period)),
-    removals: (await readRemovals(deps, db, period, visibleResults(db, deps, ability))).map(({removal}) => removal),
+    removals: (await readRemovals(deps, db, period, visibleResults(db, deps, ability)))
+      .filter(({row}) => !secretRules.includes(row.ruleId))
+      .map(({removal}) => removal),
     scope: inBothLanguages((t, lang) => [unseen[lang], t('statement.scope'), ...limits[lang]]),
   }
 }

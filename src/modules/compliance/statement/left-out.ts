@@ -5,6 +5,7 @@ import {fiscalYearStart} from '#thai'
 import {catalogueOf, rulesOf} from '../catalogue.ts'
 import {approvedChanges} from '../change/change.store.ts'
 import {reachesBack, summaryOf} from '../change/change.ts'
+import {draftRemovals} from '../drafts.store.ts'
 import {keyText} from '../follow-up/follow-up.ts'
 import {removalsWithin} from '../removal/removal.store.ts'
 import {authorityOf} from '../result-list.ts'
@@ -15,7 +16,8 @@ import {inBothLanguages, type Removal} from './statement.ts'
 
 /** Reads the breaches that ceased to count. `row` names the record and its editor, and `removal` names nobody. */
 export async function readRemovals(deps: Deps, db: Reader, {year, asOf}: Year, among: SqlCondition) {
-  const all = (await removalsWithin(db, among, fiscalYearStart(year), asOf)).filter(({isKnown}) => Number(isKnown))
+  const rows = await removalsWithin(db, among, draftRemovals(db, deps), fiscalYearStart(year), asOf)
+  const all = rows.filter(({isKnown}) => Number(isKnown))
   // A rule of the office's own leaves the catalogue when it is revoked.
   const changes = new Map((await approvedChanges(db)).map((change) => [change.ruleId, change]))
   // A breach that was removed, came back and was removed again is still one breach.
@@ -47,6 +49,7 @@ export async function describeLimits({clock}: Deps, db: Reader, {year, asOf, sou
   return inBothLanguages((t, lang) => [
     t('statement.counted'),
     t('statement.meaning'),
+    t('statement.noDrafts'),
     t('statement.onlyBreaches'),
     ...begun.map((key) => t('statement.recordsBegin', {name: t(settingField(key).label), day: String(setting(key))})),
     ...(begun.length > 0 ? [t('statement.beforeRecords')] : []),

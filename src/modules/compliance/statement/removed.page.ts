@@ -15,9 +15,7 @@ export async function removedPage(deps: Deps, {ability, lang, t}: PageReader, pe
   const {db} = deps
   const known = await readRemovals(deps, db, period, visibleResults(db, deps, ability))
   const knownIds = new Set(known.map(({row}) => row.id))
-  const overseen = canSome(ability, 'read', 'Alert')
-    ? await readRemovals(deps, db, period, openResults(db, deps.modules))
-    : []
+  const overseen = canSome(ability, 'read', 'Alert') ? await readRemovals(deps, db, period, openResults(db, deps)) : []
   const units = await unitNames(db, [...new Set(known.flatMap(({row}) => row.unitId ?? []))])
   const all = [...known, ...overseen.filter(({row}) => !knownIds.has(row.id))]
   const removed = await Array.fromAsync(all, async ({row, removal}) => {

@@ -20,12 +20,20 @@ import {
 
 const maxNamedUnits = 5
 
+const failuresOf = (tallies: readonly Tally[], ruleId: string) =>
+  tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isFailure(tally)))
+
+/** A rule's own remedy orders the missing act, which makes no sense once every failure is over. */
+export function proposeRemedy(tallies: readonly Tally[], {id, remedy}: StatedRule, lang: Lang): string {
+  const failed = failuresOf(tallies, id)
+  const isOver = failed.length > 0 && failed.every(({status}) => status !== 'open')
+  return isOver ? translator(lang)('statement.preventRecurrence') : remedy[lang]
+}
+
 /** Proposes as owner the role that keeps the records, and the units that failed unless a unit could identify a person. */
-export function proposeOwner({tallies}: Figures, {id, keepers}: StatedRule, lang: Lang): string {
+export function proposeOwner(tallies: readonly Tally[], {id, keepers}: StatedRule, lang: Lang): string {
   const t = translator(lang)
-  const failed = tallies.filter(
-    (tally) => tally.ruleId === id && !tally.isPersonal && (tally.isOlder ? tally.status === 'open' : isFailure(tally)),
-  )
+  const failed = failuresOf(tallies, id).filter(({isPersonal}) => !isPersonal)
   const units = [...new Set(failed.flatMap(({unit}) => unit ?? []))].sort()
   const roles = keepers.map((role) => t(`role.${role}`)).join(', ')
   if (units.length === 0) return roles
@@ -53,8 +61,8 @@ export function reportByRule(figures: Figures, remedies: Remedies, lang: Lang) {
         breachTitle: rule.breachTitle[lang],
         doubt: isUnsure(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
         enforced: rule.enforced?.[lang] ?? null,
-        owner: remedies[rule.id]?.owner ?? proposeOwner(figures, rule, lang),
-        remedy: remedies[rule.id]?.remedy ?? rule.remedy[lang],
+        owner: remedies[rule.id]?.owner ?? proposeOwner(tallies, rule, lang),
+        remedy: remedies[rule.id]?.remedy ?? proposeRemedy(tallies, rule, lang),
       }))
   }
   const all = linesOf(ofYear, true)

@@ -1,7 +1,10 @@
-// Divides results into open and secret ones, as `isSecretResult` does for a single result.
+// Divides results into open and secret ones, by their record (as `isSecretResult` does) and by their rule.
 import {type Expression, sql} from 'kysely'
 import {compiledCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
+import {idsOf} from '#lib'
+import {type LawDeps, shippedCatalogue} from '../catalogue.ts'
+import {usedFacts} from '../rule-facts.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 
 /** Kinds of record of which only some are secret. A deleted record may have been secret, so it never counts as open. */
@@ -19,8 +22,27 @@ export const isWhollySecret = (modules: readonly Module[], {secret, record}: Rul
   modules.some(({discreet, records}) => discreet && records?.[record]) ||
   (recordKinds({modules}).get(record)?.isSecret !== undefined && !openRecord[record])
 
+/** A penalty is only one of this rule's five conditions, so the number of its breaches reveals no penalty. */
+const eligibilityRule = 'civil-service/pay-rise-eligibility'
+
+/** The ids of the rules whose figures would reveal discipline, including the office's rules that have been revoked. */
+export function disciplinaryRules(deps: LawDeps): string[] {
+  const names = ruleSubjectsOf(deps.modules).flatMap(({subject: {facts}}) =>
+    Object.keys(facts).filter((name) => facts[name]?.disciplinary),
+  )
+  const shipped = [...shippedCatalogue(deps).rules.values()].filter(
+    (rule) => rule.id !== eligibilityRule && usedFacts(rule).some((name) => names.includes(name)),
+  )
+  const changes = deps.officeLaw.changes.filter(({content}) => names.some((name) => readsFact(content, name)))
+  return [...new Set([...idsOf(shipped), ...changes.map(({ruleId}) => ruleId)])]
+}
+
+/** In the JSON of a change, a rule names a fact as a value. The rule's test cases name facts only as keys. */
+const readsFact = (content: string, name: string): boolean => new RegExp(`"${name}"(?!:)`).test(content)
+
 /** The condition on `rule_result` for the results that the office's statement counts. */
-export function openResults(db: Reader, modules: readonly Module[]): SqlCondition {
+export function openResults(db: Reader, deps: LawDeps): SqlCondition {
+  const {modules} = deps
   const parts = ruleSubjectsOf(modules)
     .filter((each) => !isWhollySecret(modules, each))
     .map(({subject, record, duty}) =>
@@ -28,9 +50,10 @@ export function openResults(db: Reader, modules: readonly Module[]): SqlConditio
         ? sql`(rule_result.subject = ${subject.name} and exists (${openRecord[record]}))`
         : sql`rule_result.subject = ${subject.name}`,
     )
-  return compiledCondition(db, sql`(${sql.join(parts, sql` or `)})`)
+  const secretRules = sql.join(['', ...disciplinaryRules(deps)])
+  return compiledCondition(db, sql`(rule_result.rule_id not in (${secretRules}) and (${sql.join(parts, sql` or `)}))`)
 }
 
 /** The condition for the results of the secret annex, all of them or those `among` a reader's. */
-export const secretResults = (db: Reader, modules: readonly Module[], among?: SqlCondition): SqlCondition =>
-  compiledCondition(db, sql`(not ${openResults(db, modules)} and ${among ?? sql`1 = 1`})`)
+export const secretResults = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
+  compiledCondition(db, sql`(not ${openResults(db, deps)} and ${among ?? sql`1 = 1`})`)

@@ -78,7 +78,9 @@ function annexBlocks(figures: Figures, report: RuleReport): DocumentBlock[] {
     heading(`บัญชีแนบท้าย 3 ${t('statement.part.enforced')}`),
     text(t('statement.enforcedNote')),
     ruleTable(report.enforced, 'name', ruleColumns, ['enforced']),
-    ...(figures.removals.length > 0 ? [heading(`บัญชีแนบท้าย 4 ${t('statement.removed')}`), removalTable(figures)] : []),
+    ...(figures.removals.length > 0
+      ? [heading(`บัญชีแนบท้าย 4 ${t('statement.removed')}`), text(t('statement.removedNote')), removalTable(figures)]
+      : []),
   ]
 }
 

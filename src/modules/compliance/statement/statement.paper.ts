@@ -1,5 +1,5 @@
 // The statement as a document, and the request to sign it.
-import {type Deps, type Reader, translator} from '#core'
+import {canSome, type Deps, type Reader, translator} from '#core'
 import {
   type ApprovalKind,
   decisionsOf,
@@ -19,7 +19,7 @@ import {editionById} from './edition.store.ts'
 import {type Edition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
 import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {type Figures, removalLine, totalsOf} from './statement.ts'
+import {countTallies, type Figures, removalLine, totalsOf} from './statement.ts'
 import {type StatementText, writeStatement} from './statement-text.ts'
 
 const t = translator('th')
@@ -54,6 +54,7 @@ export function statementSheet(figures: Figures, {office, summary, details, anne
     signature,
     signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
     ...totalsOf(figures, t),
+    leftOut: figures.leftOut ? countTallies(figures.leftOut) : null,
     removed: figures.removals.map((removal) => removalLine(removal, 'th')),
     blocks: shownBlocks([...summary, ...details]),
     annex: shownBlocks(annex),
@@ -78,7 +79,8 @@ export async function governorSignature(deps: Deps, db: Reader, unitId: string):
 async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: Edition): Promise<string[]> {
   const [request] = state === 'signed' ? await decisionsOf(db, statementSubject, id) : []
   const step = request && (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
-  return step?.signature ? JSON.parse(step.signature) : governorSignature(deps, db, unitId)
+  if (!step?.signature) return governorSignature(deps, db, unitId)
+  return [...JSON.parse(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
 }
 
 async function editionSheet(deps: Deps, db: Reader, row: Edition, signature: string[]) {
@@ -155,6 +157,10 @@ export const statementApproval: ApprovalKind = {
     const row = await editionById(db, id)
     return row ? {view: statementView, model: await editionSheet(deps, db, row, signature)} : null
   },
+  separateAnnex: (ability, id) =>
+    canSome(ability, 'inspect', statementSubject)
+      ? {label: 'statement.annex.open', href: `${editionPath(id)}/annex/print`}
+      : null,
   printed: statementDocument,
   propose: proposeEdition,
   ended: applyDecision,

@@ -106,12 +106,16 @@ async function exportYear(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
+/** Finds the latest signed edition that replaces this one, and the values for the message that says so. */
+async function findReplacement({db}: Deps, {fiscalYear, edition}: Edition) {
+  const later = (await editionsOfYear(db, fiscalYear)).find((each) => each.edition > edition && each.state === 'signed')
+  return later && {id: later.id, values: {edition: later.edition, day: later.signedOn ?? ''}}
+}
+
 async function printEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
   const t = translatorFor(ctx)
-  const {id, state, fiscalYear, edition} = row
-  const later = (await editionsOfYear(deps.db, fiscalYear)).find(
-    (each) => each.edition > edition && each.state === 'signed',
-  )
+  const {id, state} = row
+  const later = await findReplacement(deps, row)
   const differs = !later && (await differencesFromRecords(deps, deps.db, row, ctx.state.lang)).length > 0
   const since = [
     ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
@@ -121,14 +125,16 @@ async function printEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
     drafting: state !== 'signed',
     isProposed: state === 'proposed',
     since,
+    ...(later && {stamp: thai('statement.replacedBy', later.values)}),
   })
 }
 
 async function exportEdition(ctx: Ctx, deps: Deps, row: Edition): Promise<void> {
   const t = translatorFor(ctx)
+  const later = await findReplacement(deps, row)
   await sendStatementWorkbook(ctx, deps, {
     name: editionTitle(row, t),
-    status: describeState(row, t),
+    status: [describeState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
     figures: await figuresOfEdition(deps, deps.db, row),
     remedies: remediesOf(row),
   })

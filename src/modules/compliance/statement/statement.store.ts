@@ -10,12 +10,13 @@ import type {Year} from '../year.ts'
 type Period = Omit<Year, 'checkedAt'>
 
 /** `isLater` says that the result was found after the year had ended. */
-type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater'
+type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraft'
 
 /** `groupId` is the id of the unit or of the record, whichever the results were grouped by. */
 export type ResultGroup = YearCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
-type Source = Arm & Record<'isLate' | 'isOpen' | 'isLater', Expression<SqlBool>> & {day: Expression<unknown>}
+type Source = Arm &
+  Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
 
 /** The day that gives a result its year. A wrong state counts on the day it was found, and a right one never. */
 function dayOf(table: string) {
@@ -26,14 +27,15 @@ function dayOf(table: string) {
 const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreach} or rule_result.outcome = 'due')`
 
 /** Today's results decide wherever they are about the year, so that late acts, late entries and corrections count. */
-function currentResults({year, asOf, source}: Period): Source {
+function currentResults({year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const day = dayOf('rule_result')
   const isLater = source === 'standing' ? sql<SqlBool>`1 = 0` : sql<SqlBool>`rule_result.as_of > ${asOf}`
   return {
     ...standing,
-    where: [sql`(${day} <= ${fiscalYearEnd(year)} or not (${isLater}))`],
+    where: source === 'standing' ? [] : [sql`${day} <= ${fiscalYearEnd(year)}`],
     day,
     isLater,
+    isDraft,
     isLate: sql`rule_result.late = 1`,
     isOpen: isOwed,
   }
@@ -45,7 +47,7 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
   and other.rule_id = rule_result.rule_id and (${condition}))`
 
 /** The results of a closed year's last day for which today's results have no counterpart, as when a person has left. */
-function yearEndResults(db: Reader, {asOf, source}: Period): Source {
+function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const isSeparate = source === 'checked'
   const {from, where} = isSeparate ? foundOn(asOf) : replacedSince(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
@@ -54,16 +56,21 @@ function yearEndResults(db: Reader, {asOf, source}: Period): Source {
   // A result from before a rule had occurrences has the empty key, or the key of whichever occurrence continued it.
   const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
     or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
-  const isCountedToday = sql`${isSameDuty} and ${dayOf('other')} <= ${asOf} and other.outcome <> 'not-applicable'
-    and (${ownDay} is not null or other.outcome = 'breached')`
-  const isInOrder = sql`${isSameOccurrence} and other.outcome in ('met', 'due') and ${ownDay} is not null`
-  // A recurring duty without occurrences is met again by a late act. Any other duty is in order only if it was in time.
+  const todaysDay = dayOf('other')
+  // A corrected state stays a failure of its year, unless the act that corrected the state is dated within that year.
+  const isCountedToday = sql`${isSameDuty} and ${todaysDay} <= ${asOf}
+    and (${ownDay} is not null or other.outcome = 'breached' or ${todaysDay} >= ${fiscalYearStart(year)})`
+  // A recurring duty without occurrences reuses its result for the next period.
   const isRenewed = sql`(other.occurrence = '' and other.next_on is not null)`
-  const wasInTime = sql`rule_result.outcome <> 'met' and ${isInOrder} and not ${isRenewed}`
-  const isDoneSince = hasCurrent(sql`(${isSameOccurrence} and other.late = 1) or (${isInOrder})`)
+  const isDatedToday = sql`${isSameOccurrence} and not ${isRenewed}
+    and (${ownDay} is not null or (other.outcome = 'breached' and other.counts_on is not null))`
+  const isReplaced = hasCurrent(sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}))`)
+  const isDoneSince = hasCurrent(sql`${isSameOccurrence}
+    and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {
     from,
-    where: [...where, sql`not ${hasCurrent(sql`(${isCountedToday}) or (${wasInTime})`)}`],
+    where: [...where, sql`not ${isReplaced}`],
+    isDraft,
     day: sql`coalesce(${ownDay}, case when rule_result.outcome = 'breached' then ${foundDay} end)`,
     isLater: sql`1 = 0`,
     isLate: sql`rule_result.late = 1 or (${isOwed} and ${isDoneSince})`,
@@ -74,17 +81,17 @@ function yearEndResults(db: Reader, {asOf, source}: Period): Source {
 type GroupBy = 'unit_id' | 'subject_id'
 
 async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period, source: Source, by: GroupBy) {
-  const {from, where, day, isLate, isOpen, isLater} = source
+  const {from, where, day, isLate, isOpen, isLater, isDraft} = source
   const flag = (condition: Expression<unknown>) => sql`case when ${condition} then 1 else 0 end`
   const firstDay = fiscalYearStart(year)
   const isCounted = sql`(rule_result.outcome = 'breached'
     or (rule_result.outcome <> 'not-applicable' and ${day} between ${firstDay} and ${fiscalYearEnd(year)}))`
-  const group = sql`subject, rule_id, group_id, outcome, missed, is_older, is_excepted, is_late, is_open, is_later`
+  const group = sql`subject, rule_id, group_id, outcome, missed, is_older, is_excepted, is_late, is_open, is_later, is_draft`
   const query = sql<ResultGroup>`select ${group}, count(*) as count from (
     select rule_result.subject, rule_result.rule_id, rule_result.${sql.raw(by)} as group_id,
       rule_result.outcome, rule_result.missed, ${flag(sql`${day} < ${firstDay}`)} as is_older,
       ${flag(exceptedAmong(sql`1 = 1`, asOf))} as is_excepted,
-      ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later
+      ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later, ${flag(isDraft)} as is_draft
     from ${from} where ${sql.join([isCounted, ...where, among], sql` and `)}
   ) as counted group by ${group} order by ${group}`
   return (await query.execute(db as Kysely<Database>)).rows
@@ -99,10 +106,12 @@ export const countResults = cached(
     asOf: Day,
     source: Year['source'],
     by: GroupBy,
+    isDraft: SqlCondition,
+    wasDraftAtYearEnd: SqlCondition,
   ): Promise<ResultGroup[]> => {
     const period = {year, asOf, source}
-    const current = await countSource(db, among, period, currentResults(period), by)
+    const current = await countSource(db, among, period, currentResults(period, isDraft), by)
     if (source === 'standing') return current
-    return [...current, ...(await countSource(db, among, period, yearEndResults(db, period), by))]
+    return [...current, ...(await countSource(db, among, period, yearEndResults(db, period, wasDraftAtYearEnd), by))]
   },
 )

@@ -57,6 +57,8 @@ export type Figures = Omit<Year, 'checkedAt'> & {
   countedOn: Day
   rules: StatedRule[]
   tallies: Tally[]
+  /** In an extract: the warnings on drafts and the results of disciplinary rules, which the reader's lists do show. */
+  leftOut?: Tally[]
   removals: Removal[]
   /** Sentences that say what the figures cover and what they leave out. */
   scope: InBothLanguages<string[]>

@@ -70,7 +70,12 @@ export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status,
         lines.map((line) => rowOf(t(`statement.by.${group}`), line)),
       ),
       ...[olderOpen, olderPast].map((line) => rowOf(line.name, line)),
-      ...[status, t('statement.totalNote'), ...figures.scope[lang]].map((note) => [t('statement.note'), note]),
+      ...[
+        status,
+        t('statement.totalNote'),
+        ...(figures.removals.length > 0 ? [t('statement.removedNote')] : []),
+        ...figures.scope[lang],
+      ].map((note) => [t('statement.note'), note]),
       ...figures.removals.map((removal) => [
         t('statement.removed'),
         t('statement.removedLine', removalLine(removal, lang)),

@@ -115,6 +115,7 @@ export const official: Subject = {
     absenceExcused: {type: 'flag', label: {th: 'เหตุอันสมควรของการขาดราชการ', en: 'absence excused'}},
     disciplinaryCaseOpenedOn: {
       type: 'date',
+      disciplinary: true,
       label: {
         th: 'วันเริ่มดำเนินการทางวินัยในเรื่องการขาดราชการ',
         en: 'day the disciplinary case about the absence was opened',

@@ -1,0 +1,87 @@
+// Drafts are judged so that their authors are warned. Such a warning is no breach by the office, but a missed deadline is.
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {compiledCondition, type Deps, type Reader, type SqlCondition, type Subject} from '#core'
+import {idsOf} from '#lib'
+import type {Day} from '#thai'
+import {catalogueOf, type LawDeps, rulesOf} from './catalogue.ts'
+import {readGrounds} from './grounds.ts'
+import {ruleSubjectsOf} from './rule-subject.ts'
+import type {RuleResultTable} from './tables.ts'
+
+/** SQL about a record that is called `judged`. Without `isAct`, the record is an act as soon as `actedOn` has a value. */
+type Draftable = {from: string; actedOn: string; isAct?: string}
+
+const draftableRecords: Partial<Record<Subject, Draftable>> = {
+  Agreement: {from: 'agreement as judged', actedOn: 'judged.signed_on'},
+  AnnualAuditPlan: {from: 'annual_audit_plan as judged', actedOn: 'judged.approved_on'},
+  AuditCharter: {from: 'audit_charter as judged', actedOn: 'judged.approved_on'},
+  Engagement: {from: 'engagement as judged', actedOn: 'coalesce(judged.started_on, judged.report_submitted_on)'},
+  Meeting: {
+    from: 'meeting as judged',
+    actedOn: 'judged.held_on',
+    isAct: `judged.state not in ('draft', 'called', 'cancelled')`,
+  },
+  OfficialLeave: {
+    from: 'official_leave as judged',
+    actedOn: 'judged.decided_on',
+    isAct: `judged.state = 'approved' or (judged.state = 'cancelled' and judged.decided_on is not null)`,
+  },
+  OrderLine: {
+    from: 'personnel_order_line as judged join personnel_order on personnel_order.id = judged.order_id',
+    actedOn: 'personnel_order.ordered_on',
+    isAct: `personnel_order.state in ('approved', 'in-force', 'applied', 'cancelled')`,
+  },
+  QualityAssessment: {from: 'quality_assessment as judged', actedOn: 'judged.completed_on'},
+  SalaryLine: {
+    from: 'salary_line as judged left join personnel_order on personnel_order.id = judged.order_id',
+    actedOn: 'personnel_order.ordered_on',
+    isAct: `judged.state in ('ordered', 'replaced')`,
+  },
+  SalaryRound: {from: 'salary_round as judged', actedOn: 'judged.ordered_on'},
+}
+
+const draftableSubjects = ({modules}: LawDeps) =>
+  ruleSubjectsOf(modules).flatMap((ruleSubject) => {
+    const draftable = ruleSubject.duty ? undefined : draftableRecords[ruleSubject.record]
+    return draftable ? [{...draftable, ruleSubject}] : []
+  })
+
+type Options = {
+  /** Records that became acts only after this day are drafts too. */
+  on?: Day | Expression<unknown>
+  /** Whether a deleted record is taken to have been a draft. */
+  includesDeleted?: boolean
+}
+
+/** The condition on `rule_result` for the results about drafts under rules without a deadline. */
+export function draftWarnings(db: Reader, deps: LawDeps, {on, includesDeleted}: Options = {}): SqlCondition {
+  const parts = draftableSubjects(deps).map(({ruleSubject, from, actedOn, isAct = `${actedOn} is not null`}) => {
+    const withDeadline = rulesOf(catalogueOf(deps), ruleSubject).filter(({versions}) =>
+      versions.some(({dueOn}) => dueOn.length > 0),
+    )
+    const day = sql.raw(actedOn)
+    const wasAct = on ? sql`(${sql.raw(isAct)}) and (${day} is null or ${day} <= ${on})` : sql.raw(isAct)
+    const record = sql`select 1 from ${sql.raw(from)} where judged.id = rule_result.subject_id`
+    const isDraft = includesDeleted
+      ? sql`not exists (${record} and (${wasAct}))`
+      : sql`exists (${record} and not (${wasAct}))`
+    return sql`(rule_result.subject = ${ruleSubject.subject.name}
+      and rule_result.rule_id not in (${sql.join(['', ...idsOf(withDeadline)])}) and ${isDraft})`
+  })
+  return compiledCondition(db, sql<SqlBool>`(${sql.join([sql`1 = 0`, ...parts], sql` or `)})`)
+}
+
+/** The condition for the removals that earlier releases kept of warnings on drafts. */
+export const draftRemovals = (db: Reader, deps: LawDeps): SqlCondition =>
+  draftWarnings(db, deps, {on: sql`rule_result.removed_on`})
+
+/** Whether a stored breach is a warning on a draft. The approval itself may end a warning, so the grounds are read too. */
+export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultTable): Promise<boolean> {
+  const {id, subject, dueOn, countsOn, grounds, asOf} = breach
+  if (dueOn !== null || !draftableSubjects(deps).some(({ruleSubject}) => ruleSubject.subject.name === subject))
+    return false
+  if (readGrounds(grounds, asOf).reasons.some(({fact, actual}) => fact === 'approvedOn' && actual === null)) return true
+  // A transaction would mistake the compilation of a raw condition for a write.
+  const isWarning = draftWarnings(deps.db, deps, {includesDeleted: countsOn === null})
+  return (await db.selectFrom('ruleResult').select('id').where('id', '=', id).where(isWarning).execute()).length > 0
+}
