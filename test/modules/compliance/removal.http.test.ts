@@ -8,7 +8,6 @@ import {problemsIn} from '../../support/committee/meetings.ts'
 import {exampleProvince, seeded} from '../../support/example.ts'
 import {person} from '../../support/people.ts'
 import {asShown, correct, officialIn as registered} from '../../support/personnel/official-form.ts'
-import {withoutReplay} from '../../support/replay.ts'
 import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 import {absencePath, lawOffice} from './law-office.ts'
 import {changeOfficial, officialIn, onDay, withoutRule} from './support.ts'
@@ -153,12 +152,23 @@ test('the statement lists every breach that a setting takes from the example pro
 })
 
 test('a loosened number that ends a present breach is listed with its editor', async (t) => {
-  const deps = onDay(await seeded(t, exampleProvince), '2027-02-20')
-  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
-  // the table of addresses knows this form only for a rule that HR keeps
-  withoutReplay(deps)
+  const deps = await seeded(t, exampleProvince)
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
   const keeper = (await serve(t, deps)).as(cookie)
-  const path = '/compliance/rules/comptroller-general/code-of-ethics-acknowledged/parameters/months'
+  // A number applies from today on, so it can end only the breach of an act that is dated ahead.
+  const leave = await deps.db
+    .selectFrom('officialLeave')
+    .innerJoin('official', 'official.id', 'officialLeave.officialId')
+    .select('officialLeave.id')
+    .where('officialLeave.state', '=', 'approved')
+    .where('personnelType', '=', 'ข้าราชการ')
+    .executeTakeFirstOrThrow()
+  await deps.db
+    .updateTable('officialLeave')
+    .set({kind: 'sick', fromDay: '2027-06-07', toDay: '2027-06-11', hasCertificate: 0})
+    .where('id', '=', leave.id)
+    .execute()
+  const path = '/compliance/rules/prime-minister/sick-leave-certificate/parameters/days'
   for (const [version, value] of ['1', '18'].entries()) {
     const typed = {value, reason: 'นโยบาย', version: String(version)}
     const [, confirmed = ''] = /name="confirmed" value="([^"]+)/.exec((await keeper.post(path, typed)).text) ?? []
