@@ -99,11 +99,14 @@ export function resultItem(reading: Reading, row: ResultRow) {
   }
 }
 
-/** A record stands once among the breaches of a list, with the other rules that it breaks beneath it. */
-export const byRecord = <Item extends ReturnType<typeof resultItem>>(items: readonly Item[]) =>
-  [
-    ...Map.groupBy(items, ({id, outcome, record}) => (outcome === 'breached' ? record.id + record.label : id)).values(),
-  ].map(([first, ...others]) => ({...(first as Item), others}))
+/** Groups the breaches of a list by record, so that a record has one row with its further breaches beneath it. */
+export function byRecord<Item extends ReturnType<typeof resultItem>>(items: readonly Item[]) {
+  // The calendar duties of one period share an id and differ by label. The occurrences of one record differ by label too.
+  const recurring = new Set(items.flatMap(({occurrence, record}) => (occurrence ? record.id : [])))
+  const keyOf = ({id, outcome, record}: Item) =>
+    outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
+  return [...Map.groupBy(items, keyOf).values()].map(([first, ...others]) => ({...(first as Item), others}))
+}
 
 /** The evaluation a stored result was made from. */
 export function evaluationOf(

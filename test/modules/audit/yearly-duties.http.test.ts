@@ -1,6 +1,7 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {checkAll} from '#modules/compliance'
+import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
 import {formAt} from '../../duties/linked-form.ts'
 import {checkedResults, setToday} from '../../duties/scenarios.ts'
 import {idIn, read, send} from '../../support/audit/audit-plans.ts'
@@ -134,4 +135,21 @@ test('the forms of the acknowledgement and the confirmation say when the next on
   const {auditor, owner, auditorPage, unit} = await yearlyOffice(t)
   t.regex((await auditor.client.get(`${auditorPage}/acknowledgement`)).text, /วันนี้ ต้องรับทราบครั้งถัดไปภายใน 12 เดือน/)
   t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
+})
+
+test('a year before the first check owes no ethics or training, even if an earlier release found breaches', async (t) => {
+  const {deps} = await yearlyOffice(t)
+  await checkAll(deps)
+  await checkAll(deps, {asOf: '2026-09-30'})
+  const countedIn = async (year: number) =>
+    (await readOfficeFigures(deps, deps.db, year)).tallies.filter(({ruleId}) => [ethics, training].includes(ruleId))
+  t.deepEqual(await countedIn(2569), [])
+  const {numUpdatedRows} = await deps.db
+    .updateTable('ruleResultOfDay')
+    .set({outcome: 'breached'})
+    .where('ruleId', '=', ethics)
+    .executeTakeFirstOrThrow()
+  t.true(numUpdatedRows > 0)
+  t.deepEqual(await countedIn(2569), [])
+  t.not((await countedIn(2570)).length, 0)
 })

@@ -89,13 +89,13 @@ test('a late correction stands against the agency, open ones first, and the audi
   t.is(followUps.items[0].unit.name, 'หน่วยงานตรวจสอบภายใน')
 })
 
-test('the list has one row for each finding and occurrence, and links every result', async (t) => {
+test('an overdue finding has one row in the list, whatever rules it breaks', async (t) => {
   const {chief, read} = await example(t)
   const path = '/compliance/results?subject=audit-finding&outcome=breached'
   const {items} = await read(path)
-  const findings = new Set(items.map(({record}: {record: {id: string; label: string}}) => record.id + record.label))
+  const findings = new Set(items.map(({record}: {record: {id: string}}) => record.id))
   const {text} = await chief.get(path)
-  t.true(findings.size > 0)
+  t.true(findings.size < items.length)
   t.is(text.match(/<th scope="row">/g)?.length, findings.size)
   for (const {href} of items) t.true(text.includes(href))
 })

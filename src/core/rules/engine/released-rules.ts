@@ -93,7 +93,7 @@ export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
   'comptroller-general/risk-plan-yearly': ['e38d5276a587e3d6', '016509ebe0be1677'],
   'data-protection/breach-in-72-hours': ['aed6bca4b9748a9d', '0b55151cc4b3a6ca'],
   'interior/silent-agency-reminded': ['d1b5446df0c9fb5d', '4d62ec5e8d1e937d'],
-  'internal-auditors/auditor-training-hours': ['1d83d5b1eab9577a', '01cc91afefad77b0'],
+  'internal-auditors/auditor-training-hours': ['1d83d5b1eab9577a', 'a7143e506e5957f8'],
   'prime-minister/gift-reported': ['7b35a9bb1a26529d', 'ba48ca4e42da7008'],
   'prime-minister/minutes-form-11': ['560b8932c00f6ec1', '97192bc30e473039'],
   'public-sector-development/permission-delay-explained': ['18a4c1f446445bdf', '22f011f0df23985e'],

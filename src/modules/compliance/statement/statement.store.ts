@@ -64,7 +64,11 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
   const isRenewed = sql`(other.occurrence = '' and other.next_on is not null)`
   const isDatedToday = sql`${isSameOccurrence} and not ${isRenewed}
     and (${ownDay} is not null or (other.outcome = 'breached' and other.counts_on is not null))`
-  const isReplaced = hasCurrent(sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}))`)
+  // Occurrences cover the whole history of a duty, so they replace the single result of an earlier release.
+  const isSplit = sql`rule_result.occurrence = '' and other.occurrence <> ''`
+  const isReplaced = hasCurrent(
+    sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}) or (${isSplit}))`,
+  )
   const isDoneSince = hasCurrent(sql`${isSameOccurrence}
     and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {

@@ -105,6 +105,8 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
 
 /** Lists the past fiscal years since `beginsOn` at whose end the audit module was on, and the running year. */
 async function yearsInUse({db}: Deps, beginsOn: Day, today: Day): Promise<number[]> {
+  // A check of an earlier year finds no duty that the office's records could have answered.
+  if (fiscalYearOf(today) < fiscalYearOf(beginsOn)) return []
   const years: number[] = []
   for (const year of fiscalYearsBetween(beginsOn, today).slice(0, -1)) {
     const off: readonly string[] = await modulesOff(db, fiscalYearEnd(year))
