@@ -1,5 +1,5 @@
 import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
-import {isUnsure, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
+import {isUnsure, leavesOf, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Day, Lang} from '#thai'
 import {paths} from './addresses.ts'
@@ -68,6 +68,15 @@ export function recordHref({judged, records}: Reading, row: Pick<ResultRow, 'sub
   return records.get(subject?.record ?? '')?.href?.(row.subjectId) ?? null
 }
 
+/** Until the first check after an upgrade, a stored result may lack the facts that the rule's sentence now names. */
+function describeResult(rule: Rule, row: ResultRow, {lang, t}: Reading): string {
+  const evaluation = evaluationOf(row)
+  const version = rule.versions.find(({from}) => from === evaluation.version)
+  const leaves = version ? [version.applies ?? [], version.requires].flat().flatMap(leavesOf) : []
+  const isOutdated = evaluation.reasons.some(({fact}, index) => (leaves[index]?.fact ?? fact) !== fact)
+  return isOutdated ? t('compliance.panel.awaited') : sentenceOf(rule, evaluation, lang)
+}
+
 /** One result as lists show it. */
 export function resultItem(reading: Reading, row: ResultRow) {
   const {catalogue, lang, t} = reading
@@ -91,7 +100,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
       href: recordHref(reading, row),
     },
     unit: row.unitId && row.unitName ? {id: row.unitId, name: row.unitName} : null,
-    sentence: sees ? sentenceOf(rule, evaluationOf(row), lang) : null,
+    sentence: sees ? describeResult(rule, row, reading) : null,
     doubt: doubtOf(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
     dueOn: sees ? row.dueOn : null,

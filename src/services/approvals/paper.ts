@@ -13,7 +13,7 @@ import type {
   Wording,
 } from '#services/documents'
 import type {Stake, Typing} from '#services/from-paper'
-import {type Day, typedBlocks} from '#thai'
+import {type Day, type Lang, typedBlocks} from '#thai'
 
 export {type DocumentBlock, type DocumentBody, shownBlocks, shownDocument} from '#services/documents'
 
@@ -161,6 +161,8 @@ export type ApprovalKind = {
   parents?(db: Reader, subjectId: string): Promise<{subject: string; id: string}[]>
   /** A note on how certain its legal basis is. It is shown beside the open request and on its routing slip. */
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
+  /** Warnings for the signer that do not prevent the signature. Every reader of the request gets them. */
+  warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
   /** What has changed in the record since the request was approved or noted; shown beside the document. */
   since?(db: Reader, subjectId: string, t: Translate): Promise<Note[]>
   /** For a request of the province: the units that it concerns. A delegate for all of these units may sign it on paper. */

@@ -54,7 +54,8 @@ export async function currentWarnings(
   const {state, matter, subject, subjectId: id} = decision
   const kind = state === 'open' ? (await approvalKinds(deps.modules)).get(matter) : undefined
   if (!kind) return {results: []}
-  const results: RecordWarning[] = []
+  const own = (await kind.warnings?.(deps, id, options.lang)) ?? []
+  const results: RecordWarning[] = own.map((text) => ({text, isSecret: false}))
   for (const record of [{subject, id}, ...((await kind.parents?.(deps.db, id)) ?? [])])
     for (const module of modulesFor(deps, caller))
       results.push(...((await module.recordWarnings?.(deps, caller, record, options)) ?? []))

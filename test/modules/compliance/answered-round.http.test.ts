@@ -44,7 +44,7 @@ for (const duty of [followUp, report, delay]) {
   test(`${duty.rule}: the form asks for the round only while several rounds are unanswered`, async (t) => {
     const {deps, owner, deadline, link} = await skippedRounds(t, duty)
     const href = await link(2)
-    t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 ครบกำหนดวันที่/)
+    t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 ครบกำหนด /)
     setToday(deps, deadline(1))
     const {status, text} = await owner.get(href)
     t.deepEqual([status, text.includes('roundCountsFrom')], [200, false])

@@ -83,3 +83,11 @@ onBoth(test)('a result from before occurrences keeps its address and its assignm
   )
   t.deepEqual(await deps.db.selectFrom('removedBreach').select('id').execute(), [])
 })
+
+test('a result that former conditions found is not described with the current sentence', async (t) => {
+  const {deps, read, first} = await neglectedFinding(t)
+  t.regex((await read(first)).sentence, /11 มีนาคม/)
+  const grounds = JSON.stringify({reasons: [['issuedOn', 'known', true, '2027-01-10', true]]})
+  await deps.db.updateTable('ruleResult').set({grounds}).where('ruleId', '=', rule).execute()
+  t.regex((await read(first)).sentence, /^กำลังตรวจ/)
+})

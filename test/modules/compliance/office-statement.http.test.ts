@@ -119,6 +119,7 @@ test('a signed statement keeps its text and figures, shows what differs today, a
   t.true(superseded.endsWith(signed.trimStart()))
   for (const text of [
     superseded,
+    await printed(head, `${first}/annex/print`),
     await wordText(head, `${first}/print`),
     (await workbook(head, `${first}/export.xlsx`)).text,
   ])
@@ -288,4 +289,14 @@ test('the results of an order count in the statement only while the order is sig
   t.deepEqual(await tallies(), before)
   const edition = (await hr.post(begin, {})).location?.split('?')[0]
   t.true((await read(hr, `${edition}/annex/print`)).total.checked > 0)
+})
+
+test('the signer is warned, on screen and on paper, of figures that have changed since the proposal', async (t) => {
+  const {governor, save, propose, decide, misdateRetirement} = await office(t)
+  const request = await propose(await save(begin))
+  const warning = /ข้อมูลปัจจุบันต่างจากตัวเลขในรายงานฉบับนี้/
+  t.notRegex((await governor.get(request)).text, warning)
+  await misdateRetirement()
+  for (const path of [request, `${request}/print`]) t.regex((await governor.get(path)).text, warning, path)
+  t.is(await decide(request), 303)
 })

@@ -14,7 +14,7 @@ import {writeUnsigned} from './statement-text.ts'
 const thai = translator('th')
 
 /** Returns the annex with the secret results that this reader may know of, and notes on how they have changed since. */
-export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: Edition) {
+export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader, row: Edition, replacedBy?: string) {
   const {db} = deps
   const {id, edition, state, signedOn, recordedByName: author} = row
   const visible = visibleResults(db, deps, ability)
@@ -29,7 +29,11 @@ export async function drawSecretAnnex(deps: Deps, {ability, lang, t}: PageReader
     scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
-  const text = writeUnsigned(figures, notice, (await officeNames(deps, db, row.unitId)).office)
+  const text = writeUnsigned(
+    figures,
+    replacedBy ? `${replacedBy} · ${notice}` : notice,
+    (await officeNames(deps, db, row.unitId)).office,
+  )
   const differences = compareFigures(figures, {...figures, tallies: current}, lang)
   return {
     model: statementSheet(figures, text, {

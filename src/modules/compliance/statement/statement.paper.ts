@@ -153,6 +153,11 @@ export const statementApproval: ApprovalKind = {
       .filter(({hasMoreBreaches}) => hasMoreBreaches)
       .map(({text}) => ({key: 'decision.difference.inRecords', values: {text}}))
   },
+  async warnings(deps, id, lang) {
+    const row = await editionById(deps.db, id)
+    const differences = row ? await differencesFromRecords(deps, deps.db, row, lang) : []
+    return differences.map(({text}) => `${translator(lang)('statement.differs.title')} · ${text}`)
+  },
   async toSign(db, id, signature, _caller, deps) {
     const row = await editionById(db, id)
     return row ? {view: statementView, model: await editionSheet(deps, db, row, signature)} : null

@@ -45,7 +45,9 @@ export const statementRoutes: DefinePages = (router, deps) => {
   router.get(`${one}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
   router.get(`${one}/annex/print`, async (ctx) => {
     const row = await loadById(deps, statementEditions, 'inspect')(ctx)
-    const {model, notes} = await drawSecretAnnex(deps, readerOf(ctx, deps), row)
+    const later = await findReplacement(deps, row)
+    const replacedBy = later && thai('statement.replacedBy', later.values)
+    const {model, notes} = await drawSecretAnnex(deps, readerOf(ctx, deps), row, replacedBy)
     await showDocument(ctx, deps, statementView, model, notes)
   })
   editionRoutes(router, deps)

@@ -73,7 +73,12 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {
     from,
-    where: [...where, sql`not ${isReplaced}`],
+    // A separate check adds only failures. Whatever else it found is in today's results or is no longer judged.
+    where: [
+      ...where,
+      sql`not ${isReplaced}`,
+      ...(isSeparate ? [sql<SqlBool>`rule_result.outcome in ('breached', 'due')`] : []),
+    ],
     isDraft,
     day: sql`coalesce(${ownDay}, case when rule_result.outcome = 'breached' then ${foundDay} end)`,
     isLater: sql`1 = 0`,
