@@ -114,7 +114,13 @@ export function byRecord<Item extends ReturnType<typeof resultItem>>(items: read
   const recurring = new Set(items.flatMap(({occurrence, record}) => (occurrence ? record.id : [])))
   const keyOf = ({id, outcome, record}: Item) =>
     outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
-  return [...Map.groupBy(items, keyOf).values()].map(([first, ...others]) => ({...(first as Item), others}))
+  return [...Map.groupBy(items, keyOf).values()].map((group) => {
+    // Further occurrences of a rule follow its first, and are shown by their deadline alone.
+    const [first, ...others] = [...Map.groupBy(group, ({rule, missed}) => `${rule.id} ${missed}`).values()].flatMap(
+      (alike) => alike.map((item, index) => ({...item, repeatsRule: index > 0 && item.dueOn !== null})),
+    )
+    return {...(first as Item), others}
+  })
 }
 
 /** The evaluation a stored result was made from. */
