@@ -109,12 +109,24 @@ once(
     const deps = await seeded(t, exampleProvince)
     const today = deps.clock.today()
     const stored = await deps.db.selectFrom('ruleForecast').selectAll().execute()
+    const occurrenceOf = (row: {subjectId: string; ruleId: string; occurrence: string}) =>
+      `${keyOf(row)} ${row.occurrence}`
     const now = new Set(
-      (await deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached').execute()).map(keyOf),
+      (await deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached').execute()).map(
+        occurrenceOf,
+      ),
     )
     for (const day of [addDays(today, 17), addDays(today, 90)]) {
       const foreseen = new Set(stored.filter(({breachedOn}) => breachedOn <= day).map(keyOf))
-      t.deepEqual([...foreseen].sort(), [...(await breachedOn(deps, day)).difference(now)].sort())
+      await checkAll(deps, {asOf: day})
+      const later = await deps.db
+        .selectFrom('ruleResultOfDay')
+        .selectAll()
+        .where('day', '=', day)
+        .where('outcome', '=', 'breached')
+        .execute()
+      const found = new Set(later.filter((row) => !now.has(occurrenceOf(row))).map(keyOf))
+      t.deepEqual([...foreseen.symmetricDifference(found)], [])
     }
     const isSecret = ({subject}: {subject: string}) => secretSubjects(deps.modules).includes(subject)
     t.true(stored.some(isSecret))

@@ -20,7 +20,10 @@ type JudgedMatter = Awaited<ReturnType<typeof mattersToJudge>>[number]
 async function findMisrouted(db: Reader, matters: readonly JudgedMatter[], today: Day): Promise<Set<JudgedMatter>> {
   const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
   const topics = await topicsOn(today)
-  const suspects = matters.filter(({topic, hasReason}) => topics.includes(topic ?? '') && !hasReason)
+  // A destroyed matter has lost its notes, so a missing reason proves nothing.
+  const suspects = matters.filter(
+    ({topic, hasReason, destroyedOn}) => topics.includes(topic ?? '') && !hasReason && !destroyedOn,
+  )
   const misrouted = suspects.filter(isOpen)
   const finished = suspects.filter(({outcome}) => outcome === 'solved' || outcome === 'not-solved')
   for (const [day, closed] of Map.groupBy(finished, ({closedOn}) => closedOn ?? today)) {

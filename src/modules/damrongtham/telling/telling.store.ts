@@ -169,7 +169,7 @@ export function mattersToJudge(db: Reader, which: Batch) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
-    .select(['firstReceivedOn', 'firstToldOn', 'closedOn'])
+    .select(['firstReceivedOn', 'firstToldOn', 'closedOn', 'destroyedOn'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('matterNote')
