@@ -1,7 +1,7 @@
 // Neglected duties were forecast and are breaches, the others are not; the trail verifies; nothing failed.
 import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
-import {isBreached} from '../model/law.ts'
+import {isBreached, withFurtherRounds} from '../model/law.ts'
 import type {Office} from '../office.ts'
 import {type Compare, defineCheck, type Result, readerOf} from './check.ts'
 
@@ -27,11 +27,17 @@ const neverDone = [
   'public-sector-development/pmqa-submitted',
 ]
 
+const dutiesByRule = ({model, today}: Office) =>
+  Map.groupBy(
+    model.duties.flatMap((duty) => withFurtherRounds(duty, today)),
+    ({rule}) => rule,
+  )
+
 async function forecasts(office: Office, compare: Compare<'forecasts'>) {
-  const {today, model} = office
+  const {today} = office
   for (const reader of readers) {
     const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
-    for (const [rule, duties] of Map.groupBy(model.duties, ({rule}) => rule)) {
+    for (const [rule, duties] of dutiesByRule(office)) {
       if (readerOf(rule) !== reader) continue
       const coming = duties.filter(({doneOn, dueOn}) => !doneOn && today <= dueOn && dueOn < addDays(today, 90))
       const days = items.filter((item) => item.rule === rule).map(({breachedOn}) => addDays(breachedOn, -1))
@@ -43,8 +49,8 @@ async function forecasts(office: Office, compare: Compare<'forecasts'>) {
 }
 
 async function breaches(office: Office, compare: Compare<'rules' | 'other breaches'>) {
-  const {today, model} = office
-  const byRule = Map.groupBy(model.duties, ({rule}) => rule)
+  const {today} = office
+  const byRule = dutiesByRule(office)
   for (const reader of readers) {
     const results = await office.items<Result>(reader, '/compliance/results?outcome=breached')
     for (const [rule, duties] of byRule) {

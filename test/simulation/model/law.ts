@@ -47,6 +47,8 @@ export const salaryOn = (person: Person, day: Day): number =>
     .sort((one, other) => one.from.localeCompare(other.from))
     .reduce((salary, step) => ('baht' in step ? step.baht : raise(person, salary, step)), 0)
 
+const followUpRule = 'comptroller-general/finding-followed-up'
+
 const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
 
 /** An office's last day holds on a holiday too. The 30, 60 and 90 days are no law, but the settings as they are shipped. */
@@ -54,7 +56,7 @@ export const duties = {
   plan: (year: number) => duty('comptroller-general/annual-plan-approved-in-september', dayIn(year - 1, '09-30')),
   report: (fieldworkEnd: Day) => duty('comptroller-general/audit-report-within-two-months', addMonths(fieldworkEnd, 2)),
   response: (issuedOn: Day) => duty('comptroller-general/finding-responded', addDays(issuedOn, 30)),
-  followUp: (lastOn: Day) => duty('comptroller-general/finding-followed-up', addDays(lastOn, 60)),
+  followUp: (lastOn: Day) => duty(followUpRule, addDays(lastOn, 60)),
   action: (dueOn: Day) => duty('internal-auditors/agreed-action-on-time', dueOn),
   annualReport: (year: number) => duty('comptroller-general/annual-report-made', addDays(dayIn(year, '09-30'), 90)),
   increase: (from: Day) => duty('civil-service/pay-rise-ordered', addDays(from, 90)),
@@ -67,3 +69,10 @@ export const duties = {
 }
 
 export const isBreached = ({dueOn, doneOn}: Duty, today: Day): boolean => (doneOn ?? today) > dueOn
+
+/** Each missed follow-up starts another round. The late follow-up ends the round that is running on its date. */
+export function withFurtherRounds(first: Duty, today: Day): Duty[] {
+  if (first.rule !== followUpRule || !isBreached(first, today)) return [first]
+  const next = {...first, ...duties.followUp(first.dueOn)}
+  return [first, ...withFurtherRounds(next, today)]
+}
