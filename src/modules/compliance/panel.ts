@@ -61,7 +61,7 @@ export const resultsPanel: PanelsFor = async (deps, caller, of, lang) => {
   return [{view: 'compliance/result/_panel', model, tab: 'overview'}]
 }
 
-/** Results that need action show their source. A result that is in order is one sentence. */
+/** Describes one result for a record's page. A breached, due or undecided result also gets its legal citation. */
 export function panelItem(reading: Reading, row: ResultRow, own: readonly string[]) {
   const item = resultItem(reading, row)
   const rule = reading.catalogue.rules.get(row.ruleId)

@@ -73,7 +73,7 @@ export type DocumentTemplate = {
   isNeverArchived?: boolean
   /** For a document that is signed again and again: the `kind` of its wording. Its own wording ends with each signed copy. */
   recurringKind?: string | undefined
-  /** For a report whose reader chooses the days: returns the template with which the wording editor shows those days. */
+  /** Returns this report's template for a reporting period, so that the wording editor previews the same period. */
   forPeriod?(period: Period, caller: Caller): DocumentTemplate
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor

@@ -39,7 +39,7 @@ export function roundWidget(rounds: readonly Round[], t: Translate, stored: Day 
 /** Returns the address that opens a form with the round of a result's occurrence selected. */
 export const roundFormPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
 
-/** Returns the field's first value for a form that was opened through `roundFormPath`. */
+/** Preselects the round that the query parameter `round` names, if that round is still unanswered. */
 export function suggestLinkedRound(rounds: readonly Round[], ctx: Ctx) {
   const {round} = queryOf(ctx)
   return {roundCountsFrom: unansweredRounds(rounds).find(({key}) => key === round)?.countsFrom ?? null}

@@ -22,8 +22,9 @@ export async function postChangeResolvingForm(id: string, {deps, caller, ruleId}
   if (ruleId === 'anti-corruption/post-change-notified')
     return change.naccToldOn ? offer('correction', 'correct') : offer('notice', 'notify')
   const interests = givingUpOf(change, await ownInterests(deps.db, [change.officialId]))
-  const held = interests.find(({givenUpOn}) => givenUpOn === null)
-  if (held) return {href: `${interestPath(held.id)}/end`, isAllowed: can(ability, 'declare', interestSubject, held)}
+  const retained = interests.find(({givenUpOn}) => givenUpOn === null)
+  if (retained)
+    return {href: `${interestPath(retained.id)}/end`, isAllowed: can(ability, 'declare', interestSubject, retained)}
   const latest = interests.toSorted((one, other) => `${one.givenUpOn}`.localeCompare(`${other.givenUpOn}`)).at(-1)
   if (latest)
     return {href: `${interestPath(latest.id)}/correction`, isAllowed: can(ability, 'correct', interestSubject, latest)}

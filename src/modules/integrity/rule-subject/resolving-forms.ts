@@ -57,7 +57,10 @@ const correctionOf = (now: Case, step: Step | undefined): ResolvingForm =>
     ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by)
     : offer(now, docketPath(now.docket.id))
 
-/** The form of the first of these steps that is next, or that can be recorded at all. */
+/**
+ * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
+ * With `possible`, any step that can be recorded now is accepted.
+ */
 function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possible'): ResolvingForm | undefined {
   for (const kind of names.flatMap((name) => kindOf(name) ?? [])) {
     const people = now.who ? [now.who] : now.accused
