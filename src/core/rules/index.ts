@@ -1,5 +1,6 @@
 // Law as data: the format of rule files, the facts that modules declare for them, and results as sentences.
 
+export {breachState} from './breach-state.ts'
 export {
   CatalogueError,
   type CatalogueProblem,

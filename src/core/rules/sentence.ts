@@ -2,9 +2,9 @@
 
 import {translator} from '#core'
 import {daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
+import {unstatedLateDates} from './breach-state.ts'
 import type {Leaf} from './condition.ts'
 import type {Evaluation, Reason} from './evaluation.ts'
-import {unstatedLateDates} from './late-dates.ts'
 import type {ComparedSo, Rule, Sentence} from './rule.ts'
 import {type Fact, factOf, type Known} from './subject.ts'
 

@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
-import type {Evaluation, Facts, Outcome, Rule} from '#core/rules'
-import {breachState, nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
+import {breachState, type Evaluation, type Facts, type Outcome, type Rule} from '#core/rules'
+import {nothingMissing, outcomeName, type Standing, type SubjectEvaluation} from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
 import {writeGrounds} from './grounds.ts'
 import {type JudgedRecord, maxLabelLength, occurrenceKey} from './occurrences.ts'

@@ -1,7 +1,6 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import {inText, leavesOf, sentenceOf} from '#core/rules'
-import {breachState} from '#core/rules/engine'
+import {breachState, inText, leavesOf, sentenceOf} from '#core/rules'
 import {evaluate} from '#core/rules/engine/evaluate.ts'
 import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
 import {shippedCalendar} from '#thai'

@@ -1,6 +1,5 @@
 // Loads and checks the rule files, and evaluates rules against the facts of a record.
 
-export {breachState} from './breach-state.ts'
 export {type CasesResult, runCases} from './cases.ts'
 export {type Catalogue, loadCatalogue, readOneRule} from './catalogue.ts'
 export {closuresOf} from './closures.ts'

@@ -1,9 +1,9 @@
 // The answers of the commands `rules list`, `rules test` and `rules eval`, without arguments, files or exit status.
 
 import type {Bilingual, Certainty, Evaluation, Facts, Severity} from '#core/rules'
+import {breachState} from '#core/rules'
 import {type Message, Refusal} from '#lib'
 import {type Day, shippedCalendar} from '#thai'
-import {breachState} from './breach-state.ts'
 import {type CasesResult, runCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
 import {ruleForFacts} from './compatibility.ts'
