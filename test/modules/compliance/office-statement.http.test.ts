@@ -8,7 +8,7 @@ import {runJobs} from '#services/jobs'
 import {plainText, sheetOf} from '../../documents/text.ts'
 import {type Client, serve} from '../../support/app.ts'
 import {fill, scan} from '../../support/audit/audit-paper.ts'
-import {problemsIn} from '../../support/committee/meetings.ts'
+import {heldMeeting, matter, problemsIn, send} from '../../support/committee/meetings.ts'
 import {bytesAt} from '../../support/formats/pdf.ts'
 import {documentOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -289,6 +289,32 @@ test('the results of an order count in the statement only while the order is sig
   t.deepEqual(await tallies(), before)
   const edition = (await hr.post(begin, {})).location?.split('?')[0]
   t.true((await read(hr, `${edition}/annex/print`)).total.checked > 0)
+})
+
+/** The statement's figures after one meeting of a committee of this kind, which passed one resolution. */
+async function figuresAfterMeeting(t: ExecutionContext, kind: string) {
+  const {deps, secretary, meeting, items} = await heldMeeting(t, {kind, items: [matter({kind: ''})]})
+  for (const path of [meeting, items[0]]) await send(t, secretary, `${path}/opening`)
+  await send(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
+  await send(t, secretary, `${meeting}/ending`)
+  await checkAll(deps)
+  return {deps, tallies: async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies}
+}
+
+test('the figures of the statement do not reveal that a meeting had secret matters', async (t) => {
+  const {deps, tallies} = await figuresAfterMeeting(t, 'ocsc-subcommittee')
+  const before = await tallies()
+  t.regex(JSON.stringify(before), /quorum/)
+  await deps.db.updateTable('meeting').set({secret: 1}).execute()
+  t.deepEqual(await tallies(), before)
+})
+
+test('a fact-finding committee, its meetings and its resolutions change no figure of the statement', async (t) => {
+  const {deps, tallies} = await figuresAfterMeeting(t, 'fact-finding')
+  const withInquiry = await tallies()
+  const ofInquiry = deps.db.deleteFrom('ruleResult').where('subject', 'in', ['committee', 'meeting', 'resolution'])
+  t.true((await ofInquiry.executeTakeFirstOrThrow()).numDeletedRows > 0)
+  t.deepEqual(await tallies(), withInquiry)
 })
 
 test('the signer is warned, on screen and on paper, of figures that have changed since the proposal', async (t) => {

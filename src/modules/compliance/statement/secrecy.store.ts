@@ -1,4 +1,4 @@
-// Divides results into open and secret ones, by their record (as `isSecretResult` does) and by their rule.
+// Divides results into open and secret ones, by their record and by their rule.
 import {type Expression, sql} from 'kysely'
 import {compiledCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
@@ -7,13 +7,20 @@ import {type LawDeps, shippedCatalogue} from '../catalogue.ts'
 import {usedFacts} from '../rule-facts.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
 
+/** The mere existence of a fact-finding committee reveals a disciplinary case. */
+const isOpenCommittee = sql`committee.kind <> 'fact-finding'`
+
 /** Kinds of record of which only some are secret. A deleted record may have been secret, so it never counts as open. */
 const openRecord: Partial<Record<Subject, Expression<unknown>>> = {
   OrderLine: sql`select 1 from personnel_order_line as line join personnel_order on personnel_order.id = line.order_id
     where line.id = rule_result.subject_id and coalesce(personnel_order.secret, 0) = 0`,
-  Resolution: sql`select 1 from resolution left join agenda_item on agenda_item.id = resolution.item_id
-    where resolution.id = rule_result.subject_id and coalesce(agenda_item.secrecy, 'open') = 'open'`,
-  Meeting: sql`select 1 from meeting where meeting.id = rule_result.subject_id and coalesce(meeting.secret, 0) = 0`,
+  Committee: sql`select 1 from committee where committee.id = rule_result.subject_id and ${isOpenCommittee}`,
+  Resolution: sql`select 1 from resolution join committee on committee.id = resolution.committee_id
+    left join agenda_item on agenda_item.id = resolution.item_id
+    where resolution.id = rule_result.subject_id and coalesce(agenda_item.secrecy, 'open') = 'open' and ${isOpenCommittee}`,
+  // A meeting with secret matters counts too. People know that it took place, so its absence would reveal those matters.
+  Meeting: sql`select 1 from meeting join committee on committee.id = meeting.committee_id
+    where meeting.id = rule_result.subject_id and ${isOpenCommittee}`,
 }
 
 /** Whether all results of a subject are secret. That includes a kind with secret records that `openRecord` lacks. */
