@@ -19,6 +19,14 @@ export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
 type Field = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
+/** Something that a page shows and the model works out too. `read` must return no ids and no time of typing. */
+type Figure = {
+  read(): Promise<unknown>
+  expected(): unknown
+  /** The figure keeps changing, so it is compared every month. Other figures are compared at growing intervals. */
+  isRunning?: boolean
+}
+
 /** Yields each day for which it waits. */
 export type Steps<Result = void> = AsyncGenerator<Day, Result>
 export type Story = (office: Office, dice: Dice, fiscalYear: number) => Steps
@@ -39,7 +47,15 @@ export const plainText = (html: string): string =>
 export class Office {
   program = new Installation()
   model = new Model()
+  /** The day on which the stories' events happen. */
   today = firstDay
+  /** The day on the program's clock. It is later than `today` in an office that types its papers late. */
+  typingDay = firstDay
+  /** Whether people sign on paper, so that everything can be typed later. */
+  worksOnPaper = false
+  playsAllStories = false
+  /** By a name that contains no id, so that two offices can be compared. */
+  figures = new Map<string, Figure>()
   /** Of the two without a file. The observer has no part in anything, so what he may read never changes. */
   accountIds = {admin: '', observer: ''}
   unitIds = {} as Record<Unit, string>
@@ -62,11 +78,12 @@ export class Office {
   nextNumber = (): string => String(++this.#lastNumber)
   nextLetter = (): string => `มห 0017/${this.nextNumber()}`
 
-  async wake(day: Day): Promise<void> {
+  async wake(day: Day, {withForecast}: {withForecast: boolean}): Promise<void> {
     this.today = day
+    this.typingDay = day
     this.#cookies.clear()
     setClock(day, '01:00')
-    await this.program.night({withForecast: day.endsWith('-01')})
+    await this.program.night({withForecast})
     this.note('night')
     setClock(day, '09:00')
   }

@@ -3,7 +3,7 @@ import {pageText} from '../../support/audit/audit-figures.ts'
 import {addDays, dayIn, fiscalYearOf, typed} from '../model/days.ts'
 import {leaveInYear, salaryOn, vacationCarried, vacationLeft} from '../model/law.ts'
 import {firstYear, type Office} from '../office.ts'
-import {type Compare, defineCheck, type Result, readerOf} from './check.ts'
+import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
 
 const amountOf = (text: unknown) => Number(/\d[\d,.]*/.exec(String(text))?.[0].replaceAll(',', '') ?? 0)
 
@@ -42,8 +42,9 @@ async function money(office: Office, compare: Compare<'sums owed'>) {
 
 async function deadlines(office: Office, compare: Compare<'deadlines'>) {
   const near = office.model.duties.filter(({doneOn, dueOn}) => !doneOn && dueOn <= addDays(office.today, 60))
-  for (const {rule, dueOn} of near) {
-    const days = (await office.items<Result>(readerOf(rule), `/compliance/results?rule=${rule}`)).map(
+  for (const duty of near) {
+    const {rule, dueOn} = duty
+    const days = (await office.items<Result>(readerFor(duty), `/compliance/results?rule=${rule}`)).map(
       (it) => it.dueOn ?? it.nextOn,
     )
     compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)

@@ -1,3 +1,4 @@
+import type {Duty, Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
 
 /** Counts a comparison under `what`, and reports a difference with `where`. */
@@ -28,6 +29,19 @@ export type Result = {
   record: {id: string; label: string}
 }
 
-/** No one reader knows of all: HR has those of cases and salaries, the chief auditor those of audits. */
-export const readerOf = (rule: string) =>
-  /^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr'
+/** No one reader sees all results. Unless a duty names its reader, audits are the chief auditor's and the rest is HR's. */
+export const readerFor = ({rule, reader}: Duty): Post =>
+  reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
+
+/**
+ * Returns a function that is asked once a month whether an item is to be checked again: after 1, 2, 4, 8, 16 … months.
+ * Checking everything every month would make the time of a run grow with the square of its years.
+ */
+export function recheckSchedule(): (item: object) => boolean {
+  const ages = new Map<object, number>()
+  return (item) => {
+    const months = (ages.get(item) ?? 0) + 1
+    ages.set(item, months)
+    return Number.isInteger(Math.log2(months))
+  }
+}

@@ -3,29 +3,9 @@ import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {isBreached, withFurtherRounds} from '../model/law.ts'
 import type {Office} from '../office.ts'
-import {type Compare, defineCheck, type Result, readerOf} from './check.ts'
+import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
 
-const readers = ['hr', 'chiefAuditor'] as const
-
-/** Duties that no story does. A breach of any rule that is neither here nor in the model is a fault. */
-const neverDone = [
-  'anti-corruption/disclosure-items-published',
-  'anti-corruption/gift-policy-yearly',
-  'anti-corruption/post-change-notified',
-  'civil-service/decision-reported-up',
-  'civil-service/ethics-report-in-october',
-  // one of three audits is always left
-  'comptroller-general/annual-plan-carried-out',
-  'comptroller-general/charter-reviewed-yearly',
-  'comptroller-general/code-of-ethics-acknowledged',
-  'comptroller-general/internal-control-report-in-90-days',
-  'comptroller-general/risk-plan-yearly',
-  'internal-auditors/assessment-results-reported',
-  'internal-auditors/auditor-training-hours',
-  'internal-auditors/independence-confirmed-yearly',
-  'internal-auditors/internal-assessment-yearly',
-  'public-sector-development/pmqa-submitted',
-]
+const readersOfDuties = ({model}: Office) => new Set(model.duties.map(readerFor))
 
 const dutiesByRule = ({model, today}: Office) =>
   Map.groupBy(
@@ -35,10 +15,10 @@ const dutiesByRule = ({model, today}: Office) =>
 
 async function forecasts(office: Office, compare: Compare<'forecasts'>) {
   const {today} = office
-  for (const reader of readers) {
+  for (const reader of readersOfDuties(office)) {
     const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
     for (const [rule, duties] of dutiesByRule(office)) {
-      if (readerOf(rule) !== reader) continue
+      if (!duties.some((duty) => readerFor(duty) === reader)) continue
       const coming = duties.filter(({doneOn, dueOn}) => !doneOn && today <= dueOn && dueOn < addDays(today, 90))
       const days = items.filter((item) => item.rule === rule).map(({breachedOn}) => addDays(breachedOn, -1))
       if (days.length + coming.length > 0)
@@ -48,26 +28,37 @@ async function forecasts(office: Office, compare: Compare<'forecasts'>) {
   }
 }
 
-async function breaches(office: Office, compare: Compare<'rules' | 'other breaches'>) {
+async function breaches(office: Office, compare: Compare<'rules'>) {
   const {today} = office
   const byRule = dutiesByRule(office)
-  for (const reader of readers) {
+  for (const reader of readersOfDuties(office)) {
     const results = await office.items<Result>(reader, '/compliance/results?outcome=breached')
     for (const [rule, duties] of byRule) {
-      if (readerOf(rule) !== reader) continue
+      if (!duties.some((duty) => readerFor(duty) === reader)) continue
       const days = results.filter((result) => result.rule.id === rule).map(({dueOn}) => dueOn)
       const neglected = duties.filter((duty) => isBreached(duty, today))
       compare('rules', `breaches of ${rule}`, days.sort(), neglected.map(({dueOn}) => dueOn).sort())
       compare(
         'rules',
         `unforeseen breaches of ${rule}`,
-        neglected.filter(({wasForecast}) => !wasForecast),
+        neglected.filter(({wasForecast, isTooShortToForecast}) => !wasForecast && !isTooShortToForecast),
         [],
       )
     }
-    for (const {rule, record, sentence} of results.filter(({rule}) => !byRule.has(rule.id)))
-      compare('other breaches', `${rule.id}: ${record.label}: ${sentence}`, neverDone.includes(rule.id), true)
   }
+}
+
+/** A breach of a rule that the model does not know is a fault. The table is read because no reader sees all results. */
+async function otherBreaches(office: Office, compare: Compare<'other breaches'>) {
+  const byRule = dutiesByRule(office)
+  const rows = await office.db
+    .selectFrom('ruleResult')
+    .select(['ruleId', 'label'])
+    .where('outcome', '=', 'breached')
+    .execute()
+  const unexpected = rows.filter(({ruleId}) => !byRule.has(ruleId))
+  if (unexpected.length === 0) compare('other breaches', 'all rules', unexpected, [])
+  for (const {ruleId, label} of unexpected) compare('other breaches', `${ruleId}: ${label}`, 'a breach', 'none')
 }
 
 export const duties = defineCheck({
@@ -79,6 +70,7 @@ export const duties = defineCheck({
       const {deps, errors} = office.program
       await forecasts(office, compare)
       await breaches(office, compare)
+      if (office.playsAllStories) await otherBreaches(office, compare)
       const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
       compare('trails', 'against last month’s seal', {ok, problems}, {ok: true, problems: []})
       lastSeal = readSeal(sealText(await sealTrail(deps)))

@@ -1,7 +1,7 @@
 // Issued papers never change, and say what the records got.
 import {hash} from 'node:crypto'
 import {plainText} from '../office.ts'
-import {defineCheck} from './check.ts'
+import {defineCheck, recheckSchedule} from './check.ts'
 
 /** Both texts from shortly before their first difference. */
 function difference(one: string, other: string): [string, string] {
@@ -16,13 +16,14 @@ export const papers = defineCheck({
   compares: ['statements', 'papers read again', 'archived papers'],
   begin(office, compare) {
     const archive = new Map<string, string>()
+    const isDue = recheckSchedule()
     let checked = 0
     return async () => {
       const {papers} = office.model
       for (const {href, text, says} of papers.slice(checked))
         for (const words of says) compare('statements', `${href} says ${words}`, text.includes(plainText(words)), true)
       checked = papers.length
-      for (const {href, reader, text} of papers)
+      for (const {href, reader, text} of papers.filter(isDue))
         compare('papers read again', href, ...difference(await office.text(reader, href), text))
       const rows = await office.db.selectFrom('issuedPaper').select(['id', 'kind', 'sheet', 'model']).execute()
       const now = new Map(rows.map(({id, kind, sheet, model}) => [`${kind} ${id}`, hash('sha1', sheet + model)]))

@@ -27,6 +27,7 @@ export const posts = {
   chief: post('head-of-office', 'office', 'หัวหน้าสำนักงานจังหวัด', 'สูง', 'อำนวยการ'),
   auditor: post('auditor', 'audit', 'นักวิชาการตรวจสอบภายใน'),
   secretary: post('committee-secretary', 'office', 'นักจัดการงานทั่วไป'),
+  centreHead: post('centre-head', 'office', 'นักวิเคราะห์นโยบายและแผน', 'ชำนาญการพิเศษ'),
   treasuryHead: post('unit-head', 'treasury', 'คลังจังหวัด', 'สูง', 'อำนวยการ'),
   energyHead: post('unit-head', 'energy', 'พลังงานจังหวัด', 'ต้น', 'อำนวยการ'),
   accountant: post(null, 'treasury', 'นักวิชาการเงินและบัญชี'),
@@ -34,6 +35,9 @@ export const posts = {
   engineer: post(null, 'energy', 'วิศวกร', 'ปฏิบัติการ'),
 }
 export type Post = keyof typeof posts
+
+/** In a small office, one person has several roles. */
+export const furtherRoles: Partial<Record<Post, string[]>> = {secretary: ['control-secretary', 'privacy-officer']}
 
 export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
 
@@ -77,7 +81,16 @@ export type Paper = {
 /** Work that is not finished. Without a `list` it must be on Today. */
 export type Matter = {title: string; list?: string; owners(): Post[]}
 
-export type Duty = {rule: string; dueOn: Day; doneOn?: Day; wasForecast?: true}
+export type Duty = {
+  rule: string
+  dueOn: Day
+  doneOn?: Day
+  /** Who sees the rule's results. */
+  reader?: Post
+  wasForecast?: true
+  /** The duty may arise and fall due between two monthly forecasts. */
+  isTooShortToForecast?: true
+}
 
 export class Model {
   people: Person[] = []

@@ -1,7 +1,7 @@
 // Leave is asked for on screen, or comes on paper: late, and now and then mistyped.
 import type {Dice} from '../dice.ts'
 import {addDays, addMonths, type Day, dayIn, fiscalYearOf, printed, typed, workingDays} from '../model/days.ts'
-import {vacationLeft} from '../model/law.ts'
+import {leaveInYear, vacationLeft} from '../model/law.ts'
 import {isHereOn, type Leave, type Person} from '../model/records.ts'
 import {firstYear, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
 import {bringVacation} from './staff.ts'
@@ -61,11 +61,22 @@ export const leave: Story = async function* (office, dice, year) {
 
 /** An illness around the end of each half-year, which is split between the two. */
 export const sickLeave: Story = async function* (office, dice, year) {
+  const senior = office.model.holder('senior')
   for (const end of [dayIn(year, '04-01'), dayIn(year + 1, '10-01')]) {
     yield workDayAfter(end, 2)
     const first = addDays(end, -dice.between(1, 6))
     const leave: Leave = {kind: 'sick', ...span(first, dice.between(3, 7))}
-    const entry = await recordLeave(office, office.model.holder('senior'), leave)
+    const entry = await recordLeave(office, senior, leave)
+    office.figures.set(`sick leave in ${year}`, {
+      async read() {
+        const rows = await office.items<{id: string; figures: {sick: number | null}}>(
+          'hr',
+          `/personnel/leave/officials?year=${year}`,
+        )
+        return rows.find(({id}) => id === senior.officialId)?.figures.sick ?? 0
+      },
+      expected: () => leaveInYear(senior, 'sick', year),
+    })
     if (!dice.chance(0.5)) continue
     yield workDayAfter(office.today, dice.between(2, 6))
     leave.to = span(first, 2).to

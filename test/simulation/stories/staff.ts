@@ -7,7 +7,7 @@ import {filledForm} from '../../support/personnel/official-form.ts'
 import type {Dice} from '../dice.ts'
 import {type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {type Person, type Post, posts} from '../model/records.ts'
+import {furtherRoles, type Person, type Post, posts} from '../model/records.ts'
 import type {Fields, Office} from '../office.ts'
 
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
@@ -66,7 +66,13 @@ export async function grantRole(office: Office, {post, accountId}: Person, from:
   const {role, unit} = posts[post]
   if (!role) return
   const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
-  await office.post('admin', `/accounts/${accountId}/grants`, {role, unitId, fromDay: typed(from), reason: 'ตามคำสั่ง'})
+  for (const each of [role, ...(furtherRoles[post] ?? [])])
+    await office.post('admin', `/accounts/${accountId}/grants`, {
+      role: each,
+      unitId,
+      fromDay: typed(from),
+      reason: 'ตามคำสั่ง',
+    })
 }
 
 export async function confirmRoles(office: Office, second: Post): Promise<void> {

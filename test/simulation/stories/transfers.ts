@@ -104,7 +104,7 @@ async function* replace(office: Office, dice: Dice, leaving: Post[], day: Day): 
 const noLeave = {leaveDays: '0', leaveTimes: '0', lateTimes: '0', unexcusedDays: '0', daysAway: '0', vacationDays: '0'}
 
 export const transfers: Story = async function* (office, dice, year) {
-  const others = ['auditor', 'secretary', 'treasuryHead'] as const
+  const others = ['auditor', 'secretary', 'treasuryHead', 'centreHead'] as const
   if (dice.chance(0.4)) yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayIn(year, '02-01'))
   const leaving: Post[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
   yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayIn(year + 1, '10-01'))

@@ -1,0 +1,14 @@
+// The figures that stories have registered equal the model's.
+import {defineCheck, recheckSchedule} from './check.ts'
+
+export const modelFigures = defineCheck({
+  name: '7 model figures',
+  compares: ['figures'],
+  begin(office, compare) {
+    const isDue = recheckSchedule()
+    return async () => {
+      for (const [name, figure] of office.figures)
+        if (isDue(figure) || figure.isRunning) compare('figures', name, await figure.read(), figure.expected())
+    }
+  },
+})

@@ -1,0 +1,91 @@
+// One run of an office: the stories take their turns day by day, and failures are collected.
+import {isDeepStrictEqual} from 'node:util'
+import type {Compare} from './checks/check.ts'
+import {setClock} from './clock.ts'
+import {diceFor} from './dice.ts'
+import {addDays, type Day, dayIn} from './model/days.ts'
+import {firstDay, firstYear, Office, type Steps} from './office.ts'
+import {stories} from './stories/all.ts'
+import {found} from './stories/founding.ts'
+
+export type Script = {seed: number; years: number; storyNames: string[]}
+type Failure = {day: Day; story: string; message: string}
+type Turn = {name: string; steps: Steps; day: Day | null}
+
+export class Play {
+  office = new Office()
+  failures: Failure[] = []
+  /** How much each check compared. */
+  checks: {name: string; counts: Map<string, number>}[] = []
+  /** From the September before the first fiscal year to the 1 December after the last. */
+  days: Day[] = []
+  #seed: number
+  #turns: Turn[]
+
+  constructor({seed, years, storyNames}: Script) {
+    this.#seed = seed
+    for (let day = firstDay; day <= dayIn(firstYear + years, '12-01'); day = addDays(day, 1)) this.days.push(day)
+    const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
+    // The year after the last is begun too, because its first weeks are played.
+    this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>
+      Array.from({length: spansYears ? 1 : years + 1}, (_, index) => {
+        const name = `${kind} ${firstYear + index}`
+        return {name, steps: story(this.office, diceFor(seed, name), firstYear + index), day: firstDay}
+      }),
+    )
+  }
+
+  async start(): Promise<void> {
+    setClock(firstDay, '09:00')
+    await this.office.program.start()
+    await this.attempt('founding', () => found(this.office, diceFor(this.#seed, 'founding')))
+  }
+
+  hasWorkOn = (day: Day): boolean => this.#turns.some((turn) => turn.day === day)
+
+  /** Lets each story that waits for this day go on, and then runs the jobs that the stories caused. */
+  async takeTurns(day: Day): Promise<void> {
+    this.office.today = day
+    for (const turn of this.#turns.filter((each) => each.day === day))
+      await this.attempt(turn.name, () => takeTurn(turn, day))
+    await this.attempt('jobs', () => this.office.program.jobs())
+  }
+
+  async attempt(story: string, work: () => Promise<void>): Promise<void> {
+    this.office.story = story
+    await work().catch((error: Error) =>
+      this.fail(error.name === 'AssertionError' ? error.message : String(error.stack)),
+    )
+  }
+
+  fail(message: string): void {
+    this.failures.push({day: this.office.today, story: this.office.story, message})
+  }
+
+  /** Registers a check, and returns the function with which the check compares values. */
+  addCheck(name: string, compares: string[]): Compare {
+    const counts = new Map(compares.map((what) => [what, 0]))
+    this.checks.push({name, counts})
+    return (what, where, found, expected) => {
+      counts.set(what, (counts.get(what) ?? 0) + 1)
+      if (!isDeepStrictEqual(found, expected))
+        this.fail(`${what}: ${where}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`)
+    }
+  }
+
+  /** Fails a run that passed without comparing something that a check promises. */
+  requireComparisons(): void {
+    if (this.failures.length > 0) return
+    for (const {name, counts} of this.checks)
+      for (const [what, count] of counts) if (count === 0) this.fail(`${name} compared no ${what}`)
+  }
+}
+
+async function takeTurn(turn: Turn, today: Day) {
+  while (turn.day && turn.day <= today) {
+    // A story that fails is over.
+    turn.day = null
+    const next = await turn.steps.next()
+    if (!next.done) turn.day = next.value
+  }
+}

@@ -1,0 +1,39 @@
+// The list of all stories.
+import type {Story} from '../office.ts'
+import {agreements} from './agreements.ts'
+import {audit} from './audit.ts'
+import {complaint} from './complaint.ts'
+import {leave, leaveStatements, sickLeave} from './leave.ts'
+import {meetings} from './meetings.ts'
+import {merger} from './merger.ts'
+import {operating} from './operating.ts'
+import {annualReport, plan} from './plan.ts'
+import {round} from './salary.ts'
+import {transfers} from './transfers.ts'
+
+type Entry = {
+  story: Story
+  /** The story starts once and goes on through all years. Other stories start anew for each fiscal year. */
+  spansYears?: true
+  /** The reason why the story's events cannot be typed weeks later. The check of the typing date leaves the story out. */
+  onlyOnTheDay?: string
+}
+
+/** In the order of their turns within a day: who holds which post is settled first. */
+export const stories: Record<string, Entry> = {
+  transfers: {story: transfers, onlyOnTheDay: 'An official who has left cannot sign in to type earlier work.'},
+  merger: {story: merger},
+  meetings: {story: meetings, spansYears: true},
+  'leave statements': {story: leaveStatements},
+  leave: {story: leave},
+  'sick leave': {story: sickLeave},
+  'October round': {story: round('10-01')},
+  'April round': {story: round('04-01')},
+  plan: {story: plan},
+  'winter audit': {story: audit('11-10', '12-10', '01-20')},
+  'summer audit': {story: audit('06-10', '07-20', '09-01')},
+  'annual report': {story: annualReport},
+  agreements: {story: agreements},
+  complaint: {story: complaint},
+  operating: {story: operating},
+}

@@ -1,0 +1,80 @@
+// Checks that the date of typing does not matter. Two offices have the same events on paper. One office types each event
+// on its day, and the other weeks later with its true date. Both must end with the same results and figures.
+import {diceFor} from './dice.ts'
+import {addDays, type Day} from './model/days.ts'
+import {firstDay, type Office} from './office.ts'
+import {Play, type Script} from './play.ts'
+import {stories} from './stories/all.ts'
+
+const minDelayDays = 14
+const maxDelayDays = 45
+
+/** Returns the day on which an event is typed in an office that clears its backlog every few weeks. */
+function backlogDays(seed: number): (eventDay: Day) => Day {
+  const dice = diceFor(seed, 'backlog')
+  let typingDay = firstDay
+  return (eventDay) => {
+    if (typingDay < addDays(eventDay, minDelayDays))
+      typingDay = addDays(eventDay, dice.between(minDelayDays, maxDelayDays))
+    return typingDay
+  }
+}
+
+/** Reads each rule's results without ids, which differ between the offices. No page shows one reader all results. */
+async function readResults({db}: Office): Promise<Map<string, string[]>> {
+  const rows = await db.selectFrom('ruleResult').selectAll().where('outcome', '<>', 'not-applicable').execute()
+  const results = new Map<string, string[]>()
+  for (const {ruleId, label, outcome, dueOn, countsOn, late, missed} of rows)
+    results
+      .getOrInsert(ruleId, [])
+      .push(`${label}: ${outcome}, due ${dueOn}, counted on ${countsOn}, late ${late}, missed ${missed}`)
+  return results
+}
+
+async function playOnPaper(script: Script, typingDayFor: (eventDay: Day) => Day) {
+  const play = new Play(script)
+  const {office} = play
+  const advanceClock = async (day: Day) => {
+    if (day > office.typingDay) await play.attempt('night', () => office.wake(day, {withForecast: false}))
+  }
+  office.worksOnPaper = true
+  await play.start()
+  for (const day of play.days) {
+    if (play.failures.length > 0 || !play.hasWorkOn(day)) continue
+    await advanceClock(day === firstDay ? day : typingDayFor(day))
+    await play.takeTurns(day)
+  }
+  const figures = new Map<string, unknown>()
+  if (play.failures.length === 0) {
+    await advanceClock(addDays(play.days.at(-1) ?? firstDay, maxDelayDays + 1))
+    for (const [name, {read}] of office.figures)
+      await play.attempt(name, async () => void figures.set(name, await read()))
+  }
+  const results = await readResults(office)
+  for (const error of office.program.errors) play.fail(error)
+  await office.program.stop()
+  return {play, results, figures}
+}
+
+/** Returns the lines that remain after each of the `others` has cancelled one equal line. */
+const unmatchedLines = (lines: string[] = [], others: string[] = []): string[] =>
+  others.reduce((rest, line) => (rest.includes(line) ? rest.toSpliced(rest.indexOf(line), 1) : rest), lines)
+
+export async function compareTypingDates({seed, years, storyNames}: Script): Promise<Play> {
+  const script = {seed, years, storyNames: storyNames.filter((name) => !stories[name]?.onlyOnTheDay)}
+  const late = await playOnPaper(script, backlogDays(seed))
+  if (late.play.failures.length > 0) return late.play
+  const prompt = await playOnPaper(script, (day) => day)
+  if (prompt.play.failures.length > 0) return prompt.play
+
+  late.play.office.story = 'typing date'
+  const compare = late.play.addCheck('typing date', ['rules', 'figures'])
+  for (const rule of new Set([...late.results.keys(), ...prompt.results.keys()])) {
+    const [found, expected] = [late.results.get(rule), prompt.results.get(rule)]
+    compare('rules', `${rule} typed late`, unmatchedLines(found, expected), unmatchedLines(expected, found))
+  }
+  for (const name of new Set([...late.figures.keys(), ...prompt.figures.keys()]))
+    compare('figures', `${name} typed late`, late.figures.get(name), prompt.figures.get(name))
+  late.play.requireComparisons()
+  return late.play
+}
