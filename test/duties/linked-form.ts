@@ -10,6 +10,18 @@ export type LinkedForm = {
   send(typed?: Typed, files?: Parameters<Client['upload']>[2]): Promise<Answer>
 }
 
+const postForms = ({text}: Answer, path: string) =>
+  formsIn(text.slice(text.indexOf('<main')), path).filter(({method}) => method === 'POST')
+
+/** Asserts that a link leads to an anchor that exists, or else to a page with a form. */
+export async function assertOpensForm(t: ExecutionContext, client: Client, href: string): Promise<void> {
+  const [path = '', anchor] = href.split('#')
+  const page = await client.get(path)
+  if (page.location) return assertOpensForm(t, client, page.location)
+  t.is(page.status, 200, href)
+  t.true(anchor ? page.text.includes(`id="${anchor}"`) : postForms(page, path).length > 0, `${href} opens no form`)
+}
+
 /** The form on a page. Sending fails if the page's main part has no form with all the typed fields. */
 export const formAt = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
   href,
@@ -18,9 +30,8 @@ export const formAt = (t: ExecutionContext, client: Client, href: string): Linke
     const page = await client.get(path)
     if (page.location) return formAt(t, client, page.location).send(typed, files)
     t.is(page.status, 200, href)
-    const form = formsIn(page.text.slice(page.text.indexOf('<main')), path).find(
-      ({method, controls}) =>
-        method === 'POST' && Object.keys(typed).every((name) => controls.some((each) => each.name === name)),
+    const form = postForms(page, path).find(({controls}) =>
+      Object.keys(typed).every((name) => controls.some((each) => each.name === name)),
     )
     if (!form) throw new Error(`${href} has no form with the fields ${Object.keys(typed)}`)
     const shown = [...Map.groupBy(form.fields, ({name}) => name)].map(([name, fields]) => [

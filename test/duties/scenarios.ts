@@ -5,7 +5,7 @@ import {clockOn} from '#lib'
 import {checkAll, loadRules} from '#modules/compliance'
 import {isPastBreach, needsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
-import {formAt} from './linked-form.ts'
+import {assertOpensForm, formAt} from './linked-form.ts'
 import type {BreachRow, DeadlineRow, Rows, Situation} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, clockOn(day))
@@ -43,6 +43,7 @@ async function onLastDay(t: ExecutionContext, {rule, arrange}: DeadlineRow) {
   const lapses = loadRules(duty.deps).rules.get(rule)?.lapses
   return {
     duty,
+    path: `/compliance/results/${result.id}`,
     overdue: lapses ? 'past' : 'open',
     late: lapses ? 'past' : 'late',
     form: () => linkedForm(t, duty, result.id),
@@ -65,14 +66,15 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
 
   for (const isChecked of [true, false])
     test(`${name}: done a day late stays late, ${isChecked ? 'with' : 'without'} a nightly check in between`, async (t) => {
-      const {duty, state, form, overdue, late} = await onLastDay(t, row)
+      const {duty, path, state, form, overdue, late} = await onLastDay(t, row)
       const dayAfter = addDays(duty.dueOn, 1)
       setToday(duty.deps, dayAfter)
       if (isChecked) t.is(await state({full: true}), overdue)
       await duty.perform(dayAfter, await form())
       t.is(await state(), late)
       if (!isChecked) return
-      t.true((await duty.owner.get((await form()).href)).status < 400, 'the link for correcting the date opens')
+      if (row.isDateFinal) t.regex((await duty.owner.getJson(path)).json().ask, /ไม่มีแบบฟอร์ม/)
+      else await assertOpensForm(t, duty.owner, (await form()).href + (row.correctionBelowLink ?? ''))
       setToday(duty.deps, addDays(dayAfter, 400))
       t.is(await state({full: true}), late)
     })

@@ -60,8 +60,13 @@ export type MendContext = {
 /**
  * The path of a form. A plain path is offered to readers who pass `mayMend`, and others are referred to the `keeper`.
  * A form with other permissions states whether the reader may send it, and the role that may.
+ * `waitsFor` names what must happen before any form can be sent. Null means that no form changes the result.
  */
-export type ResolvingForm = string | {href: string; isAllowed: boolean; role?: Role}
+export type ResolvingForm =
+  | string
+  | {href: string; isAllowed: boolean; role?: Role}
+  | {waitsFor: 'agency' | 'assessor' | 'meeting' | 'period'}
+  | null
 
 /** `id` null: of every record. */
 export type TurningDay = {id: string | null; day: Day}

@@ -8,7 +8,7 @@ import {partOf} from './result.page.ts'
 import {isPastBreach, needsAction, pressing, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 
-/** `mend` is the link for a reader who may send the form. `ask` tells any other reader who may. */
+/** `mend` is the link for a reader who may send the form. `ask` says who may, or why there is no form. */
 export type Resolution = {mend: {label: string; href: string} | null; ask: string | null}
 
 export async function findResolution(
@@ -30,6 +30,9 @@ export async function findResolution(
   const isFinished = isPast && !needsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
   const found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
+  if (evaluation && !found) return {mend: null, ask: t('compliance.result.noForm')}
+  if (found && typeof found === 'object' && 'waitsFor' in found)
+    return {mend: null, ask: t(`compliance.result.waitsFor.${found.waitsFor}`)}
   const keepsRecord = () => subject.mayMend?.(ability, record) ?? can(ability, 'correct', subject.record, record)
   const form = typeof found === 'string' ? {href: found, isAllowed: keepsRecord(), role: subject.keeper} : found
   if (form?.isAllowed)

@@ -1,9 +1,11 @@
 // Finds the next form on the way to a sent report, an approved risk plan or a report on that plan.
+
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
+import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {entryPath, paperEntriesOf} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
-import {planPath, planSubject, reportPath, reviewSubject} from './control.ts'
+import {planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
 import {risksOf} from './plan/plan.store.ts'
 import {hasBegun} from './plan/plan.ts'
 import {reportById} from './report/report.store.ts'
@@ -12,7 +14,8 @@ import {ofYear} from './year.store.ts'
 
 type Year = {fiscalYear: number}
 
-function nextReportForm(report: ReportTable, {deps, caller}: MendContext): ResolvingForm {
+async function nextReportForm(report: ReportTable, context: MendContext): Promise<ResolvingForm> {
+  const {deps, caller} = context
   const path = reportPath(report.id)
   switch (report.state) {
     case 'collecting':
@@ -20,9 +23,9 @@ function nextReportForm(report: ReportTable, {deps, caller}: MendContext): Resol
     case 'merged':
       return {href: `${path}/review`, isAllowed: can(caller.ability, 'write', reviewSubject, report), role: 'auditor'}
     case 'reviewed':
-      return deps.clock.today() < fiscalYearEnd(report.fiscalYear) ? path : `${path}/proposal`
+      return deps.clock.today() < fiscalYearEnd(report.fiscalYear) ? {waitsFor: 'period'} : `${path}/proposal`
     case 'proposed':
-      return path
+      return findSignatureForm(reportSubject, report.id, context)
     default:
       return `${path}/sending`
   }
@@ -30,7 +33,7 @@ function nextReportForm(report: ReportTable, {deps, caller}: MendContext): Resol
 
 export async function sendingResolvingForm(id: string, context: MendContext): Promise<ResolvingForm> {
   const report = await reportById(context.deps.db, id)
-  return report ? nextReportForm(report, context) : reportPath(id)
+  return report ? nextReportForm(report, context) : null
 }
 
 export async function reportResolvingForm(
@@ -45,8 +48,10 @@ export async function reportResolvingForm(
 export async function planResolvingForm(
   {fiscalYear}: Year,
   _fact: string,
-  {deps: {db, clock}, unitId, isPast}: MendContext,
-): Promise<string> {
+  context: MendContext,
+): Promise<ResolvingForm> {
+  const {deps, unitId, isPast} = context
+  const {db, clock} = deps
   const plan = await ofYear(db, 'riskPlan', unitId ?? '', fiscalYear)
   if (!plan) return `${planPath('new')}?year=${fiscalYear}`
   const path = planPath(plan.id)
@@ -55,11 +60,12 @@ export async function planResolvingForm(
     const entry = (await paperEntriesOf(db, {subject: planSubject, id: plan.id})).at(-1)
     return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
       ? `${entryPath(entry.id)}/correction`
-      : path
+      : findSignatureCorrection(planSubject, plan.id, context)
   }
   const risks = await risksOf(db, plan.id)
   if (plan.state === 'draft') return risks.length === 0 ? `${path}/risks/new` : `${path}/proposal`
-  if (plan.state !== 'approved' || !hasBegun(plan, clock.today())) return path
+  if (plan.state !== 'approved') return findSignatureForm(planSubject, plan.id, context)
+  if (!hasBegun(plan, clock.today())) return {waitsFor: 'period'}
   const unreported = risks.find(({progress}) => progress === null)
   return unreported ? `${path}/risks/${unreported.id}/result` : `${path}/results`
 }

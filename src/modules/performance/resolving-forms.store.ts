@@ -1,11 +1,14 @@
 // Finds the forms that resolve the results of the rules on agreements and appraisal rounds.
-import {type Ability, can, type Reader} from '#core'
+
+import {can, type Reader, rowById} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
+import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {entryPath} from '#services/from-paper'
 import type {Day} from '#thai'
-import {agreementPath, agreementsPath, isOutside} from './agreement/agreement.ts'
+import {agreementPath, agreementSubject, agreementsPath, isOutside} from './agreement/agreement.ts'
+import {appraisalSubject, formPath, isFromPaper, stepsToTakeBack} from './appraisal/appraisal.ts'
 import {paperScoresPath} from './paper-scores/paper-scores.ts'
-import {releaseDatePath, roundPath} from './round/round.ts'
+import {releaseDatePath, roundPath, roundSubject} from './round/round.ts'
 import type {AgreementTable} from './tables.ts'
 
 /** Selects agreements with any one of their indicators, and the entry that recorded their signing on paper. */
@@ -31,7 +34,7 @@ const agreementsWithProgress = (db: Reader) =>
 
 type AgreementProgress = AgreementTable & {indicatorId: string | null; paperEntryId: string | null}
 
-function nextStepPath(agreement: AgreementProgress, fact: string): string {
+function nextStepPath(agreement: AgreementProgress, fact: string): string | null {
   const {id, state, indicatorId, paperEntryId} = agreement
   const path = agreementPath(id)
   if (state === 'draft') {
@@ -40,29 +43,30 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string {
     return fact === 'signedOn' ? `${path}/proposal` : `${path}#indicators`
   }
   if (state === 'half-signed') return `${path}/signature`
-  if (state !== 'signed' || fact !== 'signedOn') return path
+  if (state !== 'signed') return null
+  if (fact !== 'signedOn') return `${path}/change`
   if (paperEntryId) return `${entryPath(paperEntryId)}/correction`
-  return isOutside(agreement) ? `${path}/signature/correction` : path
+  return isOutside(agreement) ? `${path}/signature/correction` : null
 }
 
-const nextStep = (ability: Ability, agreement: AgreementProgress, fact: string): ResolvingForm => ({
-  href: nextStepPath(agreement, fact),
-  isAllowed: can(ability, 'propose', 'Agreement', agreement),
-})
+async function nextStep(context: MendContext, agreement: AgreementProgress, fact: string): Promise<ResolvingForm> {
+  const {id, state} = agreement
+  if (state === 'proposed') return findSignatureForm(agreementSubject, id, context)
+  const href = nextStepPath(agreement, fact)
+  if (href) return {href, isAllowed: can(context.caller.ability, 'propose', agreementSubject, agreement)}
+  return state === 'signed' ? findSignatureCorrection(agreementSubject, id, context) : null
+}
 
-export async function agreementForm(id: string, fact: string, {deps, caller}: MendContext): Promise<ResolvingForm> {
-  const agreement = await agreementsWithProgress(deps.db).where('agreement.id', '=', id).executeTakeFirst()
-  return agreement ? nextStep(caller.ability, agreement, fact) : agreementsPath
+export async function agreementForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const agreement = await agreementsWithProgress(context.deps.db).where('agreement.id', '=', id).executeTakeFirst()
+  return agreement ? nextStep(context, agreement, fact) : null
 }
 
 /** Leads to the year's agreement that was signed first, or else to the agreement that is closest to being signed. */
-export async function firstAgreementForm(
-  fiscalYear: number,
-  {deps, caller, unitId}: MendContext,
-): Promise<ResolvingForm> {
-  const all = await agreementsWithProgress(deps.db)
+export async function firstAgreementForm(fiscalYear: number, context: MendContext): Promise<ResolvingForm> {
+  const all = await agreementsWithProgress(context.deps.db)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
-    .where('unit.provinceId', '=', unitId ?? '')
+    .where('unit.provinceId', '=', context.unitId ?? '')
     .where('agreement.fiscalYear', '=', fiscalYear)
     .where('agreement.officialId', 'is', null)
     .orderBy('agreement.signedOn')
@@ -71,11 +75,12 @@ export async function firstAgreementForm(
   const [first] = ['signed', 'half-signed', 'proposed', 'draft'].flatMap((state) =>
     all.filter((each) => each.state === state),
   )
-  return first ? nextStep(caller.ability, first, 'signedOn') : `${agreementsPath}/new?year=${fiscalYear}`
+  return first ? nextStep(context, first, 'signedOn') : `${agreementsPath}/new?year=${fiscalYear}`
 }
 
 /** Returns the next step towards the results of a half-year. A round that was not opened in time was held on paper. */
-export async function appraisalRoundForm(endsOn: Day, {deps, unitId}: MendContext): Promise<string> {
+export async function appraisalRoundForm(endsOn: Day, context: MendContext): Promise<ResolvingForm> {
+  const {deps, unitId} = context
   const round = await deps.db
     .selectFrom('appraisalRound')
     .select(['id', 'state', 'toldOn'])
@@ -87,8 +92,21 @@ export async function appraisalRoundForm(endsOn: Day, {deps, unitId}: MendContex
   const {id, state, toldOn} = round
   const hasEnded = endsOn <= deps.clock.today()
   if (state === 'draft') return `${roundPath(id)}/${hasEnded ? 'from-paper' : 'proposal'}`
+  if (state === 'destroyed') return null
+  if (state === 'proposed') return findSignatureForm(roundSubject, id, context)
   if (state === 'approved') return `${roundPath(id)}/announcement`
   if (state === 'announced' && hasEnded) return paperScoresPath(id)
   // The round's page has the buttons that create the forms and release the results.
-  return toldOn && state !== 'destroyed' ? releaseDatePath(id) : roundPath(id)
+  return toldOn ? releaseDatePath(id) : `${roundPath(id)}#page-actions`
+}
+
+/** A level changes when the appraisal is scored again. The period and the weights are fixed by the announced round. */
+export async function appraisalForm(id: string, fact: string, {deps, caller}: MendContext): Promise<ResolvingForm> {
+  const appraisal = await rowById(deps.db, 'appraisal', id)
+  if (!appraisal || !['score', 'grade', 'gradeFromBands'].includes(fact)) return null
+  const isAllowed = can(caller.ability, 'edit', appraisalSubject, appraisal)
+  if (isFromPaper(appraisal)) return {href: `${formPath(id)}/withdrawal`, isAllowed}
+  return stepsToTakeBack(appraisal).length > 0
+    ? {href: `${formPath(id)}/correction`, isAllowed}
+    : {waitsFor: 'assessor'}
 }

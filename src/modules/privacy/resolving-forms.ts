@@ -17,7 +17,7 @@ import {requestPath, requestSubject} from './request/request.ts'
 /** The date of an answer is corrected by withdrawing the answer and entering it again. */
 export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
   const request = await requestById(deps.db, id)
-  if (!request || request.destroyedOn || request.state === 'withdrawn') return requestPath(id)
+  if (!request || request.destroyedOn || request.state === 'withdrawn') return null
   // Nobody answers a request about their own data.
   const isOwn = request.officialId !== null && request.officialId === caller.actor.officialId
   return {
@@ -36,5 +36,5 @@ function findBreachStep(breach: BreachTable): StepName {
 
 export const breachResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps}) => {
   const breach = await breachById(deps.db, id)
-  return breach && !breach.destroyedOn ? `${breachPath(id)}/${findBreachStep(breach)}` : breachPath(id)
+  return breach && !breach.destroyedOn ? `${breachPath(id)}/${findBreachStep(breach)}` : null
 }

@@ -50,6 +50,7 @@ export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './pow
 export {memo} from './print.page.ts'
 export {proposalFor} from './proposal-form.ts'
 export {drawRequest, requestDocumentName} from './request-wording.ts'
+export {findRequestForm, findSignatureCorrection, findSignatureForm} from './resolving-forms.ts'
 export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {correctSignedDay, penApproval} from './signed-day.actions.ts'
 export {type SignedSide, signedSides} from './signed-sides.ts'

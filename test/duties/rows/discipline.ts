@@ -35,8 +35,7 @@ const caseRow = (rule: string, dueOn: Day, before: CaseStep[], acts: CaseStep[],
       dueOn,
       async perform(doneOn, {href}) {
         t.is(href.split('?')[0], newStepPath(id, acts[0]?.[0] ?? ''))
-        t.is((await owner.get(href)).status, 200)
-        await record(acts, doneOn)
+        await record(acts, doneOn, href)
       },
     }
   },
@@ -146,9 +145,10 @@ export const rows: Rows = {
           owner,
           dueOn,
           async perform(doneOn, {href}) {
-            t.regex(href, /objection-decided\?paper=1$/)
+            const decision: CaseStep = ['objection-decided', {outcome: 'refused'}]
             // After the deadline the member is out, and nothing is left to decide.
-            t.is((await submit(['objection-decided', {outcome: 'refused'}], doneOn)).status, doneOn > dueOn ? 409 : 303)
+            if (doneOn > dueOn) t.is((await submit(decision, doneOn)).status, 409)
+            else await submit(decision, doneOn, href)
           },
         }
       },

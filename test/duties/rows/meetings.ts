@@ -50,6 +50,7 @@ export const rows: Rows = {
     },
     {
       rule: 'prime-minister/minutes-confirmed-next-meeting',
+      isDateFinal: true,
       async arrange(t) {
         const office = await decided(t)
         for (const step of ['minutes', 'minutes/sending']) await office.post(`${office.meeting}/${step}`)

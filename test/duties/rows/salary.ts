@@ -28,9 +28,9 @@ const notification = (step: string, fields: (day: string) => Record<string, stri
 const amendment = {remark: 'ข้อมูลเปลี่ยนไป', funding: 'กรมจัดสรรเพิ่ม'}
 
 const amend =
-  ({issue}: Pick<OrderedRound, 'issue'>) =>
+  ({issue}: Pick<OrderedRound, 'issue'>, fields = {}) =>
   async (form: LinkedForm) =>
-    issue((await form.send(amendment)).location?.replace(/\?.*/, '') ?? '')
+    issue((await form.send({...amendment, ...fields})).location?.replace(/\?.*/, '') ?? '')
 
 /** A record is corrected after the order, and an amending order resolves the breach. */
 const afterCorrection = (name: string, change: (office: OrderedRound) => Promise<unknown>): BreachRow => ({
@@ -52,6 +52,7 @@ export const rows: Rows = {
     notification('letters', (letterSentOn) => ({letterSentOn})),
     {
       rule: ruleId('pay-rise-ordered'),
+      isDateFinal: true,
       secondDueOn: '2027-12-30',
       async arrange(t) {
         const office = await draftedRound(t)
@@ -61,6 +62,7 @@ export const rows: Rows = {
     },
     {
       rule: ruleId('employee-rise-ordered'),
+      isDateFinal: true,
       secondDueOn: '2027-12-30',
       async arrange(t) {
         const office = await employeeRound(t)
@@ -98,14 +100,10 @@ export const rows: Rows = {
         async arrange(t) {
           const office = name === 'pay-rise-budget' ? await draftedRound(t) : await employeeRound(t)
           await office.issue('order' in office ? office.order : await office.draftOrder())
-          const setPercent = async (ownPercent: string) =>
-            office.issue(await office.save(`${(await office.result()).href}/amendment`, {...amendment, ownPercent}))
-          await setPercent('6')
-          async function resolve({href}: LinkedForm) {
-            t.true((await office.hr.get(href)).text.includes(office.pool), 'the page leads to the pool')
-            await setPercent('3')
-          }
-          return {...office, resolve}
+          await office.issue(
+            await office.save(`${(await office.result()).href}/amendment`, {...amendment, ownPercent: '6'}),
+          )
+          return {...office, resolve: amend(office, {ownPercent: '3'})}
         },
       }),
     ),

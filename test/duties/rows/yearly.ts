@@ -102,6 +102,7 @@ export const rows: Rows = {
     },
     {
       rule: 'internal-auditors/assessment-results-reported',
+      correctionBelowLink: '/mistake',
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, governor} = await yearlyOffice(t)

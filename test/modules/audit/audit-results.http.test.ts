@@ -89,7 +89,7 @@ test('an agency is told nothing of the rules of its auditors, neither of its fin
     }
 })
 
-test('a breach stands on the engagement’s page with its sentence and the way to put it right', async (t) => {
+test('a breach that is frozen with the report is shown on the engagement’s page, and says that no form changes it', async (t) => {
   const {deps, chief, governor, engagement} = await audited(t)
   await deps.db
     .updateTable('engagement')
@@ -103,8 +103,8 @@ test('a breach stands on the engagement’s page with its sentence and the way t
     rule.id.endsWith('/final-communication-complete'),
   )
   t.is(line.outcome, 'breached')
-  t.is(line.mend.href, `${page}#objectives`)
-  t.regex((await chief.client.get(page)).text, /id="objectives"/)
+  t.is(line.mend, null)
+  t.regex((await read(chief, line.href)).ask, /ไม่มีแบบฟอร์ม/)
   const [seen] = (await linesOf(governor)).filter(({outcome}: {outcome: string}) => outcome === 'breached')
   t.is(seen.mend, null, 'the governor reads, and does not mend')
 })

@@ -1,10 +1,12 @@
 // A case that is entered through its real forms, with each signed step recorded from paper.
+
 import type {ExecutionContext} from 'ava'
 import type {StepName} from '#modules/integrity/docket/details.ts'
 import type {Entry} from '#modules/integrity/docket/docket.actions.ts'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {kindOf} from '#modules/integrity/kinds.ts'
 import type {Day} from '#thai'
+import {formAt} from '../../duties/linked-form.ts'
 import {scan, signer} from '../moving-in/case.ts'
 import {awaitsComparison, compared} from '../personnel/comparison.ts'
 import {act, reprimand, ruling} from '../services/decided.ts'
@@ -54,18 +56,34 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
   const owner = office.officer
   let number = 2000
 
-  async function submit([kind, answers = {}]: CaseStep, onDay: Day = '2026-11-02') {
-    const path = `${newStepPath(docket.id, kind)}?paper=1`
+  /** Opens a step's page. For a signed step, follows that page's link to the form for a signature on paper. */
+  async function followPaperLink(href: string): Promise<string> {
+    const {status, text} = await owner.get(href)
+    t.is(status, 200, href)
+    const main = text
+      .slice(text.indexOf('<main'), text.indexOf('</main'))
+      .replaceAll('&#x3D;', '=')
+      .replaceAll('&amp;', '&')
+    return /href="([^"]*[?&]paper=1)"/.exec(main)?.[1] ?? href
+  }
+
+  /** With `href`, the step is sent as a browser would send it, beginning at that page. */
+  async function submit([kind, answers = {}]: CaseStep, onDay: Day = '2026-11-02', href?: string) {
+    const path = href ? await followPaperLink(href) : `${newStepPath(docket.id, kind)}?paper=1`
     const form = await owner.getJson(path)
     if (form.status !== 200) return form
     const shared = {onDay, letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`, words: 'ตามเอกสาร', signer}
     const fields = {...(await prefilled(owner, path)), ...shared, ...(await storyAnswers(owner, path, answers))}
-    return owner.upload(path, fields, {...scan, field: kindOf(kind)?.signed ? 'scans' : 'files'})
+    const file = {...scan, field: kindOf(kind)?.signed ? 'scans' : 'files'}
+    if (!href) return owner.upload(path, fields, file)
+    const shown = Object.entries(fields).filter(([name]) => name in form.json().form.fields)
+    return formAt(t, owner, path).send(Object.fromEntries(shown), file)
   }
 
-  async function record(some: CaseStep[], onDay?: Day): Promise<void> {
-    for (const step of some) {
-      const answer = await submit(step, onDay)
+  /** Records steps in order. The first step begins at the page `firstHref`, if there is one. */
+  async function record(some: CaseStep[], onDay?: Day, firstHref?: string): Promise<void> {
+    for (const [index, step] of some.entries()) {
+      const answer = await submit(step, onDay, index === 0 ? firstHref : undefined)
       // A second person compares a decision from paper with its scan.
       if (awaitsComparison(answer)) await compared(office.governor, answer)
       const {status, text} = answer

@@ -1,6 +1,6 @@
 // Finds the form that resolves a result about the members of a committee.
 import {rowById} from '#core'
-import type {MendContext} from '#core/rules'
+import type {MendContext, ResolvingForm} from '#core/rules'
 import type {CommitteeMemberTable as Seat} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {kindOn} from './committee-kind.ts'
@@ -95,15 +95,14 @@ async function compositionForm(
   }
 }
 
-export async function committeeResolvingForm(id: string, fact: string, context: MendContext): Promise<string> {
+export async function committeeResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
   const {deps, ruleId} = context
-  const page = `${committeePath(id)}#seats`
   const committee = await rowById(deps.db, 'committee', id)
-  if (!committee || committee.closedOn !== null) return page
+  if (!committee || committee.closedOn !== null) return null
   const seats = await seatsOf(deps.db, [id])
   if (seats.length === 0) return appointmentForm(id, 'chair')
   const isSuccession = ruleId === vacancyRule || ruleId === renewalRule
   return (
-    (isSuccession ? successionForm(seats, context) : await compositionForm(committee, seats, fact, context)) ?? page
+    (isSuccession ? successionForm(seats, context) : await compositionForm(committee, seats, fact, context)) ?? null
   )
 }

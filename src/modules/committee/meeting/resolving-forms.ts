@@ -10,10 +10,10 @@ import {seatsOn} from './seat.store.ts'
 
 export const minutesRule = 'prime-minister/minutes-form-11'
 
-async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<string> {
+async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<ResolvingForm> {
   const {id, minutesState} = meeting
   if (fact === 'minutesCompletedOn') return completionPath(id)
-  if (minutesState === 'confirmed') return minutesPath(id)
+  if (minutesState === 'confirmed') return null
   if (!isRealTime(meeting, meeting.endedAt)) return recordPath(id)
   if (minutesState === null) return completionPath(id)
   const accounted = (await accountedFor(db, [id])).get(id)
@@ -23,12 +23,13 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
   return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : recordPath(id)
 }
 
-/** The page of the minutes has the button that sends a draft, and leads to the meeting that is to confirm them. */
-async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<string> {
+/** The page of the minutes has the button that sends a draft. */
+async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<ResolvingForm> {
   const {id, minutesState} = meeting
   if (minutesState === null) return completionPath(id)
-  const isConfirmable = minutesState === 'sent' && (await laterMeetings(db, meeting)).length > 0
-  return isConfirmable ? `${minutesPath(id)}/confirmation` : minutesPath(id)
+  if (minutesState === 'confirmed') return null
+  if (minutesState !== 'sent') return `${minutesPath(id)}#page-actions`
+  return (await laterMeetings(db, meeting)).length > 0 ? `${minutesPath(id)}/confirmation` : {waitsFor: 'meeting'}
 }
 
 export async function meetingResolvingForm(
@@ -37,18 +38,19 @@ export async function meetingResolvingForm(
   {deps: {db}, caller, ruleId}: MendContext,
 ): Promise<ResolvingForm> {
   const [meeting] = await heldMeetings(db, {ids: [id]})
-  if (!meeting || isFromPaper(meeting)) return meetingPath(id)
+  if (!meeting || isFromPaper(meeting)) return null
   const isAllowed = can(caller.ability, 'edit', minutesSubject, {unitId: meeting.unitId})
+  const offer = (form: ResolvingForm) => (typeof form === 'string' ? {href: form, isAllowed} : form)
   switch (ruleId) {
     case minutesRule:
-      return {href: await completionForm(db, meeting, fact), isAllowed}
+      return offer(await completionForm(db, meeting, fact))
     case 'prime-minister/minutes-confirmed-next-meeting':
-      return {href: await confirmationForm(db, meeting), isAllowed}
+      return offer(await confirmationForm(db, meeting))
     case 'prime-minister/electronic-meeting-controls':
       return `${meetingPath(id)}/controls`
     case 'administrative-procedure/quorum-half':
-      return meeting.minutesState === 'confirmed' ? meetingPath(id) : recordPath(id)
+      return meeting.minutesState === 'confirmed' ? null : recordPath(id)
     default:
-      return meetingPath(id)
+      return null
   }
 }

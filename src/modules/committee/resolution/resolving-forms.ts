@@ -4,7 +4,7 @@ import type {MendContext, ResolvingForm} from '#core/rules'
 import {itemPath} from '../agenda/agenda-item.ts'
 import {recordPath, votePath} from '../correction/correction.ts'
 import {resolutionWithStates} from './resolution.store.ts'
-import {resolutionPath, resolutionSubject} from './resolution.ts'
+import {resolutionSubject} from './resolution.ts'
 
 export async function resolutionResolvingForm(
   id: string,
@@ -12,12 +12,12 @@ export async function resolutionResolvingForm(
   {deps, caller, ruleId}: MendContext,
 ): Promise<ResolvingForm> {
   const row = await resolutionWithStates(deps.db, id)
-  if (!row) return resolutionPath(id)
+  if (!row) return null
   const form = (href: string) => ({href, isAllowed: can(caller.ability, 'edit', resolutionSubject, row)})
   const item = {id: row.itemId, meetingId: row.meetingId}
-  if (row.way === 'minutes' || row.minutesState === 'confirmed') return form(itemPath(item))
+  if (row.way === 'minutes' || row.minutesState === 'confirmed') return null
   if (ruleId === 'administrative-procedure/dissent-with-reasons') return form(`${itemPath(item)}/dissents`)
   if (ruleId === 'administrative-procedure/recusal') return form(`${itemPath(item)}/correction`)
-  if (row.meetingState !== 'ended') return form(itemPath(item))
+  if (row.meetingState !== 'ended') return form(`${votePath(item)}/withdrawal`)
   return form(fact === 'present' ? recordPath(row.meetingId) : votePath(item))
 }

@@ -1,8 +1,10 @@
 // The forms that resolve the results of a consumer's dispute.
+
 import {can} from '#core'
 import type {MendContext, RuleSubject} from '#core/rules'
 import {counterRules} from '../counter/law.ts'
 import {isOpen, matterPath, matterSubject} from '../matter/matter.ts'
+import {sortingPath} from '../sorting/sorting.ts'
 import {disputeProgress} from './consumer.store.ts'
 import {disputePath, noticesMissing, owesReferralAfterClosing} from './consumer.ts'
 
@@ -23,9 +25,12 @@ function findFormName(matter: Progress, {ruleId, isPast}: MendContext): string |
 export const disputeResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
   const matter = await disputeProgress(context.deps.db, id)
   const name = matter && findFormName(matter, context)
+  if (!matter || (!name && !isOpen(matter))) return null
+  if (!name && matter.state === 'sent') return {waitsFor: 'agency'}
+  const matterStep = matter.state === 'new' ? sortingPath(id) : `${matterPath(id)}#next`
   return {
-    href: name ? `${disputePath(id)}/${name}` : matterPath(id),
-    isAllowed: matter !== undefined && can(context.caller.ability, 'edit', matterSubject, matter),
+    href: name ? `${disputePath(id)}/${name}` : matterStep,
+    isAllowed: can(context.caller.ability, 'edit', matterSubject, matter),
     role: 'centre-officer',
   }
 }

@@ -1,27 +1,23 @@
 // The forms that resolve the results of a Service Link letter. A finder returns null if no form can help.
-import {can} from '#core'
 import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
-import {decisionPath, decisionsOf, penApproval} from '#services/approvals'
+import {decisionsOf, findSignatureForm, penApproval, stepsOf} from '#services/approvals'
 import {linkClock, linkRules} from './clock.ts'
 import {entriesOf, linkById} from './link.store.ts'
 import {isWithAgency, linkEntryPath, linkPath, linkSubject} from './link.ts'
 import {listSilences, reminderOccurrences} from './occurrences.ts'
 import {linksToEvaluate} from './rule-subject.store.ts'
-import {pendingApproval} from './signer.ts'
 import type {LinkTable} from './tables.ts'
 
-type FormFinder = (link: LinkTable, context: MendContext) => Promise<ResolvingForm | null>
+type FormFinder = (link: LinkTable, context: MendContext) => Promise<ResolvingForm>
 
-const findSendingForm: FormFinder = async ({id, state}, {deps: {db}, caller: {ability}}) => {
+const findSendingForm: FormFinder = async ({id, state}, context) => {
+  const {db} = context.deps
   if (state === 'returned') return `${linkPath(id)}/correct`
-  if (state !== 'proposed') {
-    const [request] = await decisionsOf(db, linkSubject, id)
-    return (await penApproval(db, ability, request)) ? `${linkPath(id)}/signed-day` : null
-  }
-  const request = await pendingApproval(db, id)
-  if (!request) return null
-  const href = decisionPath(request.id)
-  return can(ability, 'decide', 'DecisionStep', request) ? {href, isAllowed: true} : `${href}/paper`
+  if (state === 'proposed') return findSignatureForm(linkSubject, id, context)
+  const [request] = await decisionsOf(db, linkSubject, id)
+  if (request?.state !== 'approved' || !(await stepsOf(db, request.id)).at(-1)?.onPaper) return null
+  const href = `${linkPath(id)}/signed-day`
+  return (await penApproval(db, context.caller.ability, request)) ? href : {href, isAllowed: false}
 }
 
 const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => {
@@ -50,5 +46,5 @@ const finders = {
 
 export const linkResolvingForm: RuleSubject['mend'] = async (id, _fact, context) => {
   const link = await linkById(context.deps.db, id)
-  return (link && (await finders[context.ruleId]?.(link, context))) ?? linkPath(id)
+  return (link && (await finders[context.ruleId]?.(link, context))) ?? null
 }

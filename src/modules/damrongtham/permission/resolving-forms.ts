@@ -12,9 +12,9 @@ export const requestResolvingForm: RuleSubject['mend'] = async (id, _fact, {deps
   const {db, clock} = deps
   const request = await requestOf(db, id)
   const page = requestPath(id)
-  if (!request || request.destroyedOn) return page
+  if (!request || request.destroyedOn) return null
   if (ruleId === counterRules.permission) return `${page}/${isPast ? 'correction' : nextForms[request.state]}`
-  if (ruleId !== counterRules.delay) return page
+  if (ruleId !== counterRules.delay) return null
   const letterForm = roundFormPath(`${page}/delay`, occurrence)
   if (!isPast) return letterForm
   const occurrences = explanationOccurrences({

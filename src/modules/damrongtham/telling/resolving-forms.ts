@@ -8,9 +8,9 @@ import {maySort, sortingPath} from '../sorting/sorting.ts'
 import {tellingsOf} from './telling.store.ts'
 import {correctionPath, routingRule} from './telling.ts'
 
-function routingPath(matter: MatterTable): string {
+function routingPath(matter: MatterTable): string | null {
   if (maySort(matter)) return sortingPath(matter.id)
-  return mayHandOver(matter) ? handoverPath(matter.id) : matterPath(matter.id)
+  return mayHandOver(matter) ? handoverPath(matter.id) : null
 }
 
 /** A late answer leads to its correction if somebody typed its date. Otherwise an earlier answer can be entered. */
@@ -27,5 +27,6 @@ export const matterResolvingForm: RuleSubject['mend'] = async (id, _fact, contex
   if (ruleId === routingRule && matter.state === 'closed')
     return {href: `${matterPath(id)}/reopening`, isAllowed: can(caller.ability, 'settle', matterSubject, matter)}
   const href = ruleId === routingRule ? routingPath(matter) : await findAnswerPath(matter, context)
+  if (!href) return null
   return {href, isAllowed: can(caller.ability, 'edit', matterSubject, matter), role: 'centre-officer'}
 }

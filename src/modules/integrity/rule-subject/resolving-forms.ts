@@ -1,7 +1,7 @@
 // Finds the form that resolves a result of a docket or of one accused. The docket's clocks say which step is meant.
 import type {Caller} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
-import {decisionPath} from '#services/approvals'
+import {findRequestForm} from '#services/approvals'
 import {type Clock, type ClockName, clockKindOf} from '../clock/clock.ts'
 import {clocksOf} from '../clock/clocks.ts'
 import {mayWithdraw} from '../correction/correction.ts'
@@ -51,11 +51,9 @@ const offer = ({allowed, docket}: Case, href: string, action?: keyof Allowed | n
   ...(docket.desk && {role: docket.desk}),
 })
 
-/** No form changes the date of a step that was signed in Mukda. The docket's page offers its amendment and revocation. */
+/** No form changes the date of a step that was signed in Mukda. */
 const correctionOf = (now: Case, step: Step | undefined): ResolvingForm =>
-  step && mayWithdraw(step)
-    ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by)
-    : offer(now, docketPath(now.docket.id))
+  step && mayWithdraw(step) ? offer(now, `${stepPath(now.docket.id, step.id)}/correction`, kindOf(step.kind)?.by) : null
 
 /**
  * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
@@ -74,9 +72,9 @@ function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possi
   return undefined
 }
 
-function pendingRequest(now: Case, names: readonly StepName[]): ResolvingForm | undefined {
+function pendingRequest(now: Case, names: readonly StepName[], context: MendContext) {
   const decisionId = ever({...now, steps: now.proposed}, ...names)[0]?.decisionId
-  return decisionId ? offer(now, decisionPath(decisionId)) : undefined
+  return decisionId ? findRequestForm(decisionId, context) : undefined
 }
 
 /** The steps that lead to a decision, in their order. */
@@ -103,15 +101,15 @@ const preparingSteps: StepName[] = [
   'sent-on',
 ]
 
-function nextForm(now: Case, clock: Clock | undefined): ResolvingForm {
+async function nextForm(now: Case, clock: Clock | undefined, context: MendContext): Promise<ResolvingForm> {
   const names = clock ? clockKindOf(clock.name).steps : []
   // A discharge that is merely possible gives the case up, so it is not proposed as the remedy.
   const optional = names.filter((name) => name !== 'discharged')
   return (
-    pendingRequest(now, names) ??
+    pendingRequest(now, names, context) ??
     stepForm(now, names, 'next') ??
     stepForm(now, optional, 'possible') ??
-    pendingRequest(now, preparingSteps) ??
+    pendingRequest(now, preparingSteps, context) ??
     stepForm(now, preparingSteps, 'next') ??
     correctionOf(now, clock?.name === 'reportUp' ? last(now, 'reported-up') : undefined)
   )
@@ -154,7 +152,7 @@ export async function docketResolvingForm(id: string, context: MendContext): Pro
   const clocks = clocksOfRule(now, ruleId)
   if (ruleId === 'prime-minister/anonymous-complaint-needs-evidence')
     return stepForm(now, ['added'], 'possible') ?? correctionOf(now, last(now, 'screened'))
-  if (!isPast) return nextForm(now, clocks.find(isUnmet))
+  if (!isPast) return nextForm(now, clocks.find(isUnmet), context)
   const step = lateStep(now, clocks)
   return step ? correctionOf(now, step) : receiptCorrection
 }
@@ -163,10 +161,10 @@ export async function caseResolvingForm(id: string, context: MendContext): Promi
   const {ruleId, isPast, occurrence} = context
   const now = await loadAccused(id, context)
   if (!now?.who) return unreadable
-  if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet))
+  if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet), context)
   const duty = Object.values(caseDuties).find(({rules}) => ruleId in rules)?.rules[ruleId]
   const found = duty && traceDuty(duty, caseSnapshots(now, now.who)).find(({key}) => key === occurrence)
-  if (!found) return correctionOf(now, undefined)
+  if (!found) return null
   const {start, whose} = found
   // A decision on an objection that was signed in time can still be recorded from paper.
   if (start.kind === 'objection') return stepForm(now, ['objection-decided'], 'possible') ?? correctionOf(now, start)

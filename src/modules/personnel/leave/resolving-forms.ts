@@ -6,9 +6,10 @@ import {may} from './waiting.ts'
 /** Finds the form that resolves a result about a leave. Short notice of an ordination is waived by the approval. */
 export const findLeaveForm: RuleSubject['mend'] = async (id, _, {deps, caller: {ability}, ruleId}) => {
   const row = await visibleLeave(deps.db, ability, id)
+  if (row && !['waiting', 'approved'].includes(row.state)) return null
   const needsDecision = row?.state === 'waiting' && ruleId === 'prime-minister/ordination-leave'
   return {
     href: `${leavePath(id)}/${needsDecision ? 'decision' : 'correction'}`,
-    isAllowed: row !== undefined && ['waiting', 'approved'].includes(row.state) && may(ability, 'record', row),
+    isAllowed: row !== undefined && may(ability, 'record', row),
   }
 }

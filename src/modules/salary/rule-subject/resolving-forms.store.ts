@@ -1,15 +1,19 @@
 // Finds the forms that resolve the results of the salary rules.
+
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {appraisalsEndingOn} from '#modules/performance'
-import {orderPath} from '#modules/personnel'
+import {findIssuingForm, orderPath} from '#modules/personnel'
+import {lawOf} from '../law.ts'
+import {poolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
-import {daysOf, linePath, type RoundKey, roundPath, roundsPath, tablesPath} from '../round/round.ts'
+import {daysOf, linePath, poolPath, type RoundKey, roundPath, tablesPath} from '../round/round.ts'
 import {tableOn} from '../table/salary-table.store.ts'
-import {notificationRule} from './letter-occurrences.ts'
+import type {SalaryRoundTable} from '../tables.ts'
 
 /** An issued result is amended. If an order is already drafted, that order has to be updated or issued. */
-export async function lineForm(id: string, _fact: string, {deps, caller}: MendContext): Promise<ResolvingForm> {
+export async function lineForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, caller} = context
   const line = await deps.db
     .selectFrom('salaryLine as line')
     .innerJoin('salaryRound as round', 'round.id', 'line.roundId')
@@ -19,24 +23,51 @@ export async function lineForm(id: string, _fact: string, {deps, caller}: MendCo
         .onRef('draft.officialId', '=', 'line.officialId')
         .on('draft.state', '=', 'drafted'),
     )
-    .select(['line.officialId', 'line.unitId', 'round.unitId as provinceId', 'draft.orderId'])
+    .select(['line.state', 'line.officialId', 'line.unitId', 'round.unitId as provinceId', 'draft.orderId'])
     .where('line.id', '=', id)
     .executeTakeFirst()
-  if (!line) return roundsPath
+  if (!line) return null
+  const {orderId} = line
+  if (orderId && line.state !== 'drafted') return findIssuingForm(orderId, context)
   const {ability} = caller
   return {
-    href: line.orderId ? orderPath(line.orderId) : `${linePath(id)}/amendment`,
+    href: orderId ? `${orderPath(orderId)}#differences` : `${linePath(id)}/amendment`,
     isAllowed:
       can(ability, 'edit', 'SalaryLine', line) && can(ability, 'edit', 'SalaryRound', {unitId: line.provinceId}),
   }
 }
 
-/** For a budget, HR chooses on the round's page whose increase to lower. */
+/**
+ * Proposes to amend the highest increase in the latest order of the pool that uses most of its payroll. Only an
+ * amendment or addition can pass the budget, so that order is usually the cause.
+ */
+async function budgetForm(round: SalaryRoundTable, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps} = context
+  const pools = await poolsWithTotals(deps.db, round.id, await lawOf(deps, deps.db, round))
+  const [pool] = pools
+    .filter(({totals}) => totals.payroll > 0)
+    .sort((one, other) => other.totals.used / other.totals.payroll - one.totals.used / one.totals.payroll)
+  const line = await deps.db
+    .selectFrom('salaryLine')
+    .select('id')
+    .where('poolId', '=', pool?.id ?? '')
+    .where('state', '=', 'ordered')
+    .where('percent', '>', 0)
+    .orderBy('orderId', 'desc')
+    .orderBy('percent', 'desc')
+    .orderBy('id')
+    .executeTakeFirst()
+  if (line) return lineForm(line.id, fact, context)
+  return pool && round.state === 'open' ? poolPath(round.id, pool.id) : `${roundPath(round.id)}/reopening`
+}
+
 export async function roundForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
-  const {deps, ruleId, occurrence} = context
+  const {deps, occurrence} = context
   const path = roundPath(id)
-  const round = ruleId === notificationRule ? await roundById(deps.db, id) : undefined
-  if (!round?.orderedOn) return path
+  const round = await roundById(deps.db, id)
+  if (!round) return null
+  if (fact === 'budgetPercentUsed') return budgetForm(round, fact, context)
+  if (!round.orderedOn) return orderingForm(round, context)
   const letters = `${path}/letters?ordersOf=${occurrence || round.orderedOn}`
   if (occurrence || fact !== 'resultsPublishedOn') return letters
   if (round.publishedOn === null) return `${path}/publication`
@@ -50,8 +81,9 @@ export async function roundForm(id: string, fact: string, context: MendContext):
     : `${path}/publication`
 }
 
-/** Returns the next step towards the first order of a round, or that order once it is issued. */
-export async function orderingForm({staffKind, effectiveOn}: RoundKey, {deps, unitId}: MendContext): Promise<string> {
+/** Returns the next step towards the first order of a round. No form changes the date of an issued order. */
+export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: MendContext): Promise<ResolvingForm> {
+  const {deps, unitId} = context
   const rows = await deps.db
     .selectFrom('salaryRound as round')
     .leftJoin('personnelOrder', 'personnelOrder.salaryRoundId', 'round.id')
@@ -65,14 +97,14 @@ export async function orderingForm({staffKind, effectiveOn}: RoundKey, {deps, un
     .execute()
   const [round] = rows
   if (!round) return (await tableOn(deps.db, unitId ?? '', effectiveOn)) ? roundPath('new') : `${tablesPath}/new`
-  for (const [state, step] of Object.entries(orderSteps)) {
+  for (const state of orderStates) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
-    if (orderId) return `${orderPath(orderId)}${step}`
+    if (orderId) return findIssuingForm(orderId, context)
   }
   if (round.state !== 'open') return `${roundPath(round.id)}/reopening`
   // Before the screening, the round's page lists the open questions with their forms.
-  return round.screenedOn ? `${roundPath(round.id)}/orders` : roundPath(round.id)
+  return round.screenedOn ? `${roundPath(round.id)}/orders` : `${roundPath(round.id)}#next`
 }
 
-/** The next form for an order in each state, the most advanced state first. */
-const orderSteps = {applied: '', 'in-force': '', approved: '/issue', proposed: '', draft: '/proposal'}
+/** The states of an order, the most advanced state first. */
+const orderStates = ['applied', 'in-force', 'approved', 'proposed', 'draft']

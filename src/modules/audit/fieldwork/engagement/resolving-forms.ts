@@ -12,7 +12,7 @@ import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath, isOver} from './engagement.ts'
 import {referralDuties, reportRule, seriousFindingRule} from './occurrences.ts'
 
-/** These facts are frozen with the report, so no form changes them. The link shows what they were taken from. */
+/** Where each of these facts is entered, until the report freezes it. */
 const sections: Record<string, string> = {
   auditorsWithinLookBack: '/team',
   impairmentsUndisclosed: '/team',
@@ -26,9 +26,11 @@ const sections: Record<string, string> = {
 export async function engagementResolvingForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
-  const engagement = isAllowed ? await engagementById(deps.db, id) : undefined
-  const form = engagement && (await formPath(engagement, fact, context))
-  return {href: form ?? `${engagementPath(id)}${sections[fact] ?? ''}`, isAllowed, role: 'chief-auditor'}
+  const engagement = await engagementById(deps.db, id)
+  if (!engagement) return null
+  const section = engagement.reportSubmittedOn === null && !isOver(engagement) && sections[fact]
+  const href = (await formPath(engagement, fact, context)) ?? (section && `${engagementPath(id)}${section}`)
+  return href ? {href, isAllowed, role: 'chief-auditor'} : null
 }
 
 async function formPath(engagement: EngagementRow, fact: string, context: MendContext): Promise<string | null> {

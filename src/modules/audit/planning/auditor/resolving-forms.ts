@@ -30,10 +30,7 @@ export async function auditorForm(id: string, fact: string, context: MendContext
       ? each.id === occurrence
       : isHeldOn(each, today) && (each.kind === 'committee') === (fact === 'committeeDuties'),
   )
-  return {
-    href: duty ? `${path}/duties/${duty.id}/end` : `${path}#duties`,
-    isAllowed: (duty !== undefined || occurrence === '') && may('record'),
-  }
+  return duty ? {href: `${path}/duties/${duty.id}/end`, isAllowed: may('record')} : null
 }
 
 export async function confirmationForm(year: number, {deps, unitId, isPast}: MendContext): Promise<ResolvingForm> {

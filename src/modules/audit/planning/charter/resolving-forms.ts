@@ -1,29 +1,37 @@
-// The forms that resolve the results of the audit charter. All of them belong to the head of the audit unit.
-import type {MendContext} from '#core/rules'
+// The forms that resolve the results of the audit charter. A plain path belongs to the head of the audit unit.
+
+import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'
-import {decisionPath} from '#services/approvals'
+import {findRequestForm, findSignatureCorrection} from '#services/approvals'
+import {entryPath, paperEntriesOf} from '#services/from-paper'
 import {withCountedYear} from '../../yearly-act.ts'
 import {charterActs, type EditionWithReview, editionsWithReviews} from './audit-charter.store.ts'
 import {charterPath, chartersPath} from './audit-charter.ts'
 
 /** The next step towards an approved new edition. */
-function approvalForm(editions: readonly EditionWithReview[]): string {
+async function approvalForm(editions: readonly EditionWithReview[], context: MendContext): Promise<ResolvingForm> {
   const pending = editions.find(({state}) => state === 'draft' || state === 'proposed')
   if (!pending) return `${chartersPath}/new`
-  return pending.requestId ? `${decisionPath(pending.requestId)}/paper` : `${charterPath(pending.id)}/proposal`
+  return pending.requestId ? findRequestForm(pending.requestId, context) : `${charterPath(pending.id)}/proposal`
 }
 
-export async function charterForm(id: string, fact: string, {deps, unitId}: MendContext): Promise<string> {
+export async function charterForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
+  const {deps, unitId} = context
   const editions = await editionsWithReviews(deps.db, unitId ?? '')
   const isInForce = editions.some((each) => each.id === id && each.state === 'approved')
-  if (!isInForce || fact === 'approvedBy' || fact === 'approvedOn') return approvalForm(editions)
+  if (!isInForce || fact === 'approvedBy' || fact === 'approvedOn') return approvalForm(editions, context)
   return `${charterPath(id)}/${fact === 'reviewedOn' ? 'review' : 'publication'}`
 }
 
-export async function reviewForm(year: number, {deps, unitId, isPast}: MendContext): Promise<string> {
+export async function reviewForm(year: number, context: MendContext): Promise<ResolvingForm> {
+  const {deps, unitId, isPast} = context
   const editions = await editionsWithReviews(deps.db, unitId ?? '')
   const late = isPast && findActFor(charterActs(editions), year)
-  if (late) return late.reviewId ? `${charterPath(late.id)}/reviews/${late.reviewId}/edit` : charterPath(late.id)
+  if (late) {
+    if (late.reviewId) return `${charterPath(late.id)}/reviews/${late.reviewId}/edit`
+    const [entry] = await paperEntriesOf(deps.db, {subject: 'AuditCharter', id: late.id})
+    return entry ? `${entryPath(entry.id)}/correction` : findSignatureCorrection('AuditCharter', late.id, context)
+  }
   const inForce = editions.find(({state}) => state === 'approved')
-  return inForce ? withCountedYear(`${charterPath(inForce.id)}/review`, year) : approvalForm(editions)
+  return inForce ? withCountedYear(`${charterPath(inForce.id)}/review`, year) : approvalForm(editions, context)
 }

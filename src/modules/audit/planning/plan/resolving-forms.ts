@@ -1,10 +1,11 @@
 // Finds the form that resolves a result of an annual audit plan.
+
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
+import {findSignatureCorrection, findSignatureForm} from '#services/approvals'
 import {fiscalYearEnd} from '#thai'
 import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {paperEntryForm} from '../../paper-entry-form.ts'
-import {approvalRefs} from '../../paper-refs.ts'
 import {gridPath, riskOfYear, riskPath} from '../risk/risk-assessment.ts'
 import {riskAct} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
@@ -33,8 +34,11 @@ export async function planResolvingForm(id: string, fact: string, context: MendC
   const {deps, ruleId} = context
   const path = planPath(id)
   const plan = await planStateById(deps.db, id)
-  if (!plan) return path
-  if (ruleId === carriedOutRule) return forHead(await auditForm(plan, context), context)
+  if (!plan) return null
+  if (ruleId === carriedOutRule) {
+    const href = await auditForm(plan, context)
+    return href ? forHead(href, context) : null
+  }
   if (ruleId === riskAssessmentRule || fact === 'subjects' || fact === 'subjectsNotScored')
     return assessmentForm(plan, context)
   if (plan.state !== 'draft') return nextApprovalStep(plan, context)
@@ -50,20 +54,14 @@ export async function planApprovalForm(fiscalYear: number, context: MendContext)
   if (!plan) return `${plansPath}/new?year=${fiscalYear}`
   if (!isPast) return nextApprovalStep(plan, context)
   const correction = await paperEntryForm(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
-  return forHead(
-    correction ??
-      (await approvalRefs(deps.db, subject, plan.id)).findLast(({state}) => state === 'approved')?.href ??
-      planPath(plan.id),
-    context,
-  )
+  return correction ? forHead(correction, context) : findSignatureCorrection(subject, plan.id, context)
 }
 
 async function nextApprovalStep({id, state, hasItems}: PlanState, context: MendContext): Promise<ResolvingForm> {
   const path = planPath(id)
   if (state === 'draft') return hasItems ? forHead(`${path}/proposal`, context) : `${path}/items/new`
   if (state !== 'proposed') return `${path}/editions/new`
-  const [request] = await approvalRefs(context.deps.db, subject, id)
-  return forHead(request?.href ?? path, context)
+  return findSignatureForm(subject, id, context)
 }
 
 async function assessmentForm(plan: PlanState, context: MendContext): Promise<ResolvingForm> {
@@ -78,7 +76,7 @@ async function assessmentForm(plan: PlanState, context: MendContext): Promise<Re
       : forHead(`${riskPath}/correction${year}`, context)
   if (!things) return `${universePath}/new${year}`
   // The button that reopens a concluded assessment is on the assessment's page.
-  if (plan.completedOn && !plan.correctingSince) return forHead(riskOfYear(fiscalYear), context)
+  if (plan.completedOn && !plan.correctingSince) return forHead(`${riskOfYear(fiscalYear)}#page-actions`, context)
   return assessed === things ? forHead(`${riskPath}/conclusion${year}`, context) : `${gridPath}${year}`
 }
 
@@ -90,14 +88,14 @@ const nextAuditSteps: Record<string, string> = {
 }
 
 /** Returns the next step of the first unfinished audit, or the correction of an audit that ended late. */
-async function auditForm({id, editionId, fiscalYear}: PlanState, {deps, isPast}: MendContext): Promise<string> {
+async function auditForm({editionId, fiscalYear}: PlanState, {deps, isPast}: MendContext): Promise<string | null> {
   const audits = await auditsOfEdition(deps.db, editionId)
   if (isPast) {
     const late = audits.find(({endedOn}) => endedOn !== null && endedOn > fiscalYearEnd(fiscalYear))
-    return late ? `${engagementPath(late.id)}/correction` : planPath(id)
+    return late ? `${engagementPath(late.id)}/correction` : null
   }
   const audit = audits.find(({endedOn}) => endedOn === null)
   // The list has a button for each audit that nobody has opened yet.
-  if (!audit) return `${engagementsPath}?year=${fiscalYear}`
-  return engagementPath(audit.id) + (isConsulting(audit) ? '#advice' : (nextAuditSteps[audit.state] ?? ''))
+  if (!audit) return `${engagementsPath}?year=${fiscalYear}#unopened`
+  return engagementPath(audit.id) + (isConsulting(audit) ? '#advice' : (nextAuditSteps[audit.state] ?? '#page-actions'))
 }

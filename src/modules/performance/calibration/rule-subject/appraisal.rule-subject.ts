@@ -3,6 +3,7 @@ import {type Facts, fullBatch, type RuleSubject, type Subject, type Term} from '
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
+import {appraisalForm} from '../../resolving-forms.store.ts'
 import {type AppraisalRuleSubjectRow, appraisalsToEvaluate, appraisalsTouched} from './appraisal.rule-subject.store.ts'
 
 /** The date of a day and month (`MM-DD`) within a fiscal year; undefined if the year has no such day. */
@@ -83,7 +84,7 @@ export const appraisalRuleSubject: RuleSubject = {
       facts: factsOfAppraisal(row, on),
     }))
   },
-  mend: (id) => `/appraisals/${id}`,
+  mend: appraisalForm,
   mayMend: (ability, record) => can(ability, 'edit', 'Appraisal', record),
   touchedBy: {hears: ['Appraisal', 'AppraisalRound'], ids: appraisalsTouched},
 }

@@ -1,26 +1,32 @@
 import {can, canSome} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {ordersUnderWay} from '../../order/list/list.store.ts'
-import {orderPath, startPath} from '../../order/order.ts'
+import {correctionPath, isCorrectable} from '../../order/correction/correction.ts'
+import {firstProbationOrder, ordersUnderWay} from '../../order/list/list.store.ts'
+import {startPath} from '../../order/order.ts'
+import {findIssuingForm} from '../../order/rule-subject/resolving-forms.ts'
 import {isResultKey} from '../../probation/occurrences.ts'
 import {evaluationPath, probationRule} from '../../probation/probation.ts'
 import {officialPath} from '../official.ts'
 import {visibleOfficial} from '../official-file.store.ts'
 
 /** Finds the form that resolves a result about an official. */
-export const findOfficialForm: RuleSubject['mend'] = async (id, fact, {deps, caller, ruleId, occurrence, isPast}) => {
+export const findOfficialForm: RuleSubject['mend'] = async (id, fact, context) => {
+  const {deps, caller, ruleId, occurrence, isPast} = context
   const {ability, actor} = caller
   if (isResultKey(occurrence) && !isPast) {
     const order = (await ordersUnderWay(deps.db, ability, [id], ['probation-passed', 'probation-failed'])).get(id)
-    const href = order ? orderPath(order.orderId) : startPath('probation-passed', id)
-    return {href, isAllowed: canSome(ability, 'draft', 'Order') && actor.officialId !== id}
+    const form = order ? await findIssuingForm(order.orderId, context) : startPath('probation-passed', id)
+    if (typeof form !== 'string') return form
+    return {href: form, isAllowed: canSome(ability, 'draft', 'Order') && actor.officialId !== id}
+  }
+  if (isResultKey(occurrence)) {
+    const order = await firstProbationOrder(deps.db, id)
+    if (!order || !isCorrectable(order)) return null
+    const isAllowed = can(ability, 'correct', 'OrderLine', {...order, officialId: id}) && actor.officialId !== id
+    return {href: correctionPath(order.id), isAllowed}
   }
   const href =
-    ruleId === probationRule && !isResultKey(occurrence)
-      ? `${evaluationPath(id)}?stage=${occurrence}`
-      : ruleId === probationRule
-        ? officialPath(id) // The file lists the order, whose page offers its corrections.
-        : `${officialPath(id)}/correction#f-${fact}`
+    ruleId === probationRule ? `${evaluationPath(id)}?stage=${occurrence}` : `${officialPath(id)}/correction#f-${fact}`
   if (actor.officialId !== null || !canSome(ability, 'correct', 'Official')) return href
   // An account that is tied to no file may not correct a file that has the account's name.
   const row = await visibleOfficial(deps.db, ability, id)

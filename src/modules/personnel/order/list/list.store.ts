@@ -140,6 +140,18 @@ export async function ordersUnderWay(
   return new Map(rows.map(({officialId, ...order}) => [officialId, order]))
 }
 
+/** The first issued order that states the result of an official's probation. */
+export const firstProbationOrder = (db: Reader, officialId: string) =>
+  db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .selectAll('personnelOrder')
+    .where('personnelOrderLine.officialId', '=', officialId)
+    .where('personnelOrderLine.action', 'in', ['probation-passed', 'probation-failed'])
+    .where('personnelOrder.state', 'in', ['in-force', 'applied'])
+    .orderBy('personnelOrder.orderedOn')
+    .executeTakeFirst()
+
 /** The issued orders about an official, latest effective day first. */
 export const issuedOrdersOf = (db: Reader, officialId: string) =>
   db

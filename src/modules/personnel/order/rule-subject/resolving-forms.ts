@@ -1,5 +1,6 @@
-import {can} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {can, type Reader, rowById} from '#core'
+import type {MendContext, ResolvingForm, RuleSubject} from '#core/rules'
+import {decisionPath, findSignatureForm, openDecision} from '#services/approvals'
 import {correctionPath, isCorrectable} from '../correction/correction.ts'
 import {linePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
@@ -19,10 +20,12 @@ const factFields: Readonly<Record<string, string>> = {
 }
 
 /** The other facts are the order's content. Only a draft, or an order copied from paper, has a form for them. */
-function formPath(order: OrderTable, lineId: string, fact: string): string {
+async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
   if (fact in factFields) return `${linePath(lineId)}/facts#f-${factFields[fact]}`
   if (order.state === 'draft') return `${orderPath(order.id)}/lines/${lineId}/change`
-  return isCorrectable(order) ? `${correctionPath(order.id)}/lines/${lineId}/change` : orderPath(order.id)
+  const request = await openDecision(db, 'Order', order.id)
+  if (request) return `${decisionPath(request.id)}/recall`
+  return isCorrectable(order) ? `${correctionPath(order.id)}/lines/${lineId}/change` : null
 }
 
 /** Finds the form that resolves a result about a line of an order. Nobody changes a line about themselves. */
@@ -30,5 +33,14 @@ export const findLineForm: RuleSubject['mend'] = async (id, fact, {deps, caller:
   const order = await orderOfLine(deps.db, id)
   if (!order) return {href: linePath(id), isAllowed: false}
   const isAllowed = can(ability, 'correct', 'OrderLine', order) && order.officialId !== actor.officialId
-  return {href: formPath(order, id, fact), isAllowed}
+  const href = await formPath(deps.db, order, id, fact)
+  return href ? {href, isAllowed} : null
+}
+
+/** Finds the next form on the way to issuing an order. Orders that were proposed together share one request. */
+export async function findIssuingForm(id: string, context: MendContext): Promise<ResolvingForm> {
+  const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
+  if (state === 'draft') return `${orderPath(id)}/proposal`
+  if (state === 'proposed') return findSignatureForm('Order', folderId ?? id, context)
+  return state === 'approved' ? `${orderPath(id)}/issue` : null
 }

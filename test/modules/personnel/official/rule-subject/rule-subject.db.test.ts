@@ -98,7 +98,9 @@ test('whatever a rule finds missing can be put right at its place in the form', 
   const context = {deps, caller, unitId, ruleId: 'office/own-rule', occurrence: '', isPast: false}
   for (const fact of Object.keys(subject.facts).filter((name) => !subject.facts[name]?.ofOccurrence)) {
     const link = await officialRuleSubject.mend(people[0]?.id ?? '', fact, context)
-    const [path = '', place = ''] = (typeof link === 'string' ? link : link.href).split('#')
+    const [path = '', place = ''] = (typeof link === 'string' ? link : link && 'href' in link ? link.href : '').split(
+      '#',
+    )
     const form = await client.get(path)
     t.is(form.status, 200)
     t.true(form.text.includes(`id="${place}"`), fact)

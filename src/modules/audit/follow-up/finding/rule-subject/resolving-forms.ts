@@ -1,10 +1,12 @@
 // Finds the form that resolves a finding's result. The auditors also record what the agency sends by letter.
+
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {roundFormPath} from '#modules/compliance'
+import {findSignatureForm} from '#services/approvals'
 import {paperEntryForm} from '../../../paper-entry-form.ts'
 import {editionsOf} from '../edition/edition.store.ts'
-import {editionPath, isWaiting, whyNoEdition} from '../edition/edition.ts'
+import {editionPath, editionSubject, isWaiting, whyNoEdition} from '../edition/edition.ts'
 import {findingPath} from '../finding.ts'
 import {type FindingRow, findingFor} from '../follow-up/follow-up.store.ts'
 import {isFollowedUp, notHeard} from '../follow-up/follow-up.ts'
@@ -17,11 +19,13 @@ import {followUpsOf} from './rule-subject.store.ts'
 export async function findingResolvingForm(id: string, _fact: string, context: MendContext): Promise<ResolvingForm> {
   const {deps, caller, unitId} = context
   const isAllowed = can(caller.ability, 'follow-up', 'Finding', {id, unitId})
-  const finding = isAllowed ? await findingFor(deps.db, caller.ability, 'inspect', id) : undefined
-  return {href: (finding && (await formPath(finding, context))) ?? findingPath(id), isAllowed, role: 'auditor'}
+  const finding = await findingFor(deps.db, caller.ability, 'inspect', id)
+  if (!finding) return {href: findingPath(id), isAllowed: false, role: 'auditor'}
+  const form = await findForm(finding, context)
+  return typeof form === 'string' ? {href: form, isAllowed, role: 'auditor'} : form
 }
 
-async function formPath(finding: FindingRow, context: MendContext): Promise<string | null> {
+async function findForm(finding: FindingRow, context: MendContext): Promise<ResolvingForm> {
   const {deps, ruleId, occurrence, isPast} = context
   const {id, state} = finding
   const path = findingPath(id)
@@ -43,11 +47,11 @@ async function formPath(finding: FindingRow, context: MendContext): Promise<stri
 
 const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
 
-/** Only the last reply can be withdrawn, so the result of an earlier reply links to the list of replies. */
+/** Only the last reply can be withdrawn, so the result of an earlier reply has no form. */
 async function replyCorrection(finding: FindingRow, {deps, occurrence}: MendContext) {
   const act = (await readFindingRounds(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
   const isLast = act && act.id === lastReply(await repliesTo(deps.db, [finding.id]))?.id
-  return `${findingPath(finding.id)}${isLast ? '/source-reply/withdrawal' : '#letter'}`
+  return isLast ? `${findingPath(finding.id)}/source-reply/withdrawal` : null
 }
 
 /** Returns the form that withdraws the follow-up which answered the result's round. */
@@ -60,10 +64,11 @@ async function followUpCorrection(finding: FindingRow, {deps, occurrence}: MendC
   return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
 }
 
-async function wordingForm(finding: FindingRow, {deps}: MendContext) {
+async function wordingForm(finding: FindingRow, context: MendContext) {
   const {id, engagementState} = finding
   if (engagementState === null) return `${findingPath(id)}/correction`
   if (whyNoEdition(finding, {state: engagementState})) return null
-  const waiting = (await editionsOf(deps.db, id)).find(isWaiting)
+  const waiting = (await editionsOf(context.deps.db, id)).find(isWaiting)
+  if (waiting?.state === 'with-governor') return findSignatureForm(editionSubject, waiting.id, context)
   return waiting ? editionPath(waiting.id) : `${findingPath(id)}/editions/amendment`
 }

@@ -1,0 +1,46 @@
+// Finds the forms for a rule's result that depends on a signature.
+import {can} from '#core'
+import type {MendContext, ResolvingForm} from '#core/rules'
+import {decisionsOf, knownDecision, openDecision, stepsOf} from './decision.store.ts'
+import {approvalKind, currentStep, decisionPath, isIssuedState} from './decision.ts'
+import {mayRecord} from './on-paper.actions.ts'
+import {withdrawableSignatures} from './signature-withdrawal.actions.ts'
+
+/** The signer gets the form for signing, and staff get the form for a signature on paper. Others learn who must sign. */
+export async function findRequestForm(
+  id: string,
+  {deps: {db}, caller: {ability}}: MendContext,
+): Promise<ResolvingForm> {
+  const step = currentStep(await stepsOf(db, id))
+  if (!step) return null
+  const request = await knownDecision(db, ability, id)
+  if (request && can(ability, 'decide', 'DecisionStep', step))
+    return {href: `${decisionPath(id)}#sign`, isAllowed: true}
+  const isAllowed = request !== undefined && mayRecord(ability, request, step)
+  return {href: `${decisionPath(id)}/paper`, isAllowed, role: step.office}
+}
+
+/** Finds the form for the signature that a record waits for. */
+export async function findSignatureForm(subject: string, id: string, context: MendContext): Promise<ResolvingForm> {
+  const request = await openDecision(context.deps.db, subject, id)
+  return request ? findRequestForm(request.id, context) : null
+}
+
+/**
+ * Finds the form that withdraws a record's first approval, so that its date can be entered again. There is no such form
+ * if the approval was signed on screen, or if another request has followed.
+ */
+export async function findSignatureCorrection(
+  subject: string,
+  id: string,
+  {deps: {db, modules}, caller: {ability}}: MendContext,
+): Promise<ResolvingForm> {
+  const requests = await decisionsOf(db, subject, id)
+  const first = requests.findLast(({state}) => isIssuedState(state))
+  if (!first || first !== requests[0] || !(await approvalKind(modules, first.matter)).reopen) return null
+  const steps = await stepsOf(db, first.id)
+  if (!steps.findLast(({state}) => state === 'done')?.onPaper) return null
+  const request = await knownDecision(db, ability, first.id)
+  const isAllowed = request !== undefined && withdrawableSignatures(ability, request, steps).length > 0
+  return {href: `${decisionPath(first.id)}/mistake`, isAllowed}
+}

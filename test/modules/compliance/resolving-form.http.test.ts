@@ -1,0 +1,50 @@
+import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {assertOpensForm, formAt} from '../../duties/linked-form.ts'
+import {rows} from '../../duties/rows/performance.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import type {Client} from '../../support/app.ts'
+import {employeeRound} from '../../support/salary/ordered-round.ts'
+
+const readResult = async (reader: Client, id?: string) => (await reader.getJson(`/compliance/results/${id}`)).json()
+
+test('a result links to each step of an order, and gives the signer and the staff their own forms', async (t) => {
+  const office = await employeeRound(t)
+  const {deps, hr, governor} = office
+  setToday(deps, '2026-12-30')
+  const [result] = await checkedResults(office, 'civil-service/employee-rise-ordered')
+  async function follow(reader: Client, expected: RegExp) {
+    const {href} = (await readResult(reader, result?.id)).mend
+    t.regex(href, expected)
+    await assertOpensForm(t, reader, href)
+    return formAt(t, reader, href)
+  }
+  await follow(hr, /#next$/)
+  await office.draftOrder()
+  await (await follow(hr, /proposal$/)).send({route: 'governor'})
+  await follow(hr, /decisions.*paper$/)
+  await (await follow(governor, /#sign$/)).send({outcome: 'approve'})
+  await (await follow(hr, /issue$/)).send()
+  await checkAll(deps)
+  t.is((await readResult(hr, result?.id)).outcome, 'met')
+})
+
+test('a wrong level links to the withdrawal of the score, and wrong weights say that no form changes them', async (t) => {
+  const office = await rows.deadlines.find(({rule}) => rule.endsWith('appraisal-round-held'))?.arrange(t)
+  if (!office) return t.fail('the row is missing')
+  const {deps, owner, perform} = office
+  const round = await deps.db.selectFrom('appraisalRound').select('id').executeTakeFirstOrThrow()
+  await perform('2027-04-20', formAt(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
+  // The forms refuse both values.
+  await deps.db.updateTable('appraisal').set({grade: 'ดี', resultsWeight: 1000, behaviourWeight: 9000}).execute()
+  const findBreach = async (name: string) =>
+    (await checkedResults(office, `civil-service/appraisal-${name}`, {full: true})).find(
+      ({outcome}) => outcome === 'breached',
+    )?.id
+  const weights = await readResult(owner, await findBreach('weights'))
+  t.is(weights.mend, null)
+  t.regex(weights.ask, /ไม่มีแบบฟอร์ม/)
+  const {mend} = await readResult(owner, await findBreach('grade'))
+  await formAt(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
+  t.is(await findBreach('grade'), undefined)
+})
