@@ -148,7 +148,9 @@ test('a plan is due on the last day of September, and a day later it was late fo
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, approval)
   await runJobs(deps)
-  await isBreached(t, chief, plan, /ช้ากว่า/, /ช้ากว่ากำหนด 30 กันยายน พ\.ศ\. 2570 อยู่ 1 วัน/)
+  const late = await told(chief, plan, /ช้ากว่า/)
+  t.like(late, {outcome: 'breached', mend: null}, 'no form changes the date of a signature on screen')
+  t.regex(late.said, /ช้ากว่ากำหนด 30 กันยายน พ\.ศ\. 2570 อยู่ 1 วัน/)
 })
 
 test('a plan rests on risks assessed within twelve months, and tells why a high risk is left out', async (t) => {
