@@ -1,5 +1,7 @@
 // What stories and checks work with: the people at their screens, the day, and the model.
 import assert from 'node:assert/strict'
+import {formatDay} from '#thai'
+import {scan} from '../support/audit/audit-paper.ts'
 import {problemsOf} from '../support/audit/audit-plans.ts'
 import type {Client} from '../support/client.ts'
 import {problemsIn} from '../support/committee/meetings.ts'
@@ -33,6 +35,8 @@ export type Story = (office: Office, dice: Dice, fiscalYear: number) => Steps
 
 export const firstDay: Day = '2026-09-01'
 export const firstYear = 2570
+
+const proposalDateFields = ['proposedOn', 'submittedOn']
 
 export const tableFile = (rows: string[]) => ({field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(rows.join('\n'))})
 
@@ -94,13 +98,15 @@ export class Office {
     this.steps.push({day: this.today, story: this.story, text: `(${event})`})
   }
 
+  #accountId(who: Who): string {
+    if (who === 'admin' || who === 'observer') return this.accountIds[who]
+    return (typeof who === 'string' ? this.model.holder(who) : who).accountId
+  }
+
   /** Signs in without a password, whose hash would take longer than the day's work. */
   async client(who: Who): Promise<Client> {
     const {deps, nobody} = this.program
-    const id =
-      who === 'admin' || who === 'observer'
-        ? this.accountIds[who]
-        : (typeof who === 'string' ? this.model.holder(who) : who).accountId
+    const id = this.#accountId(who)
     if (!this.#cookies.has(id)) {
       this.#cookies.set(id, (await clientOf(deps, nobody, id)).cookie)
       await this.db.updateTable('account').set({lastSignInAt: deps.clock.now()}).where('id', '=', id).execute()
@@ -145,9 +151,15 @@ export class Office {
     for (const {name, value} of hidden as Field[]) shown[name] = value
     for (const {name, kind, options} of form.list as Field[]) {
       if (kind === 'checkboxes') shown[name] = options.filter(({selected}) => selected).map(({value}) => value)
+      if (kind === 'date' && this.worksOnPaper && this.#meansTypingDay(name, shown[name])) shown[name] = this.typedToday
       if (kind.startsWith('file')) delete shown[name]
     }
     return this.post(who, typeof action === 'string' ? action : path, {...shown, ...fields}, files)
+  }
+
+  /** Whether a date field, left as it is shown, would date the event on the day of typing. */
+  #meansTypingDay(name: string, value: Fields[string] | undefined): boolean {
+    return value ? value === formatDay(this.typingDay, 'th', 'numeric') : proposalDateFields.includes(name)
   }
 
   press(who: Who, {action, form}: {action: string; form: {version: number | null}}): Promise<string> {
@@ -167,8 +179,22 @@ export class Office {
   }
 
   async sign(who: Who, request: string, outcome = 'approve'): Promise<void> {
-    await this.post(who, `${request}/signature`, {outcome, version: await this.versionOf(request)})
+    if (this.worksOnPaper) await this.#recordSignature(who, request, outcome)
+    else await this.post(who, `${request}/signature`, {outcome, version: await this.versionOf(request)})
     this.model.matters.delete(request)
+  }
+
+  /** The proposing office types the signature from the signed paper. */
+  async #recordSignature(who: Who, request: string, outcome: string): Promise<void> {
+    const row = this.db.selectFrom('decision').select('proposedBy').where('id', '=', request.slice(-26))
+    const {proposedBy} = await row.executeTakeFirstOrThrow()
+    const typist = this.model.people.find(({accountId}) => accountId === proposedBy)?.post ?? 'admin'
+    await this.fill(
+      typist,
+      `${request}/paper`,
+      {signer: this.#accountId(who), signedOn: this.typedToday, outcome},
+      {...scan, field: 'scan'},
+    )
   }
 
   /** Keeps a copy of a paper that has just gone out. `tellsOf`: people whose past it may name. */

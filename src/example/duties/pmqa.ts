@@ -76,7 +76,7 @@ export async function pmqaDemo(all: Deps): Promise<void> {
     const {asked} = await standingById(tx.db, last)
     const gap = {opportunity: 'แผนยังไม่ตอบความท้าทายที่พบ', action: 'ทบทวนแผนพัฒนาจังหวัดตามความท้าทายของพื้นที่'}
     await planGap(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
-    await review(tx, deps, last, null, null)
+    await review(tx, deps, last, null, {note: null})
   })
   for (const [account, outcome] of [
     ['head-of-office', 'agree'],

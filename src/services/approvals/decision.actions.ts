@@ -1,6 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {hasDeparted} from '#services/accounts'
+import type {Day} from '#thai'
 import {approveEarlier, type EarlierApproval, routeTo} from './approved-earlier.ts'
 import {type Signature, signatureProblems} from './decision.fields.ts'
 import {
@@ -19,19 +20,21 @@ import {assertNoDifferences, differencesOf} from './differences.ts'
 import {entitlement} from './entitled.ts'
 import {penHolders} from './holders.ts'
 import {headNames, namesOn, officeNames, proposerNames} from './office-names.ts'
+import type {Routing} from './paper.ts'
+import {assertProposableOn, proposalDay} from './proposal-day.ts'
 import {maskedReason} from './remarks.ts'
 import {drawRequest} from './request-wording.ts'
 import {close, settle} from './settle.ts'
 import {postOf} from './signature.ts'
-import {eventOf, moveOn, newStep} from './steps.ts'
+import {eventOf, hasSigner, moveOn, newStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** `earlier`: it was signed on paper already, so it goes to nobody and is decided at once. */
-type Proposal = {
+type Proposal = Routing & {
   matter: string
   subjectId: string
-  route: string | null
-  note: string | null
+  /** The form's field for the date, if its name is not `proposedOn`. */
+  dateField?: string
   earlier?: EarlierApproval | undefined
 }
 
@@ -44,16 +47,19 @@ type Proposal = {
 export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await approvalKind(deps.modules, matter)
+  const proposedOn = earlier?.doneOn ?? proposalDay(tx, proposal)
+  const pastDay = earlier || proposedOn < tx.today ? proposedOn : undefined
   const asToday = orNotFound(await drawRequest(tx.db, kind, subjectId, {isCopy: Boolean(earlier)}))
-  const names = earlier && asToday.names && (await namesOn(deps, tx.db, asToday.names, earlier.doneOn))
+  const names = pastDay && asToday.names && (await namesOn(deps, tx.db, asToday.names, pastDay))
   const isRenamed = names && Object.keys(names).some((id) => names[id] !== asToday.names?.[id])
   const drawn = isRenamed ? orNotFound(await drawRequest(tx.db, kind, subjectId, {names})) : asToday
   if (await openDecision(tx.db, kind.subject, subjectId)) throw conflict('decision.problem.onItsWay')
+  if (!earlier) await assertProposableOn(tx, kind, subjectId, proposedOn, proposal.dateField)
   if (!earlier && kind.outdated) assertNoDifferences(await kind.outdated(deps, tx.db, subjectId))
   const chosen = route ?? (earlier && (await routeTo(tx, deps, kind.routes, {...drawn, matter}, earlier)))
   const template = kind.routes.find(({id}) => id === (chosen ?? kind.routes[0].id))
   if (!template) throw invalidField('route', 'form.choiceUnknown')
-  const head = await headNames(deps, tx.db, drawn.unitId, earlier?.doneOn)
+  const head = await headNames(deps, tx.db, drawn.unitId, pastDay)
   // The person who records an earlier approval need not have written its memorandum.
   const cover = earlier ? {} : {...(await proposerNames(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
   const decision: DecisionTable = {
@@ -71,7 +77,7 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
     proposedBy: tx.actor.accountId,
     proposedByName: tx.actor.name,
     proposedAt: tx.now,
-    proposedOn: earlier?.doneOn ?? tx.today,
+    proposedOn,
     state: 'open',
     closedAt: null,
     closedOn: null,
@@ -90,8 +96,8 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
   tx.record({...eventOf('proposed', decision), after: {title: decision.title, contentHash: decision.contentHash}})
   if (earlier) await approveEarlier(tx, deps, {decision, steps}, earlier)
   else {
-    await assertDecidable(tx, deps, steps)
-    await moveOn(tx, deps, steps, tx.today)
+    await assertDecidable(tx, deps, steps, proposedOn)
+    await moveOn(tx, deps, steps, proposedOn)
   }
   return decision.id
 }
@@ -100,9 +106,9 @@ export async function propose(tx: Tx, deps: Deps, proposal: Proposal): Promise<s
  * An office of which nobody is known can still sign on paper. One whose known holders are all shut out, as the proposer
  * is, cannot. @throws Refusal invalid at `route`
  */
-async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[]): Promise<void> {
+async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], proposedOn: Day): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
-    if ((await penHolders(deps, tx.db, step, tx.today)).length > 0) continue
+    if (await hasSigner(tx, deps, step, proposedOn)) continue
     const {office, unitId, matter, amount} = step
     const known = await penHolders(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
     if (known.length === 0) continue

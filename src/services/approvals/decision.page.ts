@@ -6,7 +6,7 @@ import type {Note} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
 import {type History, historyModel} from '#services/history'
 import {linePath} from '#services/notifications'
-import {type Day, daysBetween} from '#thai'
+import {bangkokDay, type Day, daysBetween} from '#thai'
 import {callout, type FormState, formModel, type Panel, pageHead, widgetsOf} from '#web'
 import {signatureFields} from './decision.fields.ts'
 import type {Known} from './decision.store.ts'
@@ -171,14 +171,17 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const path = decisionPath(decision.id)
   const items = stepItems({steps, able, readable: decision.readable, noteOn: read.noteOn}, today, t)
   const isCorrection = signedRequestIdOf(decision) !== undefined
+  const typedOn = bangkokDay(decision.proposedAt)
+  const lead = typedOn > decision.proposedOn ? 'decision.leadTypedLater' : 'decision.lead'
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
   return {
     ...pageHead(decision.title, {label: t('decision.nav'), href: decisionsPath}),
-    lead: t(isCorrection ? 'decision.byHand.lead' : 'decision.lead', {
+    lead: t(isCorrection ? 'decision.byHand.lead' : lead, {
       kind: read.kindLabel,
       name: decision.proposedByName,
       day: decision.proposedOn,
+      typedOn,
     }),
     badge: signerChangesBadge(decision, t) ?? stateBadge(decision.state, t),
     signerChanges: signerChangesNotice(decision, t),

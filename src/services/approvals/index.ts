@@ -42,13 +42,15 @@ export {
   lines,
   nameFreezer,
   type RouteTemplate,
+  type Routing,
   shownBlocks,
   shownDocument,
   text,
 } from './paper.ts'
 export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
-export {proposalFor} from './proposal-form.ts'
+export {proposalDay} from './proposal-day.ts'
+export {proposalFor, proposedOnField} from './proposal-form.ts'
 export {drawRequest, requestDocumentName} from './request-wording.ts'
 export {type Names, nameLine, postOf, signatureLines} from './signature.ts'
 export {correctSignedDay, penApproval} from './signed-day.actions.ts'

@@ -82,7 +82,9 @@ type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type Submitted = FrozenText & {subjectId: string; proposedOn: Day}
 /** A masked text confirms a guessed name, so `mayRead` is true only for those who may reveal the names. */
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
-type Routing = {route: string | null; note: string | null}
+
+/** What the proposer states. Without `proposedOn`, the proposal is dated today. */
+export type Routing = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
 
 /** One kind of approval request, by its matter in `Module.approvalKinds`. */
 export type ApprovalKind = {
@@ -117,6 +119,8 @@ export type ApprovalKind = {
   propose?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** In place of both, where the record has to be worked out again first. @returns the page to go to */
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
+  /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
+  earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
   /** Lets whoever may propose the record reword the request. An open request is always frozen. */
   requireAuthor?: RequireAuthor
   /** The head of the request's unit proposes it. Any other request comes from the proposer's own post and unit. */

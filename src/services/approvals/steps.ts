@@ -47,6 +47,13 @@ export const newStep = (
   ...unsigned,
 })
 
+/** Whether anybody could sign on the day of arrival or can sign today. An earlier date therefore never avoids an office. */
+export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arrivedOn: Day): Promise<boolean> {
+  for (const day of new Set([tx.today, arrivedOn]))
+    if ((await penHolders(deps, tx.db, step, day)).length > 0) return true
+  return false
+}
+
 /** Begins the next step on this day, skipping opinions that nobody can give. Returns the step it stops at. */
 export async function moveOn(
   tx: Tx,
@@ -55,7 +62,7 @@ export async function moveOn(
   on: Day,
 ): Promise<DecisionStepTable | null> {
   for (const step of coming) {
-    const passed = step.kind === 'opinion' && (await penHolders(deps, tx.db, step, tx.today)).length === 0
+    const passed = step.kind === 'opinion' && !(await hasSigner(tx, deps, step, on))
     await updateStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
     if (!passed) return step
   }

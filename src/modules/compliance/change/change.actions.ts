@@ -1,7 +1,7 @@
 import {type Deps, nobody, type Role, type Tx, translator} from '#core'
 import {conflict, idsOf, invalid, invalidField} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {decisionsOf, type Ended, propose, withdrawRequest} from '#services/approvals'
+import {decisionsOf, type Ended, propose, type Routing, withdrawRequest} from '#services/approvals'
 import {storeFile} from '#services/files'
 import {scanKinds} from '#services/from-paper'
 import {planJob} from '#services/jobs'
@@ -80,12 +80,7 @@ export async function askForImpact(tx: Tx, id: string): Promise<void> {
 }
 
 /** @returns the id of the approval request */
-export async function proposeChange(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-) {
+export async function proposeChange(tx: Tx, deps: Deps, id: string, input: Routing) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
   const {impactOn, removed} = await renewImpact(tx, deps, change)

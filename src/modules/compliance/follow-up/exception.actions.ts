@@ -1,6 +1,6 @@
 import {type Deps, modulesOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {type Ended, propose, stepsOf, withdrawRequest} from '#services/approvals'
+import {type Ended, propose, type Routing, stepsOf, withdrawRequest} from '#services/approvals'
 import {isSamePerson, markFromPaper, type Paper, type PaperAct, type PaperFacts} from '#services/from-paper'
 import type {Upload} from '#web'
 import {provinceUnit} from '../office-parameter.store.ts'
@@ -46,14 +46,20 @@ async function addException(tx: Tx, deps: Deps, resultId: string, {justification
   return {id, unitId, followUp}
 }
 
-type Request = Grounds & {route: string | null; files: readonly Upload[]}
+type Request = Grounds & Omit<Routing, 'note'> & {files: readonly Upload[]}
 
 /** @returns the id of the approval request */
 export async function requestException(tx: Tx, deps: Deps, resultId: string, input: Request): Promise<string> {
   const {id, followUp} = await addException(tx, deps, resultId, input)
   if (await isSecretResult({...deps, db: tx.db}, followUp)) throw conflict('resultFollowUp.problem.secret')
   await attachEvidence(tx, deps, followUp, input.files)
-  return propose(tx, deps, {matter: exceptionMatter, subjectId: id, route: input.route, note: null})
+  return propose(tx, deps, {
+    matter: exceptionMatter,
+    subjectId: id,
+    route: input.route,
+    proposedOn: input.proposedOn,
+    note: null,
+  })
 }
 
 /** It makes no approval request, so it serves secret results too, and an approver outside the province. */

@@ -102,7 +102,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
     ],
     run: (tx, {result}, input, sent) => explain(tx, deps, result.id, input, sent.version),
   })
-  const {route} = proposalFor(exceptionApproval.routes, 'resultFollowUp.field').fields
+  const {route, proposedOn} = proposalFor(exceptionApproval.routes, 'resultFollowUp.field').fields
   const suggest = ({followUp, exceptions: [last]}: Loaded) => ({
     justification: last?.justification ?? followUp?.explanation,
     evidence: last?.evidence,
@@ -116,7 +116,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       assertExceptable(result, exceptions)
       if (await isSecretResult(deps, result)) throw conflict('resultFollowUp.problem.secret')
     },
-    fields: {...grounds, files: field.files(), route},
+    fields: {...grounds, files: field.files(), route, proposedOn},
     check: ({untilOn}) => problemIf(untilOn && untilOn < clock.today(), 'untilOn', 'passed'),
     run: (tx, {result}, input) => requestException(tx, deps, result.id, input),
     redirect: decisionPath,

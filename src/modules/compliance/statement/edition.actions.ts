@@ -1,6 +1,6 @@
 import {type Deps, insertMany, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, newId, orNotFound} from '#lib'
-import {type Ended, officeNames, propose, withdrawReturned} from '#services/approvals'
+import {type Ended, officeNames, propose, type Routing, withdrawReturned} from '#services/approvals'
 import {takeTurn} from '../check.store.ts'
 import {provinceUnit} from '../office-parameter.store.ts'
 import {deleteSecretResults, editionsOfYear, statementEditions} from './edition.store.ts'
@@ -51,12 +51,7 @@ export async function editRemedy(tx: Tx, id: string, version: number, rule: Stat
 }
 
 /** Freezes today's figures, the text and the secret annex, and sends the edition for signature. Returns the request's id. */
-export async function proposeEdition(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  routing: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposeEdition(tx: Tx, deps: Deps, id: string, routing: Routing): Promise<string> {
   const {db} = tx
   const row = await lockDraft(tx, id, null)
   // No check may change a result between the queries that count them.

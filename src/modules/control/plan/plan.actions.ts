@@ -1,6 +1,13 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {approvalPower, correctEarlierApproval, decisionsOf, propose, withdrawEarlierApproval} from '#services/approvals'
+import {
+  approvalPower,
+  correctEarlierApproval,
+  decisionsOf,
+  propose,
+  type Routing,
+  withdrawEarlierApproval,
+} from '#services/approvals'
 import {markFromPaper, type PaperAct, type PaperRecordTable} from '#services/from-paper'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
@@ -10,8 +17,6 @@ import type {PlanTable} from '../tables.ts'
 import {ofYear} from '../year.store.ts'
 import {lastApprovalOf, planById, plans, risks, risksOf} from './plan.store.ts'
 import {hasBegun, type RiskInput, type resultFields, unapproved} from './plan.ts'
-
-type Proposal = {route: string | null; note: string | null}
 
 /** `copy`: it begins with last year's risks, as grave as they were found at last, and their days a year later. */
 export async function beginPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
@@ -89,7 +94,7 @@ export async function requireRisks(db: Reader, id: string): Promise<void> {
 }
 
 /** @returns the id of the paper */
-export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
+export async function proposePlan(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const plan = await planIn(tx, id, 'draft')
   assertUnchanged(plan, version)
   await requireRisks(tx.db, id)
@@ -102,7 +107,7 @@ async function requireResults(db: Reader, id: string): Promise<void> {
 }
 
 /** As often as the office likes. @returns the id of the paper */
-export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
+export async function proposeResults(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const plan = await planIn(tx, id, 'approved')
   assertUnchanged(plan, version)
   await requireResults(tx.db, id)

@@ -15,6 +15,7 @@ import {
   approvalPower,
   correctEarlierApproval,
   propose,
+  type Routing,
   withdrawEarlierApproval,
   withdrawReturned,
 } from '#services/approvals'
@@ -140,10 +141,8 @@ export async function mergeReport(tx: Tx, id: string, input: Input<typeof mergeF
   await voidReview(tx, report)
 }
 
-type Proposal = {route: string | null; note: string | null}
-
 /** @returns the id of the paper. @throws Refusal conflict: no review holds for it, or its year is not over */
-export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Proposal, version: number) {
+export async function proposeReport(tx: Tx, deps: Deps, id: string, input: Routing, version: number) {
   const report = await openReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')

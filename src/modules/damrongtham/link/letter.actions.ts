@@ -97,11 +97,11 @@ async function written(tx: Tx, deps: Deps, place: Place, input: Letter, was?: Li
   } as const
 }
 
-async function submit(tx: Tx, deps: Deps, id: string, needed: string | null, copies: Copies): Promise<string> {
+async function submit(tx: Tx, deps: Deps, id: string, {needed, proposedOn}: Letter, copies: Copies): Promise<string> {
   await enclose(tx, deps, await links.locked(tx, id, null), copies)
   const link = await links.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed') await enter(tx, link, {kind: 'disclosed', words: needed})
-  if (link.state === 'proposed') await sendUp(tx, deps, link)
+  if (link.state === 'proposed') await sendUp(tx, deps, link, proposedOn)
   else await keepDraft(tx, link)
   return id
 }
@@ -119,17 +119,23 @@ export async function resubmitLetter(tx: Tx, deps: Deps, id: string): Promise<st
   return sendUp(tx, deps, link)
 }
 
-async function sendUp(tx: Tx, deps: Deps, link: LinkTable): Promise<string> {
+async function sendUp(tx: Tx, deps: Deps, link: LinkTable, proposedOn?: Day | null): Promise<string> {
   const {office, isSecret} = await signingOf(tx.db, link.matterId, tx.today)
   if (office === null) throw conflict('concern.problem.noSigner')
   // the new paper has to be among those that are closed to whom the matter concerns
   if (isSecret) await renewAbilities(tx)
-  const id = await propose(tx, deps, {matter: linkMatter, subjectId: link.id, route: office, note: null}).catch(
-    (error) => {
-      // the form has no field for the route
-      throw error instanceof Refusal && error.problems[0] ? new Refusal('conflict', error.problems[0].message) : error
-    },
-  )
+  const id = await propose(tx, deps, {
+    matter: linkMatter,
+    subjectId: link.id,
+    route: office,
+    proposedOn,
+    note: null,
+  }).catch((error) => {
+    // the form has no field for the route
+    throw error instanceof Refusal && error.problems[0]?.field === 'route'
+      ? new Refusal('conflict', error.problems[0].message)
+      : error
+  })
   await restand(tx, link.matterId)
   return id
 }
@@ -148,7 +154,7 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
     tx,
     deps,
     await links.add(tx, 'edit', {...letter, ...place, ...fresh}, input.asDraft ? 'added' : 'proposed'),
-    input.needed,
+    input,
     copies,
   )
 }
@@ -168,7 +174,7 @@ export async function correctLetter(tx: Tx, deps: Deps, id: string, version: num
   const {copies, ...letter} = await written(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawRequest(tx, linkSubject, id)
   await links.change(tx, link, letter, 'corrected')
-  return submit(tx, deps, id, input.needed, copies)
+  return submit(tx, deps, id, input, copies)
 }
 
 /** Sends what an agency gave back to the right one. @returns the id of the new link */
@@ -182,7 +188,7 @@ export async function passOn(tx: Tx, deps: Deps, id: string, version: number, in
     tx,
     deps,
     await links.add(tx, 'edit', {...letter, ...place, ...fresh}, input.asDraft ? 'added' : 'proposed'),
-    input.needed,
+    input,
     copies,
   )
 }

@@ -1,5 +1,6 @@
 // The fields of a letter to an agency, and of what is entered on its link.
 
+import {proposedOnField} from '#services/approvals'
 import {correctionReason, field, type Input} from '#web'
 import {tickedIds} from '../desk/matter-form.ts'
 
@@ -24,11 +25,12 @@ export const letterFields = {
   namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
   soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
   needed: field.textarea(2000, {help: 'link.form.neededHelp', rows: 2, optional: true}),
+  proposedOn: proposedOnField,
   asDraft: field.checkbox({label: 'link.form.asDraft', help: 'link.form.asDraftHelp', optional: true}),
 }
 /** `namesake`: a part of a petitioner's name in the text means somebody else, or is an everyday word. */
 export type Letter = Omit<Input<typeof letterFields>, Seldom> & Partial<Pick<Input<typeof letterFields>, Seldom>>
-type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'asDraft'
+type Seldom = 'namesake' | 'enclosures' | 'fileIds' | 'filesChecked' | 'proposedOn' | 'asDraft'
 
 /** Each kind of entry shows some of them. */
 export const entryFields = {

@@ -7,7 +7,9 @@ import {
   approvalPower,
   correctEarlierApproval,
   type Ended,
+  proposalDay,
   propose,
+  type Routing,
   withdrawRequest,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
@@ -85,16 +87,20 @@ export async function review(
   deps: Deps,
   dutyId: string,
   version: number | null,
-  note: string | null,
+  input: Omit<Routing, 'route'>,
   earlier?: Input<typeof approvalFields>,
 ) {
   const {row, marks, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
   for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(tx, item.id)
-  const reviewed = {state: 'reviewed', reviewedOn: earlier ? null : tx.today, marks: JSON.stringify(marks)} as const
+  const reviewed = {
+    state: 'reviewed',
+    reviewedOn: earlier ? null : proposalDay(tx, input),
+    marks: JSON.stringify(marks),
+  } as const
   await assessments.change(tx, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
   if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
-  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, route: null, note, earlier})
+  return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, ...input, route: null, earlier})
 }
 
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const

@@ -1,5 +1,5 @@
 import type {Deps, Translate} from '#core'
-import {approvalFields, requestDocumentName} from '#services/approvals'
+import {approvalFields, proposedOnField, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
 import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
@@ -114,16 +114,16 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
         callout: closedOn || hasReached(year.stage, 'reviewed') ? null : links,
       }
     },
-    fields: {note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
+    fields: {proposedOn: proposedOnField, note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
-    run: (tx, {duty}, {note}, {version}) => review(tx, deps, duty.id, version, note),
+    run: (tx, {duty}, input, {version}) => review(tx, deps, duty.id, version, input),
   })
   form('from-paper', {
     ...step('from-paper', ({own}) => ({score: formatScore(own.overall)})),
     fields: approvalFields,
     widgets: ({duty}, t, ctx) => offerSigners(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
-    run: (tx, {duty}, paper, {version}) => review(tx, deps, duty.id, version, null, paper),
+    run: (tx, {duty}, paper, {version}) => review(tx, deps, duty.id, version, {note: null}, paper),
     flash: 'dutyItem.said',
   })
   form('correction', {

@@ -170,7 +170,7 @@ export const pmqaApproval: ApprovalKind = {
       const values = {code: criterion.item.code, was: names[criterion.item.id] ?? '', now: evidenceLine(criterion)}
       return values.was && values.was !== values.now ? [{key: 'pmqa.otherEvidence', values}] : []
     }),
-  propose: (tx, deps, id, {note}) => review(tx, deps, id, null, note),
+  propose: (tx, deps, id, {note}) => review(tx, deps, id, null, {note}),
   ended: decided,
   reopen: reopenApproval,
   async doubt(db, id, t) {

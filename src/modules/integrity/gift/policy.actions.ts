@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {type approvalFields, type Ended, propose} from '#services/approvals'
+import {type approvalFields, type Ended, propose, type Routing} from '#services/approvals'
 import {markFromPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
@@ -51,7 +51,7 @@ export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words
 }
 
 /** `earlier`: the paper on which it was signed already. */
-type Proposal = {fiscalYear: number; words: string; route: string | null; earlier?: Input<typeof approvalFields>}
+type Proposal = Omit<Routing, 'note'> & {fiscalYear: number; words: string; earlier?: Input<typeof approvalFields>}
 
 /**
  * One that came back is proposed again with the new words.
@@ -61,12 +61,12 @@ export async function proposePolicy(
   tx: Tx,
   deps: Deps,
   unitId: string,
-  {fiscalYear, words, route, earlier}: Proposal,
+  {fiscalYear, words, route, proposedOn, earlier}: Proposal,
 ): Promise<string> {
   const open = await lockDraft(tx, unitId, fiscalYear)
   const subjectId = await policies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
   if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
-  return propose(tx, deps, {matter: policyMatter, subjectId, route, note: null, earlier})
+  return propose(tx, deps, {matter: policyMatter, subjectId, route, proposedOn, note: null, earlier})
 }
 
 export async function policyEnded(tx: Tx, id: string, {state, on, signature = []}: Ended): Promise<void> {

@@ -1,7 +1,7 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {approvalFields, decisionPath, openDecision, requestDocumentName} from '#services/approvals'
+import {approvalFields, decisionPath, openDecision, proposedOnField, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners, paperEntriesOf} from '#services/from-paper'
 import {listRoutes, plainList} from '#services/lists'
@@ -50,6 +50,7 @@ export function policyRoutes(router: Routes, deps: Deps): void {
       fiscalYear: yearField([]),
       words: field.textarea(8000, {rows: 12}),
       route: field.custom({kind: 'radios', options: routeOptions}, optionalText(60)),
+      proposedOn: proposedOnField,
       asDraft: field.checkbox(),
     },
     adapt: () => ({fiscalYear: yearField(years())}),

@@ -2,7 +2,7 @@
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
-import {type Ended, propose, signedSides} from '#services/approvals'
+import {type Ended, propose, type Routing, signedSides} from '#services/approvals'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
@@ -24,7 +24,7 @@ import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 const thai = translator('th')
 
 /** `signedOn`: the day on which the official signed on paper, if somebody else sends the agreement; otherwise null. */
-type Proposal = {note: string | null; version: number | null; signedOn: Day | null}
+type Proposal = Omit<Routing, 'route'> & {version: number | null; signedOn: Day | null}
 
 /**
  * Sends the agreement to be signed. Officials who send their own agreement sign it by doing so.
@@ -48,7 +48,13 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   if (change) await agreements.change(tx, row, {}, 'change-proposed', await changes.update(tx, change, sent))
   else await agreements.change(tx, row, {...sent, ...parties}, 'proposed')
   const route = await signingRoute(deps, tx.db, row)
-  return propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: input.note})
+  return propose(tx, deps, {
+    matter: agreementMatter,
+    subjectId: id,
+    route,
+    note: input.note,
+    proposedOn: input.proposedOn,
+  })
 }
 
 export function lacking(row: AgreementTable, {scale, indicators}: Edition): Problem[] {

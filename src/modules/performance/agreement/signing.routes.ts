@@ -3,7 +3,7 @@
 import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
-import {approvalFields, decisionPath, requestDocumentName, withCorrection} from '#services/approvals'
+import {approvalFields, decisionPath, proposedOnField, requestDocumentName, withCorrection} from '#services/approvals'
 import {draftCallout} from '#services/documents'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
@@ -67,6 +67,7 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     fields: {
       signedOn: field.omissible(field.actDay({help: 'agreement.field.signedOnHelp'})),
       scan,
+      proposedOn: proposedOnField,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
     },
     adapt: (row, ctx) => (isAnothers(row, ctx) ? {} : {signedOn: null, scan: null}),
@@ -75,9 +76,9 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
       ...(row.officialId !== null && textsOf(isAnothers(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
       callout: mayRewordAgreement(ctx.state.caller.ability, row) ? await wordingCallout(deps, row, t) : null,
     }),
-    async run(tx, row, {signedOn, note}, {version, ctx}) {
+    async run(tx, row, {signedOn, proposedOn, note}, {version, ctx}) {
       await storeScans(tx, row, ctx)
-      return proposeAgreement(tx, deps, row.id, {signedOn, note, version})
+      return proposeAgreement(tx, deps, row.id, {signedOn, proposedOn, note, version})
     },
     redirect: decisionPath,
     flash: 'agreement.said.proposed',

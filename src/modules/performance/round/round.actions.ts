@@ -1,6 +1,13 @@
 import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {correctEarlierApproval, type Ended, officePower, propose, withdrawEarlierApproval} from '#services/approvals'
+import {
+  correctEarlierApproval,
+  type Ended,
+  officePower,
+  propose,
+  type Routing,
+  withdrawEarlierApproval,
+} from '#services/approvals'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {type ActedOn, markFromPaper, type Paper, type PaperAct, type Typing} from '#services/from-paper'
 import {announcementRegister, typedNumberProblem} from '#services/registers'
@@ -129,10 +136,8 @@ export const roundWithdrawal = rounds.withdrawal({
   },
 })
 
-type Proposal = {route: string | null; note: string | null}
-
 /** Sends the announcement up for decision. @returns the id of the paper */
-export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
+export async function proposeRound(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const round = await editableRound(tx, id, 'draft')
   await rounds.change(tx, round, {state: 'proposed'}, 'proposed')
   return propose(tx, deps, {matter: roundMatter, subjectId: id, ...input})

@@ -10,6 +10,7 @@ import {
   differencesOf,
   type Ended,
   propose,
+  type Routing,
   updateRequest,
 } from '#services/approvals'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
@@ -29,10 +30,8 @@ import {orderForm} from './paper/paper.page.ts'
 import {assertNotSelfApproved, noteOrderSigner} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
-type Route = {route: string | null; note: string | null}
-
 /** Submits a draft for decision, if `together` with the others of its round. @throws Refusal conflict, invalid */
-export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Route & {together?: boolean}) {
+export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Routing & {together?: boolean}) {
   const order = await draftOf(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
   const others = input.together ? await ordersInStep(tx.db, order) : []
@@ -40,7 +39,7 @@ export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: Route 
 }
 
 /** The request is about the first. @returns its id */
-async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note}: Route): Promise<string> {
+async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note, proposedOn}: Routing): Promise<string> {
   const [subjectId = ''] = ids
   for (const former of await folderOf(tx.db, await draftOf(tx, subjectId)))
     if (!ids.includes(former.id)) await orders.update(tx, former, {folderId: null})
@@ -57,7 +56,7 @@ async function proposeFolder(tx: Tx, deps: Deps, ids: string[], {route, note}: R
     await orders.update(tx, order, {...warned, state: 'proposed', folderId: order.terms ? subjectId : null})
     drafts.push(order)
   }
-  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId, route, note})
+  const decisionId = await propose(tx, deps, {matter: orderMatter, subjectId, route, note, proposedOn})
   for (const order of drafts) orders.tell(tx, order, 'proposed', {after: {decisionId}})
   return decisionId
 }
@@ -145,7 +144,7 @@ export async function updateOrder(tx: Tx, deps: Deps, id: string): Promise<strin
 }
 
 /** What cannot go up again as it is stays a draft, on the page where it is put right. */
-export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Route): Promise<string> {
+export async function proposeOrderAnew(tx: Tx, deps: Deps, id: string, route: Routing): Promise<string> {
   const drafts: OrderTable[] = []
   for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
     await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}})

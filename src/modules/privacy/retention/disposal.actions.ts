@@ -3,7 +3,7 @@ import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoo
 import {conflict, idsOf, invalidField} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {propose, withdrawRequest} from '#services/approvals'
+import {proposalDay, propose, type Routing, withdrawRequest} from '#services/approvals'
 import type {Disposable, Ended} from '#services/disposal'
 import {holdsOn, type JobRunner, planJob} from '#services/jobs'
 import {buddhistOffset, type Day, yearOf} from '#thai'
@@ -82,33 +82,44 @@ export async function listForDisposal(
   tx: Tx,
   deps: Deps,
   kind: string,
-  input: {records: string[]; note: string | null; asDraft?: boolean},
+  input: Omit<Routing, 'route'> & {records: string[]; asDraft?: boolean},
 ) {
   const unitId = await lockRetention(tx, deps)
   tx.require('edit', disposalSubject, {unitId, kind})
   const {years, records} = await runOut(deps, tx, kind)
   const chosen = records.filter(({id}) => input.records.includes(id))
   if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
-  const year = yearOf(tx.today) + buddhistOffset
+  const year = yearOf(proposalDay(tx, input)) + buddhistOffset
   const number = await nextNumber(tx.db, year)
   const list = {unitId, kind, year, number, years, state: input.asDraft ? 'draft' : 'proposed'} as const
   const disposalId = await disposals.add(tx, null, list, input.asDraft ? 'added' : 'proposed')
   const listed = chosen.map(({id, ...line}) => ({...line, disposalId, recordId: id, fate: 'listed' as const}))
   await lines.addAll(tx, listed, 'listed', {unitId})
-  if (!input.asDraft) await requestApproval(tx, deps, {id: disposalId, kind}, input.note)
+  if (!input.asDraft) await requestApproval(tx, deps, {id: disposalId, kind}, input)
   return disposalId
 }
 
-const requestApproval = (tx: Tx, deps: Deps, {id, kind}: Pick<DisposalTable, 'id' | 'kind'>, note: string | null) =>
-  propose(tx, deps, {matter: disposalMatter, subjectId: id, route: directKinds.includes(kind) ? 'direct' : null, note})
+const requestApproval = (
+  tx: Tx,
+  deps: Deps,
+  {id, kind}: Pick<DisposalTable, 'id' | 'kind'>,
+  {note, proposedOn}: Omit<Routing, 'route'>,
+) =>
+  propose(tx, deps, {
+    matter: disposalMatter,
+    subjectId: id,
+    route: directKinds.includes(kind) ? 'direct' : null,
+    note,
+    proposedOn,
+  })
 
 /** Proposes a draft or a returned list. @throws Refusal not-found, forbidden, conflict */
-export async function proposeList(tx: Tx, deps: Deps, id: string, input: {note: string | null; version: number}) {
+export async function proposeList(tx: Tx, deps: Deps, id: string, input: Omit<Routing, 'route'> & {version: number}) {
   await lockRetention(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
   if (!isProposable(list)) throw conflict('disposal.problem.proposed')
   await disposals.change(tx, list, {state: 'proposed'}, 'proposed')
-  await requestApproval(tx, deps, list, input.note)
+  await requestApproval(tx, deps, list, input)
 }
 
 /** What was not destroyed yet stays, and can be listed again. */

@@ -6,6 +6,7 @@ import {
   decisionsOf,
   knownDecision,
   officeNames,
+  proposedOnField,
   requestDocumentName,
   shownBlocks,
 } from '#services/approvals'
@@ -57,6 +58,7 @@ function listingRoutes(router: Routes, deps: Deps): void {
     path: newDisposalPath(':kind'),
     fields: {
       records: field.custom({kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'}, ticked()),
+      proposedOn: proposedOnField,
       note,
       asDraft: field.checkbox({label: 'disposal.new.asDraft', help: 'disposal.new.asDraftHelp', optional: true}),
     },
@@ -123,7 +125,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     requireOpen(list) {
       if (!isProposable(list)) throw conflict('disposal.problem.proposed')
     },
-    fields: {note},
+    fields: {proposedOn: proposedOnField, note},
     version: step.version,
     page: ({id}, t) => ({callout: draftCallout(t, requestDocumentName(disposalMatter), id)}),
     run: (tx, {id}, input, {version}) => act.proposeList(tx, deps, id, {...input, version}),

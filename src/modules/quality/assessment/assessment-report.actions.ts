@@ -2,7 +2,7 @@ import {isDeepStrictEqual} from 'node:util'
 import type {Deps, Reasoned, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {inOfficeWording} from '#modules/audit'
-import {contentOf, decisionsOf, type Ended, propose, withdrawReturned} from '#services/approvals'
+import {contentOf, decisionsOf, type Ended, propose, type Routing, withdrawReturned} from '#services/approvals'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import type {Sending} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
@@ -13,12 +13,7 @@ import {concluded} from './practice-score.ts'
 import {reportedOf} from './read-report.ts'
 
 /** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
-export async function proposeAssessment(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
   const document = await inOfficeWording(tx.db, assessmentBody(await reportedOf(tx.db, row)), id)

@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
-import {decisionsOf, type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, propose, type Routing} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
@@ -105,16 +105,18 @@ export async function proposeReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  {submittedOn, ...input}: {route: string | null; note: string | null; submittedOn?: Day | null},
+  {submittedOn, ...input}: Routing & {submittedOn?: Day | null},
 ): Promise<string> {
   const {engagement, report} = await draftOf(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
   const ended = isConsulting(engagement) ? engagement.startedOn : engagement.fieldworkEndedOn
   if (ended === null || tx.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
+  const day = submittedOn ?? tx.today
+  if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   const disclosure = disclosureOf(file)
   await answersReported(tx, engagement)
-  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
+  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
   const document = await inOfficeWording(tx.db, body, engagementId)
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
@@ -122,9 +124,7 @@ export async function proposeReport(
     const blocks = blocksBefore('final-report', file, tx.today)
     if (blocks.length > 0) throw blocked(blocks)
   } else {
-    const day = submittedOn ?? tx.today
     const previous = lastStepDay(engagement) ?? day
-    if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
     if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
     await comeInto(tx, engagement, 'final-report', day, {
       reportSubmittedOn: day,
@@ -133,7 +133,13 @@ export async function proposeReport(
       ),
     })
   }
-  const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
+  const decisionId = await propose(tx, deps, {
+    matter: reportMatter,
+    subjectId: engagementId,
+    ...input,
+    proposedOn: day,
+    dateField: 'submittedOn',
+  })
   engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId
 }

@@ -149,9 +149,7 @@ export function reportRoutes(router: Routes, deps: Deps): void {
     path: `${one}/proposal`,
     load: (ctx) => withReport(ctx, deps, 'propose'),
     ...proposal,
-    fields: {...proposal.fields, submittedOn},
-    // An amended report keeps the date of the first submission.
-    adapt: ({reportDecidedOn}: Reported) => (reportDecidedOn === null ? {} : {submittedOn: null}),
+    fields: {route: proposal.fields.route, note: proposal.fields.note, submittedOn},
     run: (tx, {id}, input) => proposeReport(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })

@@ -52,7 +52,8 @@ const fields = {
   conclusion: field.prose(8000, {label: 'engagement.conclusion', ...forReport}),
   ...reportFields,
   propose: field.checkbox({help: true}),
-  ...proposal.fields,
+  route: proposal.fields.route,
+  note: proposal.fields.note,
   submittedOn,
 }
 

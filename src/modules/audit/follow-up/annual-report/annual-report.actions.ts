@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {decisionsOf, type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, proposalDay, propose, type Routing} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {inOfficeWording} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
@@ -35,15 +35,10 @@ export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}:
  * Sends the report to the governor, with its present figures.
  * @throws Refusal conflict: a part required by law is missing
  */
-export async function proposeAnnualReport(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await draftOf(tx, id, 'propose')
   if (missingOf(row).length > 0) throw conflict('annualReport.problem.incomplete')
-  const figures = await figuresOf(deps, tx.db, row.unitId, row.fiscalYear, tx.today)
+  const figures = await figuresOf(deps, tx.db, row.unitId, row.fiscalYear, proposalDay(tx, input))
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),

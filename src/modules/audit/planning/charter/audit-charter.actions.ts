@@ -1,6 +1,6 @@
 import {can, type Deps, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type Ended, propose} from '#services/approvals'
+import {type Ended, propose, type Routing} from '#services/approvals'
 import {changesOf} from '../../approval.ts'
 import {resolveCountedYear, validateYearlyAct} from '../../yearly-act.ts'
 import {auditUnits} from '../auditor/auditor.store.ts'
@@ -36,12 +36,7 @@ export async function editCharter(tx: Tx, id: string, {text, version}: {text: st
   await charters.change(tx, row, {text}, 'edited')
 }
 
-export async function proposeCharter(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await charters.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})

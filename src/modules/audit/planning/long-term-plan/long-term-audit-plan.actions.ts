@@ -1,6 +1,6 @@
 import {assertUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, Refusal} from '#lib'
-import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {type Ended, isBeingCorrected, propose, type Routing} from '#services/approvals'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
@@ -136,12 +136,7 @@ export async function nextLongTermEdition(tx: Tx, id: string): Promise<string> {
 }
 
 /** Sends the plan to the governor. @throws Refusal conflict: no draft, empty, or items of closed agencies */
-export async function proposeLongTermPlan(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const row = await longTermPlanFor(tx, id, 'propose')
   const why = whyNotProposed(await itemsOf(tx.db, id))
   if (why) throw new Refusal('conflict', why, [], toItems(longTermPlanPath(id)))

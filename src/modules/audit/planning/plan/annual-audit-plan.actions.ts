@@ -1,6 +1,6 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {type Ended, isBeingCorrected, propose} from '#services/approvals'
+import {type Ended, isBeingCorrected, proposalDay, propose, type Routing} from '#services/approvals'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
 import {toItems} from '../../set-up.ts'
@@ -78,17 +78,16 @@ export async function settleFoundation(tx: Tx, planId: string, {version, ...inpu
  * Sends the draft to the governor and freezes the risks it is based on.
  * @throws Refusal conflict: the plan is empty, names closed agencies or leavers, or calls a finished audit unfinished
  */
-export async function proposePlan(
-  tx: Tx,
-  deps: Deps,
-  planId: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function proposePlan(tx: Tx, deps: Deps, planId: string, input: Routing): Promise<string> {
   const {plan, edition} = await draftOf(tx, planId, 'propose')
   const planned = await itemsOf(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems', toItems(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
-  if ((await unfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, tx.today)).some(({outdatedOn}) => outdatedOn)) {
+  if (
+    (await unfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, proposalDay(tx, input))).some(
+      ({outdatedOn}) => outdatedOn,
+    )
+  ) {
     const remedy = {label: 'carryOver.title', href: `${carryOverPath}?year=${plan.fiscalYear}`}
     throw conflict('carryOver.problem.outdated', {remedy})
   }

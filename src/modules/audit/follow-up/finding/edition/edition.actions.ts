@@ -1,6 +1,6 @@
 import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, Refusal} from '#lib'
-import {type Ended, propose, withdrawReturned} from '#services/approvals'
+import {type Ended, propose, type Routing, withdrawReturned} from '#services/approvals'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {problemAt} from '#web/fields'
@@ -186,12 +186,7 @@ function drop(
 }
 
 /** Asks the governor to approve the edition of a finding he has decided on. @returns the id of the paper */
-export async function sendEditionUp(
-  tx: Tx,
-  deps: Deps,
-  id: string,
-  input: {route: string | null; note: string | null},
-): Promise<string> {
+export async function sendEditionUp(tx: Tx, deps: Deps, id: string, input: Routing): Promise<string> {
   const {engagement, finding, edition} = await proposedEdition(tx, id, 'propose', null)
   if (!needsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
   const decisionId = await propose(tx, deps, {matter: editionMatter, subjectId: id, ...input})
