@@ -157,6 +157,16 @@ export class Office {
     return this.post(who, typeof action === 'string' ? action : path, {...shown, ...fields}, files)
   }
 
+  /** Fills in a form that records a paper which the holder of the post `signer` has signed today. */
+  recordPaper(who: Who, path: string, signer: Post, fields: Fields = {}): Promise<string> {
+    return this.fill(
+      who,
+      path,
+      {doneOn: this.typedToday, signer: `นาย${this.model.holder(signer).name}`, ...fields},
+      scan,
+    )
+  }
+
   /** Whether a date field, left as it is shown, would date the event on the day of typing. */
   #meansTypingDay(name: string, value: Fields[string] | undefined): boolean {
     return value ? value === formatDay(this.typingDay, 'th', 'numeric') : proposalDateFields.includes(name)
@@ -195,6 +205,15 @@ export class Office {
       {signer: this.#accountId(who), signedOn: this.typedToday, outcome},
       {...scan, field: 'scan'},
     )
+  }
+
+  /** Registers as a figure that a page shows each of these dates or amounts. */
+  expectText(name: string, reader: Post, href: string, phrases: string[]): void {
+    const read = async () => {
+      const text = await this.text(reader, href)
+      return phrases.filter((phrase) => text.includes(plainText(phrase)))
+    }
+    this.figures.set(name, {read, expected: () => phrases})
   }
 
   /** Keeps a copy of a paper that has just gone out. `tellsOf`: people whose past it may name. */

@@ -8,6 +8,8 @@ import {stories} from './stories/all.ts'
 
 const minDelayDays = 14
 const maxDelayDays = 45
+/** The part of a secret case's number that is drawn at random. */
+const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b/
 
 /** Returns the day on which an event is typed in an office that clears its backlog every few weeks. */
 function backlogDays(seed: number): (eventDay: Day) => Day {
@@ -27,7 +29,9 @@ async function readResults({db}: Office): Promise<Map<string, string[]>> {
   for (const {ruleId, label, outcome, dueOn, countsOn, late, missed} of rows)
     results
       .getOrInsert(ruleId, [])
-      .push(`${label}: ${outcome}, due ${dueOn}, counted on ${countsOn}, late ${late}, missed ${missed}`)
+      .push(
+        `${label.replace(randomReference, '')}: ${outcome}, due ${dueOn}, counted on ${countsOn}, late ${late}, missed ${missed}`,
+      )
   return results
 }
 

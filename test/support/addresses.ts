@@ -339,6 +339,8 @@ export const addresses: Record<string, May> = {
   'GET /decisions/:id/mistake': 'everybody',
   'POST /decisions/:id/mistake': 'everybody',
   'POST /decisions/:id/update': 'everybody',
+  'GET /decisions/:id/date': 'everybody',
+  'POST /decisions/:id/date': 'everybody',
   'GET /decisions/:id/number': 'everybody',
   'POST /decisions/:id/number': 'everybody',
   'GET /decisions/:id/amendment': 'everybody',

@@ -210,6 +210,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     // The link names only the list, because the URL of a request may itself be secret.
     line: may.recall || may.record ? linePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
+    correctDate: may.recall ? `${path}/date` : null,
     record: may.record ? `${path}/paper` : null,
     addScan: may.addScan ? `${path}/scans/new` : null,
     takeBack: may.takeBack ? `${path}/mistake` : null,

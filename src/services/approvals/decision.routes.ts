@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {canSome, type Deps, transact} from '#core'
 import {idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, callerOf, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
+import {type Ctx, callerOf, correctionReason, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
 import {optionalChoice, optionalText} from '#web/fields'
 import {recordAmendment} from './amendment.actions.ts'
 import {recallRequest, sign, updateRequest} from './decision.actions.ts'
@@ -15,6 +15,7 @@ import {countWaiting, proposedByOffice, signedBy, waiting} from './inbox.store.t
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {onPaperRoutes} from './on-paper.routes.ts'
 import {showPrint} from './print.routes.ts'
+import {correctProposalDay} from './proposal-day.actions.ts'
 import {mayRecall, requestForms, requestOf, requestPage, requestView, whileAllowed} from './request-forms.ts'
 
 const one = `${decisionsPath}/:id`
@@ -36,13 +37,22 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
   })
   onPaperRoutes(form, deps)
   memorandumNumberRoutes(form, deps)
+  async function loadOwnOpenRequest(ctx: Ctx) {
+    const decision = await requestOf(ctx, deps)
+    return {decision, allowed: mayRecall(decision)}
+  }
+  form('date', {
+    ...whileAllowed(deps),
+    path: `${one}/date`,
+    load: loadOwnOpenRequest,
+    fields: {proposedOn: field.actDay({label: 'decision.date.field'}), reason: correctionReason},
+    values: ({decision}) => ({proposedOn: decision.proposedOn}),
+    run: (tx, {decision}, input, {version}) => correctProposalDay(tx, deps, decision.id, {...input, version}),
+  })
   form('recall', {
     ...whileAllowed(deps),
     path: `${one}/recall`,
-    async load(ctx: Ctx) {
-      const decision = await requestOf(ctx, deps)
-      return {decision, allowed: mayRecall(decision)}
-    },
+    load: loadOwnOpenRequest,
     fields: {reason: field.textarea(2000, {label: 'decision.recall.reason'})},
     run: (tx, {decision}, {reason}, {version}) => recallRequest(tx, deps, decision.id, {reason, version}),
     flash: 'decision.said.recalled',

@@ -53,6 +53,13 @@ export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, inp
   await saveNumber(tx, deps, decision, ownerId, {...input, reason})
 }
 
+/** Stores the number of an open request under the request's corrected date. */
+export async function redateNumber(tx: Tx, deps: Deps, decision: DecisionTable, reason: string): Promise<void> {
+  const original = await originalOf(tx.db, decision.id)
+  if (original?.letter && original.signedOn !== decision.proposedOn)
+    await saveNumber(tx, deps, decision, decision.id, {letter: original.letter, reason})
+}
+
 /** Gives a memorandum that has just been archived the number that was recorded while its request was open. */
 export async function moveNumberToArchive(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const letter = (await originalOf(tx.db, decision.id))?.letter

@@ -119,7 +119,7 @@ async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: 
     const found = signatureProblems(pen, step)
     const wrong = (field: string, key: string) =>
       found.push({field, message: {key: `decision.problem.${key}`, values: {day}}})
-    if (pen.signedOn < day) wrong('signedOn', 'beforeProposal')
+    if (pen.signedOn < day) wrong('signedOn', day === decision.proposedOn ? 'beforeProposalDate' : 'beforeProposal')
     else if (pen.signedOn > tx.today) wrong('signedOn', 'notYet')
     else day = pen.signedOn
     const able = await penHolders(deps, tx.db, step, day)

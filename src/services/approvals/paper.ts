@@ -121,6 +121,8 @@ export type ApprovalKind = {
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: Routing): Promise<string>
   /** Returns the latest day that the frozen document reports on, such as the day of its figures. No proposal is dated earlier. */
   earliestDay?(db: Reader, subjectId: string): Promise<Day | null | undefined>
+  /** Updates a record that stores the date of its proposal, after that date was corrected. */
+  redate?(tx: Tx, subjectId: string, proposedOn: Day): Promise<void>
   /** Lets whoever may propose the record reword the request. An open request is always frozen. */
   requireAuthor?: RequireAuthor
   /** The head of the request's unit proposes it. Any other request comes from the proposer's own post and unit. */

@@ -40,7 +40,8 @@ async function report(office: Office, dice: Dice, agency: Agency, path: string):
   await office.fill(sender, `${path}/results`, Object.fromEntries(values))
   await office.fill(sender, `${path}/edit`, {achievements: 'เป็นไปตามแผน'})
   const {version} = (await office.read(sender, `${path}/edit`)).form
-  await office.post(sender, `${path}/sending`, {version: String(version)})
+  if (office.worksOnPaper) await office.recordPaper('hr', `${path}/from-paper`, office.model.headOf(agency))
+  else await office.post(sender, `${path}/sending`, {version: String(version)})
   return Math.round((40 * (percent - 65)) / 5 + 35.5 * (6 - days) + 24.5 * 5) / 100
 }
 
@@ -67,7 +68,12 @@ export const agreements: Story = async function* (office, dice, year) {
   for (const [agency, path] of paths) await report(office, dice, agency, `${path}/reports/6`)
   yield dayIn(year + 1, dice.pick(['10-10', '11-10']))
   for (const [agency, path] of paths) {
-    model.scores.set(path, {year, score: await report(office, dice, agency, `${path}/reports/12`)})
+    const score = await report(office, dice, agency, `${path}/reports/12`)
+    model.scores.set(path, {year, score})
+    office.figures.set(`score of the ${agency} agency in ${year}`, {
+      read: async () => Number((await office.read('hr', `${path}/reports/12`)).score),
+      expected: () => score,
+    })
     model.matters.delete(path)
   }
 }

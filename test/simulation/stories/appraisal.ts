@@ -1,5 +1,4 @@
 // A half-year's appraisal: everybody gets a form, one is scored on screen, and the others come from paper.
-import {scan} from '../../support/audit/audit-paper.ts'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {indicators, levels} from '../../support/performance/appraisals.ts'
 import type {Dice} from '../dice.ts'
@@ -82,7 +81,7 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   scores.delete(accountant)
   for (const {clerk, file} of scoreTables(scores)) {
     const preview = await office.post(clerk, `${round}/paper-scores`, {}, file)
-    await office.fill(clerk, preview, {doneOn: office.typedToday, signer: `นาย${model.holder('governor').name}`}, scan)
+    await office.recordPaper(clerk, preview, 'governor')
   }
   const [committeeId = ''] = optionsOf((await office.read('hr', `${round}/screening`)).form.fields.committeeId).filter(
     Boolean,

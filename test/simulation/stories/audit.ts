@@ -7,7 +7,7 @@ import {answer} from '../../support/audit/follow-up.ts'
 import {meeting, procedure} from '../../support/audit/programmes.ts'
 import {written} from '../../support/audit/working-papers.ts'
 import type {Dice} from '../dice.ts'
-import {addDays, addMonths, type Day, dayIn, typed} from '../model/days.ts'
+import {addDays, addMonths, type Day, dayIn, printed, typed} from '../model/days.ts'
 import {duties} from '../model/law.ts'
 import {type Agency, isHereSince, type Person} from '../model/records.ts'
 import {type Fields, type Office, optionsOf, type Steps, type Story, workDayAfter} from '../office.ts'
@@ -55,13 +55,24 @@ async function prepare(office: Office, audit: Audit) {
   await office.fill('auditor', `${path}/plan`, {scope: 'ทุกรายการ', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
   await office.fill('auditor', `${path}/objectives/new`, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
   const letter = office.nextLetter()
+  if (office.worksOnPaper) {
+    const day = office.typedToday
+    await office.recordPaper('chiefAuditor', `${path}/from-paper`, 'chiefAuditor', {
+      leadId: officialId,
+      noticeLetter: letter,
+      procedures: 'สุ่มตรวจใบตรวจรับ',
+      notifiedOn: day,
+      programmeApprovedOn: day,
+      startedOn: day,
+    })
+    return
+  }
   await advance(office, audit, {letter})
   await office.file('chiefAuditor', `${path}/notice/print`, [title, letter, name])
   await office.fill('auditor', `${path}/programme/procedures/new`, procedure({officialId}))
   await office.press('auditor', (await office.read('auditor', `${path}/programme`)).submit)
   await office.fill('chiefAuditor', `${path}/programme/review`, {note: 'เห็นชอบ'})
   await advance(office, audit)
-  await office.fill('auditor', `${path}/meetings/new`, meeting({heldOn: office.typedToday}))
 }
 
 async function examine(office: Office, dice: Dice, audit: Audit): Promise<Finding> {
@@ -99,11 +110,10 @@ async function* hear(office: Office, dice: Dice, audit: Audit, {id, baht, dueOn}
   model.matters.set(`/audits/findings/${id}`, {title, list: '/audits', owners: () => [model.headOf(agency)]})
   model.pagesOfPost.push({post: model.headOf(agency), href: `/audits/findings/${id}`})
   yield* wait(office, audit, dice.chance(0.25) ? 4 : 2)
-  await office.fill(
-    model.headOf(agency),
-    `/audits/findings/${id}/response`,
-    answer({actionDueOn: typed(dueOn), confirm: 'yes'}),
-  )
+  const {version: _, ...response} = answer({actionDueOn: typed(dueOn), confirm: 'yes'})
+  if (office.worksOnPaper)
+    await office.recordPaper('auditor', `/audit/findings/${id}/answer-letter`, model.headOf(agency), response)
+  else await office.fill(model.headOf(agency), `/audits/findings/${id}/response`, response)
   audit.people.add(model.holder(model.headOf(agency)))
   duty.doneOn = office.today
 }
@@ -129,8 +139,9 @@ async function distribute(office: Office, {path, title, people}: Audit, {baht}: 
 /** @param returned in all, so far */
 async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, returned: number) {
   const head = office.model.headOf(agency)
-  const {progress} = await office.read(head, `/audits/findings/${id}`)
-  await office.fill(head, progress, {words: 'นำเงินส่งคลังแล้ว', percent: '100'})
+  const progress = {words: 'นำเงินส่งคลังแล้ว', percent: '100'}
+  if (office.worksOnPaper) await office.recordPaper('auditor', `/audit/findings/${id}/progress-letter`, head, progress)
+  else await office.fill(head, (await office.read(head, `/audits/findings/${id}`)).progress, progress)
   const outcome = returned === baht ? 'verified' : 'not-verified'
   const fields = {outcome, onDay: office.typedToday, words: 'ตรวจใบนำส่งแล้ว', returned: String(returned)}
   await office.fill('auditor', `/audit/findings/${id}/verification`, fields, sentFile(`ใบนำส่ง ${returned}.txt`))
@@ -153,6 +164,7 @@ export const audit = (...dates: string[]): Story =>
     await staff(office, audit)
     yield* wait(office, audit, dice.between(1, 4))
     await prepare(office, audit)
+    await office.fill('auditor', `${path}/meetings/new`, meeting({heldOn: office.typedToday}))
     yield* wait(office, audit, dice.between(1, 3))
     const finding = await examine(office, dice, audit)
     const report = model.owe(duties.report(office.today))
@@ -165,6 +177,12 @@ export const audit = (...dates: string[]): Story =>
     yield* wait(office, audit, dice.between(1, 2))
     await office.sign('governor', request, 'order')
     await distribute(office, audit, finding)
+    office.expectText(
+      `submission of the report on ${audit.title} of ${report.doneOn}`,
+      'chiefAuditor',
+      `${request}/print`,
+      [printed(report.doneOn), printed(office.today), finding.baht.toLocaleString('en')],
+    )
     yield workDayAfter(office.today, 2)
     await repay(office, audit, finding, dice.between(500, 3000))
     firstFollowUp.doneOn = office.today
@@ -173,7 +191,10 @@ export const audit = (...dates: string[]): Story =>
     await repay(office, audit, finding, finding.baht)
     nextFollowUp.doneOn = office.today
     action.doneOn = office.today
-    await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {words: 'แก้ไขครบถ้วน'})
+    await office.fill('chiefAuditor', `/audit/findings/${finding.id}/closure`, {
+      onDay: office.typedToday,
+      words: 'แก้ไขครบถ้วน',
+    })
     await advance(office, audit)
     for (const href of [path, `/audit/findings/${finding.id}`, `/audits/findings/${finding.id}`])
       model.matters.delete(href)

@@ -1,4 +1,6 @@
 // A complaint against an official comes in summer, and is still open when its keepers may change.
+
+import {scan} from '../../support/audit/audit-paper.ts'
 import {ours} from '../../support/audit/triage.ts'
 import {letter, writer} from '../../support/integrity/complaints.ts'
 import {dayIn} from '../model/days.ts'
@@ -7,7 +9,18 @@ import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
 /** Takes a step, and has it signed if it needs that. */
 async function take(office: Office, docket: string, kind: string, fields: Fields) {
-  await office.fill('hr', `${docket}/steps/new/${kind}`, {onDay: office.typedToday, ...fields})
+  const path = `${docket}/steps/new/${kind}`
+  const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
+  if (paperForm) {
+    const paper = {
+      onDay: office.typedToday,
+      letter: office.nextLetter(),
+      signer: `นาย${office.model.holder('governor').name}`,
+    }
+    await office.fill('hr', paperForm.href, {...paper, ...fields}, scan)
+    return
+  }
+  await office.fill('hr', path, {onDay: office.typedToday, ...fields})
   const step = await office.db
     .selectFrom('docketStep')
     .select(['id', 'decisionId'])

@@ -30,12 +30,30 @@ export async function recordLeave(office: Office, person: Person, leave: Leave):
   return `/personnel/leave/${id}`
 }
 
+function registerLeaveDays(office: Office, person: Person, kind: Leave['kind'], year: number) {
+  office.figures.set(`${kind} leave of ${person.name} in ${year}`, {
+    async read() {
+      const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
+        'hr',
+        `/personnel/leave/officials?year=${year}`,
+      )
+      return rows.find(({id}) => id === person.officialId)?.figures[kind] ?? 0
+    },
+    expected: () => leaveInYear(person, kind, year),
+  })
+}
+
 async function* ask(office: Office, dice: Dice, post: 'accountant' | 'engineer' | 'auditor', first: Day): Steps {
   const {model} = office
   const person = model.holder(post)
   const count = dice.between(2, 5)
   const kind = vacationLeft(person, fiscalYearOf(first)) >= count && dice.chance(0.8) ? 'vacation' : 'personal'
   const leave: Leave = {kind, ...span(first, count), endsAtNoon: dice.chance(0.3)}
+  if (office.worksOnPaper) {
+    yield workDayAfter(office.today, 3)
+    await recordLeave(office, person, leave)
+    return office.note('leave')
+  }
   const request = await office.post(person, '/personnel/leave/new', fieldsOf(leave))
   const approver = () => (post === 'auditor' ? 'governor' : model.headOf(post === 'engineer' ? 'energy' : 'treasury'))
   model.matters.set(request, {title: person.name, list: '/personnel/leave', owners: () => [approver()]})
@@ -56,6 +74,7 @@ export const leave: Story = async function* (office, dice, year) {
     const isSettled = date !== '01-20' && date !== '09-20'
     const post = isSettled && dice.chance(0.4) ? 'auditor' : dice.pick(['accountant', 'engineer'])
     yield* ask(office, dice, post, addDays(workDayAfter(office.today, 2), dice.between(1, 9)))
+    if (post !== 'auditor') registerLeaveDays(office, office.model.holder(post), 'vacation', year)
   }
 }
 
@@ -67,16 +86,7 @@ export const sickLeave: Story = async function* (office, dice, year) {
     const first = addDays(end, -dice.between(1, 6))
     const leave: Leave = {kind: 'sick', ...span(first, dice.between(3, 7))}
     const entry = await recordLeave(office, senior, leave)
-    office.figures.set(`sick leave in ${year}`, {
-      async read() {
-        const rows = await office.items<{id: string; figures: {sick: number | null}}>(
-          'hr',
-          `/personnel/leave/officials?year=${year}`,
-        )
-        return rows.find(({id}) => id === senior.officialId)?.figures.sick ?? 0
-      },
-      expected: () => leaveInYear(senior, 'sick', year),
-    })
+    registerLeaveDays(office, senior, 'sick', year)
     if (!dice.chance(0.5)) continue
     yield workDayAfter(office.today, dice.between(2, 6))
     leave.to = span(first, 2).to

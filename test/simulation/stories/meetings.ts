@@ -1,10 +1,12 @@
 // The screening committee meets twice a year, confirms its last minutes, and gives an agency a task.
+
+import {formatDay} from '#thai'
 import {idIn} from '../../support/audit/audit-plans.ts'
 import {matter} from '../../support/committee/meetings.ts'
 import type {Dice} from '../dice.ts'
 import {addMonths, dayIn, typed} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
-import {firstYear, type Office, type Steps, workDayAfter} from '../office.ts'
+import {firstYear, type Link, type Office, type Steps, workDayAfter} from '../office.ts'
 
 /** The governor and the Chief sit by their posts, these by name. */
 const namedSeats = [
@@ -84,6 +86,20 @@ async function* meet(office: Office, committee: Committee): Steps<string> {
   return item
 }
 
+/** Records a meeting from its minutes. Returns the address of its only item. */
+async function* recordMeeting(office: Office, committee: Committee): Steps<string> {
+  yield workDayAfter(office.today)
+  const meeting = await office.recordPaper('secretary', '/meetings/from-paper', 'governor', {
+    committeeId: idIn(committee.path),
+    number: office.nextNumber(),
+    'title-1': 'ครุภัณฑ์ชำรุด',
+    'text-1': 'ให้สำรวจครุภัณฑ์',
+  })
+  office.note('meeting')
+  const {agenda} = await office.read('secretary', meeting)
+  return agenda.flatMap(({items}: {items: Link[]}) => items)[0].href
+}
+
 async function* followUp(office: Office, dice: Dice, item: string): Steps {
   const {model} = office
   const agency = model.successorOf(dice.pick(['treasury', 'energy']))
@@ -99,10 +115,16 @@ async function* followUp(office: Office, dice: Dice, item: string): Steps {
   const meeting = item.replace(/\/items.*/, '')
   model.matters.set(meeting, {title: '', list: '/meetings', owners: () => ['secretary']})
   yield workDayAfter(office.today, 2)
-  await office.post('secretary', `${await office.post('secretary', `${meeting}/minutes`)}/sending`)
+  if (!office.worksOnPaper)
+    await office.post('secretary', `${await office.post('secretary', `${meeting}/minutes`)}/sending`)
   model.matters.delete(meeting)
   yield workDayAfter(office.today, dice.pick([3, 15]))
-  await office.fill(model.headOf(agency), `${task}/answer`, {state: 'done', outcome: 'สำรวจครบแล้ว'})
+  await office.fill(model.headOf(agency), `${task}/answer`, {
+    state: 'done',
+    doneOn: office.typedToday,
+    outcome: 'สำรวจครบแล้ว',
+  })
+  office.expectText(`task done on ${office.today}`, 'secretary', item, [formatDay(office.today, 'th', 'short')])
   model.matters.delete(task)
 }
 
@@ -112,6 +134,6 @@ export async function* meetings(office: Office, dice: Dice): Steps {
   await fillSeats(office, committee)
   for (let day = dayIn(firstYear, '10-10'); ; day = addMonths(day, 6)) {
     yield day
-    yield* followUp(office, dice, yield* meet(office, committee))
+    yield* followUp(office, dice, yield* (office.worksOnPaper ? recordMeeting : meet)(office, committee))
   }
 }

@@ -5,7 +5,7 @@ import {idIn, item} from '../../support/audit/audit-plans.ts'
 import {scores, thing} from '../../support/audit/auditables.ts'
 import {accepting} from '../../support/audit/schedule.ts'
 import type {Dice} from '../dice.ts'
-import {dayIn} from '../model/days.ts'
+import {dayIn, printed} from '../model/days.ts'
 import {duties} from '../model/law.ts'
 import {isHereOn, posts} from '../model/records.ts'
 import {type Fields, firstYear, type Office, type Story} from '../office.ts'
@@ -17,7 +17,7 @@ export const topics = [
 ] as const
 
 const conclude = (office: Office, year: string) =>
-  office.post('chiefAuditor', '/audit/risk/conclusion', {year, summary: 'เสี่ยงสูงทุกเรื่อง'})
+  office.post('chiefAuditor', '/audit/risk/conclusion', {year, assessedOn: office.typedToday, summary: 'เสี่ยงสูงทุกเรื่อง'})
 
 async function typePlan(office: Office, year: string): Promise<string> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
@@ -117,6 +117,7 @@ export const plan: Story = async function* (office, dice, year) {
     authors,
   )
   await office.file('chiefAuditor', `${request}/print`, [model.holder('governor').name], authors)
+  office.expectText(`approval of the plan of ${year}`, 'chiefAuditor', `${request}/print`, [printed(office.today)])
   office.note('plan')
   yield dayIn(year, '10-20')
   const proposal = `/audit/schedule/proposal?year=${year}`
@@ -153,5 +154,9 @@ export const annualReport: Story = async function* (office, dice, year) {
     (person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')),
   )
   await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
+  office.expectText(`dates of the annual report on ${year - 1}`, 'chiefAuditor', `${report}/print`, [
+    printed(office.today),
+    `ข้อมูล ณ วันที่ ${printed(dayIn(year - 1, '09-30'))}`,
+  ])
   office.note('annual report')
 }

@@ -4,7 +4,7 @@ import {idIn} from '../../support/audit/audit-plans.ts'
 import {amendments} from '../../support/late-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
 import type {Dice} from '../dice.ts'
-import {addMonths, type Day, dayIn} from '../model/days.ts'
+import {addMonths, type Day, dayIn, printed} from '../model/days.ts'
 import {duties, salaryOn} from '../model/law.ts'
 import type {Person} from '../model/records.ts'
 import {
@@ -54,6 +54,12 @@ async function* increase(office: Office, dice: Dice, from: Day, appraised: Score
   await issue(office, orders[0].href)
   for (const [person, score] of scores)
     person.pay.push({from, rate: rates.find(({minScore}) => score >= minScore)?.rate ?? 0})
+  for (const person of scores.keys())
+    office.figures.set(`salary of ${person.name}`, {
+      read: async () => (await office.read('hr', `/personnel/officials/${person.officialId}`)).values.salary / 100,
+      expected: () => salaryOn(person, office.today),
+    })
+  office.expectText(`date of the salary order of ${from}`, 'hr', `${orders[0].href}/print`, [printed(office.today)])
   const unnamed = new Set(scores.keys())
   for (const {href} of orders as Link[]) {
     const text = await office.text('hr', `${href}/print`)

@@ -105,6 +105,7 @@ export const changeApproval: ApprovalKind = {
     const values = {more: now.difference(inPaper).size, fewer: inPaper.difference(now).size}
     return values.more + values.fewer > 0 ? [{key: 'ruleChange.problem.otherBreaches', values}] : []
   },
+  earliestDay: async (db, id) => (await changeById(db, id))?.impactOn,
   propose: proposeChange,
   ended: changeEnded,
   reopen: reopenChange,

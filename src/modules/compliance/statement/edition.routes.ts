@@ -102,6 +102,8 @@ export const editionRoutes: DefinePages = (router, deps) => {
     load,
     requireOpen: assertDraft,
     ...proposalFor(statementApproval.routes, 'statement.field'),
+    // The figures are counted now, so the document cannot have been proposed earlier.
+    widgets: () => ({proposedOn: null}),
     run: (tx, {id}, input) => proposeEdition(tx, deps, id, input),
   })
   form('withdraw', {

@@ -167,6 +167,7 @@ export const statementApproval: ApprovalKind = {
       ? {label: 'statement.annex.open', href: `${editionPath(id)}/annex/print`}
       : null,
   printed: statementDocument,
+  earliestDay: async (db, id) => JSON.parse((await editionById(db, id))?.figures ?? '{}').countedOn,
   propose: proposeEdition,
   ended: applyDecision,
   reopen: undoSignature,

@@ -4,6 +4,7 @@ import {conflict} from '#lib'
 import {type ApprovalKind, type DocumentBlock, decisionsOf, heading, holderName, lines, text} from '#services/approvals'
 import {archiveIssued, type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {paperEntriesOf} from '#services/from-paper'
+import {fiscalYearEnd} from '#thai'
 import {matters, reportPath, reportSubject, routesTo} from '../control.ts'
 import {
   formFive,
@@ -157,6 +158,10 @@ export const certificateApproval: ApprovalKind = {
   subject: reportSubject,
   routes: routesTo('signature'),
   href: reportPath,
+  async earliestDay(db, id) {
+    const report = await reportById(db, id)
+    return report && fiscalYearEnd(report.fiscalYear)
+  },
   doubt: async (db, _, t) => (await uncheckedFormNotes(db, t, true))[0]?.text,
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, state} = await reports.require(db, ability, id, 'edit')

@@ -295,6 +295,10 @@ export const proposedLetter: ApprovalKind = {
       ...(values.was === values.now ? [] : [{key: 'link.problem.otherDays', values}]),
     ]
   },
+  async earliestDay(db, id) {
+    const link = await linkById(db, id)
+    return link && (await originOf(db, link)).receivedOn
+  },
   propose: resubmitLetter,
   printed: letterForm,
   stake: async ({db}, id) => ({concerned: await concernedBy(db, (await linkById(db, id))?.matterId ?? '')}),

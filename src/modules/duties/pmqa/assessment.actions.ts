@@ -103,6 +103,13 @@ export async function review(
   return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, ...input, route: null, earlier})
 }
 
+/** The review bears the date of the proposal, so a correction of that date moves the review too. */
+export async function redateReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
+  const {assessment: row} = await standingNow(tx.db, await duties.locked(tx, dutyId, null))
+  if (!row) throw notFound()
+  await assessments.change(tx, row, {reviewedOn}, 'pmqa-reviewed')
+}
+
 const draftAgain = {state: 'drafting', reviewedOn: null, marks: null, approvedOn: null, submittedOn: null} as const
 
 export async function decided(tx: Tx, dutyId: string, {state, on, words: text}: Ended): Promise<void> {

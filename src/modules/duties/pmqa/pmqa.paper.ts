@@ -18,7 +18,7 @@ import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {doubtNotes} from '../list/doubt.ts'
-import {decided, reopenApproval, review} from './assessment.actions.ts'
+import {decided, redateReview, reopenApproval, review} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {
   type AssessmentTable,
@@ -171,6 +171,7 @@ export const pmqaApproval: ApprovalKind = {
       return values.was && values.was !== values.now ? [{key: 'pmqa.otherEvidence', values}] : []
     }),
   propose: (tx, deps, id, {note}) => review(tx, deps, id, null, {note}),
+  redate: redateReview,
   ended: decided,
   reopen: reopenApproval,
   async doubt(db, id, t) {

@@ -64,6 +64,8 @@ export const proposedStep: ApprovalKind = {
     return step && storedPaper(step)?.form === 'memo' ? step.letter : null
   },
   toSign: stepToSign,
+  // The step was validated for its own day. An earlier step is recorded with the docket's form for signed papers.
+  earliestDay: async (db, id) => (await stepById(db, id))?.onDay,
   stake: stepStake,
   async parents(db, id) {
     const step = await stepById(db, id)

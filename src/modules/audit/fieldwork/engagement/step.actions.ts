@@ -64,10 +64,10 @@ export async function comeInto(
  * The report came back without a decision. The engagement returns to its previous state and the frozen facts are
  * released. The step is kept, with the reason for the return.
  */
-export async function comeBack(tx: Tx, engagement: EngagementTable, text: string | null): Promise<void> {
+export async function comeBack(tx: Tx, engagement: EngagementTable, onDay: Day, text: string | null): Promise<void> {
   if (engagement.state !== 'final-report') throw conflict('engagement.problem.notNext')
   const to = pathOf(engagement)[pathOf(engagement).indexOf('final-report') - 1] ?? engagement.state
-  await recordStep(tx, engagement.id, to, tx.today, text)
+  await recordStep(tx, engagement.id, to, onDay, text)
   const changes = {state: to, reportSubmittedOn: null, atReport: null}
   await engagements.change(tx, engagement, changes, 'report-returned', text === null ? {} : {reason: text})
 }

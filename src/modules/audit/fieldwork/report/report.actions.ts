@@ -11,7 +11,7 @@ import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions
 import {inOfficeWording} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
-import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagementFor, recordStep} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isOver} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
@@ -158,11 +158,21 @@ export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): P
     else await decided(tx, engagement, ended)
     await applyOrders(tx, engagementId, ended.on)
   } else {
-    if (!amended) await comeBack(tx, engagement, ended.words)
+    if (!amended) await comeBack(tx, engagement, ended.on, ended.words)
     if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
     else await nextEdition(tx, report, ended)
   }
   engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
+}
+
+/** Corrects the day of submission. An amended report keeps the day of the first report. @throws Refusal invalid at `proposedOn` */
+export async function redateSubmission(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
+  const engagement = await engagements.locked(tx, id, null)
+  if (engagement.reportDecidedOn !== null) return
+  const day = lastStepDay({...engagement, reportSubmittedOn: null})
+  if (day && reportSubmittedOn < day) throw invalidField('proposedOn', 'engagement.problem.beforeLastStep', {day})
+  await recordStep(tx, id, 'final-report', reportSubmittedOn, null)
+  await engagements.change(tx, engagement, {reportSubmittedOn}, 'corrected')
 }
 
 async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promise<void> {

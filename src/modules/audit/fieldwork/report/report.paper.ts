@@ -17,7 +17,7 @@ import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {readEngagementFile} from '../engagement/read-engagement.ts'
-import {proposeReport, reopenReport, reportEnded} from './report.actions.ts'
+import {proposeReport, redateSubmission, reopenReport, reportEnded} from './report.actions.ts'
 import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
 import {correctableBlocks, originBlocks, reportBody} from './report-document.ts'
@@ -55,6 +55,7 @@ export const reportApproval: ApprovalKind = {
   requireAuthor: reportSheet.requireAuthor,
   since: sinceDecision,
   stake: async (typing, id) => ((await reportsOf(typing.db, id)).slice(1).some(isDecided) ? ownDuty(typing) : {}),
+  redate: redateSubmission,
   propose: proposeReport,
   ended: reportEnded,
   reopen: reopenReport,

@@ -52,6 +52,7 @@ export const annualReportApproval: ApprovalKind = {
     return changedLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
   printed: annualReportSheet,
+  earliestDay: async (db, id) => JSON.parse((await annualReportById(db, id))?.figures ?? '{}').asOf,
   propose: proposeAnnualReport,
   ended: annualReportEnded,
   reopen: reopenAnnualReport,
