@@ -147,14 +147,15 @@ export const annualReport: Story = async function* (office, dice, year) {
     `${report}/edit`,
     Object.fromEntries(parts.map((part) => [part, 'ไม่พบข้อบกพร่องสำคัญ'])),
   )
-  await office.sign('governor', await office.propose('chiefAuditor', report), 'note')
+  const request = await office.propose('chiefAuditor', report)
+  await office.sign('governor', request, 'note')
   duty.doneOn = office.today
   // it lists the training of that year's auditors
   const auditors = model.people.filter(
     (person) => posts[person.post].unit === 'audit' && isHereOn(person, dayIn(year - 1, '09-30')),
   )
   await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
-  office.expectText(`dates of the annual report on ${year - 1}`, 'chiefAuditor', `${report}/print`, [
+  office.expectText(`dates of the annual report on ${year - 1}`, 'chiefAuditor', `${request}/print`, [
     printed(office.today),
     `ข้อมูล ณ วันที่ ${printed(dayIn(year - 1, '09-30'))}`,
   ])
