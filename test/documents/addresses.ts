@@ -96,6 +96,7 @@ const records: Record<string, Records> = {
   '/duties/control/assessments/:id': ['control-secretary', ids('control_assessment')],
   '/duties/control/plans/:id': ['control-secretary', ids('risk_plan')],
   '/duties/control/reports/:id': ['control-secretary', ids('control_report')],
+  '/duties/development/documents/:id': ['hr-head', ids('development_document')],
   '/duties/development/plans/:id': ['hr-head', ids('individual_plan')],
   '/duties/ethics/years/:id': ['hr-head', archived('ethics-report')],
   '/duties/evidence/:id': ['hr-head', archived('duty-evidence')],

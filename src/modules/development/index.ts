@@ -6,6 +6,8 @@ import {counting} from '#services/live-pages'
 import {anyOf, tasksFor, whoCan} from '#services/tasks'
 import {courses, participants} from './course/course.ts'
 import {decorationsNav, proposals} from './decoration/decoration.ts'
+import {decorationsIntake} from './decoration/import.actions.ts'
+import {documentSubject, documents, listMatter, matters, planMatter, signedAct} from './document/document.ts'
 import {panels} from './panels.ts'
 import {followSuperiors} from './plan/plan.actions.ts'
 import {followJob, plans} from './plan/plan.ts'
@@ -18,7 +20,14 @@ import {developmentPath, yearSubject, years} from './year/year.ts'
 export const development: Module = {
   name: 'development',
   pages: {under: ['duties'], read: async () => (await import('./routes.ts')).routes},
-  records: {...years.record, ...courses.record, ...participants.record, ...plans.record, ...proposals.record},
+  records: {
+    ...years.record,
+    ...courses.record,
+    ...participants.record,
+    ...plans.record,
+    ...proposals.record,
+    ...documents.record,
+  },
   nav: [
     {
       label: 'development.entry',
@@ -29,7 +38,16 @@ export const development: Module = {
     },
     decorationsNav,
   ],
-  paperActs: {'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'})},
+  paperActs: {
+    'individual-plan-signed': async () => ({label: 'individualPlan.signedAct', subject: 'IndividualPlan'}),
+    [signedAct]: async () => (await import('./document/document.actions.ts')).documentSigned,
+  },
+  approvalKinds: {
+    [planMatter]: async () => (await import('./document/document.approval.ts')).documentApprovals[planMatter],
+    [listMatter]: async () => (await import('./document/document.approval.ts')).documentApprovals[listMatter],
+  },
+  issuedDocuments: async () => matters.map((await import('./document/document.paper.ts')).documentTemplate),
+  imports: {decorations: decorationsIntake},
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   calendar: {deadline: plainDeadline},
   tasks: [tasksFor(anyOf(whoCan('approve', 'IndividualPlan'), whoCan('edit', 'Course')), developmentTasks)],
@@ -41,7 +59,7 @@ export const development: Module = {
   },
   completions: {
     'development-plan': {
-      hears: [yearSubject, 'Course'],
+      hears: [yearSubject, 'Course', documentSubject],
       dayOf: plannedOn,
     },
   },

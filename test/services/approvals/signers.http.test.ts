@@ -62,6 +62,8 @@ const offices: Record<string, Office> = {
   'audit-charter': again('auditCharter'),
   'compliance-statement': again('complianceStatement'),
   'control-certificate': again('controlReport'),
+  'decoration-list': again(),
+  'development-plan': again(),
   discipline: waiting,
   'disposal-list': again('disposal'),
   'engagement-report': waiting,

@@ -36,6 +36,16 @@ async function halfSigned({agreement, provinceId, pen}: HrPapers) {
 }
 
 const rows: Record<string, Row> = {
+  'a development plan': {
+    act: 'development-document-approved',
+    field: 'signer',
+    able: 'governor',
+    async open({client, send}) {
+      await send('/duties/development/edit', {aims: 'พัฒนาทีม', budget: '1'}, [])
+      const {location} = await client.post('/duties/development/documents/new', {})
+      return (signer) => send(`${location?.split('?')[0]}/from-paper`, {doneOn, signer})
+    },
+  },
   'an earlier order of the province': {
     ...order,
     async open({order, send, governor, client, page}) {

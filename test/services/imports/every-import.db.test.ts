@@ -17,6 +17,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {findingHeadings, oldFindings, planItems} from '../../support/moving-in/audit.ts'
 import {agreementOffice} from '../../support/performance/agreements.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {leaveOffice} from '../../support/personnel/leave.ts'
 import {idOf} from '../../support/personnel/personnel-file.ts'
 import {salaryOffice} from '../../support/salary/salary.ts'
@@ -109,6 +110,11 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     const {deps, clerk: client} = await leaveOffice(t)
     const lines = ['ชื่อ-สกุล,มาสาย', 'สมชาย ใจดี,1', `${stranger},2`]
     return {deps, client, path: `${leaveTotalsPath('2026-10-01')}/import`, lines, unmatched: true}
+  },
+  async decorations(t) {
+    const {deps, hr: client} = await hrDesk(t)
+    const lines = ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'สมชาย ใจดี,ต.ม.,28/7/2562', `${stranger},ต.ช.,28/7/2562`]
+    return {deps, client, path: '/duties/decorations/import', lines, unmatched: true}
   },
   async agreement(t) {
     const {deps, hr, drafted} = await agreementOffice(t)

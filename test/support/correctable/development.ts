@@ -2,6 +2,7 @@ import type {CorrectedBy} from './corrected-by.ts'
 
 export const developmentCorrections: Record<string, CorrectedBy> = {
   development_year: ['/duties/development/edit'],
+  development_document: {derived: 'It only identifies the plan or list of a year, whose requests hold the text.'},
   individual_plan: ['/duties/development/plans/:id/withdrawal'],
   plan_activity: [
     '/duties/development/plans/:id/activities/:activity',

@@ -1,11 +1,12 @@
 import {type Action, can, canSome, differs, type Tx, translator} from '#core'
 import {conflict, forbidden, idsOf, invalid, invalidField, notFound} from '#lib'
 import {leftService, officialsCalled, postsHeldOn, recordTraining} from '#modules/personnel'
-import {fiscalYearOf, fullName} from '#thai'
+import {type Day, fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type Versioned} from '#web'
 import {optionalChoice, problemAt} from '#web/fields'
 import {officialsOf} from '../names.store.ts'
 import {backwards} from '../requested-year.ts'
+import {staffOn} from '../year/year.store.ts'
 import {assertOpen, isClosed} from '../year/year.ts'
 import {candidatesFor, participantsFor, participantsOf} from './course.store.ts'
 import {
@@ -187,16 +188,22 @@ export async function reopenCourse(tx: Tx, id: string, reason: string, version: 
 /** A line as it is pasted from a letter: perhaps numbered, perhaps with the number of the post in brackets. */
 const readLine = (line: string) => ({line, name: line.replace(/^[\d๐-๙]+[.)\s]\s*/, '')})
 
-/** Somebody outside the actor's units is as unknown as nobody. @throws Refusal invalid, with every line that is wrong */
-export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string): Promise<string[]> {
+/**
+ * Finds the listed officials within the actor's units. An official who has left is found only if in service on `day`.
+ * @throws Refusal invalid, with every line that is wrong
+ */
+export async function officialsIn(tx: Tx, {unitId}: {unitId: string}, list: string, day: Day): Promise<string[]> {
   const rows = list.split(/[\r\n]+/).flatMap((line) => (line.trim() ? [readLine(line.trim())] : []))
   if (rows.length > mostPlaces) throw invalidField('names', 'course.problem.tooMany', {most: mostPlaces})
   const names = rows.map(({name}) => name)
   const called = await officialsCalled(tx.db, unitId, names)
   const people = await officialsOf(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
+  const hasLeavers = [...people.values()].some(({status}) => status === leftService)
+  const formerStaff = hasLeavers ? await staffOn(tx.db, unitId, day) : null
   const mayName = (id: string) => {
     const official = people.get(id)
-    return official && official.status !== leftService && can(tx.ability, 'name', participantSubject, official)
+    const hasServed = official?.status !== leftService || formerStaff?.has(id)
+    return official && hasServed && can(tx.ability, 'name', participantSubject, official)
   }
   const found = rows.map(({line, name}) => ({
     line,
@@ -217,7 +224,7 @@ export async function namePeople(tx: Tx, id: string, planned: readonly string[],
   await assertOpen(tx.db, course)
   const there = await participantsOf(tx.db, id)
   const named = there.map(({officialId}) => officialId)
-  const all = new Set([...planned, ...(await officialsIn(tx, course, names))])
+  const all = new Set([...planned, ...(await officialsIn(tx, course, names, course.startsOn))])
   if (all.size === 0) {
     const offered = await candidatesFor(tx.db, tx.ability, course)
     throw invalidField('names', offered.length > 0 ? 'course.problem.nobody' : 'form.required')

@@ -1,5 +1,5 @@
 import {type Ability, type Action, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
-import {leftService} from '#modules/personnel'
+import {leftService, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
 import {nameColumns} from '../names.store.ts'
 import {planSubject} from '../plan/plan.ts'
@@ -14,8 +14,9 @@ export const participantsFor = (db: Reader, ability: Ability, action: Action<'Co
     .selectFrom('courseParticipant')
     .innerJoin('official', 'official.id', 'courseParticipant.officialId')
     .innerJoin('unit', 'unit.id', 'courseParticipant.unitId')
+    .innerJoin('course', 'course.id', 'courseParticipant.courseId')
     .selectAll('courseParticipant')
-    .select([...nameColumns, 'unit.name as unitName'])
+    .select(({ref}) => [...nameColumns, unitNameOn('unit', ref('course.startsOn')).as('unitName')])
     .where('courseId', '=', courseId)
     .where(visible(ability, action, participantSubject, 'courseParticipant'))
     .orderBy('official.sortKey')

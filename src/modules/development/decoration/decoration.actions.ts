@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {type Caller, can, canSome, type Tx} from '#core'
-import {forbidden, invalid, invalidField} from '#lib'
+import {forbidden, invalid, invalidField, type Problem} from '#lib'
 import {
   decorationNames,
   lockProvince,
@@ -11,10 +11,11 @@ import {
   removeDecoration,
   serviceMedal,
 } from '#modules/personnel'
+import {isSamePerson} from '#services/from-paper'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, plainOptions, type Ticks, tickedAmong} from '#web'
 import {choice, problemAt} from '#web/fields'
-import {type Proposal, proposals} from './decoration.ts'
+import {type Family, type Proposal, proposals} from './decoration.ts'
 import {type Listed, listedOfficials, listOf, thisYear, type View} from './list.ts'
 import {holds, usualName} from './reach.ts'
 
@@ -41,26 +42,26 @@ type StepInput = Partial<Input<typeof stepFields>>
 type Name = keyof typeof stepFields
 
 const onward: Partial<Record<View, Name[]>> = {
+  reach: ['decoration', 'ground'],
   not: ['decoration', 'ground'],
   proposed: ['letter', 'sentOn'],
   sent: ['gazette', 'grantedOn'],
   announced: ['reason'],
 }
 
-/** What is under way goes on or is dropped. The fields of both steps are shown, and those of the chosen one are read. */
-export function fieldsOfView(view: View, step: unknown): object {
-  const isUnderWay = view === 'proposed' || view === 'sent'
-  const shown = [
-    ...(onward[view] ?? []),
-    ...(isUnderWay ? ['step', 'whyDropped'] : []),
-    ...(view === 'sent' ? ['reason'] : []),
-  ]
-  const read: string[] =
-    isUnderWay && step === 'drop'
-      ? ['whyDropped']
-      : view === 'sent' && step === 'back'
-        ? ['reason']
-        : (onward[view] ?? [])
+/** The steps that a view offers beside its usual one, with their fields. */
+const otherSteps: Partial<Record<View, Record<string, Name[]>>> = {
+  proposed: {drop: ['whyDropped'], change: ['decoration', 'ground']},
+  sent: {drop: ['whyDropped'], back: ['reason']},
+}
+
+/** Shows the fields of all steps of a view, and reads those of the chosen step. */
+export function fieldsOfView(view: View, body: Record<string, unknown>): object {
+  const others = Object.entries(otherSteps[view] ?? {})
+  const usual = onward[view] ?? []
+  const shown = [...usual, ...others.flatMap(([, names]) => ['step', ...names])]
+  const acceptsTable = view === 'reach' && !body.decoration && !body.ground
+  const read: string[] = others.find(([step]) => step === body.step)?.[1] ?? (acceptsTable ? [] : usual)
   const ignored = z.unknown().transform(() => null)
   const unread = Object.entries(stepFields).filter(([name]) => !read.includes(name))
   return Object.fromEntries(
@@ -74,9 +75,13 @@ export function checkStep({sentOn, grantedOn}: StepInput, year: number, today: D
   return grantedOn && grantedOn > today ? [problemAt('grantedOn', 'decoration.problem.notYet')] : []
 }
 
-/** Nobody acts on his own. */
+/** An account that is not tied to a file is recognised by its name. */
+export const isOwnRow = (actor: Caller['actor'], officialId: string, name: string): boolean =>
+  actor.officialId ? officialId === actor.officialId : isSamePerson({name}, actor)
+
+/** Nobody acts on his or her own row. */
 export const mayActOn = ({ability, actor}: Pick<Caller, 'ability' | 'actor'>, {career}: Listed): boolean =>
-  career.id !== actor.officialId && can(ability, 'edit', 'DecorationProposal', career)
+  !isOwnRow(actor, career.id, career.name) && can(ability, 'edit', 'DecorationProposal', career)
 
 /** `within` narrows the list as it was shown. */
 type Which = {year: number; view: View; within?: (row: Listed) => boolean}
@@ -98,8 +103,9 @@ export async function advance(
   const {whyDropped, decoration, ground, letter, sentOn, gazette, grantedOn, reason} = input
   if ((view === 'proposed' || view === 'sent') && whyDropped) await change(tx, rows, {whyDropped}, 'dropped')
   else if ((view === 'sent' || view === 'announced') && reason) await takeBack(tx, rows, reason)
-  else if (view === 'reach') await propose(tx, year, rows, null)
-  else if (view === 'not' && decoration && ground) await propose(tx, year, rows, {decoration, ground})
+  else if (['reach', 'not', 'proposed'].includes(view) && decoration && ground)
+    await propose(tx, year, rows, listed, {decoration, ground})
+  else if (view === 'reach') await propose(tx, year, rows, listed, null)
   else if (view === 'proposed' && letter && sentOn) await change(tx, rows, {letter, sentOn}, 'sent')
   else if (view === 'sent' && gazette && grantedOn) await announce(tx, rows, {gazette, grantedOn})
   else if (view === 'dropped') for (const row of rows) await proposals.remove(tx, row.proposal!)
@@ -114,18 +120,28 @@ async function lockProvinces({db, actor}: Tx): Promise<void> {
   for (const id of new Set(provinces.sort())) await lockProvince(db, id)
 }
 
-async function propose(tx: Tx, year: number, rows: Listed[], input: {decoration: string; ground: string} | null) {
-  const problems = rows.flatMap(({career, family}) => {
-    const isOther = (input?.decoration === serviceMedal) !== (family === 'medal')
-    const key = input && (isOther ? 'otherFamily' : holds(career, input.decoration) && 'held')
-    return key ? {field: '', message: {key: `decoration.problem.${key}`, values: {name: career.name}}} : []
-  })
+type Choice = {decoration: string; ground: string}
+
+/** Proposes each row for the table's class or for HR's choice. The choice replaces the class of a row that is proposed already. */
+async function propose(tx: Tx, year: number, rows: Listed[], wholeList: Listed[], choice: Choice | null) {
+  const occupied = new Set(wholeList.flatMap(({id, proposal}) => (proposal ? id : [])))
+  const problems: Problem[] = []
+  const added = []
+  for (const {career, proposal, ...row} of rows) {
+    const decoration = choice?.decoration ?? row.decoration ?? ''
+    const family: Family = decoration === serviceMedal ? 'medal' : 'order'
+    const rowId = `${career.id}-${family}`
+    const {name, unitId, id: officialId} = career
+    const columns = {...choice, decoration, family}
+    if (holds(career, decoration)) problems.push(problemAt('', 'decoration.problem.held', {name}))
+    else if (occupied.has(rowId) && proposal?.family !== family)
+      problems.push(problemAt('', 'decoration.problem.twice', {name}))
+    else if (proposal) await proposals.change(tx, proposal, columns, 'changed')
+    else added.push({unitId, officialId, year, state: 'proposed' as const, ...columns})
+    occupied.add(rowId)
+  }
   if (problems.length > 0) throw invalid(problems)
-  const made = rows.map(({career: {id: officialId, unitId}, family, decoration}) => ({
-    ...{unitId, officialId, year, family, state: 'proposed' as const},
-    ...(input ?? {decoration: decoration ?? ''}),
-  }))
-  await proposals.addAll(tx, made, 'proposed')
+  await proposals.addAll(tx, added, 'proposed')
 }
 
 async function change(tx: Tx, rows: Listed[], input: Partial<Proposal>, state: Proposal['state']) {

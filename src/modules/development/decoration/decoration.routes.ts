@@ -1,6 +1,7 @@
 import {type Caller, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, sum} from '#lib'
-import {officialPath, unitDirectory, unitFilter} from '#modules/personnel'
+import {provinceUnit} from '#modules/compliance'
+import {directoryOn, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
 import {
@@ -23,14 +24,20 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
-import {advance, checkStep, fieldsOfView, mayActOn, stepFields} from './decoration.actions.ts'
+import {linkToDocument} from '../document/document.store.ts'
+import {listMatter} from '../document/document.ts'
+import {advance, checkStep, fieldsOfView, isOwnRow, mayActOn, stepFields} from './decoration.actions.ts'
 import {countOpenBefore, yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
+import {importPath} from './import.actions.ts'
 import {
+  careerUpTo,
   isEvaluatedYear,
   type Listed,
   listedOfficials,
+  listedUnitId,
   listOf,
+  pastReferenceDay,
   placesOf,
   rowsOf,
   thisYear,
@@ -57,9 +64,9 @@ function notesOf({why, proposal}: Listed, t: Translate): string[] {
   ].filter((each) => each !== null)
 }
 
-function listedRow(row: Listed, unit: string, t: Translate) {
+function listedRow(row: Listed, unit: string, year: number, t: Translate) {
   const {id, name, post} = row.career
-  const highest = highestOf(row.career)
+  const highest = highestOf(careerUpTo(row.career, year))
   const cells = [
     post,
     highest ? t('decoration.heldOn', {name: highest.name, day: highest.on}) : '',
@@ -111,9 +118,11 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       return request
     },
     fields: {...tickFields, ...stepFields},
-    adapt: ({view}, ctx) => fieldsOfView(view, ctx.state.body.step),
+    adapt: ({view}, ctx) => fieldsOfView(view, ctx.state.body),
     widgets: ({view}) => ({
-      step: {options: (t) => optionsOf([view, 'drop', ...(view === 'sent' ? ['back'] : [])], 'decoration.step', t)},
+      step: {options: (t) => optionsOf([view, 'drop', view === 'sent' ? 'back' : 'change'], 'decoration.step', t)},
+      decoration: {optional: view !== 'not'},
+      ground: {optional: view !== 'not'},
       reason: {optional: view === 'sent'},
     }),
     values: ({view}) => ({step: view}),
@@ -132,16 +141,17 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const query = queryOf(ctx)
   const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
-  const directory = await unitDirectory(db)
   const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : thisYear(today)
+  const pastDay = pastReferenceDay(year, today)
+  const directory = await (pastDay ? directoryOn(db, pastDay) : unitDirectory(db))
   const view = views.find((each) => each === query.view) ?? (year < thisYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
     unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
   return {
     ...{year, view, unit, directory, today, isWithin},
-    within: ({career}: Listed) => isWithin(career.unitId),
-    unitOf: ({career}: Listed) => directory.get(career.unitId)?.label ?? '',
+    within: ({career}: Listed) => isWithin(listedUnitId(career)),
+    unitOf: ({career}: Listed) => directory.get(listedUnitId(career))?.label ?? '',
     address: (other: Record<string, string>, end = '') =>
       withQuery(decorationsPath + end, {year, view, unit, ...other}),
   }
@@ -152,12 +162,14 @@ type Request = Awaited<ReturnType<typeof readRequest>>
 /** The rows of one page, the number in each view, and the `total` of this view on which the caller may act. */
 async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view, isWithin}: Request, before: number) {
   const officials = listedOfficials(ability)
-  const groups = (await placesOf(db, officials, year, today)).filter(({unitId}) => isWithin(unitId))
+  const groups = (await placesOf(db, officials, year, today)).filter(({listedIn}) => isWithin(listedIn))
   const counts = new Map<View, number>()
   for (const group of groups) counts.set(group.view, (counts.get(group.view) ?? 0) + group.places.length)
   const inView = groups.filter((group) => group.view === view)
   const editable = inView.filter(({unitId}) => can(ability, 'edit', 'DecorationProposal', {unitId}))
-  const total = sum(editable.map(({places}) => places.filter(({officialId}) => officialId !== actor.officialId).length))
+  const total = sum(
+    editable.map(({places}) => places.filter(({officialId, name}) => !isOwnRow(actor, officialId, name)).length),
+  )
   const end = before + ticksShown + 1
   const shown = inView
     .flatMap(({places}) => places.slice(0, end))
@@ -172,6 +184,15 @@ async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view
     shown.map(({officialId}) => officialId),
   )
   return {counts, total, rows: rows.filter((row) => row.view === view && ids.has(row.id))}
+}
+
+async function readLinks({db}: Deps, {ability}: Caller, year: number, t: Translate) {
+  const unitId = (await provinceUnit(db)) ?? ''
+  const importLink = {label: t('decoration.form.import.title'), href: importPath, icon: 'upload'}
+  return {
+    approval: await linkToDocument(db, ability, {unitId, matter: listMatter, year}, t),
+    more: canSome(ability, 'edit', 'DecorationProposal') ? [importLink] : [],
+  }
 }
 
 async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: ShownForm) {
@@ -202,6 +223,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     href: withQuery(decorationsPath, {year: each.year, view: each.state}),
   }))
   const place = {
+    ...(await readLinks(deps, caller, year, t)),
     earlier: openWork('earlier', t('list.earlier'), earlier),
     title: t('decoration.titleOf', {year}),
     crumbs: [{label: t('decoration.title'), href: null}],
@@ -219,7 +241,10 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     certainty: terms && certaintyOf(lang, t),
     table: terms && tableOf(terms, t),
   }
-  const items = rows.map((row) => ({...listedRow(row, unitOf(row), t), ...(!mayActOn(caller, row) && {id: null})}))
+  const items = rows.map((row) => ({
+    ...listedRow(row, unitOf(row), year, t),
+    ...(!mayActOn(caller, row) && {id: null}),
+  }))
   return tickPage(place, items, before, shown, t)
 }
 
@@ -234,7 +259,7 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   const listed = all.filter((row) => row.view === view && within(row))
   async function* rows() {
     for (const row of listed) {
-      const {name, under, cells} = listedRow(row, unitOf(row), t)
+      const {name, under, cells} = listedRow(row, unitOf(row), year, t)
       yield [name, ...cells, under, row.career.personnelType, {date: row.career.enteredOn}]
     }
   }

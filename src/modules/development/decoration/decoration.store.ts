@@ -32,3 +32,14 @@ export const countOpenBefore = (db: Reader, ability: Ability, year: number) =>
       .orderBy('proposal.year')
       .orderBy('proposal.state'),
   )
+
+/** The proposals on a province's list, in the order of entry. A proposal that was sent stays listed even if it is not granted. */
+export const listedProposals = (db: Reader, provinceId: string, year: number) =>
+  db
+    .selectFrom('decorationProposal')
+    .selectAll()
+    .where('year', '=', year)
+    .where('unitId', 'in', db.selectFrom('unit').select('id').where('provinceId', '=', provinceId))
+    .where((where) => where('state', '!=', 'dropped').or('sentOn', 'is not', null))
+    .orderBy('id')
+    .execute()

@@ -27,6 +27,21 @@ export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
 /** Today's files say nothing of earlier years than the last, whose gazette may still be to come. */
 export const isEvaluatedYear = (year: number, today: Day): boolean => Math.abs(year - thisYear(today)) <= 1
 
+/** The day whose posts and units a year's list shows: the day of the ceremony. */
+export const referenceDay = (year: number): Day => termsOf(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
+
+/** Returns the reference day once it has passed. Until then a list follows the present files. */
+export const pastReferenceDay = (year: number, today: Day): Day | undefined =>
+  referenceDay(year) < today ? referenceDay(year) : undefined
+
+export const listedUnitId = ({formerUnitId, unitId}: Career): string => formerUnitId ?? unitId
+
+/** Returns a career without the decorations of later years. */
+export const careerUpTo = (career: Career, year: number): Career => ({
+  ...career,
+  decorations: career.decorations.filter(({on}) => !on || thisYear(on) <= year),
+})
+
 /** The file does not know of an earlier year's proposal until its gazette. */
 const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict =>
   earlier
@@ -43,7 +58,10 @@ export async function* listOf(
   today: Day,
   among?: string[],
 ): AsyncGenerator<Listed> {
-  const [careers, made] = await Promise.all([careersFor(db, officials, among), proposalsUpTo(db, year)])
+  const [careers, made] = await Promise.all([
+    careersFor(db, officials, among, pastReferenceDay(year, today)),
+    proposalsUpTo(db, year),
+  ])
   const keyed = (some: Proposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
@@ -52,7 +70,7 @@ export async function* listOf(
     for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`
       const proposal = byKey.get(id) ?? null
-      const ofFile = terms && (family === 'order' ? orderFor : medalFor)(career, terms)
+      const ofFile = terms && (family === 'order' ? orderFor : medalFor)(careerUpTo(career, year), terms)
       const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
       if (proposal) {
         const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
@@ -64,19 +82,20 @@ export async function* listOf(
 }
 
 /** `at` is the place in the whole list. */
-type Place = {at: number; officialId: string; family: Family}
+type Place = {at: number; officialId: string; name: string; family: Family}
 
 /** Who is in each view, by unit. This takes every file, so readers with the same officials share it. */
 export const placesOf = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
-  const groups = new Map<string, {view: View; unitId: string; places: Place[]}>()
+  const groups = new Map<string, {view: View; unitId: string; listedIn: string; places: Place[]}>()
   let at = 0
   for await (const {view, family, career} of listOf(db, officials, year, today)) {
-    const group = groups.getOrInsertComputed(`${view} ${career.unitId}`, () => ({
+    const group = groups.getOrInsertComputed(`${view} ${career.unitId} ${listedUnitId(career)}`, () => ({
       view,
       unitId: career.unitId,
+      listedIn: listedUnitId(career),
       places: [],
     }))
-    group.places.push({at: at++, officialId: career.id, family})
+    group.places.push({at: at++, officialId: career.id, name: career.name, family})
   }
   return [...groups.values()]
 })

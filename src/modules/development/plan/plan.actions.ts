@@ -12,7 +12,7 @@ import {
 } from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {superiorsIn} from '#modules/performance'
-import {leftService, noteSuperior} from '#modules/personnel'
+import {leftService, noteSuperior, provinceOfUnit} from '#modules/personnel'
 import {assertUnused} from '#services/disposal'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -21,7 +21,7 @@ import {problemAt} from '#web/fields'
 import {officialsIn} from '../course/course.actions.ts'
 import {officialsOf} from '../names.store.ts'
 import {backwards} from '../requested-year.ts'
-import type {Year} from '../year/year.store.ts'
+import {staffOn, type Year} from '../year/year.store.ts'
 import {activitiesOf, appraisalWithGaps, planOfYear, runningPlans} from './plan.store.ts'
 import {
   type Activity,
@@ -48,7 +48,10 @@ async function planFor(tx: Tx, officialId: string, fiscalYear: number, appraisal
   const official = (await officialsOf(tx.db, [officialId])).get(officialId)
   const [place] = await placesOf(tx.db, official ? [official] : [], tx.today)
   if (!place) throw notFound()
-  if (official?.status === leftService) throw conflict('individualPlan.problem.left')
+  if (official?.status === leftService) {
+    const staff = await staffOn(tx.db, await provinceOfUnit(tx.db, place.unitId), fiscalYearStart(fiscalYear))
+    if (!staff.has(officialId)) throw conflict('individualPlan.problem.left')
+  }
   const execute = () => plans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
   return plans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
 }
@@ -219,7 +222,7 @@ async function removeMovedCopy(tx: Tx, {officialId, fiscalYear}: Plan, {need, wa
 /** HR begins the plans of people who have no account and no appraisal here. @returns their ids */
 export async function beginPlansOf(tx: Tx, year: Year, names: string): Promise<string[]> {
   const ids = []
-  for (const officialId of await officialsIn(tx, year, names))
+  for (const officialId of await officialsIn(tx, year, names, fiscalYearStart(year.fiscalYear)))
     ids.push((await planFor(tx, officialId, year.fiscalYear, null)).id)
   return ids
 }

@@ -1,14 +1,14 @@
 // A plan as its page and its paper show it.
 
 import {type Action, can, type Deps, type Reader, type Translate, translator} from '#core'
-import {formerOfficialNames, postsHeldOn} from '#modules/personnel'
+import {directoryOn, formerOfficialNames, postsHeldOn} from '#modules/personnel'
 import {holderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader} from '#web'
 import {coursePath} from '../course/course.ts'
 import {periodOf, yearCrumbs} from '../requested-year.ts'
 import {hoursIn, measuresOn} from '../year/year.store.ts'
-import {yearPath} from '../year/year.ts'
+import {reportingDay, yearPath} from '../year/year.ts'
 import {hindranceOf} from './plan.actions.ts'
 import {activitiesOf, appraisalWithGaps, coursesFor} from './plan.store.ts'
 import {type Activity, isAgreed, isSettled, type Plan, planPath, planSubject} from './plan.ts'
@@ -33,14 +33,13 @@ export const planCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => 
   {label: t('individualPlan.one'), href: yearPath(fiscalYear, '/plans')},
 ]
 
-/** The official is shown with the post he had when he agreed. */
+/** The official is shown with the post and unit of the day of agreement, and at the latest of the year's last day. */
 async function whole(db: Reader, plan: Plan, today: Day) {
-  const [all, [official]] = await Promise.all([
-    activitiesOf(db, plan.id),
-    postsHeldOn(db, [plan.officialId], plan.officialAgreedOn ?? today),
-  ])
-  const [former] = (await formerOfficialNames(db, [plan.officialId], plan.officialAgreedOn ?? today)).values()
-  return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency: official?.agency ?? null}
+  const day = reportingDay(plan.fiscalYear, plan.officialAgreedOn ?? today)
+  const [all, [official]] = await Promise.all([activitiesOf(db, plan.id), postsHeldOn(db, [plan.officialId], day)])
+  const [former] = (await formerOfficialNames(db, [plan.officialId], day)).values()
+  const agency = (await directoryOn(db, day)).get(official?.agencyId ?? '')?.label ?? null
+  return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency}
 }
 
 function activityShown(plan: Plan, activity: Activity, {ability, lang, t}: PageReader) {
@@ -80,7 +79,7 @@ export async function planPage(db: Reader, plan: Plan, reader: PageReader) {
   const [courses, hours, measures, appraisal] = await Promise.all([
     coursesFor(db, plan, needs),
     hoursIn(db, plan.fiscalYear, [plan.officialId]),
-    measuresOn(db, today),
+    measuresOn(db, reportingDay(plan.fiscalYear, today)),
     plan.appraisalId ? appraisalWithGaps(db, ability, 'id', plan.appraisalId, today) : null,
   ])
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, planSubject, plan)
@@ -141,7 +140,7 @@ export async function planDocument(deps: Deps, plan: Plan, today: Day) {
   const {db} = deps
   const governor = plan.superiorId
     ? null
-    : await holderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? today)
+    : await holderOn(deps, db, 'governor', plan.unitId, plan.superiorAgreedOn ?? reportingDay(plan.fiscalYear, today))
   const t = translator('th')
   const {all, ...official} = await whole(db, plan, today)
   const on = (day: Day | null) => day && `เห็นชอบเมื่อวันที่ ${formatDay(day, 'th', 'long')}`

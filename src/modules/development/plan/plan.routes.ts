@@ -1,10 +1,11 @@
-import {can, type Deps} from '#core'
+import {can, type Deps, type Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
+import {directoryOn, postsHeldOn} from '#modules/personnel'
 import {deletedOfYear, showDeleted} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {fiscalYearOf, fullName} from '#thai'
+import {type Day, fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
   confirmButton,
@@ -25,7 +26,7 @@ import {
 import {officialsOf} from '../names.store.ts'
 import {requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import type {Year} from '../year/year.store.ts'
-import {yearPath, yearSubject} from '../year/year.ts'
+import {reportingDay, yearPath, yearSubject} from '../year/year.ts'
 import * as act from './plan.actions.ts'
 import {planBadge, planCrumbs, planDocument, planPage} from './plan.page.ts'
 import {activitiesOf, planOfYear, plansOfYear, plansOpenBefore} from './plan.store.ts'
@@ -149,6 +150,17 @@ function planFormRoutes(router: Routes, deps: Deps): void {
 
 const perPage = 100
 
+/** Reads the officials' units on a day. A plan's own unit does not tell, because an unfinished plan follows its official. */
+async function readUnitNames(db: Reader, plans: it.Plan[], day: Day) {
+  const units = await directoryOn(db, day)
+  const posts = await postsHeldOn(
+    db,
+    plans.map(({officialId}) => officialId),
+    day,
+  )
+  return new Map(posts.map(({officialId, agencyId}) => [officialId, units.get(agencyId)?.name]))
+}
+
 async function loadList(ctx: Ctx, deps: Deps) {
   const {unitId, fiscalYear} = await requestedYear(ctx, deps)
   const {ability, t, today} = readerOf(ctx, deps)
@@ -186,10 +198,11 @@ async function loadList(ctx: Ctx, deps: Deps) {
         ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
         : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
   }
+  const unitNames = await readUnitNames(deps.db, rows, reportingDay(fiscalYear, today))
   const items = rows.slice(0, perPage).map((row) => ({
     href: it.planPath(row.id),
     name: fullName(row),
-    under: row.unitName,
+    under: unitNames.get(row.officialId) ?? '',
     superior: row.superiorName,
     badge: planBadge(row, t),
   }))

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, type Reader, type SqlCondition, visible, whoHas} from '#core'
 import {gapsIn, toldAppraisals, wishesIn} from '#modules/performance'
-import {leftService, provinceOfUnit, unitNameOn, yearEndOf} from '#modules/personnel'
+import {leftService, provinceOfUnit} from '#modules/personnel'
 import {deletedWhole, textsIn, wipe} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
@@ -50,8 +50,6 @@ const withNames = (db: Reader) =>
 
 export const plansOfYear = (db: Reader, ability: Ability, fiscalYear: number, from: number, most: number) =>
   withNames(db)
-    .innerJoin('unit', 'unit.id', 'individualPlan.unitId')
-    .select(unitNameOn('unit', yearEndOf('individualPlan.fiscalYear')).as('unitName'))
     .where('fiscalYear', '=', fiscalYear)
     .where(visible(ability, 'read', planSubject, 'individualPlan'))
     .orderBy('official.sortKey')

@@ -1,11 +1,12 @@
 // The plan of a year and its report, for everybody: counts, and no person.
 
-import type {Translate} from '#core'
+import type {Reader, Translate} from '#core'
 import type {Block, LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {fiscalYearEnd, formatBaht} from '#thai'
+import {type Day, formatBaht} from '#thai'
 import {periodOf} from '../requested-year.ts'
-import {type Figures, figuresOf, needsOf} from './year.store.ts'
+import {type Figures, figuresOf, needsOf, type Year} from './year.store.ts'
+import {reportingDay} from './year.ts'
 
 /** Cut off, not rounded: a share just under the measure must not look like it. */
 const percentOf = (part: number, whole: number): string =>
@@ -19,7 +20,12 @@ export function budgetMeasure({plan, measures}: Figures, t: Translate): string |
 const headOf = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
 
 export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
-  const year = {unitId, fiscalYear}
+  const sections = await readPlanSections(db, {unitId, fiscalYear}, on, t)
+  return sections && Object.values<Block[]>(sections).flat()
+}
+
+/** Returns the sections of a year's plan in their printed order, or null if the year has no aims yet. */
+export async function readPlanSections(db: Reader, year: Year, on: Day, t: Translate) {
   const figures = await figuresOf(db, year, on)
   const {plan, measures} = figures
   if (!plan) return null
@@ -47,16 +53,18 @@ export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on
     budgetMeasure(figures, t),
     t('development.paper.allotted', {allotted: figures.allotted}),
   ]
-  return [
-    {heading: t('development.field.aims'), text: plan.aims},
-    ...(needs.gone
-      ? [{heading: t('development.needs.title'), text: t('development.needs.gone', {year: needs.from})}]
-      : []),
-    ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
-    ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
-    {heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')},
-    {heading: t('development.paper.measures'), text: t('development.measure.own', measures)},
-  ]
+  return {
+    aims: [{heading: t('development.field.aims'), text: plan.aims}],
+    needs: [
+      ...(needs.gone
+        ? [{heading: t('development.needs.title'), text: t('development.needs.gone', {year: needs.from})}]
+        : []),
+      ...(gaps.length > 0 && needs.appraised >= smallest ? [needed] : []),
+    ],
+    courses: rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : [],
+    budget: [{heading: t('development.field.budget'), text: budget.filter(Boolean).join(' ')}],
+    measures: [{heading: t('development.paper.measures'), text: t('development.measure.own', measures)}],
+  }
 }
 
 export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
@@ -72,11 +80,16 @@ export const reportPage: LivePage = async ({db, provinceId: unitId, fiscalYear, 
   ])
   const head = headOf(t, 'title', 'period', 'named', 'went', 'passed', 'costInBaht')
   const unrecorded = courses.filter(({state, endsOn}) => state === 'planned' && endsOn < on).length
-  const end = fiscalYearEnd(fiscalYear)
   return [
     {
       heading: t('development.paper.people'),
-      text: t('development.paper.reached', {staff, developed, reached, days: measures.days, on: end < on ? end : on}),
+      text: t('development.paper.reached', {
+        staff,
+        developed,
+        reached,
+        days: measures.days,
+        on: reportingDay(fiscalYear, on),
+      }),
     },
     ...(rows.length > 0 ? [{heading: t('course.many'), table: {head, rows}}] : []),
     {heading: t('individualPlan.one'), text: t('development.paper.plans', {...plans, staff})},

@@ -9,13 +9,15 @@ import {type Ctx, earlierWork, formGroup, pageHead, type Routes, show, translato
 import {problemAt} from '#web/fields'
 import {coursesOpenBefore} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
+import {linkToDocument} from '../document/document.store.ts'
+import {planMatter} from '../document/document.ts'
 import {mayListPlans} from '../plan/plan.ts'
 import {courseRecords} from '../records-begin.store.ts'
 import {periodOf, requestedYear, yearCrumbs, yearTabs} from '../requested-year.ts'
 import {planYear, yearFields} from './year.actions.ts'
 import {budgetMeasure, planPage, reportPage} from './year.live.ts'
 import {type Figures, figuresOf, needsOf, type Year, yearPlanOf} from './year.store.ts'
-import {developmentPath, yearPath, yearSubject} from './year.ts'
+import {developmentPath, reportingDay, yearPath, yearSubject} from './year.ts'
 
 const documents = {plan: planPage, report: counting(courseRecords, reportPage)}
 /** Needs that people wrote themselves are many, and most stand on one form only. */
@@ -52,7 +54,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
         title: t('duty.name', {kind: t(`live.development-${name}`), year: fiscalYear}),
         crumbs: [],
         back: yearPath(fiscalYear),
-        office: await readSetting(deps.db, 'office.name', on),
+        office: await readSetting(deps.db, 'office.name', reportingDay(fiscalYear, on)),
         on: t('development.paper.on', {on}),
         blocks: blocksModel(blocks ?? [{text: t('development.paper.nothing')}]),
       })
@@ -112,6 +114,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     add: may ? add : null,
     edit: may ? yearPath(fiscalYear, '/edit') : null,
     plans: mayListPlans(caller.ability) ? yearPath(fiscalYear, '/plans') : null,
+    approval: await linkToDocument(db, caller.ability, {unitId, matter: planMatter, year: fiscalYear}, t),
     more: [
       ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),

@@ -2,21 +2,34 @@
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cached, hasId, type Reader} from '#core'
-import {sum} from '#lib'
+import {idsOf, sum} from '#lib'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService, postedOn} from '#modules/personnel'
 import {deletedOfYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {findDocument, readRequests} from '../document/document.store.ts'
+import {planMatter} from '../document/document.ts'
 import {planSubject} from '../plan/plan.ts'
+import {reportingDay} from './year.ts'
 
 export type Year = {unitId: string; fiscalYear: number}
 
-const unitsOf = (db: Reader, {unitId}: Year) => db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
+const unitsOf = (db: Reader, {unitId}: Pick<Year, 'unitId'>) =>
+  db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
 
 const staffOf = (db: Reader, year: Year) =>
   db.selectFrom('official').where('official.unitId', 'in', unitsOf(db, year)).where('status', '!=', leftService)
+
+/** The ids of the officials who served in a province on a day, whoever has come or gone since. */
+export const staffOn = cached(async (db: Reader, unitId: string, day: Day) => {
+  const units = idsOf(await unitsOf(db, {unitId}).execute())
+  return new Set(idsOf(await postedOn(db, units, day)))
+})
+
+export const readPlanRequests = async (db: Reader, {unitId, fiscalYear}: Year) =>
+  readRequests(db, await findDocument(db, {unitId, matter: planMatter, year: fiscalYear}))
 
 export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
   db
@@ -26,7 +39,7 @@ export const yearPlanOf = (db: Reader, {unitId, fiscalYear}: Year) =>
     .where('fiscalYear', '=', fiscalYear)
     .executeTakeFirst()
 
-/** The day from which a year had both its aims and a course that is not cancelled. */
+/** The day of the plan's first approval, or else the day from which it had its aims and a course that is not cancelled. */
 export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
   const plan = await yearPlanOf(db, year)
   const course = await db
@@ -38,25 +51,25 @@ export const plannedOn: Completion['dayOf'] = async (db, year, earlier) => {
     .limit(1)
     .executeTakeFirst()
   if (!plan || !course) return null
-  return (
-    plan.approvedOn ?? earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
-  )
+  const {approved} = await readPlanRequests(db, year)
+  const [approvedOn] = [plan.approvedOn, approved.at(-1)?.closedOn].filter(Boolean).sort()
+  return approvedOn ?? earlier ?? bangkokDay(plan.recordedAt > course.recordedAt ? plan.recordedAt : course.recordedAt)
 }
 
 /**
  * The needs of a year come from each person's last appraisal of the year before; in an office's first year with
- * appraisals, from those of the year itself. People who have left are not counted, and nobody is once a round of that
- * year is destroyed.
+ * appraisals, from those of the year itself. People who left before the year began are not counted, and a later
+ * departure changes nothing. Nobody is counted once a round of the appraisals' year is destroyed.
  */
 export const needsOf = (db: Reader, ability: Ability | null, {unitId, fiscalYear}: Year, today: Day) =>
-  needs(db, ability, unitId, fiscalYear, today)
+  needs(db, ability, unitId, fiscalYear, reportingDay(fiscalYear, today))
 
 const needs = cached(async (db: Reader, ability: Ability | null, unitId: string, fiscalYear: number, today: Day) => {
   const year = {unitId, fiscalYear}
   const appraisalsIn = (fiscalYear: number) =>
     toldAppraisals(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
-      .where(({ref}) => hasId(staffOf(db, year).select('official.id'), ref('appraisal.officialId')))
+      .where('appraisalRound.unitId', 'in', unitsOf(db, year))
   const hasEarlier = await appraisalsIn(year.fiscalYear - 1)
     .select('appraisal.id')
     .limit(1)
@@ -78,11 +91,19 @@ const needs = cached(async (db: Reader, ability: Ability | null, unitId: string,
   const least = await readSetting(db, 'development.gapBelow', today)
   if (await hasDestroyedRound(db, from)) return {from, least, gone: true, appraised: 0, gaps: [], all: []}
   const [all, gaps, wishes] = await Promise.all([
-    forms.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
+    forms.select('appraisal.officialId').execute(),
     gapsIn(forms, least).select(['appraisalItem.name as need', 'appraisal.officialId']).execute(),
     wishesIn(forms).select(['appraisalDevelopment.need', 'appraisal.officialId']).execute(),
   ])
-  return {from, least, appraised: Number(all.count), gaps: counted(gaps), all: counted([...gaps, ...wishes])}
+  const staff = from < fiscalYear ? await staffOn(db, unitId, fiscalYearStart(fiscalYear)) : null
+  const hasServed = ({officialId}: {officialId: string}) => staff?.has(officialId) ?? true
+  return {
+    from,
+    least,
+    appraised: all.filter(hasServed).length,
+    gaps: counted(gaps.filter(hasServed)),
+    all: counted([...gaps, ...wishes].filter(hasServed)),
+  }
 })
 
 const counted = (rows: {need: string; officialId: string}[]) =>
@@ -154,9 +175,7 @@ const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number,
   const year = {unitId, fiscalYear}
   const end = fiscalYearEnd(year.fiscalYear)
   if (isOver) {
-    // those who served on its last day, whoever has come or gone since
-    const units = (await unitsOf(db, year).execute()).map(({id}) => id)
-    const served = new Set((await postedOn(db, units, end)).map(({id}) => id))
+    const served = await staffOn(db, unitId, end)
     const all = await hoursIn(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
     return {hours: new Map([...all].filter(([id]) => served.has(id))), people: {count: served.size}}
   }
@@ -177,7 +196,7 @@ const figures = cached(async (db: Reader, unitId: string, fiscalYear: number, to
   const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
     yearPlanOf(db, year),
     coursesOf(db, year),
-    measuresOn(db, end < today ? end : today),
+    measuresOn(db, reportingDay(fiscalYear, today)),
     staffHours(db, unitId, fiscalYear, end < today),
     db
       .selectFrom('individualPlan')

@@ -3,6 +3,7 @@
 import {entity, namesFrom, type Reader, translator} from '#core'
 import {conflict} from '#lib'
 import {dutyOfYear, insiders} from '#modules/duties'
+import {type Day, fiscalYearEnd} from '#thai'
 
 declare module '#core' {
   interface Permissions {
@@ -31,6 +32,10 @@ export const keepers = ['hr-head', 'hr-officer'] as const
 export const yearSubject = 'DevelopmentYear'
 export const developmentPath = '/duties/development'
 export const yearPath = (fiscalYear: number, page = ''): string => `${developmentPath}${page}?year=${fiscalYear}`
+
+/** Returns the day whose staff, names and settings apply to a year: today, or the last day of a year that is over. */
+export const reportingDay = (fiscalYear: number, today: Day): Day =>
+  fiscalYearEnd(fiscalYear) < today ? fiscalYearEnd(fiscalYear) : today
 
 export const years = entity('developmentYear', {
   subject: yearSubject,

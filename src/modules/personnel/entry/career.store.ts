@@ -3,13 +3,17 @@
 import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
 import {idsOf} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
+import {standingOn} from '../official/moment/moment.store.ts'
 import {postName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
 import {type Break, breaksOf} from '../official/tenure/index.ts'
 
 export type Career = {
   id: string
+  /** The present unit, which decides who may act on the file. */
   unitId: string
+  /** The unit on the past day for which the career was read. */
+  formerUnitId?: string | undefined
   name: string
   post: string
   personnelType: string
@@ -30,8 +34,13 @@ export type Career = {
 /** So many files are read at once; between them other pages are answered. */
 const atOnce = 200
 
-/** In the order of their names. */
-export async function careersFor(db: Reader, rows: SqlCondition, among?: string[]): Promise<AsyncIterable<Career>> {
+/** Reads careers in the order of names. With a past day `on`, everything but name and decorations is as of that day. */
+export async function careersFor(
+  db: Reader,
+  rows: SqlCondition,
+  among?: string[],
+  on?: Day,
+): Promise<AsyncIterable<Career>> {
   const officials = await db
     .selectFrom('official')
     .select('id')
@@ -40,17 +49,17 @@ export async function careersFor(db: Reader, rows: SqlCondition, among?: string[
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  return inTurns(db, idsOf(officials))
+  return inTurns(db, idsOf(officials), on)
 }
 
-async function* inTurns(db: Reader, ids: string[]): AsyncGenerator<Career> {
+async function* inTurns(db: Reader, ids: string[], on?: Day): AsyncGenerator<Career> {
   for (let at = 0; at < ids.length; at += atOnce) {
     await yieldToEventLoop()
-    yield* await careersOf(db, ids.slice(at, at + atOnce))
+    yield* await careersOf(db, ids.slice(at, at + atOnce), on)
   }
 }
 
-async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
+async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]> {
   const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
@@ -84,12 +93,19 @@ async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
       .where('kind', 'in', ['decoration', 'penalty', 'contract'])
       .execute(),
   ])
-  const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
+  const byOfficial = <Row extends {officialId: string; validFrom: Day | null; kind?: string}>(rows: Row[]) =>
+    Map.groupBy(
+      rows.filter(({validFrom, kind}) => !on || kind === 'decoration' || (validFrom ?? '') <= on),
+      ({officialId}) => officialId,
+    )
+  const standings = new Map((on ? await standingOn(db, officials, on) : officials).map((row) => [row.id, row]))
   const posted = byOfficial(postings)
   const paid = byOfficial(salaries)
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
-  return officials.map((row) => {
+  return officials.map((present) => {
+    // An official who entered the service later has no standing on that day.
+    const row = standings.get(present.id) ?? {...present, status: leftService}
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
         .filter((entry) => entry.kind === kind)
@@ -103,7 +119,8 @@ async function careersOf(db: Reader, ids: string[]): Promise<Career[]> {
       .flatMap((each) => each.validFrom ?? each.positionSince ?? [])
     return {
       id: row.id,
-      unitId: row.unitId,
+      unitId: present.unitId,
+      formerUnitId: on && row.unitId,
       name: fullName(row),
       post: postName(row),
       personnelType: row.personnelType,

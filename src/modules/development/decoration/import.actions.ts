@@ -1,0 +1,109 @@
+// Imports the decorations that officials received earlier. Each row of the table is one decoration.
+import {type Caller, can, type Deps} from '#core'
+import {forbidden} from '#lib'
+import {type TableForm, vocabularyOf} from '#lib/tables'
+import {
+  decorationNames,
+  isOwnFile,
+  lockDecorations,
+  officialFinder,
+  personColumns,
+  unitDirectory,
+} from '#modules/personnel'
+import {differingFields, type Intake, wholeTable} from '#services/imports'
+import {addYears, type Day} from '#thai'
+import {field, parseFields} from '#web'
+import {problemAt} from '#web/fields'
+import {officialsOf} from '../names.store.ts'
+import {decorationsPath} from './decoration.ts'
+import {usualName} from './reach.ts'
+
+export const importPath = `${decorationsPath}/import`
+export const maxRows = 5000
+/** A year of two digits is read as one of so many past years. */
+const maxCareerYears = 50
+
+const commonSpellings = [
+  ['มงกุฎ', 'มงกุฏ'],
+  ['จัตุร', 'จตุร'],
+  ['ทวีติ', 'ทวิติ'],
+  ['ตริตา', 'ตริยา'],
+  ['จักรพรรดิ', 'จักรพรรดิ์'],
+  ['เหรียญจักร', 'จักร'],
+] as const
+
+/** Lists the ways to write a class: its name, its abbreviation, or both in either order. */
+function listSpellings(decoration: string): string[] {
+  const [name = '', abbreviation = ''] = decoration.split(' ')
+  const names = new Set([name])
+  for (const [usual, other] of commonSpellings) for (const each of [...names]) names.add(each.replace(usual, other))
+  return [abbreviation, ...[...names].flatMap((each) => [each, each + abbreviation, abbreviation + each])].flatMap(
+    (each) => [each, `ชั้น${each}`],
+  )
+}
+
+const tableForm = (today: Day): TableForm => ({
+  name: 'decorations',
+  people: true,
+  mostRows: maxRows,
+  columns: [
+    ...personColumns,
+    {
+      field: 'decoration',
+      heading: 'ชั้นตรา',
+      also: [/^(ชั้น(ตรา)?|(ชื่อ|ชั้น(ตรา)?)?เครื่องราช(อิสริยาภรณ์)?)(ที่ได้รับ)?(พระราชทาน)?(ล่าสุด|สูงสุด)?$/],
+      kind: vocabularyOf(
+        'decoration',
+        decorationNames.map((name) => ({value: name, label: name, also: listSpellings(name)})),
+      ),
+      needed: true,
+    },
+    {
+      field: 'validFrom',
+      heading: 'วันที่ได้รับพระราชทาน',
+      also: [/^(วัน(เดือนปี)?|วดป)(ที่)?(ได้รับ)?(พระราชทาน)?$/, 'ได้รับเมื่อ'],
+      kind: 'day',
+      needed: true,
+      fits: (day) => addYears(today, -maxCareerYears) <= day && day <= today,
+    },
+    {field: 'gazette', heading: 'ราชกิจจานุเบกษา', also: ['ราชกิจจา', 'เล่ม/ตอน'], kind: 'any'},
+  ],
+})
+
+const rowFields = {decoration: field.text(255), validFrom: field.date(), gazette: field.text(255, {optional: true})}
+
+/** A class is granted only once, so a row is known if the official's file has its class. @throws Refusal forbidden */
+export async function decorationsIntake(
+  {db, keys, clock}: Deps,
+  {ability}: Caller,
+): Promise<Intake & {form: TableForm}> {
+  const mayEdit = (unitId = '') => can(ability, 'edit', 'DecorationProposal', {unitId})
+  const unit = [...(await unitDirectory(db)).values()].find(({id}) => mayEdit(id))
+  if (!unit) throw forbidden()
+  const form = tableForm(clock.today())
+  return {
+    office: {area: 'personnel', unitId: unit.id},
+    from: {label: 'decoration.form.import.title', href: importPath},
+    form,
+    atOnce: true,
+    async take(tx, _, table) {
+      const findOfficial = await officialFinder(tx.db, keys, table.rows, {
+        provinceId: unit.provinceId,
+        includes: async (id) => mayEdit((await officialsOf(tx.db, [id])).get(id)?.unitId),
+        unknown: 'decoration.problem.unknown',
+      })
+      const added = await wholeTable(table, form.columns, async (values) => {
+        const {decoration, validFrom, gazette} = parseFields(rowFields, values)
+        const officialId = await findOfficial(values)
+        if (typeof officialId !== 'string') return {unmatched: officialId}
+        if (await isOwnFile(tx, officialId)) return {skipped: problemAt('name', 'decoration.problem.own')}
+        const {entries, addDecoration} = await lockDecorations(tx, keys, officialId)
+        const entry = entries.find(({details}) => usualName(String(details.decoration)) === decoration)
+        if (entry) return {known: differingFields({validFrom, gazette}, {...entry, ...entry.details})}
+        await addDecoration({decoration, validFrom, gazette})
+        return {data: officialId}
+      })
+      return {location: decorationsPath, flash: {key: 'decoration.form.import.said', values: {count: added.length}}}
+    },
+  }
+}

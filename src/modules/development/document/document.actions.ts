@@ -1,0 +1,99 @@
+import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
+import {conflict, invalid, invalidField} from '#lib'
+import {
+  type approvalFields,
+  approvalPower,
+  correctEarlierApproval,
+  propose,
+  type Routing,
+  withdrawEarlierApproval,
+} from '#services/approvals'
+import {archiveIssued} from '#services/documents'
+import {markFromPaper, type PaperAct} from '#services/from-paper'
+import type {Input} from '#web'
+import {problemAt} from '#web/fields'
+import {listedProposals} from '../decoration/decoration.store.ts'
+import {yearPlanOf} from '../year/year.store.ts'
+import {documentTemplate} from './document.paper.ts'
+import {findDocument, readRequests} from './document.store.ts'
+import {type DocumentKey, documentSubject, documents, planMatter, signedAct} from './document.ts'
+
+/** Returns the id of a year's document, which is created if it does not exist. @throws Refusal forbidden */
+export async function beginDocument(tx: Tx, key: DocumentKey): Promise<string> {
+  tx.require('propose', documentSubject, key)
+  const existing = await findDocument(tx.db, key)
+  const execute = () => documents.add(tx, null, key, 'begun')
+  return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
+}
+
+async function assertHasContent(db: Reader, {unitId, matter, year}: DocumentKey): Promise<void> {
+  if (matter === planMatter) {
+    if (!(await yearPlanOf(db, {unitId, fiscalYear: year}))) throw conflict('developmentDocument.problem.noAims')
+  } else if ((await listedProposals(db, unitId, year)).length === 0)
+    throw conflict('developmentDocument.problem.nobody')
+}
+
+/** `earlier` is the paper on which the document was already signed. */
+type Proposal = Routing & {earlier?: Input<typeof approvalFields>}
+
+/**
+ * Proposes the document as its records stand. After an approval this is an amendment, and `note` must give the reason.
+ * @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
+ */
+export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
+  const document = await documents.lockForUpdate(tx, id, 'propose', null)
+  const {open, approved} = await readRequests(tx.db, document)
+  if (open) throw conflict('decision.problem.onItsWay')
+  await assertHasContent(tx.db, document)
+  const {earlier, note} = input
+  const day = approved[0]?.closedOn
+  const problems = [
+    ...(day && !note ? [problemAt('note', 'form.required')] : []),
+    ...(day && earlier && earlier.doneOn < day
+      ? [problemAt('doneOn', 'developmentDocument.problem.early', {day})]
+      : []),
+  ]
+  if (problems.length > 0) throw invalid(problems)
+  documents.tell(tx, document, 'proposed', note ? {reason: note} : {})
+  if (earlier) await markFromPaper(tx, deps, signedAct, {subjectId: id, unitId: document.unitId}, earlier)
+  return propose(tx, deps, {...input, matter: document.matter, subjectId: id})
+}
+
+/** Records that a request ended without approval. If its text was archived, the previous approved text is current again. */
+export async function restoreApproval(tx: Tx, deps: Deps, id: string): Promise<void> {
+  const document = await documents.locked(tx, id, null)
+  const on = (await readRequests(tx.db, document)).approved[0]?.closedOn
+  if (on) await archiveIssued(tx, deps, documentTemplate(document.matter), id, {on})
+  documents.tell(tx, document, 'returned')
+}
+
+/** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
+async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
+  const document = await documents.locked(tx, entry.subjectId, null)
+  const {all, open, approved} = await readRequests(tx.db, document)
+  // Ids ascend, and a paper entry is written just before its request.
+  const request = all.findLast(({id}) => id > entry.id)
+  if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
+  return {document, decisionId: request.id, previousDay: approved[1]?.closedOn}
+}
+
+export const documentSigned: PaperAct = {
+  label: 'developmentDocument.signedAct',
+  subject: documentSubject,
+  async power(typing, actedOn) {
+    const document = await findDocument(typing.db, {id: actedOn.subjectId})
+    return approvalPower(document?.matter ?? planMatter)(typing, actedOn)
+  },
+  mayKeep: async (db, ability, {subjectId}) => Boolean(await documents.one(db, ability, subjectId)),
+  async correct(tx, entry, facts, deps) {
+    const {document, decisionId, previousDay: day} = await lockPaperApproval(tx, entry)
+    if (day && facts.doneOn < day) throw invalidField('doneOn', 'developmentDocument.problem.early', {day})
+    await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
+    documents.tell(tx, document, 'approved')
+  },
+  async withdraw(tx, entry, reason, deps) {
+    const {decisionId} = await lockPaperApproval(tx, entry)
+    await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
+    await restoreApproval(tx, deps, entry.subjectId)
+  },
+}

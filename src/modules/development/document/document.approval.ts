@@ -1,0 +1,59 @@
+// The development plan and the decorations list on the approval route.
+import {namedOfficials} from '#modules/personnel'
+import type {ApprovalKind} from '#services/approvals'
+import {isSamePerson} from '#services/from-paper'
+import {listedProposals} from '../decoration/decoration.store.ts'
+import {citation} from '../decoration/reach.ts'
+import {proposeDocument, restoreApproval} from './document.actions.ts'
+import {buildSheet, documentTemplate, printView, readFrozenText, requireAuthor} from './document.paper.ts'
+import {findDocument, readRequests} from './document.store.ts'
+import {drawDocument} from './document.text.ts'
+import {documentPath, documentSubject, documents, listMatter, type Matter, planMatter} from './document.ts'
+
+const governor = {office: 'governor', kind: 'decision'} as const
+
+const approvalKind = (matter: Matter): ApprovalKind => ({
+  label: `developmentDocument.matter.${matter}`,
+  subject: documentSubject,
+  routes: [
+    {
+      id: 'head-of-office',
+      label: 'developmentDocument.route.head',
+      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+    },
+    {id: 'governor', label: 'developmentDocument.route.governor', steps: [governor]},
+  ],
+  href: documentPath,
+  draw: drawDocument,
+  propose: proposeDocument,
+  requireAuthor,
+  printed: documentTemplate(matter),
+  async toSign(db, id, signature) {
+    const {open} = await readRequests(db, {id})
+    return open ? {view: printView, model: buildSheet(id, readFrozenText(open), signature)} : null
+  },
+  async ended(tx, id, {state}, deps) {
+    if (state !== 'approved') return restoreApproval(tx, deps, id)
+    documents.tell(tx, await documents.locked(tx, id, null), 'approved')
+  },
+  reopen: async (tx, id) => documents.tell(tx, await documents.locked(tx, id, null), 'proposed'),
+})
+
+export const documentApprovals: Record<Matter, ApprovalKind> = {
+  [planMatter]: {...approvalKind(planMatter), covers: 'ร่างแผนพัฒนาบุคลากร'},
+  [listMatter]: {
+    ...approvalKind(listMatter),
+    covers: 'ร่างบัญชีรายชื่อ',
+    doubt: async (_db, _id, t) =>
+      citation.certainty === 'confirmed'
+        ? undefined
+        : t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
+    // A governor who is on the list may sign it, because the list grants nothing. A listed typist needs a second person.
+    async stake({db, actor}, id) {
+      const document = await findDocument(db, {id})
+      const proposals = document ? await listedProposals(db, document.unitId, document.year) : []
+      const people = await namedOfficials(db, ['', ...proposals.map(({officialId}) => officialId)])
+      return {isOwnMatter: people.some((person) => isSamePerson(person, actor))}
+    },
+  },
+}

@@ -1,0 +1,94 @@
+// Builds the text of the development plan and of the decorations list from the records of their year.
+import {inBatches, type Reader, translator} from '#core'
+import {directoryOn, type PostHeld, postsHeldOn} from '#modules/personnel'
+import {type ApprovalKind, cell, type DocumentBlock, figure, heading, lines, nameFreezer} from '#services/approvals'
+import {shippedBody} from '#services/documents'
+import type {Block} from '#services/live-pages'
+import {fiscalYearEnd} from '#thai'
+import {listedProposals} from '../decoration/decoration.store.ts'
+import {referenceDay} from '../decoration/list.ts'
+import {readPlanSections} from '../year/year.live.ts'
+import {findDocument, readRequests} from './document.store.ts'
+import {type DocumentKey, documentTitle, planMatter} from './document.ts'
+
+type FreezeName = ReturnType<typeof nameFreezer>['say']
+
+const convertBlocks = (blocks: Block[] = []): DocumentBlock[] =>
+  blocks.flatMap(({heading: title, text = null, table}) => [
+    ...(title ? [heading(title)] : []),
+    ...lines(text),
+    ...(table ? [{kind: 'table' as const, head: table.head.map(cell), rows: table.rows.map(convertRow)}] : []),
+  ])
+
+const convertRow = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? figure(text) : cell(text)))
+
+async function buildPlan(db: Reader, {unitId, matter, year}: DocumentKey, province: string) {
+  const sections = await readPlanSections(db, {unitId, fiscalYear: year}, fiscalYearEnd(year), translator('th'))
+  return shippedBody({
+    kind: matter,
+    unitId,
+    shipped: `
+      {จังหวัด}กำหนดแผนพัฒนาบุคลากร ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ดังนี้
+      {เป้าหมาย}
+      {ความจำเป็น}
+      {หลักสูตร}
+      {งบประมาณ}
+      {เกณฑ์วัดผล}`,
+    required: {
+      เป้าหมาย: convertBlocks(sections?.aims),
+      หลักสูตร: convertBlocks(sections?.courses),
+      งบประมาณ: convertBlocks(sections?.budget),
+    },
+    optional: {
+      จังหวัด: province,
+      ปีงบประมาณ: String(year),
+      ความจำเป็น: convertBlocks(sections?.needs),
+      เกณฑ์วัดผล: convertBlocks(sections?.measures),
+    },
+  })
+}
+
+async function buildList(db: Reader, {unitId, matter, year}: DocumentKey, province: string, freezeName: FreezeName) {
+  const day = referenceDay(year)
+  const proposals = await listedProposals(db, unitId, year)
+  const posts = new Map<string, PostHeld>()
+  await inBatches(
+    proposals.map(({officialId}) => officialId),
+    async (ids) => {
+      for (const post of await postsHeldOn(db, ids, day)) posts.set(post.officialId, post)
+    },
+  )
+  const units = await directoryOn(db, day)
+  const rows = proposals.map(({officialId, decoration, ground}) => {
+    const {name = '', post, agencyId = ''} = posts.get(officialId) ?? {}
+    const officeId = units.get(agencyId)?.officeId ?? agencyId
+    const office = freezeName(officeId, units.get(officeId)?.name ?? '')
+    return [freezeName(officialId, name), `${post ?? ''} ${office}`.trim(), decoration, ground ?? '-']
+  })
+  const table = {
+    head: ['ลำดับ', 'ชื่อ-นามสกุล', 'ตำแหน่งและสังกัด', 'ชั้นที่ขอ', 'หมายเหตุ'],
+    rows: rows.map((row, at) => [String(at + 1), ...row]),
+  }
+  return shippedBody({
+    kind: matter,
+    unitId,
+    shipped: `
+      {จังหวัด}เสนอรายชื่อเพื่อขอพระราชทานเครื่องราชอิสริยาภรณ์ ประจำปี พ.ศ. {ปี} จำนวน {จำนวนราย} ราย ดังนี้
+      {บัญชีรายชื่อ}`,
+    required: {บัญชีรายชื่อ: convertBlocks([{table}])},
+    optional: {จังหวัด: province, ปี: String(year), จำนวนราย: String(posts.size)},
+  })
+}
+
+export const drawDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {
+  const document = await findDocument(db, {id})
+  if (!document) return null
+  const {unitId, matter} = document
+  const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
+  const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+  const body = await (matter === planMatter ? buildPlan : buildList)(db, document, province, freezeName)
+  // The number is frozen so that a request does not count its own approval.
+  const amendment = freezeName('amendment', String((await readRequests(db, document)).approved.length))
+  const title = documentTitle(document) + (amendment === '0' ? '' : ` (ฉบับแก้ไข ครั้งที่ ${amendment})`)
+  return {unitId, unitName: province, title, amount: null, names, ...body}
+}

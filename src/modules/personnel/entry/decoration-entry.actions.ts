@@ -1,0 +1,26 @@
+// Records a decoration that an official received earlier, through the checks and the action of the entry's form.
+import type {Tx} from '#core'
+import {invalid, type Keys, orNotFound} from '#lib'
+import type {Day} from '#thai'
+import {lockVisibleOfficial} from '../official/official-file.store.ts'
+import {recordEntry} from './entry.actions.ts'
+import {entriesOfKind} from './entry.store.ts'
+import {checkEntry} from './entry-input.ts'
+import {type EntryKind, entryKind} from './entry-kind.ts'
+
+type Decoration = {decoration: string; validFrom: Day; gazette: string | null}
+
+/** Locks an official's file and returns its decorations, with a function that adds one. @throws Refusal not-found */
+export async function lockDecorations(tx: Tx, keys: Keys, officialId: string) {
+  const kind = entryKind('decoration') as EntryKind
+  const {birthDate} = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
+  return {
+    entries: (await entriesOfKind(tx.db, [officialId], kind.name)).get(officialId) ?? [],
+    /** @throws Refusal forbidden, invalid */
+    async addDecoration({validFrom, ...details}: Decoration): Promise<void> {
+      const problems = checkEntry(kind, {validFrom}, {birthDate, today: tx.today})
+      if (problems.length > 0) throw invalid(problems)
+      await recordEntry(tx, {officialId, kind}, {input: {validFrom, validTo: null, details}, uploads: [], keys})
+    },
+  }
+}

@@ -1,0 +1,49 @@
+import test from 'ava'
+import {serviceMedal} from '#modules/personnel'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
+
+const importPath = '/duties/decorations/import'
+const table = (...rows: string[]) => ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', ...rows.map((row) => `นายสมชาย ใจดี,${row}`)]
+
+test('another class needs a reason and a colleague, and the medal needs no row of its own', async (t) => {
+  const {deps, hr, as, official} = await hrDesk(t)
+  const path = '/duties/decorations?view=reach'
+  const choice = {ids: `${official.id}-order`, decoration: serviceMedal, ground: 'นับเวลาราชการทหาร'}
+  for (const missing of ['ground', 'decoration']) t.is((await hr.post(path, {...choice, [missing]: ''})).status, 422)
+  for (const self of [{officialId: official.id}, {name: 'สมชาย ใจดี'}])
+    t.is((await (await as({roles: ['hr-officer'], ...self})).post(path, choice)).status, 409)
+  t.is((await hr.post(path, choice)).status, 303)
+  t.is((await hr.post(path, choice)).status, 422)
+  t.like(await deps.db.selectFrom('decorationProposal').selectAll().execute(), [
+    {family: 'medal', ground: choice.ground},
+  ])
+})
+
+test('earlier decorations are imported once, in the spellings that offices use', async (t) => {
+  const {deps, hr} = await hrDesk(t)
+  const rows = table('บม,5 ธ.ค. 2556', 'จตุรถาภรณ์มงกุฏไทย,๕/๑๒/๒๕๕๘', 'ต.ช. (ตริตาภรณ์ช้างเผือก),28/7/2563', 'ต.ช,28/7/2563')
+  const preview = await previewOf(hr, importPath, rows)
+  t.like(preview, {taken: 3, rows: {known: [5]}})
+  await preview.confirm()
+  t.like(await previewOf(hr, importPath, rows), {taken: 0})
+  t.like(await previewOf(hr, importPath, table('บ.ม.,5/12/2557')), {taken: 0, rows: {differs: [2]}})
+  const entries = await deps.db
+    .selectFrom('officialEntry')
+    .selectAll()
+    .where('kind', '=', 'decoration')
+    .orderBy('validFrom')
+    .execute()
+  t.deepEqual(
+    entries.map(({validFrom, details}) => `${validFrom} ${JSON.parse(details).decoration}`),
+    ['2013-12-05 เบญจมาภรณ์มงกุฎไทย (บ.ม.)', '2015-12-05 จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', '2020-07-28 ตริตาภรณ์ช้างเผือก (ต.ช.)'],
+  )
+})
+
+test('the import names all wrong cells at once, and leaves out the row of its sender', async (t) => {
+  const {hr, as, official} = await hrDesk(t)
+  const {text} = await sendOnForm(hr, importPath, table('บ.ม.,28/7/2575', ',28/7/2560', 'ต.ม.,', 'ต.ช.,1/1/2520'))
+  t.regex(text, /แถว\D*2.*แถว\D*3.*แถว\D*4.*แถว\D*5/s)
+  const self = await as({roles: ['hr-officer'], officialId: official.id})
+  t.like(await previewOf(self, importPath, table('บ.ม.,28/7/2560')), {taken: 0, rows: {skipped: [2]}})
+})

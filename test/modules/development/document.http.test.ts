@@ -1,0 +1,104 @@
+import test, {type ExecutionContext} from 'ava'
+import {plannedOn} from '#modules/development/year/year.store.ts'
+import {fill} from '../../support/audit/audit-paper.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {course, development} from '../../support/development/development.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {awaitsComparison} from '../../support/personnel/comparison.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+
+const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}
+
+async function officeWithDocument(t: ExecutionContext, matter = 'development-plan') {
+  const desk = await hrDesk(t)
+  const governor = await desk.as({roles: ['governor'], name: 'นายเกรียง ไกรศรี'})
+  const path = await send(t, desk.hr, `${development}/documents/new?matter=${matter}&year=2570`)
+  return {
+    ...desk,
+    path,
+    propose: (note = '') => desk.hr.post(`${path}/proposal`, {route: 'governor', note}),
+    sign: ({location}: {location: string | null}) =>
+      governor.post(`${location?.split('?')[0]}/signature`, {outcome: 'approve', version: '1'}),
+    print: async (query = '') => (await desk.hr.get(`${path}/print?digits=arabic${query}`)).text,
+    setAims: (aims: string) => desk.send(`${development}/edit`, {aims, budget: '50000'}),
+  }
+}
+
+test('the plan is reworded, signed, frozen, and amended with a reason', async (t) => {
+  const {hr, path, page, send: sendForm, propose, sign, print, setAims} = await officeWithDocument(t)
+  t.is((await propose()).status, 409)
+  await setAims('พัฒนาทีม')
+  const editor = (await page(`${path}/proposal`)).callout.items[0].href
+  const {name, value} = (await page(editor)).form.list.find(({kind}: {kind: string}) => kind === 'textarea')
+  t.is((await sendForm(editor, {[name]: `${value}\nให้ทุกหน่วยงานร่วมมือ`})).status, 303)
+  const request = await propose()
+  t.is((await setAims('พัฒนาภาษา')).status, 409)
+  t.is((await sign(request)).status, 303)
+  t.is((await page(path)).changes, null)
+  t.is((await setAims('พัฒนาภาษา')).status, 303)
+  t.regex(await print(), /พัฒนาทีม.*ให้ทุกหน่วยงานร่วมมือ.*เกรียง/s)
+  t.regex(await print('&draft=1'), /พัฒนาภาษา/)
+  t.regex(JSON.stringify((await page(path)).changes), /พัฒนาภาษา/)
+  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.is((await propose()).status, 422)
+  t.is((await sign(await propose('นโยบายเปลี่ยน'))).status, 303)
+  t.regex(await print(), /ฉบับแก้ไข ครั้งที่ 1.*พัฒนาภาษา/s)
+  t.regex(await print('&edition=1'), /พัฒนาทีม/)
+  t.true((await print('&as=word')).startsWith('PK'))
+})
+
+test('an approval from paper counts from its own date, and can be corrected and withdrawn', async (t) => {
+  const {deps, hr, province, path, page, print, setAims} = await officeWithDocument(t)
+  await setAims('พัฒนาทีม')
+  await send(t, hr, `${development}/courses/new`, course())
+  const doneOn = () => plannedOn(deps.db, {unitId: province, fiscalYear: 2570}, null)
+  t.is((await fill(hr, `${path}/from-paper`, paper)).status, 303)
+  t.is(await doneOn(), '2026-11-20')
+  const marks = JSON.stringify((await page(path)).panels)
+  const link = (name: string) => new RegExp(`"${name}":"([^"]+)"`).exec(marks)?.[1] ?? ''
+  t.is((await fill(hr, link('correct'), {...paper, doneOn: '2/12/2569', reason: 'พิมพ์ผิด'}, [])).status, 303)
+  t.is(await doneOn(), '2026-12-02')
+  t.regex(await print(), /อดีต.*2.ธันวาคม/s)
+  t.is((await fill(hr, link('withdraw'), {reason: 'ผิดปี'}, [])).status, 303)
+  t.notRegex(await print(), /อดีต/)
+})
+
+test('a changed class stops the signature of the list, and the later steps need no amendment', async (t) => {
+  const {hr, path, page, official, propose, sign, print} = await officeWithDocument(t, 'decoration-list')
+  const step = (view: string, fields = {}) =>
+    send(t, hr, `/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
+  const choice = {step: 'change', decoration: 'ตริตาภรณ์ช้างเผือก (ต.ช.)', ground: 'ตามที่กรมแจ้ง'}
+  await step('reach', choice)
+  const request = await propose()
+  await step('proposed', {...choice, decoration: 'ทวีติยาภรณ์ช้างเผือก (ท.ช.)'})
+  t.is((await sign(request)).status, 409)
+  await step('proposed', choice)
+  t.is((await sign(request)).status, 303)
+  await step('proposed', {letter: 'มห 1', sentOn: '15/1/2570'})
+  await step('sent', {gazette: 'เล่ม 1', grantedOn: '15/1/2570'})
+  t.is((await page(path)).changes, null)
+  t.regex(await print(), /สมชาย.*ต\.ช\..*ตามที่กรมแจ้ง.*เกรียง/s)
+})
+
+test('a signed list that names its typist waits for a second person', async (t) => {
+  const {hr, as, path, treasury, official} = await officeWithDocument(t, 'decoration-list')
+  await send(t, hr, '/duties/decorations?view=reach', {ids: `${official.id}-order`})
+  const listed = await as({roles: ['hr-officer'], officialId: official.id})
+  t.true(awaitsComparison(await fill(listed, `${path}/from-paper`, paper)))
+  t.is((await fill(hr, `${path}/from-paper`, paper)).location?.split('?')[0], path)
+  t.is((await (await as({roles: ['hr-officer'], unitId: treasury})).get(`${path}/print`)).status, 404)
+})
+
+test('after an amendment from paper is withdrawn, the previous approved text is printed again', async (t) => {
+  const {hr, path, page, propose, sign, print, setAims} = await officeWithDocument(t)
+  await setAims('พัฒนาทีม')
+  await sign(await propose())
+  await setAims('พัฒนาภาษา')
+  const amendment = {...paper, note: 'นโยบายเปลี่ยน'}
+  t.is((await fill(hr, `${path}/from-paper`, amendment)).status, 422)
+  t.is((await fill(hr, `${path}/from-paper`, {...amendment, doneOn: '15/1/2570'})).status, 303)
+  t.regex(await print(), /พัฒนาภาษา/)
+  const [, withdrawal = ''] = /"withdraw":"([^"]+)"/.exec(JSON.stringify((await page(path)).panels)) ?? []
+  t.is((await fill(hr, withdrawal, {reason: 'ผิดปี'}, [])).status, 303)
+  t.regex(await print(), /พัฒนาทีม.*เกรียง/s)
+})

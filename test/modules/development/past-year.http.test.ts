@@ -1,0 +1,66 @@
+import test from 'ava'
+import type {Deps} from '#core'
+import {newId} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {needsOf} from '#modules/development/year/year.store.ts'
+import {atWork, leftService} from '#modules/personnel'
+import {send} from '../../support/committee/meetings.ts'
+import {appraisedOffice, course, development} from '../../support/development/development.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+
+async function retire({db, clock}: Deps, officialId: string, goneOn: string) {
+  const row = {officialId, pending: 0, recordedAt: clock.now()}
+  const statuses = [
+    {...row, id: newId(), validFrom: null, status: atWork},
+    {...row, id: newId(), validFrom: goneOn, status: leftService},
+  ]
+  await db.insertInto('officialStatus').values(statuses).execute()
+  await db.updateTable('official').set({status: leftService}).where('id', '=', officialId).execute()
+}
+
+for (const [goneOn, expected] of [
+  ['2027-10-01', [1, 0]],
+  ['2028-02-01', [1, 1]],
+  ['2028-10-01', [1, 1]],
+] as const)
+  test(`an official who is gone from ${goneOn} stays in the basis of the years of service`, async (t) => {
+    const {deps, official, tell} = await appraisedOffice(t)
+    await tell()
+    await retire(deps, official.id, goneOn)
+    const unitId = (await provinceUnit(deps.db)) ?? ''
+    const count = async (fiscalYear: number) =>
+      (await needsOf(deps.db, null, {unitId, fiscalYear}, '2029-01-10')).appraised
+    t.deepEqual([await count(2570), await count(2571)], [...expected])
+  })
+
+test('the course and the plan of a retired official can be typed late, for a year of service only', async (t) => {
+  const {deps, hr, official} = await hrDesk(t)
+  await retire(deps, official.id, '2026-10-01')
+  const names = {names: 'สมชาย ใจดี'}
+  for (const [day, year, status] of [
+    ['30/9/2569', 2569, 303],
+    ['1/10/2569', 2570, 422],
+  ] as const) {
+    const path = await send(t, hr, `${development}/courses/new`, course({startsOn: day, endsOn: day}))
+    t.is((await hr.post(`${path}/participants`, names)).status, status)
+    t.is((await hr.post(`${development}/plans/new?year=${year}`, names)).status, status)
+  }
+})
+
+test('a later move and retirement do not change the lists of a past year', async (t) => {
+  const {deps, hr, named, treasury, official, page, inForce} = await hrDesk(t)
+  await send(t, hr, `${development}/plans/new?year=2569`, {names: 'สมชาย ใจดี'})
+  async function readYear() {
+    const [plan] = (await page(`${development}/plans?year=2569`)).items
+    const {post, agency} = await page(`${plan.href}/print`)
+    const {items} = await page(`/duties/decorations?year=2569&view=reach&unit=${treasury}`)
+    return {unit: plan.under, post, agency, items}
+  }
+  const before = await readYear()
+  t.is(before.items.length, 1)
+  const toUnitId = named('สำนักงานจังหวัดมุกดาหาร').id
+  await inForce({kind: 'relocate'}, {toUnitId, toPositionTitle: 'นิติกร', toPositionNumber: '99'})
+  await deps.db.updateTable('individualPlan').set({unitId: toUnitId}).execute()
+  await retire(deps, official.id, '2027-01-12')
+  t.deepEqual(await readYear(), before)
+})
