@@ -96,6 +96,8 @@ export class Model {
   people: Person[] = []
   holders = new Map<Post, Person>()
   isMerged = false
+  /** Those who were told the result of an appraisal, by its fiscal year. */
+  appraised = new Map<number, Set<Person>>()
   auditsBegun = new Set<string>()
   papers: Paper[] = []
   /** By address. */

@@ -3,6 +3,8 @@ import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
 import {complaint} from './complaint.ts'
+import {decorations} from './decorations.ts'
+import {development} from './development.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
@@ -33,6 +35,8 @@ export const stories: Record<string, Entry> = {
   'winter audit': {story: audit('11-10', '12-10', '01-20')},
   'summer audit': {story: audit('06-10', '07-20', '09-01')},
   'annual report': {story: annualReport},
+  development: {story: development},
+  decorations: {story: decorations, spansYears: true},
   agreements: {story: agreements},
   complaint: {story: complaint},
   operating: {story: operating},

@@ -93,6 +93,8 @@ export async function* appraise(office: Office, dice: Dice, increaseFrom: Day): 
   await office.fill('hr', `${round}/honours`, {publishedOn: office.typedToday, number: announcementNumber(office)})
   duty.doneOn = office.today
   for (const href of [round, form, ofOfficer]) model.matters.delete(href)
+  for (const person of [accountant, ...scores.keys()])
+    model.appraised.getOrInsert(fiscalYearOf(startsOn), new Set()).add(person)
   office.note('appraisal round')
   return scores.set(accountant, level * 20)
 }

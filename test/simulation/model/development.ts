@@ -1,0 +1,68 @@
+// The figures of staff development and the classes of royal decorations, worked out from the stories' events.
+import {addDays, addMonths, type Day, dayIn} from './days.ts'
+import {salaryOn} from './law.ts'
+import {isHereOn, type Model, type Person, posts} from './records.ts'
+
+/** The office aims at ten days of six hours for each person. */
+const targetHours = 60
+
+export type DevelopmentYear = {
+  year: number
+  /** The courses that were held. */
+  courses: {hours: number; cost: number; passed: Person[]}[]
+  /** `hours` is known once the plan's only activity is done. */
+  plans: {person: Person; isAgreed: boolean; hours?: number}[]
+}
+
+/** A year's report counts the staff of 30 September, which includes those who are gone from 1 October. */
+export function calculateReport({people}: Model, {year, courses, plans}: DevelopmentYear) {
+  const staff = people.filter((person) => isHereOn(person, dayIn(year, '09-30')))
+  const totals = staff.map((person) =>
+    [
+      ...courses.filter(({passed}) => passed.includes(person)),
+      ...plans.filter((plan) => plan.person === person),
+    ].reduce((sum, {hours = 0}) => sum + hours, 0),
+  )
+  return {
+    staff: staff.length,
+    developed: totals.filter((hours) => hours > 0).length,
+    reached: totals.filter((hours) => hours >= targetHours).length,
+    begun: plans.length,
+    agreed: plans.filter(({isAgreed}) => isAgreed).length,
+    done: plans.filter(({hours}) => hours).length,
+    spent: courses.reduce((sum, {cost}) => sum + cost, 0),
+  }
+}
+
+/** A plan rests on last year's appraisals of those who still served when its year began, or else on its own year's. */
+export function countPlanBasis({appraised}: Model, year: number): number {
+  const lastYear = appraised.get(year - 1)
+  if (!lastYear) return appraised.get(year)?.size ?? 0
+  return [...lastYear].filter((person) => isHereOn(person, dayIn(year, '10-01'))).length
+}
+
+/** From the lowest class to the highest. */
+export const classes = ['จ.ม.', 'จ.ช.', 'ต.ม.', 'ต.ช.', 'ท.ม.', 'ท.ช.', 'ป.ม.']
+
+/** The calendar year in which a person received each class. */
+export type Grants = Map<string, number>
+
+/**
+ * Returns the class that a person reaches in a calendar year, or null. Years must be full 60 days before 28 July.
+ * The person has held one level since `recordsBegin`, the first day for which the file shows a salary.
+ */
+export function calculateClass(person: Person, grants: Grants, year: number, recordsBegin: Day): string | null {
+  const countedOn = addDays(dayIn(year, '07-28'), -60)
+  const hasFiveYearsSince = (day: Day) => addDays(addMonths(day, 60), -1) <= countedOn
+  const hasHeldFiveYears = (name: string) => (grants.get(name) ?? year) + 5 <= year
+  if (!hasFiveYearsSince(person.enteredOn) || Math.max(...grants.values()) >= year - 1) return null
+  const salary = salaryOn(person, countedOn)
+  const wellPaidClass = hasFiveYearsSince(recordsBegin) || hasHeldFiveYears('ท.ม.') ? 'ท.ช.' : 'ท.ม.'
+  const byLevel: Record<string, string> = {
+    ปฏิบัติการ: 'ต.ม.',
+    ชำนาญการ: salary >= 22_140 ? wellPaidClass : 'ต.ช.',
+    ชำนาญการพิเศษ: salary >= 58_390 && hasHeldFiveYears('ท.ช.') ? 'ป.ม.' : 'ท.ช.',
+  }
+  const reached = byLevel[posts[person.post].level] ?? ''
+  return [...grants.keys()].every((name) => classes.indexOf(name) < classes.indexOf(reached)) ? reached : null
+}

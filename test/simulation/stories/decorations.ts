@@ -1,0 +1,86 @@
+// Three officials' royal decorations over the years: the import, each year's signed list, and the gazette after 30 September.
+import assert from 'node:assert/strict'
+import {decorationNames} from '#modules/personnel'
+import type {Dice} from '../dice.ts'
+import {dayIn, typed} from '../model/days.ts'
+import {calculateClass, classes, type Grants} from '../model/development.ts'
+import type {Person} from '../model/records.ts'
+import {type Fields, firstDay, type Office, type Steps, type Story, tableFile} from '../office.ts'
+import {approveDocument} from './development.ts'
+
+type Row = {id: string; cells: {text: string}[]}
+
+const root = '/duties/decorations'
+const listPath = (year: number, view: string) => `${root}?year=${year}&view=${view}`
+const rowId = ({officialId}: Person) => `${officialId}-order`
+
+/** Reads the abbreviation of each person's class in a view of the list, or null for a person who is not in that view. */
+async function readClasses(office: Office, year: number, view: string, people: Person[]) {
+  const rows = await office.items<Row>('officer', listPath(year, view))
+  return people.map(
+    (person) => /\((.*)\)/.exec(rows.find(({id}) => id === rowId(person))?.cells[2]?.text ?? '')?.[1] ?? null,
+  )
+}
+
+async function* playYear(office: Office, dice: Dice, year: number, files: Map<Person, Grants>): Steps {
+  const people = [...files.keys()]
+  const advance = (view: string, ticked: Person[], fields: Fields = {}) =>
+    office.post('officer', listPath(year, view), {ids: ticked.map(rowId), ...fields})
+  yield dayIn(year, '02-20')
+  const reached = [...files].map(([person, grants]) => calculateClass(person, grants, year, firstDay))
+  assert.deepEqual(await readClasses(office, year, 'reach', people), reached)
+  const proposed = new Map(people.flatMap((person, at) => (reached[at] ? [[person, reached[at]] as const] : [])))
+  if (proposed.size === 0) return
+  const listed = [...proposed.keys()]
+  const approve = (edition: number) =>
+    approveDocument(office, 'decoration-list', year, edition, [
+      `จำนวน ${listed.length} ราย`,
+      ...listed.map(({name}) => name),
+      ...proposed.values(),
+    ])
+  await advance('reach', listed)
+  await approve(1)
+
+  yield dayIn(year, '03-10')
+  const chosen = dice.pick(listed)
+  const lower = classes[classes.indexOf(proposed.get(chosen) ?? '') - 1] ?? ''
+  if (dice.chance(0.6) && !files.get(chosen)?.has(lower)) {
+    const decoration = decorationNames.find((name) => name.endsWith(`(${lower})`)) ?? ''
+    await advance('proposed', [chosen], {step: 'change', decoration, ground: 'ต้นสังกัดให้ขอตามลำดับชั้น'})
+    proposed.set(chosen, lower)
+    await approve(2)
+  }
+  await advance('proposed', listed, {letter: office.nextLetter(), sentOn: office.typedToday})
+
+  yield dayIn(year + 1, dice.pick(['10-20', '11-20', '01-20']))
+  for (const [person, name] of proposed) {
+    const isGranted = dice.chance(0.8)
+    const gazette = {gazette: `เล่ม ${office.nextNumber()}`, grantedOn: typed(dayIn(year, '07-28'))}
+    await advance('sent', [person], isGranted ? gazette : {step: 'drop', whyDropped: 'ไม่มีชื่อในประกาศ'})
+    if (isGranted) files.get(person)?.set(name, year)
+    office.note(isGranted ? 'decoration' : 'decoration not granted')
+  }
+  office.figures.set(`decorations of ${year}`, {
+    read: () => readClasses(office, year, 'announced', people),
+    expected: () =>
+      [...files.values()].map((grants) => [...grants].find(([, grantedIn]) => grantedIn === year)?.[0] ?? null),
+  })
+}
+
+export const decorations: Story = async function* (office, dice, firstYear) {
+  yield dayIn(firstYear, '12-10')
+  const files = new Map<Person, Grants>()
+  const rows = ['ชื่อ-สกุล,เครื่องราชฯ,วันที่ได้รับ']
+  for (const [post, name] of [
+    ['accountant', 'ต.ม.'],
+    ['senior', 'ต.ช.'],
+    ['engineer', 'จ.ม.'],
+  ] as const) {
+    const person = office.model.holder(post)
+    const year = firstYear - dice.between(1, 4)
+    files.set(person, new Map([[name, year]]))
+    rows.push(`${person.name},${name},28 ก.ค. ${year}`)
+  }
+  await office.post('officer', `${root}/import`, {}, tableFile(rows))
+  for (let year = firstYear; ; year++) yield* playYear(office, dice, year, files)
+}

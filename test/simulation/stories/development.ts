@@ -1,0 +1,138 @@
+// A year of staff development: the approved plan, individual plans, two courses, and the report that is read again for years.
+import {idIn} from '../../support/audit/audit-plans.ts'
+import type {Dice} from '../dice.ts'
+import {type Day, dayIn, printed, typed} from '../model/days.ts'
+import {calculateReport, countPlanBasis, type DevelopmentYear} from '../model/development.ts'
+import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+
+const root = '/duties/development'
+const title = 'การวิเคราะห์ข้อมูล'
+
+type Course = {href: string; hours: number}
+
+/** Has a year's plan or list approved. `edition` counts from 1, and `says` is what the signed document must contain. */
+export async function approveDocument(office: Office, matter: string, year: number, edition: number, says: string[]) {
+  const document = await office.post('hr', `${root}/documents/new?matter=${matter}&year=${year}`)
+  await office.sign('governor', await office.propose('hr', document, edition > 1 ? {note: 'ข้อมูลเปลี่ยนแปลง'} : {}))
+  const signature = [office.model.holder('governor').name, printed(office.today)]
+  await office.file('hr', `${document}/print?edition=${edition}`, [...says, ...signature])
+  office.note(`${edition > 1 ? 'amended' : 'approved'} ${matter}`)
+}
+
+async function planCourse(office: Office, dice: Dice, startsOn: Day): Promise<Course> {
+  const hours = dice.pick([18, 30, 42])
+  const days = {startsOn: typed(startsOn), endsOn: typed(workDayAfter(startsOn))}
+  const fields = {title, ...days, hours: String(hours), places: '5', budget: '20000'}
+  return {href: await office.fill('officer', `${root}/courses/new`, fields), hours}
+}
+
+/** Names the participants now, and records the results on `resultsOn`. The Chief may have retired by then. */
+async function* holdCourse(
+  office: Office,
+  dice: Dice,
+  events: DevelopmentYear,
+  {href, hours}: Course,
+  resultsOn: Day,
+): Steps {
+  const {model} = office
+  const people = (['accountant', 'engineer', 'chief', 'treasuryHead'] as const).map((post) => model.holder(post))
+  const nameParticipants = () =>
+    office.post('officer', `${href}/participants`, {names: people.map(({name}) => name).join('\n')})
+  const isNamedLate = dice.chance(0.5)
+  if (!isNamedLate) await nameParticipants()
+  model.matters.set(href, {title, list: root, owners: () => ['hr']})
+  yield resultsOn
+  if (isNamedLate) await nameParticipants()
+  const course = {hours, cost: 100 * dice.between(100, 220), passed: people}
+  await office.fill('officer', `${href}/results`, {cost: String(course.cost)})
+  events.courses.push(course)
+  model.matters.delete(href)
+  office.note('course')
+  if (!dice.chance(0.5)) return
+  yield workDayAfter(office.today)
+  const absent = dice.pick(people)
+  const {id} = await office.db
+    .selectFrom('courseParticipant')
+    .select('id')
+    .where(({and}) => and({courseId: idIn(href), officialId: absent.officialId}))
+    .executeTakeFirstOrThrow()
+  await office.fill('officer', `${href}/results`, {[`result-${id}`]: 'absent', reason: 'บันทึกผลผิดคน'})
+  course.passed = people.filter((person) => person !== absent)
+  office.note('corrected course result')
+}
+
+async function beginPlan(office: Office, dice: Dice, events: DevelopmentYear, post: 'accountant' | 'engineer') {
+  const {year} = events
+  const person = office.model.holder(post)
+  const href = await office.post('officer', `${root}/plans/new?year=${year}`, {names: person.name})
+  const activity = {need: title, way: 'หัวหน้าสอนงาน', method: 'others', startsOn: office.typedToday}
+  await office.fill('officer', `${href}/activities/new`, activity)
+  const plan: DevelopmentYear['plans'][number] = {person, isAgreed: dice.chance(0.8)}
+  if (plan.isAgreed) await office.fill('officer', `${href}/paper`, {signedOn: office.typedToday})
+  events.plans.push(plan)
+  office.model.matters.set(href, {title: person.name, list: `${root}/plans`, owners: () => ['hr']})
+  office.note('individual plan')
+  return {href, plan}
+}
+
+const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]?.replaceAll(',', '') ?? 0)
+
+function registerFigures(office: Office, events: DevelopmentYear): void {
+  const {year} = events
+  office.figures.set(`development report of ${year}`, {
+    async read() {
+      const text = await office.text('hr', `${root}/report/print?year=${year}`)
+      return {
+        staff: numberIn(text, /จำนวน(\d+)คน/),
+        developed: numberIn(text, /ได้รับการพัฒนา(\d+)คน/),
+        reached: numberIn(text, /ของสำนักงาน(\d+)คน/),
+        begun: numberIn(text, /เริ่มจัดทำ(\d+)แผน/),
+        agreed: numberIn(text, /บัญชาแล้ว(\d+)แผน/),
+        done: numberIn(text, /ครบแล้ว(\d+)แผน/),
+        spent: numberIn(text, /ใช้จ่ายแล้ว([\d,.]+)บาท/),
+      }
+    },
+    expected: () => calculateReport(office.model, events),
+  })
+  office.figures.set(`basis of the development plan of ${year}`, {
+    read: async () => numberIn((await office.read('observer', `${root}?year=${year}`)).needs.lead, /(\d+) คน/),
+    expected: () => countPlanBasis(office.model, year),
+  })
+}
+
+export const development: Story = async function* (office, dice, year) {
+  const events: DevelopmentYear = {year, courses: [], plans: []}
+  async function approveBudget(baht: number, edition: number) {
+    await office.fill('hr', `${root}/edit?year=${year}`, {aims: 'พัฒนาสมรรถนะที่ยังขาด', budget: String(baht)})
+    await approveDocument(office, 'development-plan', year, edition, [
+      title,
+      `งบประมาณของปี ${baht.toLocaleString('en')}`,
+    ])
+  }
+  yield dayIn(year, dice.pick(['11-10', '11-20', '12-10']))
+  const spring = await planCourse(office, dice, dayIn(year, '03-01'))
+  const autumn = await planCourse(office, dice, dayIn(year, '09-10'))
+  await approveBudget(1000 * dice.between(40, 60), 1)
+  yield dayIn(year, '12-20')
+  const plans = [await beginPlan(office, dice, events, 'accountant'), await beginPlan(office, dice, events, 'engineer')]
+  yield dayIn(year, '03-01')
+  if (dice.chance(0.2)) await office.fill('officer', `${spring.href}/cancellation`, {reason: 'วิทยากรติดราชการ'})
+  else yield* holdCourse(office, dice, events, spring, dayIn(year, '03-20'))
+  yield dayIn(year, '06-10')
+  if (dice.chance(0.5)) await approveBudget(1000 * dice.between(61, 80), 2)
+  yield dayIn(year, '09-10')
+  yield* holdCourse(office, dice, events, autumn, dayIn(year + 1, '10-10'))
+  for (const {href, plan} of plans) {
+    office.model.matters.delete(href)
+    if (!plan.isAgreed || dice.chance(0.2)) continue
+    const activity = office.db.selectFrom('planActivity').select('id').where('planId', '=', idIn(href))
+    const {id} = await activity.executeTakeFirstOrThrow()
+    plan.hours = dice.pick([11, 12, 30])
+    await office.fill('officer', `${href}/activities/${id}/follow-up`, {
+      progress: 'done',
+      result: 'ทำได้เอง',
+      hours: String(plan.hours),
+    })
+  }
+  registerFigures(office, events)
+}
