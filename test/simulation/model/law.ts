@@ -3,7 +3,7 @@ import {addDays, addMonths, type Day, dayIn, workingDays} from './days.ts'
 import {type Duty, type Leave, type Person, posts} from './records.ts'
 
 /** Working days, of which a morning is half. */
-function leaveDays({leaves}: Person, kinds: Leave['kind'][], from: Day, to: Day): number {
+function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], from: Day, to: Day): number {
   let sum = 0
   for (const leave of leaves.filter(({kind}) => kinds.includes(kind)))
     for (const day of workingDays(leave.from, leave.to))
@@ -11,7 +11,7 @@ function leaveDays({leaves}: Person, kinds: Leave['kind'][], from: Day, to: Day)
   return sum
 }
 
-export const leaveInYear = (person: Person, kind: Leave['kind'], year: number): number =>
+export const leaveInYear = (person: Pick<Person, 'leaves'>, kind: Leave['kind'], year: number): number =>
   leaveDays(person, [kind], dayIn(year, '10-01'), dayIn(year, '09-30'))
 
 /** With the ten new days at most 20, or 30 after ten unbroken years. */
@@ -68,7 +68,7 @@ export const duties = {
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
 
-export const isBreached = ({dueOn, doneOn}: Duty, today: Day): boolean => (doneOn ?? today) > dueOn
+export const isBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean => hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /** Each missed follow-up starts another round. The late follow-up ends the round that is running on its date. */
 export function withFurtherRounds(first: Duty, today: Day): Duty[] {

@@ -68,6 +68,18 @@ export const isHereOn = ({stays}: Person, day: Day): boolean =>
 export const isHereSince = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !leftOn)
 
+/** A government employee (พนักงานราชการ), who has neither a post of the simulation nor an account. */
+export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leaves'> & {
+  agency: Agency
+  /** The first day without a contract. */
+  leftOn?: Day
+  contracts: {from: Day; to: Day}[]
+  payGroup: 'services' | 'administration'
+  firstWage: number
+  /** The percentage of each yearly rise, in hundredths. */
+  rates: number[]
+}
+
 export type Paper = {
   href: string
   reader: Post
@@ -85,6 +97,8 @@ export type Duty = {
   rule: string
   dueOn: Day
   doneOn?: Day
+  /** The rule has a limit besides `dueOn`, such as an hour or an earlier step, and that limit was missed. */
+  hasMissedOtherLimit?: boolean
   /** Who sees the rule's results. */
   reader?: Post
   wasForecast?: true
@@ -94,6 +108,7 @@ export type Duty = {
 
 export class Model {
   people: Person[] = []
+  employees: Employee[] = []
   holders = new Map<Post, Person>()
   isMerged = false
   auditsBegun = new Set<string>()

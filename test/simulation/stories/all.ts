@@ -3,11 +3,15 @@ import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
 import {complaint} from './complaint.ts'
+import {control} from './control.ts'
+import {employees} from './employees.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
+import {privacy} from './privacy.ts'
+import {riskPlan} from './risk-plan.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -35,5 +39,9 @@ export const stories: Record<string, Entry> = {
   'annual report': {story: annualReport},
   agreements: {story: agreements},
   complaint: {story: complaint},
+  control: {story: control, spansYears: true},
+  'risk plan': {story: riskPlan, spansYears: true},
+  privacy: {story: privacy},
+  employees: {story: employees},
   operating: {story: operating},
 }

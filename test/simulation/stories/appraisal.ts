@@ -30,6 +30,11 @@ async function announce(office: Office, startsOn: Day): Promise<string> {
   const isFirst = startsOn.endsWith('10-01')
   if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
   const round = (await office.read('hr', `/appraisal?year=${fiscalYear}`)).items[isFirst ? 0 : 1].href
+  return announceRound(office, round, fiscalYear)
+}
+
+/** Has the criteria signed and published, and gives everybody a form. @returns the round */
+export async function announceRound(office: Office, round: string, fiscalYear: string): Promise<string> {
   await office.sign('governor', await office.propose('hr', round))
   await office.fill('hr', `${round}/announcement`, {
     announcedOn: office.typedToday,

@@ -22,12 +22,12 @@ import {recordLeave, span} from './leave.ts'
 import {recordOrder} from './staff.ts'
 
 /** Each with its lowest score. */
-const grades = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
+export const grades = {ดีเด่น: 90, ดีมาก: 80, ดี: 70, พอใช้: 60}
 
 const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleString('en')
 
 /** With all others of its folder. */
-async function issue(office: Office, order: string) {
+export async function issue(office: Office, order: string) {
   await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
   await office.fill('hr', `${order}/issue`)
   await office.program.jobs()

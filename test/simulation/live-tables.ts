@@ -1,0 +1,12 @@
+// Reads a module's report on a year. The report has no address until it is attached to a yearly duty as evidence.
+import {translator} from '#core'
+import {livePagesOf} from '#services/live-pages'
+import type {Office} from './office.ts'
+
+/** Returns the rows of each table of a live page. */
+export async function readLiveTables(office: Office, name: string, fiscalYear: number): Promise<string[][][]> {
+  const {deps} = office.program
+  const request = {deps, db: deps.db, provinceId: office.unitIds.province, fiscalYear, on: office.typingDay}
+  const blocks = await livePagesOf(deps).get(name)?.({...request, t: translator('th')})
+  return (blocks ?? []).flatMap(({table}) => (table ? [table.rows] : []))
+}

@@ -1,0 +1,27 @@
+// The deadlines of internal control and risk management, and the weaknesses that pass from one year to the next.
+import {addDays, dayIn} from './days.ts'
+import type {Agency, Duty} from './records.ts'
+
+const planRule = 'comptroller-general/risk-plan-yearly'
+
+/** The 90 days of the report are law. The two deadlines of the risk plan are the settings as they are shipped. */
+export const controlDuties = {
+  report: (year: number): Duty => ({
+    rule: 'comptroller-general/internal-control-report-in-90-days',
+    dueOn: addDays(dayIn(year, '09-30'), 90),
+    reader: 'secretary',
+  }),
+  plan: (year: number): Duty => ({rule: planRule, dueOn: addDays(dayIn(year, '10-01'), 90), reader: 'secretary'}),
+  results: (year: number): Duty => ({rule: planRule, dueOn: dayIn(year, '09-30'), reader: 'secretary'}),
+}
+
+/** A weakness is followed up in each later assessment of its agency, or of the successor, until it is resolved. */
+export type Weakness = {risk: string; agency: Agency; foundIn: number; resolvedIn?: number}
+
+/** Counts the rows of the province's ปค.5, from all weaknesses of the agencies that sent their forms. */
+export function countWeaknesses(weaknesses: Weakness[], year: number) {
+  const rows = weaknesses.filter(({foundIn, resolvedIn = year}) => foundIn <= year && year <= resolvedIn)
+  const resolved = rows.filter(({resolvedIn}) => resolvedIn === year).length
+  const followedUp = rows.filter(({foundIn}) => foundIn < year).length
+  return {rows: rows.length, toImprove: rows.length - resolved, followedUp, resolved}
+}

@@ -1,0 +1,168 @@
+// Each agency has one government employee, who takes leave, is appraised and raised, and whose contract is renewed or ends.
+import assert from 'node:assert/strict'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {filledForm} from '../../support/personnel/official-form.ts'
+import {roundsPath} from '../../support/salary/salary.ts'
+import type {Dice} from '../dice.ts'
+import {addDays, dayIn, typed} from '../model/days.ts'
+import {contractEnd, currentWage, employeeVacation, isEmployedOn, maxWages, riseDuty} from '../model/employees.ts'
+import {leaveInYear} from '../model/law.ts'
+import type {Agency, Employee} from '../model/records.ts'
+import {firstYear, type Link, type Office, plainText, type Steps, type Story, tableFile, workDayAfter} from '../office.ts'
+import {announceRound} from './appraisal.ts'
+import {recordLeave, span} from './leave.ts'
+import {grades, issue} from './salary.ts'
+import {recordOrder} from './staff.ts'
+
+const staffKind = 'พนักงานราชการ'
+const firstNames = 'มานพ ยงยุทธ รังสรรค์ ลิขิต วิทยา ศักดา สุริยา หาญ อนันต์ อุดม เอกชัย โอภาส ไพศาล เมธา'.split(' ')
+const surname = 'ดอนตาล'
+
+async function setUp(office: Office) {
+  const maxima = Object.entries(maxWages).map(([group, baht]) => [`maximum-${group}`, String(baht)])
+  for (const {href} of await office.items('hr', `${roundsPath}/tables`)) await office.fill('hr', href, Object.fromEntries(maxima))
+  office.figures.set('contracts and wages of government employees', {
+    async read() {
+      const lines = []
+      for (const tab of ['due', 'later', 'none'])
+        for (const {href, name, to} of await office.items<Link & {to: string}>('hr', `/personnel/officials/contracts?tab=${tab}`))
+          lines.push(`${name} until ${to}: ${(await office.read('hr', href)).values.salary / 100}`)
+      return lines.sort()
+    },
+    expected: () =>
+      office.model.employees
+        .filter((each) => isEmployedOn(each, office.today))
+        .map((each) => `นาย${each.name} until ${contractEnd(each, office.today)}: ${currentWage(each)}`)
+        .sort(),
+    isRunning: true,
+  })
+}
+
+/** The energy agency's employee starts near the highest wage of the group. */
+async function hire(office: Office, dice: Dice, agency: Agency, year: number): Promise<Employee> {
+  const {model} = office
+  const firstName = firstNames[model.employees.length] ?? ''
+  const enteredOn = dayIn(year, dice.pick(['10-01', '10-01', '10-02']))
+  const payGroup = agency === 'energy' ? 'services' : 'administration'
+  const firstWage = 19_300 + 10 * dice.between(0, 80)
+  const form = filledForm(Number(office.nextNumber()), office.unitIds[model.successorOf(agency)], {
+    firstName,
+    surname,
+    personnelType: staffKind,
+    positionType: '',
+    positionLevel: '',
+    enteredOn: typed(enteredOn),
+    positionSince: typed(enteredOn),
+    salary: String(firstWage),
+  })
+  const file = await office.post('hr', '/personnel/officials', form)
+  const contract = {from: enteredOn, to: dayIn(year, '09-30')}
+  await office.post('hr', `${file}/entries/contract`, {
+    contractNumber: `${office.nextNumber()}/${year}`,
+    payGroup,
+    validFrom: typed(contract.from),
+    validTo: typed(contract.to),
+  })
+  const employee: Employee = {name: `${firstName} ${surname}`, officialId: idIn(file), agency, enteredOn, payGroup, firstWage, contracts: [contract], rates: [], leaves: []}
+  model.employees.push(employee)
+  office.note('hired employee')
+  return employee
+}
+
+/** The officials' appraisal makes the rounds of all kinds of staff, unless that story is left out. */
+async function findAppraisalRound(office: Office, year: number): Promise<string> {
+  const list = `/appraisal?year=${year}`
+  if ((await office.read('hr', list)).items.length === 0)
+    await office.post('hr', '/appraisal/rounds', {fiscalYear: String(year), unitId: office.unitIds.province})
+  return (await office.read('hr', list)).items.find(({name}: Link) => name.startsWith(staffKind)).href
+}
+
+async function takeLeave(office: Office, dice: Dice, employee: Employee, year: number) {
+  const days = dice.between(1, employeeVacation(employee, year).left)
+  await recordLeave(office, employee, {kind: 'vacation', ...span(dayIn(year, '06-05'), days)})
+  const kind = dice.pick(['sick', 'personal'])
+  await recordLeave(office, employee, {kind, ...span(dayIn(year, '07-01'), dice.between(1, 10))})
+  office.figures.set(`leave of ${employee.name} in ${year}`, {
+    async read() {
+      const rows = await office.items<{id: string; figures: Record<string, number>}>('hr', `/personnel/leave/officials?year=${year}`)
+      const figures = rows.find(({id}) => id === employee.officialId)?.figures ?? {}
+      return {carried: figures.carried, left: figures.left, [kind]: figures[kind]}
+    },
+    expected: () => ({...employeeVacation(employee, year), [kind]: leaveInYear(employee, kind, year)}),
+  })
+}
+
+/** The treasury always renews, so that every round has somebody to raise. */
+async function renewOrEnd(office: Office, dice: Dice, employee: Employee, year: number) {
+  const from = dayIn(year + 1, '10-01')
+  if (contractEnd(employee, from) !== addDays(from, -1)) return
+  if (employee.agency === 'energy' && dice.chance(0.5)) {
+    await recordOrder(office, employee, 'end-contract', from)
+    employee.leftOn = from
+    return office.note('ended contract')
+  }
+  const to = dayIn(year + dice.between(1, 4), '09-30')
+  await recordOrder(office, employee, 'renew', from, {untilOn: typed(to), contractNumber: `${office.nextNumber()}/${year}`})
+  employee.contracts.push({from, to})
+  office.note('renewed contract')
+}
+
+async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
+  const named = new Set<Employee>()
+  for (const {href} of orders) {
+    const text = await office.text('hr', `${href}/print`)
+    const inOrder = raised.filter(({name}) => text.includes(plainText(name)))
+    for (const employee of inOrder) named.add(employee)
+    const wages = inOrder.map((employee) => currentWage(employee).toLocaleString('en'))
+    await office.file('hr', `${href}/print`, ['ค่าตอบแทน', office.model.holder('governor').name, ...wages])
+  }
+  assert.equal(named.size, raised.length, 'an employee is in no order of the round')
+}
+
+async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: number): Steps {
+  const {model} = office
+  const from = dayIn(year + 1, '10-01')
+  const round = await office.fill('hr', `${roundsPath}/new`, {round: `${from}-employees`})
+  const duty = model.owe(riseDuty(from))
+  model.matters.set(round, {title: '', list: roundsPath, owners: () => ['hr']})
+  const scores = staff.map((employee) => ({employee, first: dice.between(60, 99), second: dice.between(60, 99)}))
+  const rows = scores.map(({employee, first, second}) => `${employee.name},${first},${second}`)
+  await office.post('hr', `${round}/scores`, {doneOn: office.typedToday}, tableFile(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]))
+
+  yield workDayAfter(office.today, dice.chance(0.2) ? 8 : 2)
+  await office.fill('hr', `${round}/changes`)
+  await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes'})
+  // The best rate stays within the budget of four percent after rounding.
+  const best = dice.between(300, 390)
+  const rates = Object.entries(grades).map(([grade, minScore], at) => ({grade, minScore, rate: best - 45 * at}))
+  const fields = Object.fromEntries(rates.map(({grade, rate}) => [`rate-${staffKind}-${grade}`, String(rate / 100)]))
+  for (const {href} of (await office.read('hr', round)).pools as Link[]) await office.fill('hr', href, fields)
+  await office.fill('hr', `${round}/screening`, {screenedOn: office.typedToday, screening: 'เห็นชอบ'})
+  await office.fill('hr', `${round}/orders`, {cites: 'ประกาศคณะกรรมการบริหารพนักงานราชการ'})
+  const {orders} = await office.read('hr', round)
+  await issue(office, orders[0].href)
+  duty.doneOn = office.today
+  const staying = staff.filter((employee) => isEmployedOn(employee, from))
+  for (const {employee, first, second} of scores)
+    if (staying.includes(employee)) employee.rates.push(rates.find(({minScore}) => (first + second) / 2 >= minScore)?.rate ?? 0)
+  await fileOrders(office, orders, staying)
+  for (const step of ['publication', 'letters', 'payer']) await office.fill('hr', `${round}/${step}`)
+  model.matters.delete(round)
+  office.note('wage round')
+}
+
+export const employees: Story = async function* (office, dice, year) {
+  if (year === firstYear) await setUp(office)
+  yield dayIn(year, '10-20')
+  const staff = office.model.employees.filter((employee) => isEmployedOn(employee, office.today))
+  for (const agency of ['treasury', 'energy'] as const)
+    if (!staff.some((employee) => employee.agency === agency)) staff.push(await hire(office, dice, agency, year))
+  await announceRound(office, await findAppraisalRound(office, year), String(year))
+  yield dayIn(year, '07-20')
+  for (const employee of staff) await takeLeave(office, dice, employee, year)
+  // The department's orders sometimes come after the contracts have run out.
+  yield dice.chance(0.3) ? dayIn(year + 1, '10-10') : dayIn(year, '09-10')
+  for (const employee of staff) await renewOrEnd(office, dice, employee, year)
+  yield dayIn(year + 1, '10-20')
+  yield* raiseWages(office, dice, staff, year)
+}

@@ -1,0 +1,140 @@
+// The privacy officer keeps the record of processing, answers requests, reports a breach and places a legal hold.
+import type {Dice} from '../dice.ts'
+import {readLiveTables} from '../live-tables.ts'
+import {addDays, dayIn, printed, typed} from '../model/days.ts'
+import {answerDuty, type Breach, countBreaches, countRequests, type DataRequest, noticeDuty, requestKinds} from '../model/privacy.ts'
+import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+
+const privacyPath = '/duties/privacy'
+const holdsPath = `${privacyPath}/holds`
+
+async function recordActivity(office: Office, year: number) {
+  const activity = {
+    name: `การลงทะเบียนผู้ร่วมงานประจำปี ${year}`,
+    whom: 'ผู้ร่วมงาน',
+    held: 'ชื่อและหมายเลขโทรศัพท์',
+    purpose: `ติดต่อผู้ร่วมงานประจำปี ${year}`,
+    recipients: 'ไม่เปิดเผย',
+    keeping: 'หนึ่งปี',
+  }
+  await office.post('secretary', `${privacyPath}/activities/new`, {...activity, basis: 'public-task'})
+  office.expectText(`processing of ${year}`, 'secretary', `${privacyPath}/activities/print`, Object.values(activity))
+}
+
+async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[]): Steps {
+  const {model} = office
+  const receivedOn = addDays(office.today, -dice.between(0, 3))
+  const request: DataRequest = {kind: dice.pick(requestKinds), receivedOn, state: 'waiting'}
+  const from = dice.pick(['official', 'public'])
+  const applicant = from === 'official' ? model.holder('accountant').name : 'มาลี ริมโขง'
+  const href = await office.post('secretary', `${privacyPath}/requests/new`, {
+    kind: request.kind,
+    from,
+    applicant,
+    contact: 'อำเภอเมืองมุกดาหาร',
+    identifiedBy: 'บัตรประจำตัวประชาชน',
+    words: 'ขอใช้สิทธิเกี่ยวกับข้อมูลการติดต่อ',
+    receivedOn: typed(receivedOn),
+  })
+  requests.push(request)
+  const duty = model.owe(answerDuty(request))
+  model.matters.set(href, {title: applicant, list: `${privacyPath}/requests`, owners: () => ['secretary']})
+
+  yield workDayAfter(office.today, dice.pick([2, 2, 3, 5]))
+  if (dice.chance(0.3)) {
+    request.receivedOn = addDays(receivedOn, -dice.between(1, 12))
+    await office.fill('secretary', `${href}/receipt`, {receivedOn: typed(request.receivedOn), reason: 'พิมพ์วันที่ผิด'})
+    duty.dueOn = answerDuty(request).dueOn
+    office.note('corrected data request')
+  }
+  request.state = dice.pick(['granted', 'refused'])
+  const answer = request.state === 'granted' ? 'ดำเนินการให้แล้ว' : 'กระทบสิทธิของบุคคลอื่น'
+  const letter = office.nextLetter()
+  await office.fill('secretary', `${href}/answer`, {state: request.state, answer, letter, answeredOn: office.typedToday})
+  request.answeredOn = office.today
+  duty.doneOn = office.today
+  model.matters.delete(href)
+  await office.file('secretary', `${href}/letter`, [applicant, answer, letter, model.holder('governor').name])
+  const dates = [request.receivedOn, office.today].map(printed)
+  office.expectText(`answer to the data request of ${receivedOn}`, 'secretary', `${href}/letter`, dates)
+  office.note('data request')
+}
+
+/** The breach became known at seven in the morning some days ago, and its letters went out early today. */
+async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
+  const days = dice.pick([1, 3, 3, 8, 16])
+  const hour = dice.between(7, 8)
+  const breach: Breach = {
+    knownOn: addDays(office.today, -days),
+    risk: dice.pick(['none', 'some', 'high', 'high']),
+    hoursToNotice: days * 24 + hour - 7,
+    hasLateReason: dice.chance(0.5),
+  }
+  const measures = 'เรียกคืนเอกสารแล้ว'
+  const isIncomplete = dice.chance(0.5)
+  const href = await office.post('secretary', `${privacyPath}/breaches/new`, {
+    title: `ส่งบัญชีรายชื่อผิดหน่วยงานเมื่อ ${typed(breach.knownOn)}`,
+    knownOn: typed(breach.knownOn),
+    knownTime: '07:00',
+    kinds: 'confidentiality',
+    risk: breach.risk,
+    riskReason: 'ประเมินจากประเภทของข้อมูล',
+    nature: 'ส่งเอกสารผิดผู้รับ',
+    persons: String(dice.between(2, 900)),
+    contact: 'สำนักงานจังหวัด',
+    effects: 'อาจถูกแอบอ้าง',
+    measures: isIncomplete ? '' : measures,
+  })
+  office.note('data breach')
+  if (breach.risk === 'none') return breach
+  await office.fill('secretary', `${href}/notice`, {
+    notifiedOn: office.typedToday,
+    notifiedTime: `0${hour}:00`,
+    letter: office.nextLetter(),
+    ...(breach.hasLateReason ? {lateReason: 'รอผลการตรวจสอบข้อเท็จจริง'} : {withoutReason: 'yes'}),
+  })
+  if (isIncomplete) {
+    await office.fill('secretary', `${href}/facts`, {measures})
+    await office.fill('secretary', `${href}/supplement`, {lastSentOn: office.typedToday, letter: office.nextLetter()})
+    office.note('supplement to a breach notice')
+  }
+  if (breach.risk === 'high')
+    await office.fill('secretary', `${href}/telling`, {toldOn: office.typedToday, toldHow: 'หนังสือ', remedy: measures})
+  for (const paper of breach.risk === 'high' ? ['notice', 'telling'] : ['notice']) {
+    await office.file('secretary', `${href}/papers/${paper}`, [measures, office.model.holder('governor').name])
+    office.expectText(`breach ${paper} of ${office.today}`, 'secretary', `${href}/papers/${paper}`, [printed(office.today)])
+  }
+  office.model.owe(noticeDuty(breach))
+  return breach
+}
+
+export const privacy: Story = async function* (office, dice, year) {
+  const requests: DataRequest[] = []
+  const breaches: Breach[] = []
+  yield dayIn(year, '11-20')
+  await recordActivity(office, year)
+  office.figures.set(`privacy report of ${year}`, {
+    async read() {
+      const [byKind = [], ofBreaches = []] = await readLiveTables(office, 'privacy-report', year)
+      return [...byKind.map((cells) => cells.slice(1)), ...ofBreaches].map((cells) => cells.map(Number))
+    },
+    expected: () => [...countRequests(requests, office.today), Object.values(countBreaches(breaches))],
+    isRunning: true,
+  })
+  yield* answerRequest(office, dice, requests)
+  for (const date of ['03-20', '07-20']) {
+    yield dayIn(year, date)
+    breaches.push(await reportBreach(office, dice))
+  }
+  // The hold and the last request stay open over 30 September, when the officer may change.
+  const reason = `รอผลการสอบข้อเท็จจริงของปี ${year}`
+  const hold = await office.post('secretary', `${holdsPath}/new/kind`, {kind: 'traffic-log', reason})
+  office.model.matters.set(hold, {title: reason, list: holdsPath, owners: () => ['secretary']})
+  yield dayIn(year, '09-20')
+  yield* answerRequest(office, dice, requests)
+  const releaseReason = 'สอบข้อเท็จจริงเสร็จแล้ว'
+  await office.fill('secretary', `${hold}/release`, {releaseReason})
+  office.model.matters.delete(hold)
+  office.expectText(`legal hold of ${year}`, 'secretary', hold, [reason, releaseReason])
+  office.note('legal hold')
+}
