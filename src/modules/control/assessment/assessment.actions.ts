@@ -65,8 +65,8 @@ export async function copyEarlier(tx: Tx, id: string): Promise<void> {
   const assessment = await draftOf(tx, id)
   const whole = await wholeOf(tx.db, assessment)
   const texts = eachComponent((name) => assessment[name] ?? whole.earlier?.[name] ?? null)
-  const rows = uncopied(whole).map(({id: earlierId, unitId, process, risk, control, owner, findingId, ...was}) => ({
-    ...{assessmentId: id, unitId, process, risk, control, owner, findingId, earlierId},
+  const rows = uncopied(whole).map(({id: earlierId, process, risk, control, owner, findingId, ...was}) => ({
+    ...{assessmentId: id, unitId: assessment.unitId, process, risk, control, owner, findingId, earlierId},
     earlierImprovement: was.improvement,
   }))
   if (rows.length === 0 && !differs(assessment, texts)) throw conflict('control.problem.nothingToCopy')

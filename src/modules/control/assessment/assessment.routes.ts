@@ -93,7 +93,7 @@ async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: P
   const writes = isAgency || transcribes
   const gaps = isAgency ? gapsOf(whole).map(({key, values}) => t(key, values)) : []
   const isBlank = components.every((name) => assessment[name] === null)
-  const copies = isAgency && whole.earlier && (isBlank || uncopied(whole).some(({improvement}) => improvement))
+  const copies = isAgency && ((whole.earlier && isBlank) || uncopied(whole).some(({improvement}) => improvement))
   const isReady = isAgency && gaps.length === 0
   const offered = findings.map(({id, title}) => ({name: title, ways: [link('fromFinding', `findings/${id}`)]}))
   return {

@@ -13,7 +13,7 @@ import {unitNameOn, yearEndOf} from '#modules/personnel'
 import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openStates} from '../report/report.ts'
-import type {AssessmentTable} from '../tables.ts'
+import type {AssessmentTable, RowTable} from '../tables.ts'
 import type {Whole} from './assessment.ts'
 
 const named = (db: Reader) =>
@@ -93,17 +93,59 @@ export const rowsOfReport = (db: Reader, reportId: string) =>
     .orderBy('id')
     .execute()
 
-export async function wholeOf(db: Reader, assessment: AssessmentTable): Promise<Whole> {
-  const earlier = await db
+const findLastSubmitted = (db: Reader, unitId: string, beforeYear: number) =>
+  db
     .selectFrom('controlAssessment')
     .selectAll()
-    .where('unitId', '=', assessment.unitId)
-    .where('fiscalYear', '<', assessment.fiscalYear)
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '<', beforeYear)
     .where('state', '=', 'submitted')
     .orderBy('fiscalYear', 'desc')
     .executeTakeFirst()
-  const rows = await rowsOf(db, assessment.id)
-  return {assessment, rows, earlier, earlierRows: earlier ? await rowsOf(db, earlier.id) : []}
+
+/** Returns the units that were merged into a unit, directly or in several steps, and were no longer called in a year. */
+async function findMergedUnits(db: Reader, unitId: string, fiscalYear: number): Promise<Set<string>> {
+  const called = db.selectFrom('controlAssessment').select('unitId').where('fiscalYear', '>=', fiscalYear)
+  const mergers = await db
+    .selectFrom('unitState')
+    .select(['unitId', 'mergedIntoId'])
+    .where('mergedIntoId', 'is not', null)
+    .where('supersededAt', 'is', null)
+    .where('unitId', 'not in', called)
+    .orderBy('unitId')
+    .execute()
+  const unitIds = new Set([unitId])
+  for (const id of unitIds) for (const merger of mergers) if (merger.mergedIntoId === id) unitIds.add(merger.unitId)
+  unitIds.delete(unitId)
+  return unitIds
+}
+
+/** Returns the improvements that merged agencies last promised, and that no submitted assessment has followed up. */
+async function findInheritedRows(db: Reader, {unitId, fiscalYear}: AssessmentTable): Promise<RowTable[]> {
+  const mergedIds = await findMergedUnits(db, unitId, fiscalYear)
+  const last = await Array.fromAsync(mergedIds, (id) => findLastSubmitted(db, id, fiscalYear))
+  const assessmentIds = last.flatMap((each) => each?.id ?? [])
+  if (assessmentIds.length === 0) return []
+  const followedUp = db
+    .selectFrom('controlRow as later')
+    .innerJoin('controlAssessment', 'controlAssessment.id', 'later.assessmentId')
+    .select('later.earlierId')
+    .where('later.earlierId', 'is not', null)
+    .where('controlAssessment.state', '=', 'submitted')
+  return db
+    .selectFrom('controlRow')
+    .selectAll()
+    .where('assessmentId', 'in', assessmentIds)
+    .where('improvement', 'is not', null)
+    .where('id', 'not in', followedUp)
+    .orderBy('id')
+    .execute()
+}
+
+export async function wholeOf(db: Reader, assessment: AssessmentTable): Promise<Whole> {
+  const earlier = await findLastSubmitted(db, assessment.unitId, assessment.fiscalYear)
+  const earlierRows = [...(earlier ? await rowsOf(db, earlier.id) : []), ...(await findInheritedRows(db, assessment))]
+  return {assessment, rows: await rowsOf(db, assessment.id), earlier, earlierRows}
 }
 
 /** Open findings about the agency or its groups that this reader may read, and that no row has taken up. */

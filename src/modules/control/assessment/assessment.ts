@@ -51,6 +51,7 @@ export type Whole = {
   assessment: AssessmentTable
   rows: RowTable[]
   earlier: AssessmentTable | undefined
+  /** These include the open improvements of agencies that were merged into this agency. */
   earlierRows: RowTable[]
 }
 

@@ -1,0 +1,46 @@
+import test, {type ExecutionContext} from 'ava'
+import {auditOffice} from '../../support/audit/audit-office.ts'
+import {agencyNames, components, controlOffice, fill, row, sectionOf} from '../../support/control/control.ts'
+
+const [treasury = '', land = '', fishery = ''] = agencyNames
+
+/** The land office has reported a weakness for 2567, and the treasury has reported nothing. */
+async function officeWithWeakness(t: ExecutionContext) {
+  const office = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
+  const {first, second} = await office.call('2567')
+  await second.write()
+  await second.submit()
+  async function callTreasury(fiscalYear: string): Promise<string> {
+    const input = {fiscalYear, dueOn: '30/1/2570', agencies: office.id(treasury)}
+    const report = await office.send(office.secretary, '/duties/control/reports/new', input)
+    return (await sectionOf(office.secretary, report, 'agencies')).entries[0].href
+  }
+  return {...office, head: first.head, callTreasury}
+}
+
+test('a successor follows up the improvements of a merged agency once, also after a second merger', async (t) => {
+  const {merge, send, head, callTreasury} = await officeWithWeakness(t)
+  const own = await callTreasury('2568')
+  await send(head, `${own}/components`, components)
+  await send(head, `${own}/rows/new`, {...row, risk: 'ความเสี่ยงของคลัง'})
+  t.is((await fill(head, `${own}/copy`)).status, 409)
+  await merge(land, fishery)
+  await merge(fishery, treasury)
+  t.is((await fill(head, `${own}/submission`)).status, 409)
+  await send(head, `${own}/copy`)
+  const [, inherited] = (await sectionOf(head, own, 'rows')).entries
+  await send(head, inherited.ways[0].href, {...row, progress: 'under-way', progressWords: 'รับโอนงานแล้ว'})
+  await send(head, `${own}/submission`)
+
+  const next = await callTreasury('2569')
+  await send(head, `${next}/copy`)
+  t.is((await sectionOf(head, next, 'rows')).entries.length, 2)
+})
+
+test('an agency that was called before its merger follows up its improvements in its own assessment', async (t) => {
+  const {merge, send, call, head} = await officeWithWeakness(t)
+  const {first, second} = await call('2568')
+  await merge(land, treasury)
+  t.is((await fill(head, `${first.own}/copy`)).status, 409)
+  await send(head, `${second.own}/copy`)
+})
