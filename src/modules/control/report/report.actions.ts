@@ -239,14 +239,25 @@ export async function writeReview(tx: Tx, id: string, input: ReviewInput, versio
   if (report.state === 'reviewed') await reports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
 }
 
-export async function signReview(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
+/** A review is not dated before the forms that it covers, or before the report that is being amended. */
+async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
+  const submissionDays = (await assessmentsOf(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
+  const day = [...submissionDays, mergedOf(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
+  if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
+}
+
+/** Signs ปค.6 with the stated date, or today's. Signing again with another stated date corrects the date. */
+export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
   const {report, review} = await lockForUpdate(tx, id, 'sign')
   if (versionOfBoth(report, review) !== version) throw conflict('control.problem.changedUnseen')
-  if (report.state !== 'merged' || !review) throw conflict('control.problem.nothingToSign')
+  const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
+  if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
+  if (statedDay) await assertReviewDay(tx, report, statedDay)
+  const signedOn = statedDay ?? tx.today
   const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditor])
-  await reviews.change(tx, review, {state: 'signed', signedOn: tx.today, signature}, 'signed')
+  await reviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
   await reports.change(tx, report, {state: 'reviewed'}, 'reviewed')
-  await archiveIssued(tx, deps, reportSheets[6], id, {on: tx.today})
+  await archiveIssued(tx, deps, reportSheets[6], id, {on: signedOn})
 }
 
 // A report that the governor signed on paper before it was typed.

@@ -67,7 +67,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
   const merge = canEdit && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')
-  const signs = state === 'merged' && review && can(ability, 'sign', reviewSubject, report)
+  const sign = review && can(ability, 'sign', reviewSubject, report) && link('sign', 'review/signature')
   return {
     title: t('control.name.report', {fiscalYear}),
     badge: badgeOf(state, t),
@@ -97,7 +97,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
     next: [
       state === 'collecting' && merge,
       state === 'merged' && write,
-      signs && link('sign', 'review/signature'),
+      state === 'merged' && sign,
       canEdit && state === 'reviewed' && isOver && link('propose', 'proposal'),
       canEdit && state === 'signed' && link('send', 'sending'),
     ],
@@ -127,7 +127,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
       {
         ...reviewSection(review, isAuditor, reader),
         ...(onPaper && {note: t('control.seeScan')}),
-        ways: [state === 'reviewed' && write],
+        ways: state === 'reviewed' ? [write, sign && {...sign, label: t('control.redateReview')}] : [],
       },
       {id: 'question', title: t('control.form3.title'), note: t('control.form3.note')},
     ],

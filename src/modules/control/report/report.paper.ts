@@ -160,7 +160,8 @@ export const certificateApproval: ApprovalKind = {
   href: reportPath,
   async earliestDay(db, id) {
     const report = await reportById(db, id)
-    return report && fiscalYearEnd(report.fiscalYear)
+    const reviewedOn = (await reviewOf(db, id))?.signedOn ?? ''
+    return report && [fiscalYearEnd(report.fiscalYear), reviewedOn].sort().at(-1)
   },
   doubt: async (db, _, t) => (await uncheckedFormNotes(db, t, true))[0]?.text,
   async requireAuthor(_, db, {ability}, id) {

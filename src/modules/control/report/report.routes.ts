@@ -242,8 +242,9 @@ export const reportRoutes: DefinePages = (router, deps) => {
   form('sign', {
     path: `${one}/review/signature`,
     load: withReview('sign'),
+    fields: {signedOn: field.actDay({optional: true, help: 'control.help.reviewedOn'})},
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
     version: (report) => act.versionOfBoth(report, report.review),
-    run: (tx, {id}, _, {version}) => act.signReview(tx, deps, id, version),
+    run: (tx, {id}, {signedOn}, {version}) => act.signReview(tx, deps, id, version, signedOn),
   })
 }
