@@ -8,8 +8,8 @@ import {stories} from './stories/all.ts'
 
 const minDelayDays = 14
 const maxDelayDays = 45
-/** The part of a secret case's number that is drawn at random. */
-const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b/
+/** The part of a secret case's number that is drawn at random, or a record's code, which is part of its id. */
+const randomReference = /(?<=\d{4})-[0-9A-Z]{7}\b| [0-9A-Z]{8}$/
 
 /** Returns the day on which an event is typed in an office that clears its backlog every few weeks. */
 function backlogDays(seed: number): (eventDay: Day) => Day {

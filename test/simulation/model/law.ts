@@ -68,7 +68,8 @@ export const duties = {
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
 
-export const isBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean => hasMissedOtherLimit || (doneOn ?? today) > dueOn
+export const isBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean =>
+  hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /** Each missed follow-up starts another round. The late follow-up ends the round that is running on its date. */
 export function withFurtherRounds(first: Duty, today: Day): Duty[] {

@@ -4,7 +4,7 @@ import {components, row} from '../../support/control/control.ts'
 import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
 import {controlDuties, countWeaknesses, type Weakness} from '../model/control.ts'
-import {type Day, dayIn, printed, typed} from '../model/days.ts'
+import {dayIn, printed, typed} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
 import {type Link, type Office, type Steps, type Story, workDayAfter} from '../office.ts'
 
@@ -29,7 +29,9 @@ async function followUp(office: Office, dice: Dice, {agency, href, year}: Assess
   const open = weaknesses.filter((each) => office.model.successorOf(each.agency) === agency && !each.resolvedIn)
   if (open.length === 0) return
   await office.post(head, `${href}/copy`)
-  const rows = new Map((await readEntries(office, href, 'rows')).map(({facts, ways}) => [facts[0]?.value, ways[0]?.href]))
+  const rows = new Map(
+    (await readEntries(office, href, 'rows')).map(({facts, ways}) => [facts[0]?.value, ways[0]?.href]),
+  )
   for (const weakness of open) {
     const form = rows.get(weakness.risk)
     assert(form, `the ${weakness.agency} agency's weakness of ${weakness.foundIn} is not carried into ${year}`)
@@ -96,9 +98,6 @@ async function* collect(office: Office, dice: Dice, year: number, weaknesses: We
   return {report, called, sent}
 }
 
-/** The live page writes dates without the era. */
-const withoutEra = (day: Day) => printed(day).replace('พ.ศ. ', '')
-
 async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesses: Weakness[]): Steps {
   const {model} = office
   const duty = model.owe(controlDuties.report(year))
@@ -125,7 +124,7 @@ async function* reportOnYear(office: Office, dice: Dice, year: number, weaknesse
   duty.doneOn = office.today
   model.matters.delete(report)
   const counts = [called.length, sent.length, ...Object.values(countWeaknesses(reported, year))]
-  const expected = [...counts.map(String), ...[reviewedOn, signedOn, office.today].map(withoutEra)]
+  const expected = [...counts.map(String), ...[reviewedOn, signedOn, office.today].map(printed)]
   office.figures.set(`control report of ${year}`, {
     read: async () => (await readLiveTables(office, 'control-report', year)).flat().map(([, value]) => value),
     expected: () => expected,

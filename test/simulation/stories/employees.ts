@@ -8,7 +8,16 @@ import {addDays, dayIn, typed} from '../model/days.ts'
 import {contractEnd, currentWage, employeeVacation, isEmployedOn, maxWages, riseDuty} from '../model/employees.ts'
 import {leaveInYear} from '../model/law.ts'
 import type {Agency, Employee} from '../model/records.ts'
-import {firstYear, type Link, type Office, plainText, type Steps, type Story, tableFile, workDayAfter} from '../office.ts'
+import {
+  firstYear,
+  type Link,
+  type Office,
+  plainText,
+  type Steps,
+  type Story,
+  tableFile,
+  workDayAfter,
+} from '../office.ts'
 import {announceRound} from './appraisal.ts'
 import {recordLeave, span} from './leave.ts'
 import {grades, issue} from './salary.ts'
@@ -20,12 +29,16 @@ const surname = 'ดอนตาล'
 
 async function setUp(office: Office) {
   const maxima = Object.entries(maxWages).map(([group, baht]) => [`maximum-${group}`, String(baht)])
-  for (const {href} of await office.items('hr', `${roundsPath}/tables`)) await office.fill('hr', href, Object.fromEntries(maxima))
+  for (const {href} of await office.items('hr', `${roundsPath}/tables`))
+    await office.fill('hr', href, Object.fromEntries(maxima))
   office.figures.set('contracts and wages of government employees', {
     async read() {
       const lines = []
       for (const tab of ['due', 'later', 'none'])
-        for (const {href, name, to} of await office.items<Link & {to: string}>('hr', `/personnel/officials/contracts?tab=${tab}`))
+        for (const {href, name, to} of await office.items<Link & {to: string}>(
+          'hr',
+          `/personnel/officials/contracts?tab=${tab}`,
+        ))
           lines.push(`${name} until ${to}: ${(await office.read('hr', href)).values.salary / 100}`)
       return lines.sort()
     },
@@ -63,7 +76,17 @@ async function hire(office: Office, dice: Dice, agency: Agency, year: number): P
     validFrom: typed(contract.from),
     validTo: typed(contract.to),
   })
-  const employee: Employee = {name: `${firstName} ${surname}`, officialId: idIn(file), agency, enteredOn, payGroup, firstWage, contracts: [contract], rates: [], leaves: []}
+  const employee: Employee = {
+    name: `${firstName} ${surname}`,
+    officialId: idIn(file),
+    agency,
+    enteredOn,
+    payGroup,
+    firstWage,
+    contracts: [contract],
+    rates: [],
+    leaves: [],
+  }
   model.employees.push(employee)
   office.note('hired employee')
   return employee
@@ -84,7 +107,11 @@ async function takeLeave(office: Office, dice: Dice, employee: Employee, year: n
   await recordLeave(office, employee, {kind, ...span(dayIn(year, '07-01'), dice.between(1, 10))})
   office.figures.set(`leave of ${employee.name} in ${year}`, {
     async read() {
-      const rows = await office.items<{id: string; figures: Record<string, number>}>('hr', `/personnel/leave/officials?year=${year}`)
+      // The list shows a person who has left only in a search by name.
+      const rows = await office.items<{id: string; figures: Record<string, number>}>(
+        'hr',
+        `/personnel/leave/officials?year=${year}&q=${encodeURIComponent(surname)}`,
+      )
       const figures = rows.find(({id}) => id === employee.officialId)?.figures ?? {}
       return {carried: figures.carried, left: figures.left, [kind]: figures[kind]}
     },
@@ -102,7 +129,10 @@ async function renewOrEnd(office: Office, dice: Dice, employee: Employee, year: 
     return office.note('ended contract')
   }
   const to = dayIn(year + dice.between(1, 4), '09-30')
-  await recordOrder(office, employee, 'renew', from, {untilOn: typed(to), contractNumber: `${office.nextNumber()}/${year}`})
+  await recordOrder(office, employee, 'renew', from, {
+    untilOn: typed(to),
+    contractNumber: `${office.nextNumber()}/${year}`,
+  })
   employee.contracts.push({from, to})
   office.note('renewed contract')
 }
@@ -144,7 +174,8 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   duty.doneOn = office.today
   const staying = staff.filter((employee) => isEmployedOn(employee, from))
   for (const {employee, first, second} of scores)
-    if (staying.includes(employee)) employee.rates.push(rates.find(({minScore}) => (first + second) / 2 >= minScore)?.rate ?? 0)
+    if (staying.includes(employee))
+      employee.rates.push(rates.find(({minScore}) => (first + second) / 2 >= minScore)?.rate ?? 0)
   await fileOrders(office, orders, staying)
   for (const step of ['publication', 'letters', 'payer']) await office.fill('hr', `${round}/${step}`)
   model.matters.delete(round)

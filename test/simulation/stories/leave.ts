@@ -20,7 +20,11 @@ export function span(first: Day, count: number) {
   return {from: days[0] ?? first, to: days[count - 1] ?? first}
 }
 
-export async function recordLeave(office: Office, person: Pick<Person, 'officialId' | 'leaves'>, leave: Leave): Promise<string> {
+export async function recordLeave(
+  office: Office,
+  person: Pick<Person, 'officialId' | 'leaves'>,
+  leave: Leave,
+): Promise<string> {
   const governor = office.model.people.find((each) => each.post === 'governor' && isHereOn(each, leave.from))
   const signature = {decidedOn: typed(leave.from), decidedByName: `นาย${governor?.name}`, signedAs: 'governor'}
   const form = `/personnel/leave/officials/${person.officialId}/paper`

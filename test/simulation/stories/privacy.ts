@@ -1,12 +1,23 @@
 // The privacy officer keeps the record of processing, answers requests, reports a breach and places a legal hold.
 import type {Dice} from '../dice.ts'
 import {readLiveTables} from '../live-tables.ts'
-import {addDays, dayIn, printed, typed} from '../model/days.ts'
-import {answerDuty, type Breach, countBreaches, countRequests, type DataRequest, noticeDuty, requestKinds} from '../model/privacy.ts'
+import {addDays, type Day, dayIn, printed, typed} from '../model/days.ts'
+import {
+  answerDuty,
+  type Breach,
+  countBreaches,
+  countRequests,
+  type DataRequest,
+  noticeDuty,
+  requestKinds,
+} from '../model/privacy.ts'
 import {type Office, type Steps, type Story, workDayAfter} from '../office.ts'
 
 const privacyPath = '/duties/privacy'
 const holdsPath = `${privacyPath}/holds`
+
+/** The head of an external letter has its date without the era. */
+const letterDate = (day: Day) => printed(day).replace('พ.ศ. ', '')
 
 async function recordActivity(office: Office, year: number) {
   const activity = {
@@ -50,12 +61,17 @@ async function* answerRequest(office: Office, dice: Dice, requests: DataRequest[
   request.state = dice.pick(['granted', 'refused'])
   const answer = request.state === 'granted' ? 'ดำเนินการให้แล้ว' : 'กระทบสิทธิของบุคคลอื่น'
   const letter = office.nextLetter()
-  await office.fill('secretary', `${href}/answer`, {state: request.state, answer, letter, answeredOn: office.typedToday})
+  await office.fill('secretary', `${href}/answer`, {
+    state: request.state,
+    answer,
+    letter,
+    answeredOn: office.typedToday,
+  })
   request.answeredOn = office.today
   duty.doneOn = office.today
   model.matters.delete(href)
   await office.file('secretary', `${href}/letter`, [applicant, answer, letter, model.holder('governor').name])
-  const dates = [request.receivedOn, office.today].map(printed)
+  const dates = [printed(request.receivedOn), letterDate(office.today)]
   office.expectText(`answer to the data request of ${receivedOn}`, 'secretary', `${href}/letter`, dates)
   office.note('data request')
 }
@@ -102,7 +118,9 @@ async function reportBreach(office: Office, dice: Dice): Promise<Breach> {
     await office.fill('secretary', `${href}/telling`, {toldOn: office.typedToday, toldHow: 'หนังสือ', remedy: measures})
   for (const paper of breach.risk === 'high' ? ['notice', 'telling'] : ['notice']) {
     await office.file('secretary', `${href}/papers/${paper}`, [measures, office.model.holder('governor').name])
-    office.expectText(`breach ${paper} of ${office.today}`, 'secretary', `${href}/papers/${paper}`, [printed(office.today)])
+    office.expectText(`breach ${paper} of ${office.today}`, 'secretary', `${href}/papers/${paper}`, [
+      letterDate(office.today),
+    ])
   }
   office.model.owe(noticeDuty(breach))
   return breach

@@ -33,7 +33,11 @@ const findRiskForm = async (office: Office, {href}: Plan, risk: Risk): Promise<s
 
 /** Files the signed document, and registers the scores that the live page must show from now on. */
 async function filePlan(office: Office, {href, year, risks}: Plan, printPath: string, livePage: string) {
-  await office.file('secretary', `${href}/${printPath}`, risks.map(({name}) => name))
+  await office.file(
+    'secretary',
+    `${href}/${printPath}`,
+    risks.map(({name}) => name),
+  )
   const scores = risks.map(({name, likelihood, impact}) => `${name}: ${likelihood} × ${impact}`).sort()
   const names = risks.map(({name}) => name)
   office.figures.set(`${livePage} of ${year}`, {

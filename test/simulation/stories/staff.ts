@@ -82,7 +82,13 @@ export async function confirmRoles(office: Office, second: Post): Promise<void> 
 }
 
 /** Records an order of his department, and puts it in force. @returns its address */
-export async function recordOrder(office: Office, person: Pick<Person, 'officialId'>, kind: string, from: Day, line: Fields = {}) {
+export async function recordOrder(
+  office: Office,
+  person: Pick<Person, 'officialId'>,
+  kind: string,
+  from: Day,
+  line: Fields = {},
+) {
   const orderedOn = from < office.today ? from : office.today
   const order = await office.post('officer', '/personnel/orders/recorded', {
     ...recordedPaper,
