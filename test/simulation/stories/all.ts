@@ -5,11 +5,15 @@ import {audit} from './audit.ts'
 import {complaint} from './complaint.ts'
 import {decorations} from './decorations.ts'
 import {development} from './development.ts'
+import {control} from './control.ts'
+import {employees} from './employees.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
+import {privacy} from './privacy.ts'
+import {riskPlan} from './risk-plan.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -39,5 +43,9 @@ export const stories: Record<string, Entry> = {
   decorations: {story: decorations, spansYears: true},
   agreements: {story: agreements},
   complaint: {story: complaint},
+  control: {story: control, spansYears: true},
+  'risk plan': {story: riskPlan, spansYears: true},
+  privacy: {story: privacy},
+  employees: {story: employees},
   operating: {story: operating},
 }
