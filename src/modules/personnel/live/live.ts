@@ -1,18 +1,17 @@
 // The province's structure, and the plan and report of its human resources, as live pages.
 import type {Block, LivePage, LivePageRequest} from '#services/live-pages'
-import {type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
+import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
+import {yearOfLeaving} from '../retirement/retirement-filter.ts'
 import {isGroup} from '../unit/unit.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {movedBetween, postsOf, staffOn} from './live.store.ts'
-
-type Staff = Awaited<ReturnType<typeof staffOn>>
+import {countOrderedPeople, listRetirees, postsOf, staffOn} from './live.store.ts'
 
 const dayOf = ({fiscalYear, on}: LivePageRequest): Day =>
   fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
 
-const byType = (staff: Staff): string[] =>
+const byType = (staff: {personnelType: string}[]): string[] =>
   [...personnelTypes.map((type) => staff.filter(({personnelType}) => personnelType === type).length), staff.length].map(
     formatNumber,
   )
@@ -37,9 +36,15 @@ export const structure: LivePage = async (context) => {
       rows: groups.map(({name, reportsToId}) => [name, under(reportsToId)]),
     },
   }
-  return [
+  const outline = [
     {text: t('yearTold.structure.lead', {province: above(provinceId)?.name ?? '', day})},
     ...(groups.length > 0 ? [ofGroups] : []),
+  ]
+  // An empty personnel register does not mean that the offices have no staff.
+  if (staff.length === 0)
+    return [...outline, {table: {head: [t('yearTold.structure.office')], rows: offices.map(({name}) => [name])}}]
+  return [
+    ...outline,
     {
       heading: t('yearTold.structure.staff'),
       table: {
@@ -83,7 +88,12 @@ export const hrPlan: LivePage = async (context) => {
     heading: t('yearTold.plan.posts', {day: on}),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
   }
-  const leaving = (year: number) => staff.filter(({retiresOn}) => retiresOn === fiscalYearStart(year + 1))
+  const retirees = await listRetirees(db, provinceId, fiscalYear, day)
+  const remaining = staff.filter(({id}) => !retirees.some((retiree) => retiree.id === id))
+  const leaving = (year: number) => [
+    ...(year === fiscalYear ? retirees : []),
+    ...remaining.filter(({retiresOn}) => retiresOn && retiresOn > addDays(day, 1) && yearOfLeaving(retiresOn) === year),
+  ]
   return [
     ...(await criteria(context)),
     ...(posts.length > 0 ? [ofPosts] : []),
@@ -123,7 +133,8 @@ export const hrReport: LivePage = async (context) => {
   const day = dayOf(context)
   const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
   if (staff.length === 0) return null
-  const moved = await movedBetween(db, provinceId, from, day)
+  const moved = await countOrderedPeople(db, provinceId, fiscalYear)
+  moved.set('retire', (await listRetirees(db, provinceId, fiscalYear, day)).length)
   const types = Map.groupBy(staff, ({positionType}) => positionType || t('yearTold.report.noType'))
   return [
     {

@@ -1,0 +1,69 @@
+// Every place that assigns a departure to a fiscal year uses the year of the last day in service.
+import test from 'ava'
+import {translator} from '#core'
+import {retiring} from '#modules/personnel/tasks.ts'
+import {consoleCaller} from '../../support/console.ts'
+import {parseSheet} from '../../support/formats/sheet.ts'
+import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {officialIn} from '../../support/personnel/officials.ts'
+import {linesOf, recordsBegin} from '../../support/services/live.ts'
+
+type Desk = Awaited<ReturnType<typeof hrDesk>>
+
+const listPath = '/personnel/officials/retirements'
+
+/** Reads the last cell of a row of a generated page, as the page is drawn when the fiscal year 2571 has ended. */
+async function readCount({deps, province}: Desk, page: string, year: number, label: string) {
+  const later = {...deps, clock: {...deps.clock, today: () => '2028-10-05'}}
+  const lines = await linesOf({deps: later, province}, page, year)
+  return Number(
+    lines
+      ?.find((line) => line.startsWith(`${label} |`))
+      ?.split(' | ')
+      .at(-1),
+  )
+}
+
+const countInPlan = (desk: Desk, year: number) => readCount(desk, 'hr-plan', year, `พ.ศ. ${year}`)
+const countInReport = (desk: Desk, year: number, action = 'retire') =>
+  readCount(desk, 'hr-report', year, translator('th')(`order.kind.${action}`))
+
+test('all pages, documents and exports count a retirement in the same year, also without an order', async (t) => {
+  const desk = await hrDesk(t)
+  const {deps, hr, treasury, page} = desk
+  await recordsBegin(deps, 'records.personnel', '2025-10-01')
+  for (const retiresOn of ['2027-04-01', '2027-09-30', '2027-10-01', '2027-10-02']) {
+    const id = await officialIn(deps, treasury, {birthDate: '1967-03-01', firstName: 'ครบวาระ'})
+    await deps.db.updateTable('official').set({retiresOn}).where('id', '=', id).execute()
+  }
+  await officialIn(deps, treasury, {birthDate: '1967-03-01', status: 'พ้นจากราชการ'})
+  const countNames = async (path: string) => (await hr.getJson(path)).text.split('ครบวาระ').length - 1
+  const workbook = await fetch(`${hr.url}${listPath}/export.xlsx`, {headers: {cookie: hr.cookie ?? ''}})
+  const {rows} = await parseSheet(await workbook.bytes())
+  const places: Record<string, (year: number) => Promise<number>> = {
+    list: async (year) => (await page(`${listPath}?from=${year}&to=${year}`)).total,
+    print: (year) => countNames(`${listPath}/print?from=${year}&to=${year}`),
+    announcement: (year) => countNames(`${listPath}/notice?year=${year}`),
+    workbook: async (year) => rows.filter(({cells}) => cells.includes(year)).length,
+    'O13, own year': (year) => countInPlan(desk, year),
+    'O13, years ahead': (year) => readCount(desk, 'hr-plan', 2569, `พ.ศ. ${year}`),
+    O14: (year) => countInReport(desk, year),
+  }
+  for (const [place, count] of Object.entries(places))
+    t.deepEqual([await count(2570), await count(2571)], [3, 1], place)
+  t.like(await retiring(deps, await consoleCaller(deps)), [{count: 3}], 'Today')
+})
+
+for (const kind of ['retire', 'resign', 'move-out'])
+  test(`an order to ${kind} from 1 October counts once, in the year that has just ended`, async (t) => {
+    const desk = await hrDesk(t)
+    const {deps, treasury, official} = desk
+    await recordsBegin(deps, 'records.personnel', '2025-10-01')
+    await officialIn(deps, treasury, {})
+    if (kind === 'retire')
+      await deps.db.updateTable('official').set({retiresOn: '2026-10-01'}).where('id', '=', official.id).execute()
+    const order = {kind, effectiveOn: '1/10/2569', orderedOn: '1/9/2569', numberYear: '2569'}
+    await desk.inForce(order, kind === 'move-out' ? {otherOffice: 'จังหวัดนครพนม'} : {})
+    t.deepEqual([await countInReport(desk, 2569, kind), await countInReport(desk, 2570, kind)], [1, 0])
+    t.is(await countInPlan(desk, 2569), await countInReport(desk, 2569))
+  })
