@@ -197,3 +197,73 @@ test('only the files of the standing edition are public, until they are withdraw
   await hr.postJson(attached.withdraw, {reason: 'มีข้อมูลส่วนบุคคล'})
   t.deepEqual([await statuses(), (await duty.item('O3')).state], [[404, 404, 404], 'open'])
 })
+
+const rewordedItems = [
+  ['โครงสร้างและอำนาจหน้าที่', 'structure'],
+  ['แผนการบริหารและพัฒนาทรัพยากรบุคคล ประจำปีงบประมาณ พ.ศ. 2570', 'hr-plan'],
+  ['รายงานผลการบริหารและพัฒนาทรัพยากรบุคคล ประจำปี พ.ศ. ๒๕๖๙', 'hr-report'],
+  ['การขับเคลื่อนจริยธรรม', 'ethics-code'],
+  ['แนวทางการจัดการเรื่องร้องเรียนการทุจริต', 'complaint-procedure'],
+  ['ช่องทางร้องเรียนการทุจริตและประพฤติมิชอบ', 'complaint-channel'],
+  ['ข้อมูลสถิติเรื่องร้องเรียนการทุจริตและประพฤติมิชอบ', 'complaint-statistics'],
+  ['ประกาศเจตนารมณ์นโยบาย No Gift Policy จากการปฏิบัติหน้าที่', 'gift-policy'],
+  ['การประเมินความเสี่ยงการทุจริตในประเด็นที่เกี่ยวข้องกับสินบน', 'corruption-risks'],
+  ['รายงานผลการดำเนินการเพื่อจัดการความเสี่ยงการทุจริตและประพฤติมิชอบประจำปี', 'corruption-risk-report'],
+  ['แผนป้องกันการทุจริต ประจำปี 2570', 'anti-corruption-plan'],
+  ['รายงานผลการดำเนินการป้องกันการทุจริตประจำปี', 'anti-corruption-report'],
+  ['มาตรการส่งเสริมคุณธรรมและความโปร่งใสภายในหน่วยงาน', 'integrity-measures'],
+  ['รายงานผลการดำเนินการเพื่อส่งเสริมคุณธรรมและความโปร่งใสภายในหน่วยงาน', 'integrity-measures-report'],
+] as const
+
+const numberedTable = (titles: readonly string[], firstNumber: number) =>
+  ['ข้อ,ข้อมูล', ...titles.map((title, index) => `O${firstNumber + index},${title}`)].join('\n')
+
+for (const firstNumber of [11, 12, 13])
+  test(`reworded items that are numbered from O${firstNumber} keep their generated pages`, async (t) => {
+    const {deps, hr, duty} = await office(t)
+    const before = await itemsOf(deps.db, duty.id)
+    const {said, use} = await preview(
+      hr,
+      duty.address,
+      numberedTable(
+        rewordedItems.map(([title]) => title),
+        firstNumber,
+      ),
+    )
+    t.regex(said, /ข้อมูลสถิติ.*ใช้หน้าข้อมูล “สถิติเรื่องร้องเรียน.*2569/)
+    await use()
+    for (const [index, [title, page]] of rewordedItems.entries()) {
+      const {id, yearsBack, more} = before.find((item) => item.page === page)!
+      t.like(await duty.item(`O${firstNumber + index}`), {id, title, page, yearsBack, more})
+    }
+  })
+
+test('an item about another subject gets no generated page from its code or from shared words', async (t) => {
+  const {hr, duty} = await office(t)
+  const titles = [
+    'แผนการใช้จ่ายงบประมาณประจำปี',
+    'รายงานผลการดำเนินงานประจำปี',
+    'ข้อมูลผู้บริหาร',
+    'แนวปฏิบัติการยืมทรัพย์สิน',
+    'ช่องทางการรับฟังความคิดเห็น',
+    'ข้อมูลสถิติการให้บริการ',
+    'แผนปฏิบัติราชการ',
+    'รายงานผลตามนโยบาย No Gift Policy',
+  ]
+  const {items} = await preview(hr, duty.address, numberedTable(titles, 13))
+  t.deepEqual(
+    items.map(({page}: {page: string | null}) => page),
+    titles.map(() => null),
+  )
+})
+
+test('the keeper overrules the proposed pages in the preview, and the former item follows its page', async (t) => {
+  const {hr, duty} = await office(t)
+  const {id} = await duty.item('O18')
+  const {path, use} = await preview(hr, duty.address, numberedTable(['โครงสร้างพื้นฐาน', 'จำนวนคำกล่าวหา'], 30))
+  t.like((await pageOf(hr, path)).form.fields, {'page-0': {value: 'structure'}, 'page-1': {value: 'none'}})
+  t.deepEqual(fieldsOf(await use({'page-0': 'unknown'})), ['page-0'])
+  await use({'page-0': 'none', 'page-1': 'complaint-statistics'})
+  t.like(await duty.item('O30'), {page: null, demands: '[]'})
+  t.like(await duty.item('O31'), {id, page: 'complaint-statistics', yearsBack: 1})
+})

@@ -13,7 +13,7 @@ import {gapOf} from '../pmqa/standing.ts'
 import {isDoubted} from './doubt.ts'
 import {type Entry, type ListContext, listContext, listedFrom} from './list.fields.ts'
 import {asksOtherwise, type Differences, differences, isListed, listFor, mostItems} from './list.ts'
-import {listForm, listInTable} from './workbook.ts'
+import {type ChosenPages, listForm, listInTable} from './workbook.ts'
 
 export const unanswered = ({id, unitId, kind}: DutyTable) =>
   ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
@@ -84,9 +84,19 @@ export async function nameSource(tx: Tx, deps: Deps, id: string, version: number
   await duties.change(tx, duty, {listEditedOn: tx.today, ...withSource(deps, duty, source)}, 'relisted')
 }
 
-export async function replaceList(tx: Tx, deps: Deps, id: string, table: Table, edit: Edit): Promise<void> {
+export async function replaceList(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  table: Table,
+  edit: Edit & {chosenPages: ChosenPages},
+): Promise<void> {
   const context = await editList(tx, deps, id, edit)
-  await applyDifferences(tx, context.duty, differences(context.items, await listInTable(table, context)))
+  await applyDifferences(
+    tx,
+    context.duty,
+    differences(context.items, await listInTable(table, context, edit.chosenPages)),
+  )
 }
 
 export const workbookPath = (dutyId: string): string => `${dutyPath(dutyId)}/workbook`

@@ -8,7 +8,7 @@ import {optionalChoice, optionalText, problemAt, requiredText} from '#web/fields
 import {itemsOf} from '../duty.store.ts'
 import type {DutyTable, ItemTable} from '../duty.ts'
 import {formulaOf} from '../pmqa/standing.ts'
-import {type Listed, listFor} from './list.ts'
+import {type Listed, listFor, titleKey} from './list.ts'
 
 /** What an entry is read against. Only PMQA has levels. */
 export async function listContext(deps: Deps, db: Reader, duty: DutyTable) {
@@ -67,6 +67,26 @@ export function entryFields(context?: ListContext) {
   }
 }
 export type Entry = Input<ReturnType<typeof entryFields>>
+
+export const noPage = 'none'
+
+/** Lets the keeper state the generated page of each ITA item whose title is new. An empty field accepts the proposal. */
+export function pageChoiceFields(list: readonly Listed[] = [], context?: ListContext) {
+  const {items = [], pages = () => []} = context ?? {}
+  const knownTitles = new Set(items.map(({title}) => titleKey(title)))
+  const retitled = context?.duty.kind === 'openness' ? list.filter(({title}) => !knownTitles.has(titleKey(title))) : []
+  const options = (t: Translate) => [{value: noPage, label: t('dutyList.noPage')}, ...pages(t)]
+  const schema = optionalChoice([noPage, ...pages().map(({value}) => value)])
+  return field.rows({
+    keys: retitled.map(({position}) => String(position)),
+    fieldsOf(position) {
+      const {code = '', title = ''} = list[Number(position)] ?? {}
+      return {
+        page: field.custom({kind: 'select', label: 'dutyList.pageOfItem', values: {code, title}, options}, schema),
+      }
+    },
+  })
+}
 
 /** What scoring needs. A claim is stored under its check point's words, so these must differ within an item. */
 export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: ListContext): Problem[] {

@@ -1,8 +1,9 @@
 // What a changed list would do to a year, in sentences.
+import {livePagesOf} from '#services/live-pages'
 import type {ItemTable} from '../duty.ts'
 import {editionsOf} from '../openness/disclosure.store.ts'
 import type {Reading} from '../work-of-kind.ts'
-import {type Differences, titleKey} from './list.ts'
+import {type Differences, type Listed, titleKey} from './list.ts'
 
 export async function describeChanges({deps, duty, t}: Reading, {added, kept, gone}: Differences): Promise<string[]> {
   const editions = await editionsOf(deps.db, 'dutyId', duty.id)
@@ -10,6 +11,10 @@ export async function describeChanges({deps, duty, t}: Reading, {added, kept, go
   const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})
   const sentence = (item: ItemTable, ...parts: (string | false)[]) =>
     [...parts, published.has(item.id) && t('duty.change.public')].filter(Boolean).join(' · ')
+  const livePages = livePagesOf(deps)
+  const describePage = ({page, yearsBack}: Listed) =>
+    livePages.has(page ?? '') &&
+    t('duty.change.usesPage', {title: t(`live.${page}`), year: duty.fiscalYear - yearsBack})
   const changed = kept.filter(
     ({item, listed, otherwise}) => otherwise || item.code !== listed.code || item.page !== listed.page,
   )
@@ -20,9 +25,10 @@ export async function describeChanges({deps, duty, t}: Reading, {added, kept, go
         item,
         say(otherwise ? 'changed' : item.code === listed.code ? 'page' : 'renumbered', listed),
         (item.code !== listed.code || titleKey(item.title) !== titleKey(listed.title)) && say('was', item),
+        titleKey(item.title) !== titleKey(listed.title) && describePage(listed),
         item.page !== null && listed.page === null && t('duty.change.noPage'),
       ),
     ),
-    ...gone.map((item) => sentence(item, say('gone', item))),
+    ...gone.map((item) => sentence(item, say('gone', item), item.page !== null && t('duty.change.noPage'))),
   ]
 }

@@ -8,7 +8,7 @@ import {dutyPath, itemPath} from '../duty.ts'
 import {type OpenedItem, type OpenedYear, openedItem, openedYear} from '../year/opened.ts'
 import {doubted, isDoubted} from './doubt.ts'
 import {assertEditable, itemWithdrawal, nameSource, replaceList, rewordItem, workbookPath} from './list.actions.ts'
-import {checkEntry, entryFields, entryValues, listContext, pointsName} from './list.fields.ts'
+import {checkEntry, entryFields, entryValues, listContext, noPage, pageChoiceFields, pointsName} from './list.fields.ts'
 import {describeChanges} from './list.page.ts'
 import {differences, mostItems} from './list.ts'
 import {listForm, listInTable, workbookOfList} from './workbook.ts'
@@ -25,31 +25,37 @@ async function sentList(ctx: Ctx, deps: Deps) {
   if (sent?.kind !== 'duty-list' || sent.about.id !== year.duty.id) throw notFound()
   if (!can(year.caller.ability, 'read', 'SentTable', sent)) throw notFound()
   const {bytes, answers} = await storedTable(deps, id)
-  return {...year, sent, table: await tableIn(deps, bytes, listForm(year.context), answers)}
+  const table = await tableIn(deps, bytes, listForm(year.context), answers)
+  try {
+    return {...year, sent, table, list: await listInTable(table, year.context), problems: null}
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
+    return {
+      ...year,
+      sent,
+      table,
+      list: [],
+      problems: error.problems.map(({message}) => year.t(message.key, message.values)),
+    }
+  }
 }
 
 async function previewOf(year: Awaited<ReturnType<typeof sentList>>) {
-  const {table, context, t} = year
+  const {list, problems, context, t} = year
   const callout = (tone: string, title: string, texts: string[]) => ({
     ...{tone, title: t(title), text: null},
     items: texts.map((text) => ({text, href: null})),
   })
-  try {
-    const list = await listInTable(table, context)
-    const changes = await describeChanges(year, differences(context.items, list))
-    const pages = context.pages(t)
-    return {
-      changes: callout('info', changes.length > 0 ? 'dutyList.changes' : 'duty.change.none', changes),
-      items: list.map(entryValues).map(({code, title, demands, page, ...points}) => ({
-        ...{code, title, demands},
-        page: pages.find(({value}) => value === page)?.label ?? null,
-        levels: context.levels.map(({name}, at) => ({name, points: points[pointsName(at)]})),
-      })),
-    }
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.kind !== 'invalid') throw error
-    const problems = error.problems.map(({message}) => t(message.key, message.values))
-    return {changes: callout('danger', 'dutyList.problem.rows', problems), items: []}
+  if (problems) return {changes: callout('danger', 'dutyList.problem.rows', problems), items: []}
+  const changes = await describeChanges(year, differences(context.items, list))
+  const pages = context.pages(t)
+  return {
+    changes: callout('info', changes.length > 0 ? 'dutyList.changes' : 'duty.change.none', changes),
+    items: list.map(entryValues).map(({code, title, demands, page, ...points}) => ({
+      ...{code, title, demands},
+      page: pages.find(({value}) => value === page)?.label ?? null,
+      levels: context.levels.map(({name}, at) => ({name, points: points[pointsName(at)]})),
+    })),
   }
 }
 
@@ -78,8 +84,12 @@ export function listFormRoutes(router: Routes, deps: Deps): void {
     path: `${workbookPath(':id')}/:table`,
     load: (ctx: Ctx) => sentList(ctx, deps),
     requireOpen,
-    fields: {source},
-    suggest: sourceOf,
+    fields: {pages: pageChoiceFields(), source},
+    adapt: ({list, context}) => ({pages: pageChoiceFields(list, context)}),
+    suggest: (year) => ({
+      ...sourceOf(year),
+      ...Object.fromEntries(year.list.map(({position, page}) => [field.rowField('page', position), page ?? noPage])),
+    }),
     // both only grow, so their sum tells that the list or the reading has changed since the preview
     version: ({duty, sent}) => duty.version + sent.version,
     view: 'duties/list-preview',
@@ -89,8 +99,12 @@ export function listFormRoutes(router: Routes, deps: Deps): void {
       again: workbookPath(year.duty.id),
       reading: readingPanel(ctx, year.sent, true),
     }),
-    run: (tx, {duty, sent, table}, {source}, {version}) =>
-      replaceList(tx, deps, duty.id, table, {source, version: version - sent.version}),
+    run(tx, {duty, sent, table}, {source, pages}, {version}) {
+      const chosenPages = new Map(
+        pages.filter(({page}) => page).map(({key, page}) => [Number(key), page === noPage ? null : page]),
+      )
+      return replaceList(tx, deps, duty.id, table, {source, chosenPages, version: version - sent.version})
+    },
   })
   form('source', {
     path: `${dutyPath(':id')}/source`,

@@ -9,6 +9,7 @@ import {certainties} from '#core/rules'
 import {cacheFor, Refusal} from '#lib'
 import {buddhistOffset, type Day, isDay} from '#thai'
 import type {DutyKind, ItemTable} from '../duty.ts'
+import {matchRewordedTitles, type PageOption, type Titled} from './reworded-titles.ts'
 
 export const mostItems = 1000
 
@@ -115,33 +116,40 @@ export const isListed = ({listed, state}: ItemTable): boolean => listed === 1 &&
 
 export const titleKey = (title: string): string => title.replace(/\s/g, '').toLowerCase()
 
-type Named = {code: string; title: string}
-
-/** Lists are renumbered from year to year, so an item is known by its title before its code. */
-export function counterparts<Entry extends Named>(items: readonly ItemTable[], entries: readonly Entry[]) {
-  const found = new Map<Entry, ItemTable>()
-  const keys: ((it: Named) => string)[] = [
-    ({code, title}) => `${code} ${titleKey(title)}`,
-    ({title}) => titleKey(title),
-    ({code}) => code,
-  ]
-  for (const key of keys) {
-    const taken = new Set(found.values())
-    const free = Map.groupBy(
-      items.filter((item) => !taken.has(item)),
-      key,
-    )
-    for (const entry of entries.filter((each) => !found.has(each))) {
-      const item = free.get(key(entry))?.shift()
-      if (item) found.set(entry, item)
+/**
+ * Finds the item that each entry of a new list continues. Lists are renumbered from year to year, so the title counts
+ * before the code. ITA's list is also reworded, so its items are recognised by their page or a similar title too.
+ * `recognised` leaves out the pairs that share only their code.
+ */
+export function counterparts<Entry extends Titled>(
+  items: readonly ItemTable[],
+  entries: readonly Entry[],
+  pages: PageOption[] = [],
+) {
+  const all = new Map<Entry, ItemTable>()
+  const freeItems = () => [...new Set(items).difference(new Set(all.values()))]
+  const freeEntries = () => entries.filter((entry) => !all.has(entry))
+  const freeItaItems = () => freeItems().filter((item) => item.kind === 'openness' && isListed(item))
+  function matchBy(key: (each: Titled) => unknown, candidates = freeItems()) {
+    const groups = Map.groupBy(candidates.filter(key), key)
+    for (const entry of freeEntries()) {
+      const item = groups.get(key(entry))?.shift()
+      if (item) all.set(entry, item)
     }
   }
-  return found
+  matchBy(({code, title}) => `${code} ${titleKey(title)}`)
+  matchBy(({title}) => titleKey(title))
+  matchBy(({code, page}) => page && `${code} ${page}`, freeItaItems())
+  matchBy(({page}) => page, freeItaItems())
+  for (const {entry, item} of matchRewordedTitles(freeItaItems(), freeEntries(), pages)) all.set(entry, item)
+  const recognised = new Map(all)
+  matchBy(({code}) => code)
+  return {all, recognised}
 }
 
 /** What taking over a list would do to a year's items. */
 export function differences(items: readonly ItemTable[], list: readonly Listed[]) {
-  const itemOf = counterparts(items, list)
+  const itemOf = counterparts(items, list).all
   const staying = new Set(itemOf.values())
   return {
     added: list.filter((listed) => !itemOf.has(listed)),

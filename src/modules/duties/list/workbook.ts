@@ -66,30 +66,35 @@ function joinedRows({rows}: Table, columns: readonly Column[]): Table['rows'] {
   return joined
 }
 
+/** The pages that the keeper chose in the preview, by the item's position. Null means that the item has no page. */
+export type ChosenPages = ReadonlyMap<number, string | null>
+
 /** @throws Refusal invalid at `file`, with every wrong cell */
-export async function listInTable(table: Table, context: ListContext): Promise<Listed[]> {
+export async function listInTable(table: Table, context: ListContext, chosenPages?: ChosenPages): Promise<Listed[]> {
   const {columns} = listForm(context)
   const fields = entryFields(context)
   const codes = new Set<string>()
-  const entries = await wholeTable({...table, rows: joinedRows(table, columns)}, columns, (values) => {
+  const rows = await wholeTable({...table, rows: joinedRows(table, columns)}, columns, (values) => {
     const entry = parseFields(fields, values, (input) => checkEntry(input, context))
     if (codes.has(entry.code)) throw invalidField('code', 'dutyList.problem.taken', {code: entry.code})
     codes.add(entry.code)
     return {data: {...entry, values}}
   })
-  if (entries.length === 0) throw invalidField('file', 'table.problem.empty')
-  const itemOf = counterparts(context.items, entries)
+  if (rows.length === 0) throw invalidField('file', 'table.problem.empty')
+  const entries = rows.map((row, position) => {
+    const pageInFile = row.values.page === undefined ? undefined : row.page
+    return {...row, page: chosenPages?.has(position) ? chosenPages.get(position) : pageInFile}
+  })
+  const {all, recognised} = counterparts(context.items, entries, context.pages())
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
-    const item = itemOf.get(entry)
+    const item = all.get(entry)
     // outside PMQA a code with another title may mean something else, which the old page and demands would not fit
-    const was = item && (item.kind === 'pmqa' || titleKey(item.title) === titleKey(entry.title)) ? item : undefined
-    const unsaid = was && {
-      ...(entry.values.page === undefined && {page: was.page}),
-      ...(entry.values.demands === undefined && {demands: JSON.parse(was.demands)}),
-    }
+    const was = item?.kind === 'pmqa' ? item : recognised.get(entry)
+    const page = entry.page === undefined ? (was?.page ?? null) : entry.page
+    const demands = was && entry.values.demands === undefined ? JSON.parse(was.demands) : entry.demands
     // a new item is due with the one above it
     dueOn = item?.dueOn ?? dueOn
-    return {...listedFrom({...entry, ...unsaid}, was, context), position, dueOn}
+    return {...listedFrom({...entry, page, demands}, was, context), position, dueOn}
   })
 }
