@@ -8,16 +8,13 @@ export const sum = (counts: readonly Figure[]) => counts.reduce<number>((all, co
 /**
  * The parts of a known total. Those that are hidden add up to `least` or more, unless all are. Zeros are hidden among
  * them, so that a blank does not tell that there is something.
- * @param known the place of a part that is shown elsewhere, and so covers no other
  */
-export function partsShown(counts: readonly Figure[], least: number, known = -1): Figure[] {
+export function partsShown(counts: readonly Figure[], least: number): Figure[] {
   const places = [...counts.keys()]
   const hidden = new Set(places.filter((at) => (counts[at] ?? 0) < least))
   const hiddenSum = () => sum([...hidden].map((at) => counts[at] ?? 0))
   if (hiddenSum() === 0) return [...counts]
-  const [cover] = places
-    .filter((at) => !hidden.has(at) && at !== known)
-    .sort((one, other) => (counts[one] ?? 0) - (counts[other] ?? 0))
+  const [cover] = places.filter((at) => !hidden.has(at)).sort((one, other) => (counts[one] ?? 0) - (counts[other] ?? 0))
   if (hiddenSum() < least && cover !== undefined) hidden.add(cover)
   return counts.map((count, at) => (hidden.has(at) ? null : count))
 }

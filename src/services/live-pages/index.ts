@@ -5,7 +5,13 @@ import {type RecordSource, unrecordedOf} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 
 /** A heading, a text, a table, or several of them in this order. All is written out, in Thai. */
-export type Block = {heading?: string; text?: string; table?: {head: string[]; rows: string[][]}}
+export type Block = {
+  heading?: string
+  text?: string
+  table?: {head: string[]; rows: string[][]}
+  /** Marks a note that stands in place of the page's content. A page with such a note is not ready for publication. */
+  missingBecause?: 'unrecorded' | 'identifying'
+}
 
 /** `on` is today; a page about a past year shows how things stood at its end, where that is known. */
 export type LivePageRequest = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
@@ -40,7 +46,8 @@ export async function asFarAsRecorded(
   const year = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
   const unrecorded = await unrecordedOf(db, counts, year, t)
   if (!unrecorded) return blocks
-  return [{text: unrecorded.text}, ...(unrecorded.isWhole ? [] : blocks.filter(({text}) => text !== unrecorded.text))]
+  if (unrecorded.isWhole) return [{text: unrecorded.text, missingBecause: 'unrecorded'}]
+  return [{text: unrecorded.text}, ...blocks.filter(({text}) => text !== unrecorded.text)]
 }
 
 export const livePagesOf = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>

@@ -21,6 +21,7 @@ import {signedIn} from '../../support/people.ts'
 import {destroying} from '../../support/privacy/destroying.ts'
 import {pointingTo, rowsWith, tablesWith} from '../../support/privacy/remains.ts'
 import {samples} from '../../support/services/files.ts'
+import {recordsBegin} from '../../support/services/live.ts'
 
 const word = 'ควายเผือก'
 const other = 'ช้างเผือก'
@@ -131,6 +132,7 @@ test('what a year published leaves the public page, and its ethics are judged as
   ])
   const open = await year('openness')
   await year('ethics')
+  await recordsBegin(deps, 'records.gifts', '2026-10-01')
   await publishReady(hr, open.address)
   const {address: path} = await open.item('O2')
   await publishLinkOf(hr, path, `https://www.example.org/${word}`)

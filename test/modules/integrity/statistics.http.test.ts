@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {categories} from '#modules/integrity'
 import type {Entry} from '#modules/integrity/docket/docket.actions.ts'
 import {wordType} from '#services/documents'
 import {type Client, serve} from '../../support/app.ts'
@@ -78,12 +79,12 @@ test('the figures of a year agree with a count made apart', async (t) => {
     times: ['รับเรื่องถึงกลั่นกรอง 4 0 0', 'รับเรื่องถึงสั่งลงโทษหรือยุติเรื่อง 2 60 100'],
   })
   t.deepEqual(await tablesFor(head, 'year=2569&report=ita'), {
-    corruption: ['ตุลาคม 2568 2 2 ไม่มี', 'มีนาคม 2569 1 ไม่มี 1', 'รวม 3 2 1'],
+    corruption: ['ตุลาคม 2568 2 2 ไม่มี', 'มีนาคม 2569 1 ไม่มี 1', 'กันยายน 2569 1 1 ไม่มี', 'รวม 4 3 1'],
   })
   t.regex((await head.get(`${at}/print?year=2566&report=ita&edition=public`)).text, /รวม(<\/td><td[^>]*>ไม่ได้บันทึก){3}/)
   t.regex((await head.get(`${at}/print?year=2569`)).text, /class="secrecy"/)
   t.is((await head.get(`${at}/print?year=2569&as=word`)).headers.get('content-type'), wordType)
-  t.regex(JSON.stringify(await sheetFor(head, `${at}/export.xlsx?year=2569&report=ita`)), /"รวม",3,2,1/)
+  t.regex(JSON.stringify(await sheetFor(head, `${at}/export.xlsx?year=2569&report=ita`)), /"รวม",4,3,1/)
   for (const query of ['year=x&report=y&edition=z', 'year=99999', 'year=2569.5', 'lang=en'])
     t.is((await head.get(`${at}?${query}`)).status, 200, query)
 })
@@ -110,15 +111,11 @@ test('nothing changes for somebody when a docket comes that is closed to him', a
 
 test('internal audit gets ended years as they stood on their last day, without small numbers and names', async (t) => {
   const {auditor, came} = await year(t)
-  t.deepEqual(
-    new Set((await tablesFor(auditor, 'report=ita')).corruption?.map((row) => row.slice(-5))),
-    new Set(['* * *']),
-  )
+  t.deepEqual(await tablesFor(auditor, 'report=ita'), {corruption: ['รวม 4 * *']})
   const later = []
   for (const _ of 'abcdef') later.push(await came('2026-03-09'))
   const ita = await tablesFor(auditor, 'report=ita&edition=own')
-  t.is(ita.corruption?.at(-1), 'รวม 9 * *')
-  t.true(ita.corruption?.includes('มีนาคม 2569 * * *'), 'or the two of October would follow')
+  t.deepEqual(ita.corruption, ['รวม 10 * *'], 'a single complaint was finished')
   for (const {put, accusedIds} of later) await put('discharged', {outcome: 'no-guilt'}, '2026-10-05', accusedIds[0])
   t.deepEqual(await tablesFor(auditor, 'report=ita'), ita)
   t.is((await tablesFor(auditor, '')).times?.[0], 'รับเรื่องถึงกลั่นกรอง 0')
@@ -139,7 +136,7 @@ test('the live page has the figures of the public edition and no others', async 
     live.filter((line) => line.includes('|')).map((line) => line.replaceAll(' |', '')),
     (await tablesFor(auditor, 'report=ita')).corruption,
   )
-  t.true(live.includes('รวม | 9 | * | *'))
+  t.true(live.includes('รวม | 10 | * | *'))
   await came('2026-03-10', {}, [head])
   t.deepEqual(await linesOf(office, 'complaint-statistics', 2569), live, 'the head of HR would find his own docket')
   t.is(await linesOf(office, 'complaint-statistics', 2570), null, 'a year that has not ended')
@@ -179,4 +176,17 @@ test('more dockets take no more queries', async (t) => {
   for (const _ of 'abc') await came('2026-03-09')
   t.true(few > 5)
   t.is(await asked(), few)
+})
+
+test('the public page counts corruption and abuse of duty, and names the categories that it leaves out', async (t) => {
+  const office = await docketOffice(t)
+  await recordsBegin(office.deps, 'records.complaints', '2019-10-01')
+  const totals: Record<string, string | undefined> = {}
+  for (const [index, category] of categories.entries()) {
+    for (const month of '123456') await office.docket({receivedOn: `${2026 - index}-0${month}-10`, category}, [])
+    const lines = await linesOf(office, 'complaint-statistics', 2569 - index)
+    totals[category] = lines?.find((line) => line.startsWith('รวม |'))?.split(' | ')[1]
+    t.regex(String(lines), /“ละเลยหรือปฏิบัติหน้าที่โดยมิชอบ” ไม่รวม.*“ละทิ้งหน้าที่ราชการ”/)
+  }
+  t.deepEqual(totals, {corruption: '6', duty: '6', conduct: 'ไม่มี', absence: 'ไม่มี', harassment: 'ไม่มี', other: 'ไม่มี'})
 })

@@ -2,7 +2,7 @@ import type {Client} from '../app.ts'
 import {samples} from '../services/files.ts'
 
 /** The items that a province without further records can publish at once. */
-export const readyAtOnce = ['O1', 'O16', 'O17', 'O18']
+export const readyAtOnce = ['O1', 'O16', 'O17']
 
 /** Publishes these items of a year from their live pages, or all that are ready, and so finishes them. */
 export async function publishReady(hr: Client, yearPath: string, codes?: string[]): Promise<string[]> {

@@ -10,18 +10,21 @@ import {addEvidence} from '../evidence/evidence.actions.ts'
 import {drawLive} from '../evidence/live.ts'
 import {answerItem, lockItem, reopened} from '../item/item.actions.ts'
 import {disclosures, latestOf, scores, scoresOf} from './disclosure.store.ts'
-import {type Part, pagesOf, type ScoreTable} from './disclosure.ts'
+import {type MissingPart, type Part, pagesOf, type ScoreTable} from './disclosure.ts'
 
-/** What would be published of an item today; nothing while its own page has nothing to tell. */
-export async function produce(deps: Deps, db: Reader, item: ItemTable, year: number): Promise<Part[]> {
-  const made: Part[] = []
+/** Draws what would be published of an item today. Without the item's own page, its further pages are not published. */
+export async function produce(deps: Deps, db: Reader, item: ItemTable, year: number) {
+  const parts: Part[] = []
+  const missing: MissingPart[] = []
   for (const {page, yearsBack} of pagesOf(item)) {
     const fiscalYear = year - yearsBack
     const blocks = await drawLive(deps, db, item.unitId, {page, fiscalYear})
-    if (blocks) made.push({name: page, title: translator('th')(`live.${page}`), fiscalYear, blocks})
-    else if (made.length === 0) break
+    const reason = blocks?.find(({missingBecause}) => missingBecause)?.missingBecause
+    if (blocks?.length && !reason) parts.push({name: page, title: translator('th')(`live.${page}`), fiscalYear, blocks})
+    else missing.push({page, fiscalYear, reason})
+    if (parts.length === 0) break
   }
-  return made
+  return {parts, missing}
 }
 
 const markOf = (content: Part[]) => hash('sha256', JSON.stringify(content), 'base64url').slice(0, 12)
@@ -75,7 +78,7 @@ async function putOut(
 /** Keeps a copy of the item's live pages for the public, and makes them its evidence. @throws Refusal */
 export async function publishPages(tx: Tx, deps: Deps, id: string, {version, met, seen}: Checked & Seen) {
   const item = await lockOwnItem(tx, id, version)
-  const content = await produce(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
+  const {parts: content} = await produce(deps, tx.db, item, (await dutyById(tx.db, item.dutyId)).fiscalYear)
   if (content.length === 0) throw conflict('openness.problem.empty')
   if (seen && !seen.split(' ').includes(markOf(content))) throw conflict('openness.problem.unseen')
   for (const {name: page, fiscalYear} of content) await addEvidence(tx, deps, id, {form: 'page', page, fiscalYear})

@@ -3,7 +3,6 @@ import type {Deps, Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesFor} from '#services/files'
-import {livePagesOf} from '#services/live-pages'
 import {type Ctx, field, type Routes, show} from '#web'
 import {optionalText, problemAt} from '#web/fields'
 import {evidenceOf} from '../duty.store.ts'
@@ -37,7 +36,7 @@ import {
 import {editionOf, scoresOf} from './disclosure.store.ts'
 import {disclosurePath, pagesOf} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
-import {partsModel} from './parts.page.ts'
+import {describeMissingPart, partsModel} from './parts.page.ts'
 
 /** The part of a form that puts it among the disclosures of an item. */
 const ofDisclosure = (deps: Deps, name: string, below = '') => ({
@@ -57,18 +56,15 @@ const selfCheckWidget = ({item}: OpenedItem) => ({met: demandsOf(item).length > 
 
 /** What would be published today, and which of the item's pages have nothing to tell. */
 async function previewOf({deps, item, duty, t}: OpenedItem) {
-  const pages = pagesOf(item)
-  if (pages.length === 0) throw notFound()
-  const parts = await produce(deps, deps.db, item, duty.fiscalYear)
-  const lacking = (parts.length > 0 ? pages : pages.slice(0, 1))
-    .filter(({page}) => !parts.some(({name}) => name === page))
-    .map(({page, yearsBack}) => ({
-      text: t('openness.pageOfYear', {
-        title: livePagesOf(deps).has(page) ? t(`live.${page}`) : page,
-        year: duty.fiscalYear - yearsBack,
-      }),
-      href: /^(anti-corruption|integrity-measures)/.test(page) ? measuresOfYear(duty.fiscalYear - yearsBack) : null,
-    }))
+  if (pagesOf(item).length === 0) throw notFound()
+  const {parts, missing} = await produce(deps, deps.db, item, duty.fiscalYear)
+  const lacking = missing.map((part) => ({
+    text: describeMissingPart(deps, part, t),
+    href: /^(anti-corruption|integrity-measures)/.test(part.page) ? measuresOfYear(part.fiscalYear) : null,
+  }))
+  if (parts.length === 0)
+    for (const form of ['file', 'link'])
+      lacking.push({text: t(`openness.way.${form}`), href: disclosurePath(item.id, form)})
   const text = t(parts.length > 0 ? 'openness.lacksPart' : 'openness.problem.empty')
   const lacks = lacking.length > 0 ? {tone: 'attention', title: null, text, items: lacking} : null
   return {parts: partsModel(parts), lacks, hidden: [seenField([parts])], doubt: doubtOf(duty, t)}

@@ -42,6 +42,9 @@ export type ScoreTable = OfItem & {
 
 export type Part = {name: string; title: string; fiscalYear: number; blocks: Block[]}
 
+/** A page of an item that has nothing to publish. */
+export type MissingPart = {page: string; fiscalYear: number; reason: Block['missingBecause']}
+
 export const openWord = 'open'
 export const openPath = (year?: number, code?: string): string =>
   ['', openWord, ...(year ? [year] : []), ...(code ? [encodeURIComponent(code)] : [])].join('/')

@@ -1,6 +1,7 @@
 // The parts of an edition for the partial `duties/openness/parts`: the same for the public and for the preview.
-import type {Block} from '#services/live-pages'
-import type {Part} from './disclosure.ts'
+import type {Deps, Translate} from '#core'
+import {type Block, livePagesOf} from '#services/live-pages'
+import type {MissingPart, Part} from './disclosure.ts'
 
 const figure = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
 
@@ -27,3 +28,12 @@ export const partsModel = (parts: readonly Part[]) =>
       table: table ? tableOf(table, heading ?? `${title} ${at + 1}`) : null,
     })),
   }))
+
+/** Names a page that has nothing to publish, and says what the office can do about it. */
+export function describeMissingPart(deps: Deps, {page, fiscalYear, reason}: MissingPart, t: Translate): string {
+  const name = t('openness.pageOfYear', {
+    title: livePagesOf(deps).has(page) ? t(`live.${page}`) : page,
+    year: fiscalYear,
+  })
+  return reason ? `${name}: ${t(`openness.missing.${reason}`)}` : name
+}

@@ -25,7 +25,7 @@ import {
   windowNames,
   windowsOf,
 } from './disclosure.ts'
-import {partsModel} from './parts.page.ts'
+import {describeMissingPart, partsModel} from './parts.page.ts'
 
 const nameOf = ({code, title}: ItemTable) => `${code} ${title}`
 
@@ -103,8 +103,15 @@ export function opennessYearRoutes(router: Routes, deps: Deps): void {
     async model({previews, duty, t}, {page}) {
       const {ready, empty} = await previews()
       const items = empty.map(({item}) => ({text: nameOf(item), href: disclosurePath(item.id, 'pages')}))
+      const missingParts = ready.flatMap(({item, missing}) =>
+        missing.map((part) => ({text: `${item.code} ${describeMissingPart(deps, part, t)}`, href: null})),
+      )
       return {
         ...(await page()),
+        incomplete:
+          missingParts.length > 0
+            ? {tone: 'attention', title: null, text: t('openness.lacksPart'), items: missingParts}
+            : null,
         doubt: doubtOf(duty, t),
         ready: ready.map(({item, parts}) => ({code: item.code, title: item.title, parts: partsModel(parts)})),
         lacks: items.length > 0 ? {tone: 'info', title: null, text: t('openness.notReady'), items} : null,
@@ -149,7 +156,7 @@ async function previewsOf({deps, duty}: OpenedYear) {
     ({item, latest}) => item.page !== null && isOwed(item) && latest?.state !== 'standing',
   )
   const previews = []
-  for (const each of waiting) previews.push({...each, parts: await produce(deps, deps.db, each.item, duty.fiscalYear)})
+  for (const each of waiting) previews.push({...each, ...(await produce(deps, deps.db, each.item, duty.fiscalYear))})
   return {
     ready: previews.filter(({parts}) => parts.length > 0),
     empty: previews.filter(({parts}) => parts.length === 0),

@@ -61,6 +61,7 @@ export const complaintChannel: LivePage = async ({deps, db, on, t}) => {
 export const complaintStatistics: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
   const figures = await publicFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null
+  if (figures.figures.corruption.total === null) return [{text: t('tally.tooFew'), missingBecause: 'identifying'}]
   const read: StatisticsPageData = {
     ...figures,
     unrecorded: await unrecordedIn(db, year, on, t),

@@ -1,6 +1,11 @@
 // The figures of a year without their small numbers.
 import {type Figure, partsShown, sum} from '#lib'
-import type {Figures, Month, Shares} from './statistics.ts'
+import {corruptionCategories, type Figures, type Month, type Shares} from './statistics.ts'
+
+// ITA's yearly totals reveal no month, channel, agency or verdict, so they have lower limits than the other figures.
+// A person who knows one of two complaints would learn the status of the other, and a part of one is a single case.
+const minYearlyTotal = 3
+const minYearlyPart = 2
 
 const isSmall = (count: Figure, least: number) => count !== null && count > 0 && count < least
 
@@ -9,14 +14,28 @@ const blank = <K extends string>({rows}: Shares<K>): Shares<K> => ({
   rows: rows.map(({name}) => ({name, count: null})),
 })
 
-function sharesShown<K extends string>(shares: Shares<K>, least: number, known?: number): Shares<K> {
+function sharesShown<K extends string>(shares: Shares<K>, least: number): Shares<K> {
   if (isSmall(shares.total, least)) return blank(shares)
   const counts = partsShown(
     shares.rows.map(({count}) => count),
     least,
-    known,
   )
   return {total: shares.total, rows: shares.rows.map(({name}, at) => ({name, count: counts[at] ?? null}))}
+}
+
+/** The published total of corruption and misconduct divides the categories into two groups with known sums. */
+function maskCategoryGroups({total, rows}: Shares, least: number): Shares {
+  const groups = Map.groupBy(rows, ({name}) => corruptionCategories.includes(name))
+  return {total, rows: [...groups.values()].flatMap((group) => sharesShown({total, rows: group}, least).rows)}
+}
+
+/** Whether the published numbers of finished and pending complaints would uncover a small number among the outcomes. */
+function uncoversOutcomes({finished, pending}: Month, outcome: Shares, least: number): boolean {
+  if (finished === null || pending === null || finished + pending === 0) return false
+  const pendingPeople = outcome.rows.find(({name}) => name === 'pending')?.count ?? 0
+  const hiddenPeople = (outcome.total ?? 0) - sum(sharesShown(outcome, least).rows.map(({count}) => count))
+  const otherFinished = (outcome.total ?? 0) - pendingPeople - finished
+  return [pendingPeople - pending, otherFinished, hiddenPeople - pending].some((count) => isSmall(count, least))
 }
 
 function corruptionShown({months, ...year}: Figures['corruption'], least: number): Figures['corruption'] {
@@ -35,8 +54,8 @@ function corruptionShown({months, ...year}: Figures['corruption'], least: number
   const unsplit = {finished: null, pending: null}
   return {
     ...year,
-    ...(!splits(year) && unsplit),
-    ...(isSmall(year.total, least) && {total: null, ...unsplit}),
+    ...([year.finished, year.pending].some((count) => isSmall(count, minYearlyPart)) && unsplit),
+    ...(isSmall(year.total, minYearlyTotal) && {total: null, ...unsplit}),
     months: months.map((month, at) => ({
       ...month,
       total: totals[at] ?? null,
@@ -49,18 +68,14 @@ function corruptionShown({months, ...year}: Figures['corruption'], least: number
 export function withoutSmall(figures: Figures, least: number): Figures {
   const {category, channel, outcome, penalty, times, corruption} = figures
   const all = category.total ?? 0
-  const corrupt = corruption.total ?? 0
-  // the complaints of corruption are published, so the total would tell how few the others are
-  const isRevealed = corrupt >= least && isSmall(all - corrupt, least)
-  const shown = <K extends string>(shares: Shares<K>, known?: number) =>
-    isRevealed || isSmall(all, least) ? blank(shares) : sharesShown(shares, least, known)
-  const outcomes = shown(outcome)
+  const published = corruptionShown(corruption, least)
+  // The complaints of corruption are published, so the total of all complaints would reveal how few the others are.
+  const hidesTables = isSmall(all, least) || isSmall(all - (published.total ?? 0), least)
+  const shown = <K extends string>(shares: Shares<K>) => (hidesTables ? blank(shares) : sharesShown(shares, least))
+  const outcomes = uncoversOutcomes(published, outcome, least) ? blank(outcome) : shown(outcome)
   const punished = outcomes.rows.find(({name}) => name === 'punished')?.count ?? null
   return {
-    category: shown(
-      category,
-      category.rows.findIndex(({name}) => name === 'corruption'),
-    ),
+    category: published.total && !hidesTables ? maskCategoryGroups(category, least) : shown(category),
     channel: shown(channel),
     outcome: outcomes,
     penalty: punished === null ? blank(penalty) : shown(penalty),
@@ -70,6 +85,6 @@ export function withoutSmall(figures: Figures, least: number): Figures {
       median: (count ?? 0) < least ? null : median,
       longest: null,
     })),
-    corruption: corruptionShown(corruption, least),
+    corruption: published,
   }
 }

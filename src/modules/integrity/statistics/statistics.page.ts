@@ -6,8 +6,9 @@ import type {WrittenCell} from '#lib/sheets'
 import {type Unrecorded, unrecordedOf} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {callout, pageHead, withQuery} from '#web'
+import {categories} from '../docket/docket.ts'
 import {complaintRecords} from '../records-begin.store.ts'
-import {type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
+import {corruptionCategories, type Figures, type Month, type Shares, statisticsPath} from './statistics.ts'
 
 export const reports = ['committee', 'ita'] as const
 
@@ -33,6 +34,8 @@ type Table = {name: string; title: string; head: string[]; rows: Cell[][]}
 
 const hiddenSign = '*'
 
+const hasHiddenFigure = ({total, finished, pending}: Month) => [total, finished, pending].includes(null)
+
 export function tablesOf(
   {figures, report, edition, unrecorded}: StatisticsPageData,
   lang: Lang,
@@ -52,17 +55,16 @@ export function tablesOf(
       name,
       ...[total, finished, pending].map((figure) => count(figure, isKnown)),
     ]
+    const totals = row(t('tally.sum'), figures.corruption)
+    if (figures.corruption.months.some(hasHiddenFigure))
+      return [
+        {...table('corruption', ['year', 'total', 'finished', 'pending'], [totals]), title: t('tally.table.year')},
+      ]
     const beginsOn = unrecorded ? (unrecorded.beginsOn ?? endOfTime) : ''
     const months = figures.corruption.months.map((month) =>
       row(formatMonth(month.from, lang), month, month.from >= beginsOn),
     )
-    return [
-      table(
-        'corruption',
-        ['month', 'total', 'finished', 'pending'],
-        [...months, row(t('tally.sum'), figures.corruption)],
-      ),
-    ]
+    return [table('corruption', ['month', 'total', 'finished', 'pending'], [...months, totals])]
   }
   const shares = (name: string, unit: string, {rows, total}: Shares, keyPrefix: string | null) =>
     table(
@@ -89,11 +91,27 @@ export function tablesOf(
 
 export const titleOf = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
 
+function describeCategories(t: Translate): string {
+  const list = (names: readonly string[]) => names.map((name) => `“${t(`docket.category.${name}`)}”`).join(' ')
+  const others = categories.filter((name) => !corruptionCategories.includes(name))
+  return t('tally.note.categories', {counted: list(corruptionCategories), others: list(others)})
+}
+
+function explainHiddenFigures({report, figures, least}: StatisticsPageData, t: Translate): string[] {
+  if (report === 'committee') return [t('tally.note.small', {least})]
+  return [
+    ...(figures?.corruption.months.some(hasHiddenFigure) ? [t('tally.note.noMonths')] : []),
+    ...(figures && hasHiddenFigure(figures.corruption) ? [t('tally.note.identifying')] : []),
+  ]
+}
+
 /** What the figures count, and what they leave out. */
-export const notesOf = ({edition, report, until: day, least}: StatisticsPageData, t: Translate): string[] => [
-  t('tally.note.counted', {day}),
-  t(`tally.note.${report}`),
-  t(`tally.note.${edition}`, {least}),
+export const notesOf = (data: StatisticsPageData, t: Translate): string[] => [
+  t('tally.note.counted', {day: data.until}),
+  ...(data.report === 'ita' ? [describeCategories(t)] : []),
+  t(`tally.note.${data.report}`),
+  ...(data.edition === 'public' ? explainHiddenFigures(data, t) : []),
+  t(`tally.note.${data.edition}`),
 ]
 
 export const allNotesOf = (read: StatisticsPageData, t: Translate): string[] => [

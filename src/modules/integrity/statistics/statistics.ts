@@ -17,6 +17,9 @@ export const mayCount = (ability: Ability): boolean => canSome(ability, 'count',
 /** Whether he gets the figures of the dockets that he may read: by his office, not by a duty in some of them. */
 export const countsOwn = (ability: Ability): boolean => canSome(ability, 'tally', docketSubject)
 
+/** The categories that count as 'corruption and misconduct' for ITA, because they allege an abuse of office. */
+export const corruptionCategories: readonly string[] = ['corruption', 'duty'] satisfies DocketTable['category'][]
+
 const outcomes = [
   'pending',
   'closed-no-accusation',
@@ -88,7 +91,7 @@ export type Figures = {
   outcome: Shares<Outcome>
   penalty: Shares<Penalty>
   times: {name: string; count: Figure; median: Figure; longest: Figure}[]
-  /** Complaints of corruption by the month in which they came. */
+  /** Complaints of corruption and misconduct by the month in which they came. */
   corruption: Month & {months: (Month & {from: Day})[]}
 }
 
@@ -109,7 +112,7 @@ function monthOf(dockets: readonly Counted[]): Month {
 export function figuresOf(dockets: readonly Counted[], year: number, until: Day): Figures {
   const people = dockets.flatMap(peopleIn)
   const punished = people.filter((whose) => outcomeOf(whose) === 'punished')
-  const corrupt = dockets.filter(({category}) => category === 'corruption')
+  const corrupt = dockets.filter(({category}) => corruptionCategories.includes(category))
   const months = Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(year), at)).filter(
     (from) => from <= until,
   )

@@ -36,17 +36,17 @@ test('all that is ready is published in one step, and anybody reads it', async (
   t.is((await head.postJson(`${open.address}/publication`, {items: ['O1']})).status, 403)
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1', 'O23']})).status, 409, 'there is no plan yet')
   t.is((await nobody.get('/open/2570/O1')).status, 404, 'all or none')
-  t.regex((await hr.get(`${open.address}/publication`)).text, /อ่านก่อน: O18/)
+  t.regex((await hr.get(`${open.address}/publication`)).text, /อ่านก่อน: O17/)
   await publishReady(hr, open.address, readyAtOnce)
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1']})).status, 409, 'a second tab')
   t.deepEqual(
     (await nobody.getJson('/open')).json().items.map(({href}: {href: string}) => href),
     readyAtOnce.map((code) => `/open/2570/${code}`),
   )
-  t.regex((await nobody.get('/open/2570/O18')).text, /ฉบับที่ 1 เผยแพร่เมื่อ 15 ม.ค. 2570.*พ.ศ. 2569.*ไม่ทราบจำนวน/s)
+  t.regex((await nobody.get('/open/2570/O17')).text, /ฉบับที่ 1 เผยแพร่เมื่อ 15 ม.ค. 2570.*พ.ศ. 2570/s)
   t.regex((await nobody.get('/sign-in')).text, /href="\/open"/)
-  t.like((await hr.getJson((await open.item('O18')).address)).json(), {state: 'done', evidence: [{form: 'page'}]})
-  t.like(await facts(), {disclosureItemsUnpublished: 17})
+  t.like((await hr.getJson((await open.item('O17')).address)).json(), {state: 'done', evidence: [{form: 'page'}]})
+  t.like(await facts(), {disclosureItemsUnpublished: 18})
   for (const path of ['/open/2569', '/open/x', '/open/2570/O3', '/open/2570/ก'])
     t.is((await nobody.get(path)).status, 404, path)
 })

@@ -1,0 +1,66 @@
+import test from 'ava'
+import {livePagesOf} from '#services/live-pages'
+import type {Client} from '../../../support/app.ts'
+import {dutyOffice} from '../../../support/duties/duties.ts'
+import {publishReady} from '../../../support/duties/openness.ts'
+import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {linesOf, recordsBegin} from '../../../support/services/live.ts'
+
+async function readPublication(hr: Client, yearPath: string) {
+  const {ready, lacks, incomplete} = (await hr.getJson(`${yearPath}/publication`)).json()
+  return {codes: ready.map(({code}: {code: string}) => code), lacks, incomplete}
+}
+
+test('of all generated pages, an office without records can publish only those that need no records', async (t) => {
+  const office = await dutyOffice(t)
+  const {deps, hr, list, year} = office
+  const pages = [...livePagesOf(deps).keys()]
+  list(
+    'openness',
+    2570,
+    pages.map((page, index) => ({code: `${index}`, title: page, due: '04-30', page, yearsBack: 1})),
+  )
+  const {address} = await year('openness')
+  const {codes} = await readPublication(hr, address)
+  t.deepEqual(codes.map((code: string) => pages[Number(code)]).sort(), [
+    'complaint-channel',
+    'complaint-procedure',
+    'structure',
+  ])
+  t.notRegex(String(await linesOf(office, 'structure', 2570)), /\| 0/, 'an empty register is not a staff of zero')
+  const publishGifts = () => hr.postJson(`${address}/publication`, {items: [`${pages.indexOf('gift-report')}`]})
+  t.is((await publishGifts()).status, 409)
+  await recordsBegin(deps, 'records.gifts', '2025-10-01')
+  t.is((await publishGifts()).status, 200)
+})
+
+test('a further page without records is left out of its item, and the form says so', async (t) => {
+  const {hr, nobody, list, year} = await dutyOffice(t)
+  list('openness', 2570, [
+    {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure', more: {also: [{page: 'gift-report'}]}},
+  ])
+  const {address} = await year('openness')
+  t.regex((await readPublication(hr, address)).incomplete.items[0].text, /O1 รายงานการรับของขวัญ.*วันที่เริ่มบันทึกครบถ้วน/)
+  await publishReady(hr, address)
+  t.is((await nobody.getJson('/open/2570/O1')).json().parts.length, 1)
+})
+
+test('two complaints are not ready for publication, and four are published as yearly totals', async (t) => {
+  const {officer, docket} = await docketOffice(t)
+  const {location} = await officer.post('/duties/years/new', {kind: 'openness', fiscalYear: '2570'})
+  const address = location?.split('?')[0] ?? ''
+  for (const receivedOn of ['2025-10-06', '2026-02-02']) await docket({receivedOn}, [])
+  const {codes, lacks} = await readPublication(officer, address)
+  t.false(codes.includes('O18'))
+  const {href} = lacks.items.find(({text}: {text: string}) => text.startsWith('O18'))
+  t.regex((await officer.get(href)).text, /ระบุตัวบุคคลได้.*disclosure\/file/s)
+  for (const receivedOn of ['2026-03-02', '2026-06-02'])
+    await (await docket({receivedOn}, [])).put('screened', {end: 'closed', proposedOn: receivedOn}, receivedOn)
+  await publishReady(officer, address, ['O18'])
+  const {blocks} = (await officer.getJson('/open/2570/O18')).json().parts[0]
+  t.deepEqual(
+    blocks[0].table.rows.flat().map(({text}: {text: string}) => text),
+    ['รวม', '4', '2', '2'],
+  )
+  t.notRegex(JSON.stringify(blocks), /\*/)
+})
