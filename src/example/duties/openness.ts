@@ -59,7 +59,10 @@ const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwA
 
 async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promise<void> {
   const checked = {version: null, met: JSON.parse(item.demands)}
-  if ((await produce(deps, tx.db, item, year)).parts.length > 0) return publishPages(tx, deps, item.id, checked)
+  const {parts, missing} = await produce(deps, tx.db, item, year)
+  // The report of gifts from before the records is on the office's own website.
+  const lacksGiftReport = missing.some(({page}) => page === 'gift-report')
+  if (parts.length > 0 && !lacksGiftReport) return publishPages(tx, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
   await publishLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
