@@ -68,6 +68,11 @@ export const isHereOn = ({stays}: Person, day: Day): boolean =>
 export const isHereSince = ({stays}: Person, day: Day): boolean =>
   stays.some(({from, leftOn}) => from <= day && !leftOn)
 
+export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: Day; href: string}
+
+/** A complaint against an official. Every story that opens one records it here, because the office publishes their number. */
+export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
+
 export type Paper = {
   href: string
   reader: Post
@@ -98,6 +103,8 @@ export class Model {
   isMerged = false
   auditsBegun = new Set<string>()
   papers: Paper[] = []
+  orders: Order[] = []
+  complaints: Complaint[] = []
   /** By address. */
   matters = new Map<string, Matter>()
   duties: Duty[] = []

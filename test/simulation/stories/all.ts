@@ -6,8 +6,10 @@ import {complaint} from './complaint.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
+import {anonymousComplaints, disclosure} from './openness.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
+import {postChanges} from './post-changes.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -23,6 +25,9 @@ type Entry = {
 export const stories: Record<string, Entry> = {
   transfers: {story: transfers, onlyOnTheDay: 'An official who has left cannot sign in to type earlier work.'},
   merger: {story: merger},
+  'post changes': {story: postChanges, spansYears: true},
+  disclosure: {story: disclosure},
+  'anonymous complaints': {story: anonymousComplaints},
   meetings: {story: meetings, spansYears: true},
   'leave statements': {story: leaveStatements},
   leave: {story: leave},

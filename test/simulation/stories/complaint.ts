@@ -3,10 +3,11 @@ import {ours} from '../../support/audit/triage.ts'
 import {letter, writer} from '../../support/integrity/complaints.ts'
 import {dayIn} from '../model/days.ts'
 import {duties} from '../model/law.ts'
+import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
 /** Takes a step, and has it signed if it needs that. */
-async function take(office: Office, docket: string, kind: string, fields: Fields) {
+export async function take(office: Office, docket: string, kind: string, fields: Fields) {
   await office.fill('hr', `${docket}/steps/new/${kind}`, {onDay: office.typedToday, ...fields})
   const step = await office.db
     .selectFrom('docketStep')
@@ -26,6 +27,8 @@ export const complaint: Story = async function* (office, dice, year) {
   const accused = model.holder(dice.pick(['accountant', 'engineer'])).name
   const entry = {...letter, ...writer, title, what: title, accused, channel: 'letter', receivedOn: office.typedToday}
   const docket = await office.post('hr', '/integrity/complaints/new', entry)
+  const record: Complaint = {category: letter.category, receivedOn: office.today}
+  model.complaints.push(record)
   const duty = model.owe(duties.complaint(office.today))
   model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: docket})
@@ -41,6 +44,7 @@ export const complaint: Story = async function* (office, dice, year) {
   yield workDayAfter(office.today, dice.pick([4, 8]))
   await take(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
   await take(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
+  record.finishedOn = office.today
   factFinding.doneOn = office.today
   model.matters.delete(docket)
   office.note('closed case')

@@ -92,6 +92,7 @@ export async function recordOrder(office: Office, person: Person, kind: string, 
   await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
   await office.post('officer', `${order}/enforcement`, {version: '1'})
   await office.program.jobs()
+  office.model.orders.push({person, kind, orderedOn, effectiveOn: from, href: order})
   return order
 }
 

@@ -1,0 +1,46 @@
+// The deadlines of the anti-corruption duties, and the figures that the office publishes for ITA.
+import {addDays, type Day, dayIn, fiscalYearOf} from './days.ts'
+import {type Complaint, type Duty, type Order, posts} from './records.ts'
+
+export const disclosureDuty = (closesOn: Day): Duty => ({
+  rule: 'anti-corruption/disclosure-items-published',
+  dueOn: closesOn,
+})
+
+export const giftPolicyDuty = (year: number): Duty => ({
+  rule: 'anti-corruption/gift-policy-yearly',
+  dueOn: dayIn(year, '09-30'),
+})
+
+/** Section 107 of the NACC Act allows 30 days. */
+export const postChangeDuty = ({orderedOn}: Order): Duty => ({
+  rule: 'anti-corruption/post-change-notified',
+  dueOn: addDays(orderedOn, 30),
+  isTooShortToForecast: true,
+})
+
+/** With the shipped setting, executives and directors declare their assets. */
+export const changesListedPost = ({kind, person}: Order): boolean =>
+  ['move-in', 'move-out', 'retire'].includes(kind) && ['บริหาร', 'อำนวยการ'].includes(posts[person.post].type)
+
+/** Returns the published numbers of received, finished and pending complaints, or null if they would identify a person. */
+export function countPublicComplaints(complaints: Complaint[], year: number): string[] | null {
+  const counted = complaints.filter(
+    ({category, receivedOn}) => ['corruption', 'duty'].includes(category) && fiscalYearOf(receivedOn) === year,
+  )
+  if (counted.length === 1 || counted.length === 2) return null
+  const finished = counted.filter(({finishedOn}) => finishedOn && finishedOn <= dayIn(year, '09-30')).length
+  const parts = [finished, counted.length - finished]
+  return [counted.length, ...(parts.includes(1) ? ['*', '*'] : parts)].map((count) => String(count || 'ไม่มี'))
+}
+
+/** A person who leaves counts in the year of the last day in service, and a newcomer in the year of the first day. */
+export function countMoves(orders: Order[], kind: 'move-in' | 'move-out', year: number): number {
+  const inYear = orders.filter(
+    (order) => order.kind === kind && fiscalYearOf(addDays(order.effectiveOn, kind === 'move-out' ? -1 : 0)) === year,
+  )
+  return new Set(inYear.map(({person}) => person)).size
+}
+
+/** Of the simulated people, only the first Chief reaches sixty. That happens in 2570, with or without an order. */
+export const countRetirements = (year: number): number => (year === 2570 ? 1 : 0)

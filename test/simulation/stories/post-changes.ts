@@ -1,0 +1,36 @@
+// HR notifies the NACC, sometimes late, of each order by which another story fills or vacates a post that declares assets.
+import assert from 'node:assert/strict'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import type {Day} from '../model/days.ts'
+import {changesListedPost, postChangeDuty} from '../model/openness.ts'
+import type {Duty, Order} from '../model/records.ts'
+import {type Office, type Story, workDayAfter} from '../office.ts'
+
+async function findPostChange({db}: Office, {href, kind, person}: Order): Promise<string> {
+  const row = await db.selectFrom('postChange').select('id').where('orderId', '=', idIn(href)).executeTakeFirst()
+  assert(row, `the order ${kind} of the ${person.post} is not listed for the NACC`)
+  return `/integrity/post-changes/${row.id}`
+}
+
+export const postChanges: Story = async function* (office, dice) {
+  const {model} = office
+  const notices = new Map<Order, {href: string; duty: Duty; sendOn: Day}>()
+  while (true) {
+    yield workDayAfter(office.today)
+    for (const order of model.orders.filter((each) => changesListedPost(each) && !notices.has(each))) {
+      const href = await findPostChange(office, order)
+      const sendOn = workDayAfter(office.today, dice.between(1, 4))
+      notices.set(order, {href, duty: model.owe(postChangeDuty(order)), sendOn})
+      model.matters.set(href, {title: order.person.name, list: '/integrity/interests', owners: () => ['hr']})
+    }
+    for (const [{kind, effectiveOn}, {href, duty, sendOn}] of notices) {
+      if (kind === 'move-in' && office.today === workDayAfter(effectiveOn, 2))
+        await office.fill('officer', `${href}/declaration`, {affirmed: 'yes', declaredOn: office.typedToday})
+      if (sendOn !== office.today) continue
+      await office.fill('officer', `${href}/notice`, {naccToldOn: office.typedToday, naccLetter: office.nextLetter()})
+      duty.doneOn = office.today
+      model.matters.delete(href)
+      office.note('notice to the NACC')
+    }
+  }
+}
