@@ -1,5 +1,6 @@
 // The year of ITA: the governor declares the No Gift Policy, and HR imports the reworded list and publishes its items.
 import assert from 'node:assert/strict'
+import {scan} from '../../support/audit/audit-paper.ts'
 import {letter} from '../../support/integrity/complaints.ts'
 import {samples} from '../../support/services/files.ts'
 import type {Dice} from '../dice.ts'
@@ -155,6 +156,24 @@ export const disclosure: Story = async function* (office, dice, year) {
   office.note('year of disclosure')
 }
 
+const dismissal = {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'}
+
+/** The governor cannot read a case that was never submitted, so HR admits the chief auditor to compare the paper. */
+async function dismissOnPaper(office: Office, docket: string) {
+  const {model, typedToday} = office
+  const admission = {account: model.holder('chiefAuditor').accountId, untilOn: typed(office.typingDay)}
+  await office.post('hr', `${docket}/readers/new`, {...admission, letter: office.nextLetter()})
+  const paper = {...dismissal, onDay: typedToday, proposedOn: typedToday, signer: `นาย${model.holder('governor').name}`}
+  const hr = await office.client('hr')
+  const {location} = await hr.upload(
+    `${docket}/steps/new/screened?paper=1`,
+    {...paper, letter: office.nextLetter(), taken: '0'},
+    scan,
+  )
+  assert(location, 'the dismissal on paper was refused')
+  await office.post('chiefAuditor', location.replace(/[?#].*/, ''), {outcome: 'confirmed'})
+}
+
 /** Anonymous letters that name nobody are closed at once. Their number decides what next year's statistics may show. */
 export const anonymousComplaints: Story = async function* (office, dice, year) {
   for (const date of ['12-20', '02-20', '03-10', '05-20', '06-10'].slice(dice.between(0, 3))) {
@@ -165,7 +184,7 @@ export const anonymousComplaints: Story = async function* (office, dice, year) {
     const title = `บัตรสนเท่ห์ฉบับที่ ${office.nextNumber()}`
     const entry = {...letter, title, category, channel: 'letter', receivedOn: office.typedToday}
     const docket = await office.post('hr', '/integrity/complaints/new', entry)
-    await takeDocketStep(office, docket, 'screened', {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'})
+    await (office.worksOnPaper ? dismissOnPaper(office, docket) : takeDocketStep(office, docket, 'screened', dismissal))
     office.model.complaints.push({category, receivedOn: office.today, finishedOn: office.today})
     office.note('anonymous complaint')
   }
