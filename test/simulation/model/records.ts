@@ -80,6 +80,11 @@ export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leave
   rates: number[]
 }
 
+export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: Day; href: string}
+
+/** A complaint against an official. Every story that opens one records it here, because the office publishes their number. */
+export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
+
 export type Paper = {
   href: string
   reader: Post
@@ -115,6 +120,8 @@ export class Model {
   appraised = new Map<number, Set<Person>>()
   auditsBegun = new Set<string>()
   papers: Paper[] = []
+  orders: Order[] = []
+  complaints: Complaint[] = []
   /** By address. */
   matters = new Map<string, Matter>()
   duties: Duty[] = []
