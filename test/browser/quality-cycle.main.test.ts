@@ -32,7 +32,7 @@ async function lacking(page: Page, assessment: string, code: string, gap: string
 async function conclude(page: Page, assessment: string, summary: string): Promise<void> {
   await page.goto(assessment)
   await follow(page, '/conclusion')
-  await fillIn(page, {summary})
+  await fillIn(page, {verdict: 'เป็นไปตามมาตรฐาน', summary})
 }
 
 /** The report goes up, and the governor has seen it. */
@@ -152,7 +152,7 @@ test.serial('from the self-assessment to the next cycle, everybody clicking and 
   t.is(await chief.locator('input[name=dueOn]').inputValue(), '15/1/2575')
   await fillIn(chief, {kind: 'comptroller-general'})
   await chief.locator('#earlier', {hasText: 'ติดตามทุกไตรมาส'}).waitFor()
-  t.is(await chief.locator('#earlier tbody tr').count(), 1)
+  t.is(await chief.locator('#earlier tbody tr').count(), 2, 'one from each assessment')
   await chief.goto(`${quality}/assessments/comparison`)
   t.is(await chief.locator('main thead th').count(), 3, 'both of this cycle, side by side')
 })

@@ -1,21 +1,18 @@
 // The example unit between two external assessments: the last one, a self-assessment for each year since, and the
 // preparation of the next.
-import type {Deps, Tx} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {auditUnits} from '#modules/audit'
-import {
-  beginSelfAssessment,
-  concludeAssessment,
-  prepareExternalAssessment,
-} from '#modules/quality/assessment/assessment.actions.ts'
+import {beginSelfAssessment, concludeAssessment} from '#modules/quality/assessment/assessment.actions.ts'
 import {assessmentById} from '#modules/quality/assessment/assessment.store.ts'
 import {proposeAssessment} from '#modules/quality/assessment/assessment-report.actions.ts'
 import {writePractice} from '#modules/quality/assessment/practice-score.actions.ts'
 import {scoresOfAssessments} from '#modules/quality/assessment/practice-score.store.ts'
 import {practicesOf} from '#modules/quality/assessment/practice-score.ts'
+import {addReceivedReport} from '#modules/quality/assessment/received-report.actions.ts'
 import {colleaguesOf} from '#modules/quality/colleagues.ts'
-import {followUpAction, planAction, verifyAction} from '#modules/quality/improvement/improvement.actions.ts'
-import {actionsOfAssessment} from '#modules/quality/improvement/improvement.store.ts'
-import {isPlanned} from '#modules/quality/improvement/improvement.ts'
+import {followUpAction, markAsSame, planAction, verifyAction} from '#modules/quality/improvement/improvement.actions.ts'
+import {actionsOfAssessment, standingActions} from '#modules/quality/improvement/improvement.store.ts'
+import {isPlanned, isStanding} from '#modules/quality/improvement/improvement.ts'
 import type {ImprovementActionTable} from '#modules/quality/improvement/tables.ts'
 import {edition} from '#modules/quality/standard/standard.ts'
 import {sign} from '#services/approvals'
@@ -52,14 +49,14 @@ function scoreOf(code: string, at: number, ago: number): string {
 const reasonOf = (score: string): string =>
   Number(score) >= 5 ? 'ปฏิบัติครบถ้วนและมีหลักฐานในระบบ' : 'ปฏิบัติเป็นส่วนใหญ่ ยังมีบางเรื่องที่ไม่ครบ'
 
-const unitOf = async (tx: Tx): Promise<string> => (await auditUnits(tx.db))[0]?.unitId ?? ''
+const unitOf = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(db))[0]?.unitId ?? ''
 
 export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
   // the example people have held office since then; anything earlier they entered from its papers
   const entered = addMonths(fiscalYearStart(year - 2), -2)
   const lastFromOutside = addDays(fiscalYearStart(year - 5), 272)
-  await assess(deps, {year, ago: 5, on: entered, completedOn: lastFromOutside})
+  await recordReport(deps, entered, lastFromOutside)
   for (const ago of [4, 3, 2, 1]) {
     const completedOn = addDays(fiscalYearStart(year - ago + 1), -10)
     if (completedOn <= deps.clock.today())
@@ -71,35 +68,72 @@ export async function demo(deps: Deps): Promise<void> {
 
 type Made = {year: number; ago: number; on: Day; completedOn: Day}
 
-/** Makes one year's assessment, from its scores to the governor, and carries out its improvement plan. */
+/** Records the Comptroller General's report, which the governor of that time saw on paper. */
+async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void> {
+  const id = await actingOn(deps, on)('chief-auditor', async (tx, then) =>
+    addReceivedReport(tx, then, await unitOf(tx), {
+      kind: 'comptroller-general',
+      form: 'full',
+      year: null,
+      edition: null,
+      completedOn,
+      assessorNames: 'นางสุภาวดี ศรีประเสริฐ กรมบัญชีกลาง\nนายอนุชา วงศ์สวัสดิ์ กรมบัญชีกลาง',
+      verdict: 'เป็นไปตามมาตรฐาน',
+      statedScore: null,
+      summary: summaryOf(true),
+      coversAllStandards: true,
+      assessorsConfirmed: true,
+      improvementPlanOn: addDays(completedOn, 45),
+      reportedOn: addDays(completedOn, 33),
+      files: [],
+      wrongScans: [],
+      reason: null,
+      recommendations: Object.entries(gaps).map(([practice, {gap, remedy}]) => ({
+        key: practice,
+        practice,
+        gap,
+        recommendation: remedy,
+      })),
+    }),
+  )
+  await improve(deps, id, {on, ago: 5})
+}
+
+/** Makes one year's self-assessment, from its scores to the governor, and carries out the improvement plan. */
 async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<void> {
-  const fromOutside = ago === 5
-  const fiscalYear = year - ago
-  const id = await actingOn(deps, on)('chief-auditor', async (tx) => {
-    const unitId = await unitOf(tx)
-    if (!fromOutside) return beginSelfAssessment(tx, unitId, fiscalYear)
-    const of = {kind: 'comptroller-general', form: 'full', year: fiscalYear, dueOn: completedOn} as const
-    return prepareExternalAssessment(tx, unitId, of)
-  })
-  const approvalRequestId = await actingOn(deps, on)('chief-auditor', async (tx, then): Promise<string | null> => {
+  const id = await actingOn(deps, on)('chief-auditor', async (tx) =>
+    beginSelfAssessment(tx, await unitOf(tx), year - ago),
+  )
+  const approvalRequestId = await actingOn(deps, on)('chief-auditor', async (tx, then) => {
     await fill(tx, id, ago)
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
       overall: null,
-      summary: summaryOf(fromOutside),
+      verdict: 'เป็นไปตามมาตรฐานเป็นส่วนใหญ่',
+      summary: summaryOf(false),
+      recommendations: [],
       completedOn,
-      improvementPlanOn: fromOutside ? addDays(completedOn, 45) : null,
-      // the governor of that time saw the report on paper
-      reportedOn: fromOutside ? addDays(completedOn, 33) : null,
+      improvementPlanOn: null,
+      reportedOn: null,
       version,
     })
-    return fromOutside ? null : proposeAssessment(tx, then, id, {route: 'governor', note: null})
+    await linkRepeated(tx, id)
+    return proposeAssessment(tx, then, id, {route: 'governor', note: null})
   })
-  if (approvalRequestId !== null)
-    await actingOn(deps, on)('governor', (tx, then) =>
-      sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
-    )
+  await actingOn(deps, on)('governor', (tx, then) =>
+    sign(tx, then, approvalRequestId, {outcome: 'note', words: null, returnTo: null, version: 1}),
+  )
   await improve(deps, id, {on, ago})
+}
+
+/** The head states that the gaps which the unit found again are those of the external report. */
+async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
+  const open = await standingActions(tx.db, await unitOf(tx))
+  for (const {id, practice, version} of await actionsOfAssessment(tx.db, assessmentId)) {
+    const first = open.find((each) => each.practice === practice && each.id !== id)
+    if (first)
+      await markAsSame(tx, id, {sameAsId: first.id, onDay: tx.today, words: 'ตรงกับข้อเสนอแนะของกรมบัญชีกลาง', version})
+  }
 }
 
 const summaryOf = (fromOutside: boolean): string =>
@@ -127,9 +161,9 @@ async function fill(tx: Tx, id: string, ago: number): Promise<void> {
  */
 async function improve(deps: Deps, id: string, {on, ago}: {on: Day; ago: number}): Promise<void> {
   for (const [at, action] of (await actionsOfAssessment(deps.db, id)).entries())
-    if (!isPlanned(action)) await plan(deps, action, {on, at})
+    if (isStanding(action) && !isPlanned(action)) await plan(deps, action, {on, at})
   const now = addMonths(on, ago > 2 ? 0 : 8)
-  const done = (await actionsOfAssessment(deps.db, id)).filter(({practice}) => !lackedOf(practice, ago - 1))
+  const done = (await standingActions(deps.db, await unitOf(deps))).filter(({practice}) => !lackedOf(practice, ago - 1))
   for (const action of now <= deps.clock.today() ? done : []) await close(deps, action, now)
 }
 

@@ -70,6 +70,7 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
       accountName: 'assessor',
       fromDay: on,
       toDay: dueOn,
+      declaredOn: addDays(on, -7),
     })
     const year = fiscalYearOf(on)
     await drawForAssessment(tx, assessmentId, {

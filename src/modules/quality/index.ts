@@ -16,6 +16,7 @@ import {assessorsSeen, viewRecord} from './assessor/assessor-viewing.ts'
 import {assessmentScope} from './assessor/reach.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {overview} from './cards.ts'
+import {describeCycle} from './cycle/cycle-status.ts'
 import {evidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {notes} from './note/assessor-note.store.ts'
@@ -66,6 +67,7 @@ export const quality: Module = {
   ruleSubjects: [programmeRuleSubject, externalAssessmentRuleSubject, ...calendarDuties],
   panels: assessorPanels,
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
+  unitStatus: describeCycle,
   calendar: {deadline: plainDeadline},
   tasks: [
     tasksFor(whoCan('read', 'ImprovementAction'), qualityTasks),

@@ -5,7 +5,18 @@ import {assessmentSubject} from './assessment/assessment.ts'
 export const assessmentProgress = (db: Reader, unitId: string) =>
   db
     .selectFrom('qualityAssessment as a')
-    .select(['id', 'unitId', 'kind', 'fiscalYear', 'state', 'onPaper', 'completedOn', 'reportedOn', 'decisionId'])
+    .select([
+      'id',
+      'unitId',
+      'kind',
+      'fiscalYear',
+      'state',
+      'onPaper',
+      'completedOn',
+      'reportedOn',
+      'decisionId',
+      'assessorNames',
+    ])
     .select(({selectFrom}) => [
       selectFrom('practiceScore')
         .select('practiceScore.id')
@@ -47,6 +58,14 @@ export const teamProgress = (db: Reader, assessmentId: string) =>
         .onRef('part.assessmentId', '=', 'a.id')
         .on('part.endedOn', 'is', null),
     )
-    .select(['a.completedOn', 'assessor.id as assessorId', 'part.id as partId'])
+    .select([
+      'a.completedOn',
+      'a.assessorNames',
+      'a.state',
+      'a.decisionId',
+      'part.declaredOn',
+      'assessor.id as assessorId',
+      'part.id as partId',
+    ])
     .where('a.id', '=', assessmentId)
     .execute()

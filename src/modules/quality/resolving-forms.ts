@@ -9,11 +9,15 @@ import {
   assessmentSubject,
   assessmentsPath,
   externalPath,
+  isBeforeReport,
   isCompleted,
+  isFromReport,
   isHeard,
   isOfPast,
   isOpen,
+  isReportedOnPaper,
   isSelf,
+  receivedReportPath,
   reportAct,
 } from './assessment/assessment.ts'
 import {assessorPath, assessorsPath, teamPath} from './assessor/assessor.ts'
@@ -24,9 +28,14 @@ const readProgress = ({deps, unitId}: MendContext) => assessmentProgress(deps.db
 
 const datesPath = (id: string) => `${assessmentPath(id)}/dates`
 
+/** A received report that the governor has in Mukda is recalled or amended on the assessment's page first. */
+const reportCorrectionPath = (id: string, row: Pick<AssessmentProgress, 'state' | 'decisionId'>) =>
+  isBeforeReport(row) || isReportedOnPaper(row) ? receivedReportPath(id) : assessmentPath(id)
+
 /** The next step towards a conclusion. The steps that are only a button are on the assessment's page. */
 function conclusionForm(row: AssessmentProgress, {deps, caller}: MendContext): ResolvingForm {
   const path = assessmentPath(row.id)
+  if (isFromReport(row)) return reportCorrectionPath(row.id, row)
   if (!isOpen(row)) return path
   const role = isSelf(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
   if (row.unscoredId && !isOfPast(row, deps.clock.today()))
@@ -69,6 +78,7 @@ export async function externalCycleForm(context: MendContext): Promise<Resolving
   const late = context.isPast && rows.find(({completedOn}) => completedOn !== null && completedOn > context.occurrence)
   if (late) return datesPath(late.id)
   const running = rows.find((row) => !isCompleted(row))
+  if (running?.onPaper && running.unscoredId) return receivedReportPath(running.id)
   return running ? conclusionForm(running, context) : `${externalPath}/new`
 }
 
@@ -87,6 +97,9 @@ async function teamForm(id: string, fact: string, {deps}: MendContext): Promise<
   const rows = await teamProgress(deps.db, id)
   const team = rows.filter(({partId}) => partId !== null)
   const sole = team.length === 1 ? team[0] : undefined
+  const undeclared = team.find(({declaredOn}) => declaredOn === null)
+  if (undeclared) return `${teamPath(id)}/${undeclared.partId}/declaration`
+  if (rows[0] && isFromReport(rows[0]) && team.length === 0) return reportCorrectionPath(id, rows[0])
   if (rows[0]?.completedOn) return sole?.assessorId ? `${assessorPath(sole.assessorId)}/edit` : teamPath(id)
   if (team.length === 0 || fact === 'teamHoldsCia' || fact === 'asked')
     return rows.some(({assessorId, partId}) => assessorId && !partId) ? `${teamPath(id)}/new` : `${assessorsPath}/new`

@@ -2,6 +2,7 @@ import type {DefinePages} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
 import {assessmentCourseRoutes} from './assessment/assessment-course.routes.ts'
 import {practiceScoreRoutes} from './assessment/practice-score.routes.ts'
+import {receivedReportRoutes} from './assessment/received-report.routes.ts'
 import {assessorRoutes} from './assessor/assessor.routes.ts'
 import {selectionRoutes} from './assessor/selection.routes.ts'
 import {cycleStepRoutes} from './cycle/cycle-step.routes.ts'
@@ -17,6 +18,7 @@ import {standardRoutes} from './standard/standard.routes.ts'
 export const routes: DefinePages = (router, deps) => {
   assessmentRoutes(router, deps)
   assessmentCourseRoutes(router, deps)
+  receivedReportRoutes(router, deps)
   practiceScoreRoutes(router, deps)
   cycleStepRoutes(router, deps)
   improvementRoutes(router, deps)

@@ -79,6 +79,10 @@ const moneyFields =
 /** The database keeps yes and no as 1 and 0. */
 const yesOrNo = new Set([
   'closureVerified',
+  'coversAllStandards',
+  'assessorsConfirmed',
+  'staysAuthor',
+  'isListed',
   'awaitsSecond',
   'carried',
   'localExecutive',

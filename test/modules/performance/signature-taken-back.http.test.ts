@@ -61,11 +61,8 @@ test('so is one under the control report, a risk plan or a quality report', asyn
   await takenBack(secretary, plan, 'approve', 'revision', {reason: 'เพิ่มความเสี่ยง'})
 
   const earlier = await send(t, chief, externals, external({year: '2569', dueOn: '30/6/2569'}))
-  const overall = /name="overall" type="radio" value="([^"]+)"/.exec(
-    (await chief.client.get(`${earlier}/conclusion`)).text,
-  )
   await office.send(chief, `${earlier}/conclusion`, {
-    overall: overall?.[1] ?? '',
+    verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ดี',
     completedOn: '30/6/2569',
   })

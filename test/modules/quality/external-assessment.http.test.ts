@@ -151,7 +151,7 @@ test('where the assessors work on paper, the head of the unit enters what they f
   const typed = {summary: 'ดีเยี่ยม', version: '2'}
   t.is((await chief.client.post(`${assessment}/conclusion`, {...typed, completedOn: '16/1/2570'})).status, 422)
   await send(t, chief, `${assessment}/conclusion`, {...typed, completedOn: '20/12/2569'})
-  t.like(await read(chief, assessment), {result: {band: 'ดีเยี่ยม'}, actions: []})
+  t.like(await read(chief, assessment), {result: {band: null}, actions: []})
 })
 
 test('the last assessment is entered from its papers, with the day the governor saw it there', async (t) => {

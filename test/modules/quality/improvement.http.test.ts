@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {mistakeLinks, resend} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {read, send} from '../../support/audit/audit-plans.ts'
+import {idIn, read, send} from '../../support/audit/audit-plans.ts'
 import {upload} from '../../support/others.ts'
 import {retires} from '../../support/personnel/leaving.ts'
 import {conclude, practice, score} from '../../support/quality/assessments.ts'
@@ -59,30 +59,55 @@ test('what is to be improved gets an owner and a day, is followed up, and is clo
   t.is((await read(chief, '/audit/quality/improvements?show=closed')).total, 1)
 })
 
-test('what is still open goes on in the plan of the next assessment, with its owner and day', async (t) => {
+test('a later finding under the same practice leaves the earlier recommendation, its state and its evidence alone', async (t) => {
   const {chief, auditor, assess, action} = await improving(t)
-  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
-  const second = await assess('2570', auditor, null)
-  const [carried] = (await read(chief, second)).actions
-  t.like(carried, {remedy: 'แก้กฎบัตรไม่ได้ทบทวน', dueOn: '31 มี.ค. 2570', badge: {label: 'กำลังดำเนินการ'}})
-  t.not(carried.href, action)
+  await upload(auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '1'}, 'กฎบัตร.txt')
   const before = await read(chief, action)
-  t.like(before, {badge: {label: 'ยกไปแผนถัดไป'}, follow: null, plan: null})
-  t.regex(before.followUps[0].words, /2570/)
-  t.is((await read(chief, '/audit/quality/improvements')).total, 1)
+  const second = await read(chief, await assess('2570', auditor, 'เรื่องอื่น'))
+  t.like(second, {actions: [{gap: 'เรื่องอื่น', badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}], earlier: [{href: action}]})
+  t.like(await read(chief, action), {badge: before.badge, parts: before.parts, files: [{name: 'กฎบัตร.txt'}]})
+  t.is((await read(chief, '/audit/quality/improvements')).total, 2)
 })
 
-test('an improvement that is carried on keeps its evidence', async (t) => {
+test('the head states that two recommendations are the same, and can undo it', async (t) => {
   const {chief, auditor, assess, action} = await improving(t)
-  await plan(t, chief, action, auditor.caller.actor.officialId ?? '')
-  t.is(
-    (await upload(auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'}, 'กฎบัตร.txt')).status,
-    303,
+  const [second] = (await read(chief, await assess('2570', auditor, 'เรื่องเดิม'))).actions
+  const countOpen = async () => (await read(chief, '/audit/quality/improvements')).total
+  await resend(t, chief, `${second.href}/sameness`, {...followed, sameAsId: second.id}, 422)
+  await resend(t, chief, `${second.href}/sameness`, {...followed, sameAsId: idIn(action)})
+  await resend(t, chief, `${action}/sameness`, {...followed, sameAsId: second.id}, 422)
+  t.is(await countOpen(), 1)
+  const [undo] = await mistakeLinks(chief, second.href)
+  await resend(t, auditor, undo, {}, 403)
+  await resend(t, chief, undo)
+  t.is(await countOpen(), 2)
+})
+
+test('progress that is typed late does not undo a later completion', async (t) => {
+  const {chief, auditor, action} = await improving(t)
+  await resend(t, auditor, `${action}/follow-ups/new`, {...followed, outcome: 'done'})
+  await resend(t, auditor, `${action}/follow-ups/new`, {...followed, outcome: 'progress', onDay: '5/1/2570'})
+  await resend(t, chief, `${action}/verification`, {...followed, outcome: 'closed', onDay: '6/1/2570'}, 422)
+  await resend(t, chief, `${action}/verification`, {...followed, outcome: 'closed'})
+})
+
+test('concluding again preserves the unit’s own remedy and the listed recommendations', async (t) => {
+  const {chief, auditor, first, action} = await improving(t)
+  await resend(t, chief, `${action}/plan`, {
+    remedy: 'วิธีของหน่วย',
+    ownerId: auditor.caller.actor.officialId ?? '',
+    dueOn: '31/3/2570',
+  })
+  await send(t, chief, `${first}/reopening`)
+  await resend(t, chief, `${first}/conclusion`, {'recommendation-1': 'ข้อเพิ่มเติม'})
+  await send(t, chief, `${first}/reopening`)
+  await conclude(t, chief, first)
+  t.deepEqual(
+    (await read(chief, first)).actions.map(({remedy}: {remedy: string}) => remedy),
+    ['วิธีของหน่วย', 'ข้อเพิ่มเติม'],
   )
-  const [carried] = (await read(chief, await assess('2570', auditor, null))).actions
-  const {files} = await read(chief, carried.href)
-  t.like(files, [{name: 'กฎบัตร.txt'}])
-  t.is((await chief.client.get(files[0].href)).status, 200)
+  await send(t, chief, `${first}/reopening`)
+  await resend(t, chief, `${first}/removal`)
 })
 
 test('cycles stand side by side, the change of each standard told', async (t) => {
@@ -120,7 +145,7 @@ test('mistaken follow-ups are withdrawn, and the improvement stands where the ot
   await resend(t, auditor, done)
   t.like(await row(), {state: 'open', doneOn: null})
   await assess('2570', chief, null)
-  await resend(t, auditor, first, {}, 409)
+  await resend(t, auditor, first)
 })
 
 test('an improvement whose owner has left is to be planned again, and the next plan does not name him', async (t) => {
@@ -136,5 +161,5 @@ test('an improvement whose owner has left is to be planned again, and the next p
     (await chief.client.post(`${action}/plan`, {remedy: 'แก้', ownerId, dueOn: '31/3/2570', version: '2'})).status,
     422,
   )
-  t.like((await read(chief, await assess('2570', chief, null))).actions, [{owner: null}])
+  t.like((await read(chief, await assess('2570', chief, null))).earlier, [{owner: null}])
 })

@@ -9,8 +9,7 @@ import {external, externals} from '../../support/quality/quality.ts'
 test('an earlier assessment is entered by its overall result, lacks nothing, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
   const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/6/2567'}))
-  const form = (await chief.client.get(`${earlier}/conclusion`)).text
-  const overall = /name="overall" type="radio" value="([^"]+)"/.exec(form)?.[1] ?? ''
+  const overall = 'good'
   const conclude = async (path: string, more = {}) =>
     (await fill(chief, `${path}/conclusion`, {overall, summary: 'ตามรายงาน', completedOn: '30/6/2567', ...more})).status
   const running = await send(t, chief, externals, external({kind: 'ministry'}))
@@ -30,9 +29,8 @@ test('an earlier assessment is entered by its overall result, lacks nothing, and
 test('its papers print neither its due day as its first, nor today as the date of an unsent letter', async (t) => {
   const {chief} = await auditOffice(t)
   const earlier = await send(t, chief, externals, external({year: '2567', dueOn: '30/9/2567'}))
-  const overall = (await pageOf(chief, `${earlier}/conclusion`)).form.fields.overall.options[0].value
   await fill(chief, `${earlier}/conclusion`, {
-    overall,
+    verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ตามรายงาน',
     completedOn: '28/6/2567',
     reportedOn: '15/7/2567',

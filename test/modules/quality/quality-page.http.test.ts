@@ -18,7 +18,7 @@ test('the page begins with the deadline, and sets readiness against the conclude
   t.regex((await read(chief, page)).againstSelf.result, /^ยังไม่มี/)
   await conclude(t, chief, own)
   const {againstSelf} = await read(chief, page)
-  t.like(againstSelf, {result: '80% · ดีมาก', href: own, gaps: [{ready: '0%', scored: '80%'}]})
+  t.like(againstSelf, {result: '80% · เป็นไปตามมาตรฐาน', href: own, gaps: [{ready: '0%', scored: '80%'}]})
   t.regex(againstSelf.gaps[0].why, /ยังขาด: ./)
   t.deepEqual((await read(chief, `${page}?on=14/1/2570`)).againstSelf.gaps, [])
 })

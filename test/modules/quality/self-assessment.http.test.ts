@@ -9,7 +9,7 @@ const assessments = '/audit/quality/assessments'
 type Awaits = {label: string; href: string}
 const isLike = (one: Awaits) => (other: Awaits) => other.label === one.label && other.href === one.href
 
-test('the unit assesses itself, concludes by the scale’s rule, plans what lacks, and reports to the governor', async (t) => {
+test('the unit assesses itself, states its verdict, plans what lacks, and reports to the governor', async (t) => {
   const {chief, auditor, governor} = await auditOffice(t)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const {groups} = await read(auditor, own)
@@ -29,7 +29,11 @@ test('the unit assesses itself, concludes by the scale’s rule, plans what lack
   const page = await read(chief, own)
   const count = groups.flatMap(({items}: {items: object[]}) => items).length
   t.is(page.result.percent.toFixed(1), ((((count - 1) * 4 + 2) * 100) / (count * 5)).toFixed(1))
-  t.like(page, {badge: {label: 'สรุปผลแล้ว'}, result: {band: 'ดี'}, actions: [{practice: first, owner: null}]})
+  t.like(page, {
+    badge: {label: 'สรุปผลแล้ว'},
+    result: {band: 'เป็นไปตามมาตรฐาน'},
+    actions: [{practice: first, owner: null}],
+  })
   const paper = await send(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
   t.is((await auditor.client.post(`${own}/scores`, {})).status, 409)
   await send(t, governor, `${paper}/signature`, sendBack)

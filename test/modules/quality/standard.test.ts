@@ -72,13 +72,21 @@ test('everything wrong with a file is told at once, with what was meant', (t) =>
   ])
 })
 
-test("scores are concluded by the scale's own bands, what is not applicable left out", (t) => {
+test('scores give a percentage without what is not applicable, and no shipped edition has bands', (t) => {
   const {scale} = edition(ours)
-  t.deepEqual(
-    [conclusionOf(scale, [5, 4, null])?.percent, conclusionOf(scale, [5, 4, null])?.band.name],
-    [90, 'excellent'],
-  )
-  t.is(conclusionOf(scale, [5, 4, 4])?.band.name, 'very-good')
-  t.is(conclusionOf(scale, [0])?.band.name, 'to-improve')
+  t.deepEqual(conclusionOf(scale, [5, 4, null]), {percent: 90})
   t.is(conclusionOf(scale, [null]), null)
+  t.deepEqual(
+    editions().flatMap((each) => each.scale.conclusion.bands),
+    [],
+  )
+})
+
+test('an office’s own file may have bands, if one of them starts at zero', (t) => {
+  const {scale} = edition(ours)
+  const withBand = (from: number) => ({
+    ...fileOf(ours),
+    scale: {...scale, conclusion: {...scale.conclusion, bands: [{name: 'pass', th: 'ผ่าน', en: 'Pass', from}]}},
+  })
+  t.deepEqual([problemsOf(withBand(0)).length, problemsOf(withBand(50)).length], [0, 1])
 })

@@ -23,9 +23,8 @@ export async function approveCharter(t: ExecutionContext, {chief, governor}: {ch
 /** Concludes an external assessment of a past year by its overall result. */
 export async function concludeOverall(t: ExecutionContext, chief: Staff, assessment: string, completedOn: Day) {
   const {form} = await read(chief, `${assessment}/conclusion`)
-  const overall = form.fields.overall.options[0].value
   await send(t, chief, `${assessment}/conclusion`, {
-    overall,
+    verdict: 'เป็นไปตามมาตรฐาน',
     summary: 'ตามรายงาน',
     completedOn,
     version: String(form.version),

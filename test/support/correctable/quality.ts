@@ -2,6 +2,8 @@ import type {CorrectedBy} from './corrected-by.ts'
 
 export const qualityCorrections: Record<string, CorrectedBy> = {
   quality_assessment: [
+    '/audit/quality/assessments/:id/received-report',
+    '/audit/quality/assessments/:id/received-report/withdrawal',
     '/audit/quality/assessments/:id/dates',
     '/audit/quality/assessments/:id/revision',
     '/audit/quality/assessments/:id/revision/removal',
@@ -23,7 +25,11 @@ export const qualityCorrections: Record<string, CorrectedBy> = {
     '/audit/quality/assessments/:id/notes/:note/removal',
   ],
   assessor: ['/audit/quality/assessors/:id/edit', '/audit/quality/assessors/:id/removal'],
-  assessment_assessor: ['/audit/quality/assessments/:id/assessors/:part/withdrawal'],
+  assessment_assessor: [
+    '/audit/quality/assessments/:id/assessors/:part/declaration',
+    '/audit/quality/assessments/:id/assessors/:part/withdrawal',
+  ],
+  edition_choice: ['/audit/quality/editions/:edition'],
   cycle_step: ['/audit/quality/assessments/:id/steps/:step', '/audit/quality/assessments/:id/steps/:step/removal'],
   standard_evidence: ['/audit/quality/evidence/:id/withdrawal'],
 }

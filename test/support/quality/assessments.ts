@@ -51,5 +51,10 @@ export async function practice(
 export async function conclude(t: ExecutionContext, who: Staff, assessment: string, summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน') {
   const {form} = await read(who, `${assessment}/conclusion`)
   const {value: completedOn} = form.fields.completedOn
-  return send(t, who, `${assessment}/conclusion`, {summary, completedOn, version: String(form.version)})
+  return send(t, who, `${assessment}/conclusion`, {
+    verdict: 'เป็นไปตามมาตรฐาน',
+    summary,
+    completedOn,
+    version: String(form.version),
+  })
 }

@@ -4,7 +4,7 @@ import {type Deps, type Translate, translator} from '#core'
 import type {Message} from '#lib'
 import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
 import {rewordedBody} from '#services/documents'
-import type {Setback} from '#services/handover'
+import {readUnitStatus, type Setback} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
 import {officeOver} from '../leave/approver.ts'
@@ -138,15 +138,28 @@ async function ordersCited({db}: Deps, {handover, rows, done}: HandoverView, lef
   return [...own, ...[...typed].map((each) => `คำสั่งที่ ${each}`)].join(' และ')
 }
 
-/** บันทึกส่งมอบงาน as things stand today, from the office that he leaves. `view` must have been read in Thai. */
-export async function handoverPaper(deps: Deps, view: HandoverView) {
-  const {from, today, departure, units} = view.handover
-  const {open, over} = linesOf(view, translator('th'))
-  const lines: Line[] = [...over, ...open.filter(({isSecret}) => !isSecret)]
+async function readLastPosting(deps: Deps, view: HandoverView) {
+  const {from, today, departure} = view.handover
   const leftOn = departure?.day ?? view.done.at(-1)?.departsOn
   const lastDay = leftOn && leftOn <= today ? addDays(leftOn, -1) : today
   const posting = (await holdingOn(deps.db, 'officialPosting', [from.officialId], lastDay)).get(from.officialId)
   const unitId = String(posting?.unitId ?? from.unitId)
+  return {leftOn, posting, unitId}
+}
+
+/** Reads where the long-running duties of the unit that the official leaves stand today. */
+export async function readLeftUnitStatus(deps: Deps, view: HandoverView, t: Translate) {
+  if (!view.seesWhole) return []
+  const {unitId} = await readLastPosting(deps, view)
+  return readUnitStatus(deps, deps.db, {unitId, day: view.handover.today, t})
+}
+
+/** บันทึกส่งมอบงาน as things stand today, from the office that he leaves. `view` must have been read in Thai. */
+export async function handoverPaper(deps: Deps, view: HandoverView) {
+  const {from, today, units} = view.handover
+  const {open, over} = linesOf(view, translator('th'))
+  const lines: Line[] = [...over, ...open.filter(({isSecret}) => !isSecret)]
+  const {leftOn, posting, unitId} = await readLastPosting(deps, view)
   const office = units.get(units.get(unitId)?.officeId ?? '')
   const names = await officeNames(deps, deps.db, office?.id ?? unitId)
   const post = String(posting?.positionTitle ?? '')
@@ -159,6 +172,8 @@ export async function handoverPaper(deps: Deps, view: HandoverView) {
   if (view.rows.some(({kindName, state}) => kindName === 'role' && state === 'agreed'))
     blocks.push(text('บทบาทในระบบที่ต้องมีผู้ยืนยันอีกคนหนึ่ง มีผลเมื่อได้รับการยืนยันแล้ว'))
   if (isUndone(view)) blocks.push(text('การย้ายหรือการพ้นจากตำแหน่งอันเป็นเหตุแห่งการส่งมอบ ถูกยกเลิกหรือเปลี่ยนวันในภายหลัง'))
+  for (const status of await readLeftUnitStatus(deps, view, translator('th')))
+    blocks.push(heading(status.title), text(status.text))
   const orders = await ordersCited(deps, view, leftOn)
   const signing = lines.filter(({section}) => ['passed', 'agreed', 'waiting'].includes(section))
   const {document, wording} = handoverBody(from, {orders, post, blocks})

@@ -7,7 +7,7 @@ import {officialPath} from '../official/official.ts'
 import {handBack, handOver} from './handover.actions.ts'
 import {handoverFields, readChoices, returnFields, returnRows, rowFields, storedValues} from './handover.fields.ts'
 import {announce} from './handover.jobs.ts'
-import {handoverPage, handoverPaper, returnPage} from './handover.page.ts'
+import {handoverPage, handoverPaper, readLeftUnitStatus, returnPage} from './handover.page.ts'
 import {type HandoverView, mayArrange, readHandover, seenBy, versionOf} from './handover.read.ts'
 import {noticeOf} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
@@ -42,7 +42,11 @@ export const handoverRoutes: DefinePages = (router, deps) => {
     view: 'personnel/handover/show',
     async model(view, {page}, ctx) {
       const plain = await page()
-      return {...plain, ...handoverPage(view, plain.form, translatorFor(ctx))}
+      return {
+        ...plain,
+        ...handoverPage(view, plain.form, translatorFor(ctx)),
+        unitStatus: await readLeftUnitStatus(deps, view, translatorFor(ctx)),
+      }
     },
     // with a day, wrong names are told together with the refusals of the other rows
     check: async (input, view) => (input.fromDay ? [] : (await readChoices(deps.db, view, input, view.day)).problems),

@@ -5,6 +5,16 @@ import {conflict} from '#lib'
 import {auditProposal, recordNotes} from '#modules/audit'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
+import {problemAt} from '#web/fields'
+import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {
+  groupRecommendationFields,
+  recommendationRows,
+  recommendationValues,
+  validateRecommendations,
+} from '../improvement/recommendation.fields.ts'
+import {findBand} from '../standard/bands.ts'
+import {readBands} from '../standard/edition-choice.store.ts'
 import {edition} from '../standard/standard.ts'
 import {
   adoptEdition,
@@ -14,7 +24,14 @@ import {
   reopenAssessment,
   startAssessment,
 } from './assessment.actions.ts'
-import {checkConclusion, conclusionFields, datesFields, givingUpFields, sendingFields} from './assessment.fields.ts'
+import {
+  conclusionFields,
+  datesFields,
+  givingUpFields,
+  sendingFields,
+  startsOnField,
+  validateConclusionDates,
+} from './assessment.fields.ts'
 import {assessmentApproval, assessmentSheet} from './assessment.paper.ts'
 import {assessmentOf} from './assessment.routes.ts'
 import {
@@ -27,6 +44,7 @@ import {
   isOfPast,
   isOpen,
   isReportedOnPaper,
+  isSelf,
   takesOverall,
 } from './assessment.ts'
 import {datesCorrection} from './assessment-dates.actions.ts'
@@ -50,7 +68,6 @@ const named = {
 }
 
 const buttons = [
-  ['start', 'started', startAssessment],
   ['edition', 'adopted', adoptEdition],
   ['draft', 'draftSent', sendDraft],
   ['answers', 'returned', returnAnswers],
@@ -70,49 +87,17 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
       run: (tx, {id}, _, {version}) => change(tx, id, version),
       flash: `assessment.said.${flash}`,
     })
-  form('conclusionForm', {
-    path: `${one}/conclusion`,
-    load: loadAssessment(deps, 'conclude'),
-    requireOpen(row) {
-      if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
-      if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
+  form('startForm', {
+    path: `${one}/start`,
+    load: loadAssessment(deps, 'edit'),
+    requireOpen({state}) {
+      if (state !== 'preparing') throw conflict('assessment.problem.state')
     },
-    fields: conclusionFields,
-    adapt: (row) => (isBeingAmended(row) ? {completedOn: null, improvementPlanOn: null, reportedOn: null} : {}),
-    widgets: async (row) => ({
-      overall: takesOverall(row, await scoresOfAssessments(deps.db, [row.id]), deps.clock.today())
-        ? {
-            options: edition(row.edition).scale.conclusion.bands.map((band) => ({
-              value: band.name,
-              label: band[row.lang],
-            })),
-          }
-        : null,
-      improvementPlanOn: row.onPaper ? {} : null,
-      reportedOn: isOfPast(row, deps.clock.today()) ? {} : null,
-    }),
-    values(row) {
-      const today = deps.clock.today()
-      return {summary: row.summary, completedOn: isOfPast(row, today) ? row.dueOn : today}
-    },
-    ...named,
-    view: 'quality/assessment/conclusion',
-    // Begins with what the scores amount to, or with what still prevents the conclusion.
-    async model(row, {page}, ctx) {
-      const t = translatorFor(ctx)
-      const by = edition(row.edition)
-      const scores = await scoresOfAssessments(deps.db, [row.id])
-      const result = concluded(scores, by.scale)
-      return {
-        ...(await page()),
-        lacks: takesOverall(row, scores, deps.clock.today()) ? null : lacksOf({row, by, scores}, t),
-        result: result && t('assessment.wouldBe', {percent: result.percent.toFixed(1), band: result.band[row.lang]}),
-      }
-    },
-    check: checkConclusion,
-    run: (tx, {id}, input, {version}) => concludeAssessment(tx, deps, id, {...input, version}),
-    flash: 'assessment.said.concluded',
+    fields: {startsOn: startsOnField},
+    run: (tx, {id}, {startsOn}) => startAssessment(tx, id, startsOn ?? tx.today),
+    flash: 'assessment.said.started',
   })
+  conclusionRoutes(router, deps)
   form('proposal', {
     path: `${one}/proposal`,
     load: loadAssessment(deps, 'propose'),
@@ -164,6 +149,73 @@ export function assessmentCourseRoutes(router: Routes, deps: Deps): void {
   givingUpRoutes(router, deps)
   router.get(`${one}/print`, (ctx) => showDocument(ctx, deps, 'print'))
   router.get(`${one}/letter`, (ctx) => showDocument(ctx, deps, 'letter'))
+}
+
+function conclusionRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  const group = {
+    messages: 'assessment',
+    keyOf: () => 'assessment.conclusionForm',
+    load: loadAssessment(deps, 'conclude'),
+    above: assessmentCrumbs,
+  }
+  formGroup(
+    router,
+    deps,
+    group,
+  )('conclusionForm', {
+    path: `${one}/conclusion`,
+    requireOpen(row) {
+      if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
+      if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
+    },
+    fields: conclusionFields,
+    adapt: async (row, ctx) => ({
+      recommendations: recommendationRows(await actionsOfAssessment(db, row.id), ctx),
+      ...(isBeingAmended(row) && {completedOn: null, improvementPlanOn: null, reportedOn: null}),
+    }),
+    widgets: (row) => ({
+      verdict: {optional: isSelf(row)},
+      improvementPlanOn: row.onPaper ? {} : null,
+      reportedOn: isOfPast(row, clock.today()) ? {} : null,
+    }),
+    values: async (row) => ({
+      ...recommendationValues(await actionsOfAssessment(db, row.id)),
+      verdict: row.verdict,
+      summary: row.summary,
+      completedOn: isOfPast(row, clock.today()) ? row.dueOn : clock.today(),
+    }),
+    ...named,
+    page: (row, t) => (isSelf(row) || row.onPaper ? {} : {verb: t('assessment.conclusionForm.sign')}),
+    view: 'quality/assessment/conclusion',
+    // Begins with what the scores amount to, or with what still prevents the conclusion.
+    async model(row, {page, form}, ctx) {
+      const t = translatorFor(ctx)
+      const by = edition(row.edition)
+      const scores = await scoresOfAssessments(db, [row.id])
+      const result = concluded(scores, by.scale)
+      const band = result && findBand(await readBands(db, row.unitId, by), result.percent)?.[row.lang]
+      return {
+        ...(await page()),
+        ...groupRecommendationFields(form),
+        lacks: takesOverall(row, scores, clock.today()) ? null : lacksOf({row, by, scores}, t),
+        result:
+          result &&
+          t(band ? 'assessment.wouldBe' : 'assessment.total', {percent: result.percent.toFixed(1), band: band ?? ''}),
+      }
+    },
+    check(input, row, ctx) {
+      // A program that does not know the field may omit it. The report then has no verdict.
+      const lacksVerdict = !isSelf(row) && ctx.state.body.verdict !== undefined && !input.verdict && !input.overall
+      return [
+        ...(lacksVerdict ? [problemAt('verdict', 'form.required')] : []),
+        ...validateConclusionDates(input, clock.today()),
+        ...validateRecommendations(input.recommendations),
+      ]
+    },
+    run: (tx, {id}, input, {version}) => concludeAssessment(tx, deps, id, {...input, version}),
+    flash: 'assessment.said.concluded',
+  })
 }
 
 /** It has no `load`: sent twice, it must lead to the list again, although the assessment is gone by then. */

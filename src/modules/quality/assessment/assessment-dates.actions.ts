@@ -1,10 +1,9 @@
 import {conflict, invalid, type Problem} from '#lib'
-import {problemAt} from '#web/fields'
-import {type CorrectedDates, checkConclusion} from './assessment.fields.ts'
+import {type CorrectedDates, validateConclusionDates} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isCompleted, isReportedOnPaper} from './assessment.ts'
 
-const validateNotAfter = (field: string, value: string | null, day: string | null): Problem[] =>
+export const validateNotAfter = (field: string, value: string | null, day: string | null): Problem[] =>
   value && day && value > day ? [{field, message: {key: 'assessment.dates.afterLater', values: {day}}}] : []
 
 /** Corrects the dates by which a completed assessment is judged. @throws Refusal conflict; invalid at the dates */
@@ -19,10 +18,8 @@ export const datesCorrection = assessments.correction({
       improvementPlanOn: input.improvementPlanOn ?? row.improvementPlanOn,
       ...(isReportedOnPaper(row) && {reportedOn: input.reportedOn ?? row.reportedOn}),
     }
-    const future = Object.entries(dates).filter(([, day]) => day && day > tx.today)
     const problems = [
-      ...future.map(([field]) => problemAt(field, 'assessment.problem.future')),
-      ...checkConclusion(dates),
+      ...validateConclusionDates(dates, tx.today),
       ...(dates.reportedOn
         ? validateNotAfter('reportedOn', dates.reportedOn, row.sentOn)
         : validateNotAfter('completedOn', dates.completedOn, row.reportedOn)),

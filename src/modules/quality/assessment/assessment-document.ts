@@ -2,19 +2,23 @@
 import {cell, type DocumentBlock, type DocumentBody, figure, heading, lines} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
+import {linesOf} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import type {Edition} from '../standard/standard.ts'
-import {assessmentMatter, isBeingAmended, isSelf} from './assessment.ts'
+import {assessmentMatter, isBeingAmended, isFromReport, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {concluded, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+import {statedVerdict} from './verdict.ts'
 
 export type Reported = {
   row: QualityAssessmentTable
   by: Edition
   scores: readonly PracticeScoreTable[]
   actions: readonly ImprovementActionTable[]
+  /** Improvements of earlier assessments that were open when this one was completed. */
+  earlier: readonly ImprovementActionTable[]
   /** Those from outside who stayed to the end. */
   team: readonly Assessor[]
 }
@@ -32,18 +36,33 @@ const day = (input: string | null): string => (input ? formatDay(input, 'th', 's
 const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
 const periodLabel = 'ช่วงเวลาประเมิน'
 const planHeading = 'แผนปรับปรุง'
+const earlierHeading = 'ข้อเสนอแนะจากการประเมินครั้งก่อนที่ยังไม่ยุติ'
+const resultLabel = 'ผลการประเมิน'
+
+/** Earlier versions printed a calculated verdict before the percentage. This leaves only the percentage. */
+export function removeUnstatedVerdict(
+  blocks: readonly DocumentBlock[],
+  {verdict}: QualityAssessmentTable,
+): DocumentBlock[] {
+  return blocks.map((block) => {
+    if (verdict !== null || block.kind !== 'facts') return block
+    return {
+      ...block,
+      rows: block.rows.map((fact) => ({...fact, value: fact.value.replace(/^.+ \((ร้อยละ [\d.]+)\)$/, '$1')})),
+    }
+  })
+}
 
 /** What a report found, to compare two. Its plan moves on, and whoever types a score back counts among the unit's assessors. */
 export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable): DocumentBlock[] {
-  const plan = blocks.findIndex((block) => block.kind === 'heading' && block.text === planHeading)
-  return blocks
+  const plan = blocks.findIndex(
+    (block) => block.kind === 'heading' && [planHeading, earlierHeading].includes(block.text),
+  )
+  const isCompared = ({label}: {label: string}) => label === resultLabel || (!isSelf(row) && label !== periodLabel)
+  return removeUnstatedVerdict(blocks, row)
     .slice(0, plan < 0 ? undefined : plan)
     .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
-    .map((block) =>
-      block.kind === 'facts'
-        ? {...block, rows: block.rows.filter(({label}) => label !== periodLabel).slice(isSelf(row) ? -1 : 0)}
-        : block,
-    )
+    .map((block) => (block.kind === 'facts' ? {...block, rows: block.rows.filter(isCompared)} : block))
 }
 
 const shipped = `
@@ -64,7 +83,12 @@ export function assessmentBody(reported: Reported) {
         ...lines(row.summary),
         ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
         ...gapsOf(by, scores),
-        ...planOf(actions),
+        ...listedRecommendations(actions),
+        ...planOf(
+          planHeading,
+          actions.filter(({sameAsId}) => sameAsId === null),
+        ),
+        ...planOf(earlierHeading, reported.earlier),
       ],
     },
     optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
@@ -86,6 +110,7 @@ function periodOf({startsOn, completedOn, dueOn, onPaper}: QualityAssessmentTabl
 function assessorsOf({row, scores, team}: Reported) {
   const label = 'ผู้ประเมิน'
   if (isSelf(row)) return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
+  if (isFromReport(row)) return linesOf(row.assessorNames).map((value) => ({label, value}))
   if (team.length === 0) return [{label, value: externalKind(row.kind)?.name.th ?? row.kind}]
   return team
     .toSorted((a, b) => Number(b.leads) - Number(a.leads))
@@ -98,12 +123,14 @@ function assessorsOf({row, scores, team}: Reported) {
 function factsOf(reported: Reported) {
   const {row, by, scores} = reported
   const result = concluded(scores, by.scale)
-  const overall = by.scale.conclusion.bands.find(({name}) => name === row.conclusion)?.th ?? '-'
+  const verdict = statedVerdict(row, scores)
+  const score = result ? `ร้อยละ ${result.percent.toFixed(1)}` : row.statedScore && `คะแนน ${row.statedScore}`
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
     ...assessorsOf(reported),
-    {label: periodLabel, value: periodOf(row)},
-    {label: 'ผลการประเมิน', value: result ? `${result.band.th} (ร้อยละ ${result.percent.toFixed(1)})` : overall},
+    {label: periodLabel, value: isFromReport(row) ? day(row.completedOn) : periodOf(row)},
+    {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
+    ...(row.verdictByName ? [{label: 'ผู้ลงนามสรุปผลในระบบ', value: row.verdictByName}] : []),
   ]
 }
 
@@ -134,16 +161,24 @@ function gapsOf(by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlo
   ]
 }
 
-const planOf = (actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
+function listedRecommendations(actions: readonly ImprovementActionTable[]): DocumentBlock[] {
+  const rows = actions
+    .filter(({isListed}) => isListed)
+    .map(({practice, gap, recommendation}) => [practice, gap, recommendation].map((text) => cell(text || '-')))
+  const head = ['รหัส', 'ข้อสังเกต', 'ข้อเสนอแนะ'].map(cell)
+  return rows.length === 0 ? [] : [heading('ข้อเสนอแนะของผู้ประเมิน'), {kind: 'table', head, rows}]
+}
+
+const planOf = (title: string, actions: readonly ImprovementActionTable[]): DocumentBlock[] =>
   actions.length === 0
     ? []
     : [
-        heading(planHeading),
+        heading(title),
         {
           kind: 'table',
           head: [cell('รหัส'), cell('สิ่งที่จะทำ'), cell('ผู้รับผิดชอบ'), cell('กำหนดเสร็จ')],
           rows: actions.map(({practice, remedy, ownerName, dueOn}) => [
-            cell(practice),
+            cell(practice || '-'),
             cell(remedy),
             cell(ownerName ?? '-'),
             cell(day(dueOn)),

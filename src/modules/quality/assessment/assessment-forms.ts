@@ -1,5 +1,7 @@
 // What the forms of one assessment share.
-import type {Action, Deps, Translate} from '#core'
+import {type Action, canSome, type Deps, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {ownAuditUnit} from '#modules/audit'
 import type {Lang} from '#thai'
 import {type Ctx, loadById} from '#web'
 import {assessments} from './assessment.store.ts'
@@ -17,3 +19,11 @@ export const loadAssessment =
   })
 
 export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => aboveAssessment(row, row.lang, t)
+
+/** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
+export const loadAuditUnit = (deps: Deps, action: 'prepare' | 'edit') => (ctx: Ctx) => {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, action, 'QualityAssessment'))
+    throw canSome(ability, 'read', 'QualityAssessment') ? forbidden() : notFound()
+  return ownAuditUnit(deps.db, ability, action, 'QualityAssessment')
+}

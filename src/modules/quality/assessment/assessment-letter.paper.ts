@@ -4,7 +4,7 @@ import {type DocumentBody, holderName, letterheadOf, memo, officeNames, postOf} 
 import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
-import {assessmentBody, assessmentTitle, assessorText} from './assessment-document.ts'
+import {assessmentBody, assessmentTitle, assessorText, removeUnstatedVerdict} from './assessment-document.ts'
 import {reportedOf} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -28,11 +28,12 @@ export const assessmentLetter: DocumentTemplate = {
     const unitName = await letterheadOf(deps, db, row.unitId)
     // A reworded report may go on after its closing sentence, which addresses the governor and not the Department.
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
+    const wasSentByEarlierVersion = row.sentOn !== null && row.conclusion !== null
     const {document, wording} = shippedBody({
       kind: 'quality-assessment-letter',
       unitId: row.unitId,
       shipped,
-      required: {ผลการประเมิน: results},
+      required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeUnstatedVerdict(results, row)},
       optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()

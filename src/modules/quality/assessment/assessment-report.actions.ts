@@ -9,8 +9,9 @@ import {assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentSubject, isBeforeReport, isBeingAmended} from './assessment.ts'
 import {assessmentBody, findingsIn} from './assessment-document.ts'
 import {assessmentLetter} from './assessment-letter.paper.ts'
-import {concluded} from './practice-score.ts'
+import {scoresOfAssessments} from './practice-score.store.ts'
 import {reportedOf} from './read-report.ts'
+import {statedVerdict} from './verdict.ts'
 
 /** Sends the report to the governor as it stands. @throws Refusal conflict when the assessment is not concluded */
 export async function proposeAssessment(
@@ -62,7 +63,9 @@ export async function sendAssessment(
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
   if (sentOn > tx.today) throw invalidField('sentOn', 'assessment.problem.future')
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
-  await assessments.change(tx, row, {sentOn, sentLetter}, 'sent')
+  // A new letter drops the verdict that an earlier version calculated.
+  const isUnstated = row.sentOn === null && statedVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
+  await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
   await archiveIssued(tx, deps, assessmentLetter, id, {on: sentOn})
   const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}
   await attachOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
@@ -79,8 +82,7 @@ export const amendmentWithdrawal = assessments.withdrawal({
     if (!isDeepStrictEqual(findingsIn(document, row), findingsIn(contentOf(noted), row)))
       throw conflict('assessment.problem.differsFromNoted')
     await withdrawReturned(tx, assessmentSubject, row.id)
-    const conclusion = concluded(reported.scores, reported.by.scale)?.band.name ?? row.conclusion
-    const restored = {state: 'reported', document: noted.content, decisionId: noted.id, conclusion} as const
+    const restored = {state: 'reported', document: noted.content, decisionId: noted.id} as const
     await assessments.change(tx, row, restored, 'revision-dropped', {reason})
   },
 })

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Lang} from '#thai'
-import type {Edition, Scale} from '../standard/standard.ts'
+import type {Scale} from '../standard/standard.ts'
 import {assessmentsPath, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
 import {isLow, notApplicable} from './practice-score.ts'
@@ -53,8 +53,5 @@ export const scoreOptions = (scale: Scale, lang: Lang, t: Translate) => [
   ...scale.levels.map((level) => ({value: String(level.score), label: `${level.score} ${level[lang]}`})),
   ...(scale.notApplicable ? [{value: notApplicable, label: t('assessment.score.na')}] : []),
 ]
-
-export const bandText = ({conclusion}: Pick<QualityAssessmentTable, 'conclusion'>, {scale}: Edition, lang: Lang) =>
-  scale.conclusion.bands.find(({name}) => name === conclusion)?.[lang] ?? null
 
 export const aboveAssessments = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]

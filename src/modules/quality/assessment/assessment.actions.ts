@@ -1,13 +1,27 @@
 import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewRow, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
+import {renewAbilities} from '#services/accounts'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
 import {deleteStepsOf, steps} from '../cycle/cycle.store.ts'
 import {stepsOf} from '../cycle/cycle.ts'
-import {planImprovements} from '../improvement/improvement.actions.ts'
-import {edition, type Scale, standardsOn} from '../standard/standard.ts'
-import type {ConclusionText, GivenUp, NewExternalAssessment} from './assessment.fields.ts'
+import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {findLastPlanDate, isPlanned, isStanding} from '../improvement/improvement.ts'
+import {
+  removeRecommendations,
+  saveListedRecommendations,
+  saveScoredRecommendations,
+} from '../improvement/recommendation.actions.ts'
+import {readEditionInUse} from '../standard/edition-choice.store.ts'
+import {edition} from '../standard/standard.ts'
+import {
+  type ConclusionDates,
+  type ConclusionText,
+  type GivenUp,
+  type NewExternalAssessment,
+  validateConclusionDates,
+} from './assessment.fields.ts'
 import {assessments, latestSelfAssessment} from './assessment.store.ts'
 import {
   assessmentSubject,
@@ -15,6 +29,7 @@ import {
   isBeforeReport,
   isBeingAmended,
   isCompleted,
+  isFromReport,
   isHeard,
   isOfPast,
   isOpen,
@@ -28,9 +43,10 @@ import {externalKind} from './external-kind.ts'
 import {deleteScores, scores, scoresOfAssessments} from './practice-score.store.ts'
 import {concluded, lackOf, practicesOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+import {findNamedVerdict} from './verdict.ts'
 
 /** @throws Refusal forbidden; invalid at `year` when there is one of this kind already */
-const begin = (
+export const addAssessment = (
   tx: Tx,
   action: Action<'QualityAssessment'>,
   row: NewRow<'qualityAssessment'>,
@@ -41,24 +57,29 @@ const begin = (
     invalidField('year', 'assessment.problem.there', {year: row.fiscalYear}),
   )
 
+async function readStartingEdition(tx: Tx, unitId: string, startsOn: string): Promise<string> {
+  if (startsOn > tx.today) throw invalidField('startsOn', 'assessment.problem.future')
+  return (await readEditionInUse(tx.db, unitId, startsOn)).edition
+}
+
 /**
  * Begins the unit's assessment of itself, by the standards in force. @throws Refusal invalid at `year` when there is
  * one already, or the year has not begun
  */
-export async function beginSelfAssessment(tx: Tx, unitId: string, year: number): Promise<string> {
+export async function beginSelfAssessment(tx: Tx, unitId: string, year: number, startsOn = tx.today): Promise<string> {
   tx.require('prepare', 'QualityAssessment', {unitId})
   if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'assessment.problem.notBegun')
-  const {edition: by} = standardsOn(tx.today)
+  const by = await readStartingEdition(tx, unitId, startsOn)
   const row = {
     unitId,
     kind: selfKind,
     fiscalYear: year,
     edition: by,
     onPaper: 0,
-    startsOn: tx.today,
+    startsOn,
     state: 'scoring',
   } as const
-  const id = await begin(tx, 'prepare', row, 'begun')
+  const id = await addAssessment(tx, 'prepare', row, 'begun')
   await addPractices(tx, {...row, id})
   return id
 }
@@ -75,7 +96,6 @@ export async function prepareExternalAssessment(
 ): Promise<string> {
   tx.require('edit', 'QualityAssessment', {unitId})
   const over = year < fiscalYearOf(tx.today)
-  if (dueOn < tx.today && !over) throw invalidField('dueOn', 'assessment.problem.past')
   if (dueOn >= tx.today && over) throw invalidField('dueOn', 'assessment.problem.yearOver')
   const known = externalKind(kind)
   const startsOn = over ? dueOn : tx.today
@@ -84,13 +104,13 @@ export async function prepareExternalAssessment(
     kind,
     form,
     fiscalYear: year,
-    edition: standardsOn(startsOn).edition,
+    edition: await readStartingEdition(tx, unitId, startsOn),
     onPaper: over || known?.onPaper ? 1 : 0,
     startsOn,
     dueOn,
     state: over ? 'scoring' : 'preparing',
   } as const
-  const id = await begin(tx, 'edit', row, 'prepared', {after: {kind: known?.name.th}})
+  const id = await addAssessment(tx, 'edit', row, 'prepared', {after: {kind: known?.name.th}})
   if (over) await addPractices(tx, {...row, id})
   else await steps.insertAll(tx, stepsOf({...row, id}, dueOn))
   return id
@@ -115,10 +135,10 @@ async function addPractices(
  * start with what the unit wrote about itself, and give scores of their own. @throws Refusal conflict when they have
  * begun already, or there is no self-assessment to validate
  */
-export async function startAssessment(tx: Tx, id: string): Promise<void> {
+export async function startAssessment(tx: Tx, id: string, startsOn = tx.today): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', null)
   if (row.state !== 'preparing') throw conflict('assessment.problem.state')
-  const started = {edition: standardsOn(tx.today).edition, startsOn: tx.today, state: 'scoring' as const}
+  const started = {edition: await readStartingEdition(tx, row.unitId, startsOn), startsOn, state: 'scoring' as const}
   const own = row.form === 'validated-self-assessment' ? await ownScores(tx, row, started.edition) : undefined
   await addPractices(tx, {...row, ...started}, own)
   await assessments.change(tx, row, started, 'started')
@@ -137,7 +157,7 @@ async function ownScores(tx: Tx, {unitId}: QualityAssessmentTable, by: string) {
  */
 export async function adoptEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  const next = standardsOn(tx.today)
+  const next = await readEditionInUse(tx.db, row.unitId, tx.today)
   if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
   const there = new Set(practicesOf(next).map(({practice}) => practice.code))
@@ -156,6 +176,7 @@ export async function adoptEdition(tx: Tx, id: string, version: number): Promise
 export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: GivenUp): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (!isBeforeReport(row) || isCompleted(row)) throw conflict('assessment.problem.reported')
+  await removeRecommendations(tx, await actionsOfAssessment(tx.db, id), reason)
   await forgetAssessors(tx, row, reason)
   await deleteScores(tx.db, id)
   await deleteStepsOf(tx.db, id)
@@ -165,55 +186,71 @@ export async function giveUpAssessment(tx: Tx, id: string, {reason, version}: Gi
 export const assessmentCompleted: PaperAct = {label: 'assessment.completedAct', subject: assessmentSubject}
 
 /**
- * Concludes by the scale's own rule, and turns the gaps into the improvement plan. @throws Refusal conflict when a
+ * Concludes with the stated verdict, and turns the gaps into the improvement plan. @throws Refusal conflict when a
  * practice lacks something, the unit was not heard, or no score counts
  */
 export async function concludeAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {overall, summary, completedOn, improvementPlanOn, reportedOn, version}: ConclusionText,
+  {overall, verdict: typedVerdict, summary, recommendations, version, ...dates}: ConclusionText,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpen(row)) throw conflict('assessment.problem.notScoring')
   if (!isHeard(row)) throw conflict('assessment.problem.notHeard')
-  const days = {completedOn, improvementPlanOn, reportedOn}
-  const toCome = Object.entries(days).filter(([, day]) => day !== null && day > tx.today)
-  if (toCome.length > 0) throw invalid(toCome.map(([field]) => ({field, message: {key: 'assessment.problem.future'}})))
-  if (reportedOn !== null && !isOfPast(row, tx.today)) throw invalidField('reportedOn', 'assessment.problem.toPropose')
-  const {scale} = edition(row.edition)
+  if (dates.reportedOn !== null && !isOfPast(row, tx.today))
+    throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])
-  const isOverall = overall !== null && takesOverall(row, rows, tx.today)
-  const band = isOverall ? bandNamed(overall, scale) : bandScored(row, rows, scale)
-  const planned = !isOverall && (await planImprovements(tx, row, rows))
-  const event = {after: {conclusion: band.th}}
-  if (isBeingAmended(row))
-    return assessments.change(tx, row, {state: 'concluded', conclusion: band.name, summary}, 'concluded', event)
-  const changes = {
-    state: reportedOn === null ? 'concluded' : 'reported',
-    reportedOn,
-    conclusion: band.name,
-    summary,
-    completedOn,
-    // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
-    improvementPlanOn: improvementPlanOn ?? (planned ? (row.improvementPlanOn ?? completedOn) : null),
-  } as const
-  await assessments.change(tx, row, changes, 'concluded', event)
-  if (completedOn)
-    await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: id, unitId: row.unitId}, completedOn)
+  const isOverall = (typedVerdict ?? overall) !== null && takesOverall(row, rows, tx.today)
+  const verdict = typedVerdict ?? (isOverall ? findNamedVerdict(row.edition, overall) : null)
+  if (isOverall && verdict === null) throw invalidField('overall', 'form.choiceUnknown')
+  if (!isOverall) requireCompleteScores(row, rows)
+  await saveScoredRecommendations(tx, row, rows)
+  await saveListedRecommendations(tx, row, recommendations)
+  const verdictByName = verdict && !isSelf(row) && row.onPaper === 0 ? tx.actor.name : null
+  await completeAssessment(tx, deps, row, {
+    result: {verdict, verdictByName, summary},
+    dates,
+    listsAllRecommendations: !isOverall,
+  })
 }
 
-function bandNamed(overall: string, {conclusion}: Scale) {
-  const band = conclusion.bands.find(({name}) => name === overall)
-  if (!band) throw invalidField('overall', 'form.choiceUnknown')
-  return band
+function requireCompleteScores(row: QualityAssessmentTable, rows: readonly PracticeScoreTable[]): void {
+  const {scale} = edition(row.edition)
+  if (rows.some((each) => lackOf(each, scale, row.onPaper === 0))) throw conflict('assessment.problem.incomplete')
+  if (!concluded(rows, scale)) throw conflict('assessment.problem.nothingCounts')
 }
 
-function bandScored({onPaper}: QualityAssessmentTable, rows: readonly PracticeScoreTable[], scale: Scale) {
-  if (rows.some((each) => lackOf(each, scale, onPaper === 0))) throw conflict('assessment.problem.incomplete')
-  const result = concluded(rows, scale)
-  if (!result) throw conflict('assessment.problem.nothingCounts')
-  return result.band
+type Completion = {
+  result: Partial<QualityAssessmentTable>
+  dates: ConclusionDates
+  listsAllRecommendations: boolean
+  event?: EventExtras
+}
+
+/** Stores the result of a locked assessment, from scores or from a report. An amendment keeps the first report's dates. */
+export async function completeAssessment(
+  tx: Tx,
+  deps: Deps,
+  row: QualityAssessmentTable,
+  {result, dates, listsAllRecommendations, event}: Completion,
+): Promise<void> {
+  const stated = {...result, conclusion: null, state: 'concluded'} as const
+  if (isBeingAmended(row)) return assessments.change(tx, row, stated, 'concluded', event)
+  const problems = validateConclusionDates(dates, tx.today)
+  if (problems.length > 0) throw invalid(problems)
+  const {completedOn, reportedOn} = dates
+  const actions = await actionsOfAssessment(tx.db, row.id)
+  const isPlanComplete = listsAllRecommendations && actions.filter(isStanding).every(isPlanned)
+  // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
+  const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
+  const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
+  const state = reportedOn === null ? 'concluded' : 'reported'
+  await assessments.change(tx, row, {...stated, state, completedOn, reportedOn, improvementPlanOn}, 'concluded', event)
+  // The assessors of a later assessment may now read this one.
+  if (!isSelf(row)) await renewAbilities(tx)
+  if (completedOn && completedOn !== row.completedOn)
+    await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: row.id, unitId: row.unitId}, completedOn)
 }
 
 /**
@@ -235,6 +272,6 @@ export async function reopenAssessment(tx: Tx, id: string): Promise<void> {
 export async function amendAssessment(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', version)
   if (!mayAmend(row)) throw conflict('assessment.problem.state')
-  const state = can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
+  const state = !isFromReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
   await assessments.change(tx, row, {state, document: null}, 'revised', {reason})
 }

@@ -1,7 +1,9 @@
 // The fields of an assessment's forms, and of those of one practice.
 import type {Translate} from '#core'
+import {wrongScans} from '#services/from-paper'
 import {correctionReason, field, type Input, type Option, type Versioned} from '#web'
 import {choice, optionalChoice, optionalText, problemAt, wholeNumber} from '#web/fields'
+import {recommendationRows} from '../improvement/recommendation.fields.ts'
 import type {Scale} from '../standard/standard.ts'
 import {forms} from './assessment.ts'
 import {externalKinds} from './external-kind.ts'
@@ -25,25 +27,64 @@ const dayOnPaper = (name: string) =>
 
 /**
  * `completedOn`: the day on the assessors' paper, or else today. `improvementPlanOn` and `reportedOn`: for a plan that
- * was made, and a report that the governor saw, on paper. `overall`: a band, in place of all scores.
+ * was made, and a report that the governor saw, on paper. `overall`: a verdict by its name, as programs send it.
  */
 export const conclusionFields = {
-  overall: field.custom(
-    {kind: 'radios', label: 'assessment.overall.title', help: 'assessment.overall.help', optional: true},
-    optionalText(60),
-  ),
+  overall: field.hidden(optionalText(60)),
+  verdict: field.text(240, {help: true, optional: true}),
   summary: field.textarea(8000, {label: 'assessment.summary', rows: 8}),
   completedOn: field.omissible(field.date({label: 'assessment.fact.completedOn'})),
   improvementPlanOn: dayOnPaper('improvementPlanOn'),
   reportedOn: dayOnPaper('reportedOn'),
+  recommendations: recommendationRows([]),
 }
 export type ConclusionText = Versioned<typeof conclusionFields>
 
-export const checkConclusion = ({completedOn, ...after}: Partial<ConclusionText>) =>
+export type ConclusionDates = Pick<ConclusionText, 'completedOn' | 'improvementPlanOn' | 'reportedOn'>
+
+const checkConclusion = ({completedOn, ...after}: Partial<ConclusionDates>) =>
   (['improvementPlanOn', 'reportedOn'] as const).flatMap((name) => {
     const day = after[name]
     return completedOn && day && day < completedOn ? [problemAt(name, 'assessment.problem.beforeCompleted')] : []
   })
+
+export const startsOnField = field.actDay({
+  label: 'assessment.fact.startsOn',
+  help: 'assessment.help.emptyIsToday',
+  optional: true,
+})
+
+export const receivedReportFields = {
+  kind: externalFields.kind,
+  form: externalFields.form,
+  assessorNames: field.textarea(2000, {help: true, rows: 3}),
+  completedOn: field.date({label: 'assessment.fact.completedOn', help: true}),
+  year: field.integer(2550, 2650, {label: 'audit.fiscalYear', help: true, optional: true}),
+  edition: field.custom(
+    {kind: 'select', label: 'assessment.fact.edition', help: true, optional: true},
+    optionalText(60),
+  ),
+  verdict: field.text(240, {help: true}),
+  statedScore: field.text(60, {help: true, optional: true}),
+  summary: field.textarea(8000, {label: 'assessment.summary', optional: true}),
+  coversAllStandards: field.checkbox(),
+  assessorsConfirmed: field.checkbox(),
+  files: field.files(),
+  wrongScans,
+  improvementPlanOn: conclusionFields.improvementPlanOn,
+  reportedOn: conclusionFields.reportedOn,
+  reason: field.omissible(correctionReason),
+  recommendations: conclusionFields.recommendations,
+}
+export type ReceivedReport = Input<typeof receivedReportFields>
+
+/** Validates the dates of a conclusion against today and against each other. */
+export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: string) => [
+  ...(['completedOn', 'improvementPlanOn', 'reportedOn'] as const)
+    .filter((name) => (dates[name] ?? '') > today)
+    .map((name) => problemAt(name, 'assessment.problem.future')),
+  ...checkConclusion(dates),
+]
 
 /** A date that is left empty stays as it is. */
 export const datesFields = {

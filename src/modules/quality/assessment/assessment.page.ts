@@ -1,18 +1,20 @@
 import {type Action, can} from '#core'
 import type {ApprovalRef} from '#modules/audit'
 import {stateBadge as decisionBadge} from '#services/approvals'
+import type {ShownFile} from '#services/files'
 import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {linesOf} from '../assessor/assessor.ts'
 import {stepRows} from '../cycle/cycle.page.ts'
 import {taskOf} from '../cycle/step-work.ts'
 import type {CycleStepTable} from '../cycle/tables.ts'
 import {isPlanned, isStanding} from '../improvement/improvement.ts'
 import {actionRows} from '../improvement/improvement-rows.page.ts'
-import type {ImprovementActionTable} from '../improvement/tables.ts'
+import type {ImprovementActionTable, ImprovementFollowUpTable} from '../improvement/tables.ts'
 import {notesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {type Edition, standardsOn} from '../standard/standard.ts'
+import type {Edition} from '../standard/standard.ts'
 import {
   assessmentPath,
   assessmentsPath,
@@ -21,16 +23,21 @@ import {
   isBeforeReport,
   isBeingAmended,
   isCompleted,
+  isFromReport,
   isHeard,
   isOpen,
   isSelf,
   mayAmend,
   mayReopen,
+  mayWithdrawReport,
+  receivedReportPath,
+  takesReport,
 } from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
+import {aboveAssessments, assessmentBadge, assessmentName} from './assessment-text.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+import {statedVerdict} from './verdict.ts'
 
 /** Where an external assessor begins. The unit's own people have the preparation steps instead. */
 function guideOf({row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null}, {t}: PageReader) {
@@ -61,6 +68,11 @@ export type AssessmentRead = {
   /** All assessments of the unit, because a step may lead to another one; empty when no steps are shown. */
   ofUnit: readonly QualityAssessmentTable[]
   actions: readonly ImprovementActionTable[] | null
+  /** Null for readers who can open the page of each improvement. */
+  followUps: readonly ImprovementFollowUpTable[] | null
+  /** The edition by which the unit is assessed today. */
+  inUse: Edition
+  files: ShownFile[]
   /** Improvements that earlier plans left open. */
   earlier: readonly ImprovementActionTable[]
   papers: ApprovalRef[]
@@ -81,7 +93,8 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     lead: t(`assessment.lead.${leadOf(read, reader)}`),
     guide: guideOf(read, reader),
     ...deeds(read, reader),
-    replaced: replaced(row, by, reader),
+    replaced: replaced(read, reader),
+    files: read.files,
     lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? lacksOf(read, t) : null,
     remarks: remarksOf(read, may('answer'), t),
     result: resultOf(read, reader),
@@ -96,7 +109,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
         reader,
       ),
     addStep: steps && may('prepare') && !isCompleted(row) ? `${path}/steps/new` : null,
-    actions: actions && actionRows(actions, reader),
+    actions: actions && actionRows(actions, reader, read.followUps),
     earlier: actionRows(earlier, reader),
     papers: papers.map((approvalRequest) => ({...approvalRequest, badge: decisionBadge(approvalRequest.state, t)})),
     panels,
@@ -146,6 +159,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
     start: row.state === 'preparing' && may('edit') ? confirm('start', 'start') : null,
     score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
+    record: takesReport(row) && !isCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
     conclude: open && isHeard(row) && may('conclude') ? `${pagePath}/conclusion` : null,
     sendDraft:
       row.state === 'scoring' && !isSelf(row) && row.onPaper === 0 && scored && may('conclude')
@@ -156,6 +170,7 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
     reopen: mayReopen(row) && may('conclude') ? confirm('reopen', 'reopening') : null,
     print: isCompleted(row) ? `${pagePath}/print` : null,
     menu: [
+      ...(may('edit') ? recordingLinks(row).map(([key, path]) => item(key, 'pencil', path)) : []),
       ...(isSendable ? [item('assessment.report.letter', 'mail', 'letter')] : []),
       ...(isSendable && may('edit') ? [item('assessment.sendingForm.title', 'pencil', 'sending')] : []),
       ...(mayAmend(row) && may('propose') ? [item('assessment.amend.title', 'pencil', 'revision')] : []),
@@ -170,15 +185,20 @@ function deeds(read: AssessmentRead, {ability, t}: PageReader) {
   }
 }
 
+/** Lists the label and path of each form that records or corrects what happened outside Mukda. */
+function recordingLinks(row: QualityAssessmentTable) {
+  const links = [
+    ['assessment.startForm.title', 'start', row.state === 'preparing'],
+    ['assessment.receivedReport.correct', 'received-report', isFromReport(row) && takesReport(row)],
+    ['assessment.withdrawReport.title', 'received-report/withdrawal', mayWithdrawReport(row)],
+  ] as const
+  return links.filter(([, , isOffered]) => isOffered)
+}
+
 /**
  * Offers the edition that has come into force while the assessment uses an older one. It may also keep the older one.
  */
-function replaced(
-  row: QualityAssessmentTable,
-  by: Edition,
-  {ability, lang, today, t}: PageReader,
-  next = standardsOn(today),
-) {
+function replaced({row, by, inUse: next}: AssessmentRead, {ability, lang, t}: PageReader) {
   if (!isOpen(row) || isCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
@@ -197,18 +217,24 @@ function replaced(
   }
 }
 
-/** The conclusion by the scale's rule; before there is one, what the scores so far would lead to. */
-function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {lang, t}: PageReader) {
+/** The stated verdict, and the percentage that the scores amount to. */
+function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {t}: PageReader) {
   const result = concluded(scores, by.scale)
-  const band = bandText(row, by, lang)
+  const band = statedVerdict(row, scores)
   if (!result && band)
-    return {band, text: t('assessment.overall.result', {band}), percent: null, certainty: null, summary: row.summary}
+    return {
+      band,
+      text: isFromReport(row) ? band : t('assessment.overall.result', {band}),
+      percent: null,
+      certainty: null,
+      summary: row.summary,
+    }
   if (!result) return null
   const scored = scores.filter(({score}) => score !== null).length
-  const values = {percent: result.percent.toFixed(1), band: result.band[lang], scored, of: scores.length}
+  const values = {percent: result.percent.toFixed(1), scored, of: scores.length}
   return {
     band,
-    text: t(row.conclusion ? 'assessment.result' : 'assessment.soFar', values),
+    text: [band, t(isCompleted(row) ? 'assessment.result' : 'assessment.soFar', values)].filter(Boolean).join(' · '),
     percent: result.percent,
     certainty: by.scale.certainty === 'confirmed' || isScaleChecked ? null : t('assessment.scaleNote'),
     summary: row.summary,
@@ -224,9 +250,12 @@ function factsOf(
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return [
     fact(t('assessment.fact.edition'), by.name[lang]),
+    ...linesOf(row.assessorNames).map((name) => fact(t('assessment.field.assessorNames'), name)),
+    ...(row.statedScore ? [fact(t('assessment.field.statedScore'), row.statedScore)] : []),
+    ...(row.verdictByName && isCompleted(row) ? [fact(t('assessment.field.verdictByName'), row.verdictByName)] : []),
     ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
     ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
-    ...(row.state === 'preparing' ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
+    ...(row.state === 'preparing' || isFromReport(row) ? [] : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
     fact(t('assessment.fact.completedOn'), day(row.completedOn)),
     ...(scores.length > 0
       ? [
@@ -236,7 +265,7 @@ function factsOf(
           ),
         ]
       : []),
-    ...(row.onPaper ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
+    ...(row.onPaper || isFromReport(row) ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
     ...(isCompleted(row)
       ? [
           fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),

@@ -1,29 +1,49 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idsOf, notFound, orNotFound} from '#lib'
-import {approvalRefs, ownAuditUnit, ownAuditUnits} from '#modules/audit'
+import {idsOf, notFound, orNotFound} from '#lib'
+import {approvalRefs, ownAuditUnits} from '#modules/audit'
+import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
-import {type Ctx, formGroup, idParam, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  idParam,
+  type PageReader,
+  panelsOf,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+  translatorFor,
+} from '#web'
 import {cyclePanel} from '../cycle/cycle.page.ts'
 import {stepsOfAssessment} from '../cycle/cycle.store.ts'
 import type {Cycle} from '../cycle/cycle.ts'
 import {unitCycle} from '../cycle/unit-cycle.ts'
-import {actionsOfAssessment, standingActions} from '../improvement/improvement.store.ts'
+import {
+  actionsOfAssessment,
+  readEarlierActions,
+  readFollowUps,
+  withoutLeavers,
+} from '../improvement/improvement.store.ts'
 import {qualityTabs} from '../quality-tabs.ts'
+import {readEditionInUse} from '../standard/edition-choice.store.ts'
 import {edition} from '../standard/standard.ts'
 import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actions.ts'
-import {externalFields, yearField} from './assessment.fields.ts'
+import {externalFields, startsOnField, yearField} from './assessment.fields.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, assessmentsOf, visibleAssessments} from './assessment.store.ts'
-import {assessmentPath, assessmentsPath, externalPath, isCompleted, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentBadge, assessmentName, bandText} from './assessment-text.page.ts'
+import {assessmentPath, assessmentsPath, externalPath, isCompleted, isFromReport, isSelf} from './assessment.ts'
+import {loadAuditUnit} from './assessment-forms.ts'
+import {aboveAssessments, assessmentBadge, assessmentName} from './assessment-text.page.ts'
 import {type Comparison, compared, comparisonPage, comparisons} from './comparison.page.ts'
 import {externalKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
 import {isScaleChecked} from './scale-caveat.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+import {statedVerdict} from './verdict.ts'
 
 type AssessmentsPageData = {
   rows: readonly QualityAssessmentTable[]
@@ -42,6 +62,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
     ...qualityTabs('assessments', ability, t),
     begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
     prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/new` : null,
+    record: canSome(ability, 'edit', 'QualityAssessment') ? `${externalPath}/received-report` : null,
     comparison:
       canSome(ability, 'read', 'ImprovementAction') && rows.filter(({completedOn}) => completedOn !== null).length > 1
         ? `${assessmentsPath}/comparison`
@@ -54,7 +75,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
       kind: row.kind,
       fiscalYear: row.fiscalYear,
       badge: assessmentBadge(row, t),
-      conclusion: bandText(row, edition(row.edition), lang),
+      conclusion: statedVerdict(row, scores),
       percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
       completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
     })),
@@ -107,18 +128,11 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
   /** The year that a result's link names, or else the running year. */
   const linkedYear = (ctx: Ctx) =>
     Math.min(yearField.schema.safeParse(queryOf(ctx).year).data ?? thisYear(), thisYear())
-  /** Readers of assessments are told that they may not do this; for everybody else the page does not exist. */
-  const unitFor = (action: 'prepare' | 'edit') => (ctx: Ctx) => {
-    const {ability} = ctx.state.caller
-    if (!canSome(ability, action, 'QualityAssessment'))
-      throw canSome(ability, 'read', 'QualityAssessment') ? forbidden() : notFound()
-    return ownAuditUnit(deps.db, ability, action, 'QualityAssessment')
-  }
   form('newSelf', {
     path: `${assessmentsPath}/new`,
     postTo: assessmentsPath,
-    load: unitFor('prepare'),
-    fields: {year: yearField},
+    load: loadAuditUnit(deps, 'prepare'),
+    fields: {year: yearField, startsOn: startsOnField},
     suggest: (_, ctx) => ({year: String(linkedYear(ctx))}),
     async widgets(_, t, ctx) {
       const own = (await visibleAssessments(deps.db, ctx.state.caller.ability)).filter(isSelf)
@@ -127,7 +141,7 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
       )
       return yearChoice(years, t)
     },
-    run: (tx, unit, {year}) => beginSelfAssessment(tx, unit.id, year),
+    run: (tx, unit, {year, startsOn}) => beginSelfAssessment(tx, unit.id, year, startsOn ?? tx.today),
     redirect: assessmentPath,
     flash: 'assessment.said.begun',
     created: true,
@@ -135,7 +149,7 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
   form('newExternal', {
     path: `${externalPath}/new`,
     postTo: externalPath,
-    load: unitFor('edit'),
+    load: loadAuditUnit(deps, 'edit'),
     fields: externalFields,
     widgets(_, t, {state}) {
       const years = Array.from({length: 2 * yearsAround + 1}, (_, at) => thisYear() + yearsAround - at)
@@ -169,9 +183,10 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const row = await assessmentOf(ctx, deps)
   const {id, unitId} = row
-  // an external assessor sees the assessment, but none of the unit's own plans
+  // an external assessor sees the assessment and its improvements, but not the unit's preparation
   const unitSide = can(caller.ability, 'read', 'ImprovementAction', {unitId})
-  const open = unitSide && !isCompleted(row) ? await standingActions(db, unitId) : []
+  const actions = isCompleted(row) ? await actionsOfAssessment(db, id) : null
+  const today = deps.clock.today()
   const prepared = unitSide && !isSelf(row)
   const details = {
     row,
@@ -180,8 +195,13 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     isScaleChecked: await isScaleChecked(db),
     steps: prepared ? await stepsOfAssessment(db, id) : null,
     ofUnit: prepared ? await assessmentsOf(db, unitId) : [],
-    actions: unitSide && row.completedOn !== null ? await actionsOfAssessment(db, id) : null,
-    earlier: open.filter(({assessmentId}) => assessmentId !== id),
+    actions: actions && (await withoutLeavers(db, actions, today)),
+    followUps: unitSide ? null : await readFollowUps(db, idsOf(actions ?? [])),
+    earlier: unitSide
+      ? await withoutLeavers(db, await readEarlierActions(db, row, row.completedOn ?? today), today)
+      : [],
+    inUse: await readEditionInUse(db, unitId, today),
+    files: isFromReport(row) ? await filesFor(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
     papers: unitSide ? await approvalRefs(db, 'QualityAssessment', id) : [],
     panels: await panelsOf(deps, caller, {subject: 'QualityAssessment', id}, lang),
     history: await timelineFor(deps, caller, 'QualityAssessment', id, lang),

@@ -30,7 +30,7 @@ export const assessments = entity('qualityAssessment', {
     routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],
   },
   as: {sentLetter: 'letter'},
-  // the type of an event says the state; `document` is the report as it went up; a conclusion is told in words
+  // the type of an event says the state; `document` is the report as it went up; `conclusion` is only cleared
   unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 
@@ -118,6 +118,20 @@ export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise
     .execute()
   return new Map(rows.map(({id, unitId}) => [id, unitId]))
 }
+
+/** Lists, for each of these assessments, the completed external assessments of its unit that precede it. */
+export const readPreviousAssessments = async (db: Reader, ids: readonly string[]) =>
+  ids.length === 0
+    ? []
+    : db
+        .selectFrom('qualityAssessment as later')
+        .innerJoin('qualityAssessment as earlier', 'earlier.unitId', 'later.unitId')
+        .select(['later.id as laterId', 'earlier.id'])
+        .where('later.id', 'in', ids)
+        .where('earlier.kind', '<>', selfKind)
+        .where('earlier.completedOn', 'is not', null)
+        .whereRef('earlier.fiscalYear', '<', 'later.fiscalYear')
+        .execute()
 
 // External assessments as the rules of law look at them: many in each query.
 

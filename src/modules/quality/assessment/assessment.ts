@@ -40,14 +40,14 @@ export const takesOverall = (row: QualityAssessmentTable, scores: readonly Pract
  * Once the governor has seen the report in the program, it is amended. What was entered from paper may be
  * corrected.
  */
-export const mayReopen = ({state, decisionId}: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
-  state === 'concluded' || (state === 'reported' && decisionId === null)
+export const mayReopen = (row: QualityAssessmentTable): boolean =>
+  !isFromReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
 
 /** Whether a report that the governor has seen is on its way to him again. The first one's days go on counting. */
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
   reportedOn !== null && state !== 'reported'
 
-export const mayAmend = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !mayReopen(row)
+export const mayAmend = (row: QualityAssessmentTable): boolean => row.state === 'reported' && !isReportedOnPaper(row)
 
 export const isCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean => completedOn !== null
 
@@ -71,3 +71,18 @@ export const reportAct = ({
   day: reportedOn,
   forYear: reportedOn === null ? fiscalYear : Math.min(fiscalYear, fiscalYearOf(reportedOn)),
 })
+
+export const receivedReportPath = (id: string): string => `${assessmentPath(id)}/received-report`
+
+/** Whether the result was recorded from the assessors' own report, so that no score in Mukda counts. */
+export const isFromReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
+  assessorNames !== null
+
+/** A received report never replaces a verdict that assessors signed in Mukda, or one that is with the governor. */
+export const takesReport = (row: QualityAssessmentTable): boolean =>
+  !isSelf(row) &&
+  (isBeforeReport(row) || isReportedOnPaper(row)) &&
+  (!isCompleted(row) || isFromReport(row) || row.onPaper === 1)
+
+export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
+  isFromReport(row) && takesReport(row) && !isBeingAmended(row) && row.sentOn === null

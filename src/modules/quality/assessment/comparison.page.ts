@@ -1,11 +1,14 @@
 // Assessments side by side: what each standard reached in the latest ones.
+
+import {isDeepStrictEqual} from 'node:util'
 import {sum} from '#lib'
 import {type PageReader, pageHead} from '#web'
 import {type Edition, edition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelf} from './assessment.ts'
-import {aboveAssessments, assessmentName, bandText} from './assessment-text.page.ts'
-import {concluded, type Standing, standingsOf} from './practice-score.ts'
+import {aboveAssessments, assessmentName} from './assessment-text.page.ts'
+import {concluded, highestOf, type Standing, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
+import {statedVerdict} from './verdict.ts'
 
 /** How many assessments fit side by side. */
 const mostCompared = 5
@@ -64,7 +67,8 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
     columns: columns.map(({row, theirs, result}) => ({
       name: assessmentName(row, lang, t),
       href: assessmentPath(row.id),
-      conclusion: bandText(row, theirs, lang),
+      conclusion: statedVerdict(row, scores),
+      scale: result ? t('assessment.comparison.scale', {highest: highestOf(theirs.scale)}) : row.statedScore,
       percent: result?.percent.toFixed(1) ?? null,
     })),
     items: (by?.standards ?? []).map((standard) => {
@@ -77,7 +81,9 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
         cells: averages.map((average, at) => ({
           column: columns[at] ? assessmentName(columns[at].row, lang, t) : '',
           text: average?.toFixed(1) ?? null,
-          change: changeOf(averages, at),
+          change: isDeepStrictEqual(columns[at]?.theirs.scale.levels, columns[at - 1]?.theirs.scale.levels)
+            ? changeOf(averages, at)
+            : null,
         })),
       }
     }),

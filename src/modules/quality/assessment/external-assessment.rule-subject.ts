@@ -1,14 +1,15 @@
 import {translator} from '#core'
-import type {RuleSubject, Subject, Term} from '#core/rules'
+import type {Facts, RuleSubject, Subject, Term} from '#core/rules'
 import {assessorsById, tieRecords} from '../assessor/assessor.store.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
-import {type Chosen, teamFacts} from '../assessor/selection.ts'
+import {type Chosen, isAuthor, teamFacts} from '../assessor/selection.ts'
 import {tiesOf} from '../assessor/tie.ts'
 import {externalAssessmentForm} from '../resolving-forms.ts'
 import {edition} from '../standard/standard.ts'
 import {externalAssessments, standardsRated} from './assessment.store.ts'
-import {assessmentSubject} from './assessment.ts'
+import {assessmentSubject, isFromReport} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
+import type {QualityAssessmentTable} from './tables.ts'
 
 /** A number that the office may set and a rule looks at by itself; 0 means that nothing is demanded. */
 const requiredNumberTerm: Term = {
@@ -57,8 +58,8 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     const rated = await standardsRated(db, ids)
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
     // Ending an assessor's part after the completion does not change who made the assessment.
-    const selections = (await selectionsOf(db, ids)).filter(
-      ({assessmentId, endedOn}) => endedOn === null || endedOn > (completed.get(assessmentId) ?? endedOn),
+    const selections = (await selectionsOf(db, ids)).filter((part) =>
+      isAuthor(part, completed.get(part.assessmentId) ?? null),
     )
     const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
     const teams = new Map<string, Chosen[]>()
@@ -69,7 +70,11 @@ export const externalAssessmentRuleSubject: RuleSubject = {
         if (!assessor) continue
         // what happened after an assessment was completed does not change how its assessors are judged
         const on = completed.get(part.assessmentId) ?? day
-        const chosen = {part, assessor, ties: tiesOf(assessor, records, on < day ? on : day)}
+        const chosen = {
+          part,
+          assessor,
+          ties: tiesOf({...assessor, declaredOn: part.declaredOn}, records, on < day ? on : day),
+        }
         teams.set(part.assessmentId, [...(teams.get(part.assessmentId) ?? []), chosen])
       }
     }
@@ -79,12 +84,10 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       label: assessmentName(row, 'th', th),
       facts: {
         completedOn: row.completedOn,
+        ...(row.assessorsConfirmed ? {assessorsIndependent: true, assessorsQualified: true} : {}),
         ...teamFacts(row.kind, teams.get(row.id) ?? []),
         standardsInForce: edition(row.edition).standards.length,
-        // of one that was entered by its overall result, what is missing is not known to be lacking
-        ...(row.completedOn !== null && !rated.has(row.id)
-          ? row.improvementPlanOn && {improvementPlanOn: row.improvementPlanOn}
-          : {standardsRated: rated.get(row.id) ?? 0, improvementPlanOn: row.improvementPlanOn}),
+        ...resultFacts(row, rated.get(row.id)),
       },
     }))
   },
@@ -94,6 +97,18 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
     ids: async (db) => (await externalAssessments(db, {after: null, limit: maxCached})).map(({id}) => id),
   },
+}
+
+/** Without scores in Mukda, a fact that nobody has stated is unknown and is no breach. */
+function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Facts {
+  const {improvementPlanOn} = row
+  if (isFromReport(row))
+    return {
+      improvementPlanOn,
+      ...(row.coversAllStandards ? {standardsRated: edition(row.edition).standards.length} : {}),
+    }
+  if (row.completedOn !== null && rated === undefined) return improvementPlanOn ? {improvementPlanOn} : {}
+  return {standardsRated: rated ?? 0, improvementPlanOn}
 }
 
 /** Far more than an office will ever have, with one every five years. */

@@ -10,7 +10,7 @@ export const scores = withEvents('practiceScore', {
   unlogged: ['answeredByName'],
 })
 
-/** The scores of several assessments, in no particular order. */
+/** The scores of several assessments, in no particular order. Scores that a received report replaced are left out. */
 export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): Promise<PracticeScoreTable[]> =>
   ids.length === 0
     ? []
@@ -18,6 +18,7 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
         .selectFrom('practiceScore')
         .selectAll()
         .where('assessmentId', 'in', [...ids])
+        .where('assessmentId', 'in', db.selectFrom('qualityAssessment').select('id').where('assessorNames', 'is', null))
         .execute()
 
 /**
@@ -46,3 +47,7 @@ export const saveDraftScores = (db: Writer, assessmentId: string) =>
 
 export const deleteScores = (db: Writer, assessmentId: string) =>
   db.deleteFrom('practiceScore').where('assessmentId', '=', assessmentId).execute()
+
+export const hasScoreSheet = async (db: Reader, assessmentId: string): Promise<boolean> =>
+  (await db.selectFrom('practiceScore').select('id').where('assessmentId', '=', assessmentId).limit(1).execute())
+    .length > 0

@@ -41,7 +41,7 @@ export const practicesOf = ({standards}: Edition): Practised[] =>
 const pointsOf = (score: string | null): number | null =>
   score === null || score === notApplicable ? null : Number(score)
 
-/** The conclusion that the scale's rule draws from the scores so far; null when none of them counts. */
+/** The percentage that the scores so far amount to; null when none of them counts. */
 export const concluded = (rows: readonly Pick<PracticeScoreTable, 'score'>[], scale: Scale) =>
   conclusionOf(
     scale,

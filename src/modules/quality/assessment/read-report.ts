@@ -2,8 +2,8 @@
 import type {Reader} from '#core'
 import {assessorsById} from '../assessor/assessor.store.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
-import {staying} from '../assessor/selection.ts'
-import {actionsOfAssessment, withoutLeavers} from '../improvement/improvement.store.ts'
+import {isAuthor} from '../assessor/selection.ts'
+import {actionsOfAssessment, readEarlierActions, withoutLeavers} from '../improvement/improvement.store.ts'
 import {edition} from '../standard/standard.ts'
 import type {Reported} from './assessment-document.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
@@ -14,11 +14,16 @@ export const reportedOf = async (db: Reader, row: QualityAssessmentTable): Promi
   by: edition(row.edition),
   scores: await scoresOfAssessments(db, [row.id]),
   actions: await withoutLeavers(db, await actionsOfAssessment(db, row.id), row.completedOn),
-  team: await teamOf(db, row.id),
+  earlier: await withoutLeavers(
+    db,
+    await readEarlierActions(db, row, row.completedOn ?? row.startsOn),
+    row.completedOn,
+  ),
+  team: await readAuthors(db, row),
 })
 
-async function teamOf(db: Reader, id: string): Promise<Reported['team']> {
-  const selections = staying(await selectionsOf(db, [id]))
+export async function readAuthors(db: Reader, {id, completedOn}: QualityAssessmentTable): Promise<Reported['team']> {
+  const selections = (await selectionsOf(db, [id])).filter((part) => isAuthor(part, completedOn))
   const chosen = await assessorsById(
     db,
     selections.map(({assessorId}) => assessorId),

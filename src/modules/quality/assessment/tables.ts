@@ -23,8 +23,8 @@ export type AssessmentState =
 /**
  * The yearly self-assessment (`kind` 'self') or an external one (`kind` as in
  * `rules/parameters/external-assessment-kinds.json`, `form` 'full' or 'validated-self-assessment'). `edition`: as in
- * `rules/standards`. `onPaper`: the audit unit enters what the assessors wrote. `conclusion`: the name of a band of the
- * edition's scale. `document`: the report as JSON, from the day it is proposed.
+ * `rules/standards`. `onPaper`: the audit unit enters what the assessors wrote. `conclusion`: the name of a band, which
+ * only earlier versions stored. `document`: the report as JSON, from the day it is proposed.
  */
 export type QualityAssessmentTable = Recorded & {
   id: string
@@ -39,6 +39,14 @@ export type QualityAssessmentTable = Recorded & {
   completedOn: string | null
   state: AssessmentState
   conclusion: string | null
+  verdict: string | null
+  /** The external assessor who signed the verdict in Mukda. */
+  verdictByName: string | null
+  /** One assessor per line. This and the next three columns are filled only from a received report. */
+  assessorNames: string | null
+  statedScore: string | null
+  coversAllStandards: number | null
+  assessorsConfirmed: number | null
   summary: string | null
   improvementPlanOn: string | null
   document: string | null

@@ -6,7 +6,7 @@ const matters = ['audit-charter', 'annual-audit-plan', 'long-term-audit-plan', '
 /**
  * The audit unit and the governor see who may assess the unit; its head keeps the register and chooses. An external
  * assessor may read the engagements sampled for his assessment, with their papers, ledgers and findings, and the
- * evidence for the standards: charter, plans, risk assessment, annual reports and self-assessments among it. He may draw
+ * evidence for the standards: charter, plans, risk assessment, annual reports and earlier assessments among it. He may draw
  * the sample himself, and keeps notes that nobody else reads. He sees nothing else of the audit unit or the office.
  */
 export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) => {
@@ -25,7 +25,7 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
     allow(['grant', 'revoke'], 'RoleGrant', {...headed, role: 'external-assessor', scopeKind: 'quality-assessment'})
   }
   if (!has('external-assessor')) return
-  const {assessments, engagements, units: assessed} = reachOf(units('external-assessor'))
+  const {assessments, engagements, previous, units: assessed} = reachOf(units('external-assessor'))
   const unit = {unitId: {$in: assessed}}
   allow('inspect', 'StandardEvidence', unit)
   if (assessed.length > 0) {
@@ -35,6 +35,7 @@ export const assessorAbilities: DefineAbilities = ({actor, allow, has, units}) =
     allow('read', 'Decision', {...unit, matter: {$in: matters}})
     allow('read', 'QualityAssessment', {...unit, kind: 'self'})
   }
+  if (previous.length > 0) allow('read', 'QualityAssessment', {id: {$in: previous}})
   allow('sample', 'QualityAssessment', {id: {$in: assessments}})
   allow(['read', 'write'], 'AssessorNote', {assessmentId: {$in: assessments}, accountId: actor.accountId})
   if (engagements.length === 0) return

@@ -29,6 +29,7 @@ export const selectionFields = {
   accountName: field.parsedBy(field.text(40, {help: 'assessor.help.account', autocomplete: 'off'}), optionalText(40)),
   fromDay: field.date(),
   toDay: field.date({help: true}),
+  declaredOn: field.actDay({help: 'assessor.help.declaredForAssessment', optional: true}),
 }
 export type Selection = Input<typeof selectionFields>
 

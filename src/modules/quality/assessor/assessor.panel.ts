@@ -2,22 +2,25 @@
 import {can, canSome, translator} from '#core'
 import {fact, type PanelsFor} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
-import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
+import {assessmentSubject, isFromReport, selfKind} from '../assessment/assessment.ts'
 import {noteSubject, notesPath} from '../note/assessor-note.ts'
 import {sampledFor} from '../sample/engagement-sample.store.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {assessorSubject, stateOf, teamPath} from './assessor.ts'
+import {assessorSubject, teamPath} from './assessor.ts'
+import {seesFieldwork} from './reach.ts'
 import {readTeam} from './read-team.ts'
+import {isAuthor} from './selection.ts'
 
 export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
   if (subject !== assessmentSubject) return []
   const assessment = await assessments.one(db, ability, id)
-  if (!assessment || assessment.kind === selfKind) return []
+  if (!assessment || assessment.kind === selfKind || !seesFieldwork(ability, assessment)) return []
+  if (isFromReport(assessment) && assessment.dueOn === null) return []
   const t = translator(lang)
   const today = clock.today()
   const knowsTeam = canSome(ability, 'read', assessorSubject)
   const team = knowsTeam
-    ? (await readTeam(db, assessment, today)).filter(({part}) => stateOf(part, today) !== 'ended')
+    ? (await readTeam(db, assessment, today)).filter(({part}) => isAuthor(part, assessment.completedOn))
     : []
   const sampled = (await sampledFor(db, [id])).get(id)?.length ?? 0
   const linkFact = (key: string, href: string, note: string | null) =>

@@ -3,6 +3,7 @@ import {countTask, type ReadTasks} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentPath, assessmentSubject, isAssessorsTurn, isCompleted, selfKind} from '../assessment/assessment.ts'
 import {stateOf, teamPath} from './assessor.ts'
+import {seesFieldwork} from './reach.ts'
 import {readTeam} from './read-team.ts'
 
 /**
@@ -13,7 +14,7 @@ export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) =>
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
     return (await visibleAssessments(db, ability))
-      .filter(({kind}) => kind !== selfKind)
+      .filter((row) => row.kind !== selfKind && seesFieldwork(ability, row))
       .map(({id, state}) => {
         const his = isAssessorsTurn(state)
         return {

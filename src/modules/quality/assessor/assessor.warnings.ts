@@ -2,8 +2,9 @@ import {canSome, type Module, translator} from '#core'
 import {knownDecision, openDecision} from '#services/approvals'
 import {assessmentById} from '../assessment/assessment.store.ts'
 import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
-import {assessorSubject, stateOf} from './assessor.ts'
+import {assessorSubject} from './assessor.ts'
 import {readTeam} from './read-team.ts'
+import {isAuthor} from './selection.ts'
 
 /** Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the tie. */
 export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
@@ -19,6 +20,6 @@ export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
   if (!readsRequest && !canSome(ability, 'read', assessorSubject)) return []
   const today = clock.today()
   const team = await readTeam(db, assessment, today)
-  const isTied = team.some(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
+  const isTied = team.some(({part, ties}) => ties.length > 0 && isAuthor(part, assessment.completedOn))
   return isTied ? [{text: translator(lang)('assessor.panel.tied'), isSecret: false}] : []
 }

@@ -5,6 +5,7 @@ import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, selfKind} from '../assessment/assessment.ts'
 import type {LoadedAssessment} from '../assessment/assessment-forms.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
+import {seesFieldwork} from './reach.ts'
 
 /**
  * The external assessment at this address. A self-assessment has neither assessors nor a sample. @throws Refusal
@@ -17,7 +18,7 @@ export async function externalAssessmentOf(
 ): Promise<LoadedAssessment> {
   const {ability} = ctx.state.caller
   const row = await assessments.one(deps.db, ability, idParam(ctx))
-  if (!row || row.kind === selfKind) throw notFound()
+  if (!row || row.kind === selfKind || !seesFieldwork(ability, row)) throw notFound()
   if (action && !can(ability, action, assessmentSubject, row)) throw forbidden()
   return {...row, lang: ctx.state.lang}
 }

@@ -1,21 +1,25 @@
 import type {Reader} from '#core'
 import type {Day} from '#thai'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import {assessorsById, tiesOn} from './assessor.store.ts'
+import {assessorsById, tieRecords} from './assessor.store.ts'
 import {selectionsOf} from './selection.store.ts'
 import type {Chosen} from './selection.ts'
+import {tiesOf} from './tie.ts'
 
-/** Everybody who has or had a part in an assessment, with his present ties to the office. */
+/** Everybody who has or had a part in an assessment, with his ties to the office today or at the completion. */
 export async function readTeam(
   db: Reader,
-  {id, unitId}: Pick<QualityAssessmentTable, 'id' | 'unitId'>,
+  {id, unitId, completedOn}: QualityAssessmentTable,
   today: Day,
 ): Promise<Chosen[]> {
   const selections = await selectionsOf(db, [id])
   const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
-  const ties = await tiesOn(db, unitId, assessors, today)
+  if (assessors.length === 0) return []
+  const records = await tieRecords(db, unitId, assessors, today)
   return selections.flatMap((part) => {
     const assessor = assessors.find((each) => each.id === part.assessorId)
-    return assessor ? [{part, assessor, ties: ties.get(assessor.id) ?? []}] : []
+    return assessor
+      ? [{part, assessor, ties: tiesOf({...assessor, declaredOn: part.declaredOn}, records, completedOn ?? today)}]
+      : []
   })
 }

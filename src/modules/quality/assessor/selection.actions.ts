@@ -4,7 +4,8 @@
 import type {Reasoned, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {accountIdOf, endGrantsOverRecord, grantOverRecord} from '#services/accounts'
-import {addMonths} from '#thai'
+import {addMonths, addYears} from '#thai'
+import {problemAt} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isBeforeReport, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -12,8 +13,8 @@ import {deleteSample} from '../sample/engagement-sample.store.ts'
 import type {Selection} from './assessor.actions.ts'
 import {assessors, assessorsById, tiesOn} from './assessor.store.ts'
 import {mostMonths, stateOf} from './assessor.ts'
-import {accountOfAssessor, deleteSelections, selections, selectionsOf} from './selection.store.ts'
-import {obstaclesOf, staying} from './selection.ts'
+import {accountOfAssessor, deleteSelections, selections, selectionsOf, selectionsOfAssessor} from './selection.store.ts'
+import {isAuthor, obstaclesOf} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 /** The role that lets an account see one assessment. */
@@ -41,13 +42,18 @@ export async function selectAssessor(tx: Tx, id: string, input: Selection): Prom
   const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
   if (!assessor || assessor.unitId !== assessment.unitId) throw invalidField('assessorId', 'form.choiceUnknown')
   const account = await accountFor(tx, assessment, input)
-  const problems = [...(await problemsWith(tx, assessment, assessor, input)), ...account.problems]
+  const declaredOn = input.declaredOn ?? assessor.declaredOn
+  const problems = [
+    ...(await problemsWith(tx, assessment, {...assessor, declaredOn}, input)),
+    ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn})),
+    ...account.problems,
+  ]
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = input
   if (account.id !== null)
     await grantOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor
-  const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay}
+  const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay, declaredOn}
   await selections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
 }
 
@@ -72,7 +78,7 @@ async function problemsWith(
   if (there.some(({assessorId}) => assessorId === assessor.id)) problems.push(wrong('assessorId', 'there'))
   if (role === 'lead' && there.some((part) => part.role === 'lead')) problems.push(wrong('role', 'leadThere'))
   if (toDay < fromDay) problems.push({field: 'toDay', message: {key: 'audit.problem.endsBeforeItBegins'}})
-  else if (toDay < tx.today) problems.push(wrong('toDay', 'overAlready'))
+  else if (toDay < tx.today && assessment.onPaper === 0) problems.push(wrong('toDay', 'overAlready'))
   else if (toDay > addMonths(fromDay, mostMonths)) problems.push(wrong('toDay', 'tooLong', {months: mostMonths}))
   return problems
 }
@@ -104,22 +110,76 @@ export async function endSelection(
   tx: Tx,
   id: string,
   partId: string,
-  {reason, version}: {reason: string; version: number},
+  {reason, endedOn, version}: {reason: string; endedOn: string; version: number},
 ): Promise<void> {
-  await assessmentToStaff(tx, id)
+  const {completedOn} = await assessmentToStaff(tx, id)
   const part = await selections.locked(tx, partId, version, {assessmentId: id})
   if (part.endedOn !== null) throw conflict('refusal.changed')
+  if (endedOn > tx.today) throw invalidField('endedOn', 'assessor.problem.notYet')
+  const staysAuthor = completedOn !== null && endedOn >= completedOn ? 1 : part.staysAuthor
   await closeAccount(tx, part, reason)
   const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
-  await selections.change(tx, part, {endedOn: tx.today, endReason: reason}, 'assessor-ended', {after, reason})
+  await selections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {after, reason})
 }
+
+/** A declaration counts for one assessment, and only if it was made in the year before the assessor's first day or later. */
+async function validateDeclaration(
+  tx: Tx,
+  {
+    assessmentId,
+    assessorId,
+    fromDay,
+    declaredOn,
+  }: Pick<AssessmentAssessorTable, 'assessmentId' | 'assessorId' | 'fromDay' | 'declaredOn'>,
+): Promise<Problem[]> {
+  if (declaredOn === null) return []
+  if (declaredOn > tx.today) return [problemAt('declaredOn', 'assessor.problem.notYet')]
+  const isUsed = (await selectionsOfAssessor(tx.db, assessorId)).some(
+    (part) => part.assessmentId !== assessmentId && part.declaredOn === declaredOn,
+  )
+  return isUsed || declaredOn < addYears(fromDay, -1)
+    ? [problemAt('declaredOn', 'assessor.problem.oldDeclaration', {day: declaredOn})]
+    : []
+}
+
+/** Records or corrects the date of an assessor's declaration for one assessment. */
+export const declarationCorrection = selections.correction({
+  parent: assessmentToStaff,
+  async apply(tx, part, {declaredOn}: {declaredOn: string}) {
+    const problems = await validateDeclaration(tx, {...part, declaredOn})
+    if (problems.length > 0) throw invalid(problems)
+    const [assessor] = await assessorsById(tx.db, [part.assessorId])
+    await selections.change(tx, part, {declaredOn}, 'assessor-declared', {after: {assessor: assessor?.name}})
+  },
+})
+
+/** Opens an author's access again or extends it, for example for an amendment. @throws Refusal conflict; invalid */
+export const accessRenewal = selections.correction({
+  parent: assessmentToStaff,
+  async apply(tx, part, {toDay, reason}: Reasoned & {toDay: string}, {parent: assessment}) {
+    if (part.accountId === null || !isAuthor(part, assessment.completedOn)) throw conflict('assessment.problem.state')
+    const fromDay = part.fromDay > tx.today ? part.fromDay : tx.today
+    if (toDay < fromDay) throw invalidField('toDay', 'audit.problem.endsBeforeItBegins')
+    if (toDay > addMonths(fromDay, mostMonths))
+      throw invalidField('toDay', 'assessor.problem.tooLong', {months: mostMonths})
+    if ((await accountOfAssessor(tx.db, part.accountId))?.officialId) throw conflict('assessor.problem.accountFromHere')
+    await closeAccount(tx, part, reason)
+    await grantOverRecord(tx, part.accountId, {...assessorGrant(assessment.id), fromDay, toDay, reason}, part.unitId)
+    const [assessor] = await assessorsById(tx.db, [part.assessorId])
+    await selections.change(tx, part, {toDay, endedOn: null, endReason: null}, 'access-renewed', {
+      after: {assessor: assessor?.name},
+      reason,
+    })
+  },
+})
 
 /** Removes a choice that was entered by mistake. @throws Refusal conflict: a report that has gone up names him */
 export const selectionWithdrawal = selections.withdrawal({
   parent: assessmentToStaff,
   async apply(tx, part, {reason}: Reasoned, {parent: assessment}) {
-    if (!isBeforeReport(assessment) && staying([part]).length > 0) throw conflict('assessor.problem.inReport')
+    if (!isBeforeReport(assessment) && isAuthor(part, assessment.completedOn))
+      throw conflict('assessor.problem.inReport')
     // once this part is over, the account may be open for a later one
     if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
     const [assessor] = await assessorsById(tx.db, [part.assessorId])

@@ -2,6 +2,7 @@ import {type Action, can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {
   type Ctx,
+  correctionForm,
   field,
   formGroup,
   type PageReader,
@@ -24,8 +25,14 @@ import {qualificationLabels, selectionBadge, standingBadge} from './assessor-tex
 import {viewSubject} from './assessor-viewing.ts'
 import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
 import {readTeam} from './read-team.ts'
-import {endSelection, selectAssessor, selectionWithdrawal} from './selection.actions.ts'
-import {type Chosen, obstaclesOf} from './selection.ts'
+import {
+  accessRenewal,
+  declarationCorrection,
+  endSelection,
+  selectAssessor,
+  selectionWithdrawal,
+} from './selection.actions.ts'
+import {type Chosen, isAuthor, obstaclesOf} from './selection.ts'
 
 type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
 
@@ -56,6 +63,9 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
         end: canEdit && state !== 'ended' ? `${path}/${part.id}/end` : null,
+        declaredOn: part.declaredOn,
+        declare: canEdit ? `${path}/${part.id}/declaration` : null,
+        renew: canEdit && part.accountId && isAuthor(part, assessment.completedOn) ? `${path}/${part.id}/access` : null,
         withdraw: canEdit ? `${path}/${part.id}/withdrawal` : null,
       }
     }),
@@ -135,11 +145,30 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
     requireOpen({entry}) {
       if (stateOf(entry, clock.today()) === 'ended') throw conflict('refusal.changed')
     },
-    fields: {reason: field.textarea(4000, {rows: 3})},
+    fields: {
+      reason: field.textarea(4000, {rows: 3}),
+      endedOn: field.actDay({help: 'assessment.help.emptyIsToday', optional: true}),
+    },
     version: ({entry}) => entry.version,
     lead: ({assessor}) => ({name: assessor.name}),
-    run: (tx, {id, entry}, {reason}, {version}) => endSelection(tx, id, entry.id, {reason, version}),
+    run: (tx, {id, entry}, {reason, endedOn}, {version}) =>
+      endSelection(tx, id, entry.id, {reason, endedOn: endedOn ?? tx.today, version}),
     flash: 'assessor.said.ended',
+  })
+  form('declaration', {
+    path: `${team}/:part/declaration`,
+    load: loadPart,
+    ...correctionForm(deps, declarationCorrection),
+    fields: {declaredOn: field.actDay()},
+    lead: ({assessor}) => ({name: assessor.name}),
+  })
+  form('access', {
+    path: `${team}/:part/access`,
+    load: loadPart,
+    ...correctionForm(deps, accessRenewal),
+    fields: {toDay: selectionFields.toDay, reason: field.textarea(2000, {rows: 2})},
+    values: () => ({}),
+    lead: ({assessor}) => ({name: assessor.name}),
   })
   form('withdraw', {
     path: `${team}/:part/withdrawal`,

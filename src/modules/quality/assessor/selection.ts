@@ -22,9 +22,9 @@ export const obstaclesOf = (kind: string, assessor: AssessorTable, ties: readonl
 
 export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ties: readonly Tie[]}
 
-/** Those whose part was not ended. Only they count for the result. */
-export const staying = <P extends Pick<AssessmentAssessorTable, 'endedOn'>>(selections: readonly P[]): P[] =>
-  selections.filter(({endedOn}) => endedOn === null)
+/** Whether the report names an assessor. Only one who left before the conclusion is no author. */
+export const isAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
+  endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
 
 /** The facts for the rules of law; none until somebody has been chosen. */
 export function teamFacts(kind: string, team: readonly Chosen[]) {

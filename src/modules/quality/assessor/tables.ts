@@ -46,6 +46,10 @@ export type AssessmentAssessorTable = Recorded & {
   toDay: string
   endedOn: string | null
   endReason: string | null
+  /** The date of his declaration of independence for this assessment. */
+  declaredOn: string | null
+  /** 1 if his access was ended after the conclusion, so that the report still names him. */
+  staysAuthor: number | null
   version: number
 }
 

@@ -43,7 +43,7 @@ async function written(tx: Tx, unitId: string, {version: _, ...text}: StepText, 
 
 export async function addStep(tx: Tx, id: string, text: StepText): Promise<void> {
   const row = await prepared(tx, id)
-  if (isCompleted(row)) throw conflict('assessment.problem.completed')
+  if (isCompleted(row) && text.doneOn === null) throw conflict('assessment.problem.completed')
   const input = await written(tx, row.unitId, text)
   const place = (await stepsOfAssessment(tx.db, id)).length + 1
   await steps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...input}, 'step-added')

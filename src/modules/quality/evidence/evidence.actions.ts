@@ -30,7 +30,7 @@ export async function addEvidence(
 }
 
 /**
- * From today on the evidence no longer counts. @throws Refusal not-found; forbidden; conflict when it was withdrawn or
+ * From the stated date, or else from today, the evidence no longer counts. @throws Refusal not-found; forbidden; conflict when it was withdrawn or
  * changed meanwhile
  */
 export const evidenceWithdrawal = evidence.withdrawal({
@@ -43,8 +43,9 @@ export const evidenceWithdrawal = evidence.withdrawal({
   guard(_, {withdrawnOn}) {
     if (withdrawnOn !== null) throw conflict('readiness.problem.withdrawn')
   },
-  async apply(tx, row, {reason}: Reasoned) {
-    const how = {withdrawnOn: tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
+  async apply(tx, row, {reason, withdrawnOn}: Reasoned & {withdrawnOn?: string | null}) {
+    if (withdrawnOn && withdrawnOn > tx.today) throw invalidField('withdrawnOn', 'audit.problem.notYet')
+    const how = {withdrawnOn: withdrawnOn ?? tx.today, withdrawnReason: reason, withdrawnByName: tx.actor.name}
     await evidence.change(tx, row, how, 'withdrawn', {reason})
   },
 })

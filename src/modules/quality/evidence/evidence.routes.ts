@@ -43,7 +43,10 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     path: withdrawalPath(':id'),
     load: (ctx: Ctx) => evidence.require(deps.db, ctx.state.caller.ability, String(ctx.params.id), 'add'),
     ...withdrawalForm(deps, evidenceWithdrawal),
-    fields: {reason: field.textarea(1000, {label: 'readiness.evidence.reason'})},
+    fields: {
+      reason: field.textarea(1000, {label: 'readiness.evidence.reason'}),
+      withdrawnOn: field.actDay({help: 'assessment.help.emptyIsToday', optional: true}),
+    },
     page: ({standard: code}, t) => ({
       title: t('readiness.evidence.withdrawTitle', {code}),
       lead: t('readiness.evidence.withdrawLead'),

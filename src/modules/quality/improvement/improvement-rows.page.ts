@@ -1,7 +1,7 @@
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
 import {improvementPath, isLate, isPlanned} from './improvement.ts'
-import type {ImprovementActionTable} from './tables.ts'
+import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
 
@@ -10,12 +10,27 @@ export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageRe
     ? {tone: 'attention', label: t('improvement.state.late')}
     : row.state === 'open' && !isPlanned(row)
       ? {tone: 'attention', label: t('improvement.state.unplanned')}
-      : {tone: tones[row.state], label: t(`improvement.state.${row.state}`)}
+      : {
+          tone: tones[row.state],
+          label: t(row.sameAsId ? 'improvement.followed.same' : `improvement.state.${row.state}`),
+        }
 
-export const actionRows = (rows: readonly ImprovementActionTable[], reader: Pick<PageReader, 'lang' | 'today' | 't'>) =>
+/** `followUps` are shown in the rows for an external assessor, who cannot open the page of an improvement. */
+export const actionRows = (
+  rows: readonly ImprovementActionTable[],
+  reader: Pick<PageReader, 'lang' | 'today' | 't'>,
+  followUps: readonly ImprovementFollowUpTable[] | null = null,
+) =>
   rows.map((row) => ({
     id: row.id,
-    href: improvementPath(row.id),
+    href: followUps ? null : improvementPath(row.id),
+    notes: (followUps ?? [])
+      .filter(({actionId}) => actionId === row.id)
+      .map((each) =>
+        [formatDay(each.onDay, reader.lang, 'short'), reader.t(`improvement.followed.${each.kind}`), each.words].join(
+          ' · ',
+        ),
+      ),
     practice: row.practice,
     gap: row.gap,
     remedy: row.remedy,

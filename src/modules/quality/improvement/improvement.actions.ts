@@ -3,19 +3,9 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {attachAll} from '#services/files'
 import {field, type Upload, type Versioned} from '#web'
 import {assessmentById, assessments} from '../assessment/assessment.store.ts'
-import {isBeingAmended} from '../assessment/assessment.ts'
-import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {isHisOwn, ownerNameOf} from '../colleagues.ts'
-import {
-  actionsOfAssessment,
-  deleteAction,
-  followUps,
-  followUpsOf,
-  improvements,
-  standingActions,
-  withoutLeavers,
-} from './improvement.store.ts'
-import {isPlanned, isStanding} from './improvement.ts'
+import {actionsOfAssessment, followUps, followUpsOf, improvements} from './improvement.store.ts'
+import {findLastPlanDate, isLink, isPlanned, isStanding} from './improvement.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 export const planFields = {
@@ -66,7 +56,9 @@ export async function planAction(
 ): Promise<void> {
   const row = await standing(tx, id, 'plan', version)
   const ownerName = await ownerNameOf(tx, row.unitId, ownerId, dueOn)
-  await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn}, 'planned')
+  if (plannedOn && plannedOn > tx.today) throw invalidField('plannedOn', 'improvement.problem.future')
+  const firstPlannedOn = plannedOn ?? (isPlanned(row) ? row.plannedOn : tx.today)
+  await improvements.change(tx, row, {remedy, ownerId, ownerName, dueOn, plannedOn: firstPlannedOn}, 'planned')
   await settlePlan(tx, row.assessmentId, plannedOn ?? tx.today)
 }
 
@@ -76,15 +68,16 @@ export async function passAction(tx: Tx, id: string, ownerId: string): Promise<v
 }
 
 /** Records the first day on which every improvement had an owner and a day. */
-async function settlePlan(tx: Tx, assessmentId: string, plannedOn: string): Promise<void> {
+async function settlePlan(tx: Tx, assessmentId: string, plannedOn: string, dateField = 'plannedOn'): Promise<void> {
   const assessment = await assessmentById(tx.db, assessmentId)
   if (!assessment || assessment.improvementPlanOn !== null) return
-  if (plannedOn > tx.today) throw invalidField('plannedOn', 'improvement.problem.future')
   if (assessment.completedOn && plannedOn < assessment.completedOn)
-    throw invalidField('plannedOn', 'assessment.problem.beforeCompleted')
+    throw invalidField(dateField, 'assessment.problem.beforeCompleted')
   const actions = await actionsOfAssessment(tx.db, assessmentId)
   if (!actions.filter(isStanding).every(isPlanned)) return
-  await assessments.change(tx, assessment, {improvementPlanOn: plannedOn}, 'improvement-planned')
+  const lastPlannedOn = findLastPlanDate(actions) ?? plannedOn
+  const improvementPlanOn = lastPlannedOn > plannedOn ? lastPlannedOn : plannedOn
+  await assessments.change(tx, assessment, {improvementPlanOn}, 'improvement-planned')
 }
 
 async function follow(
@@ -94,8 +87,11 @@ async function follow(
   changes: Partial<ImprovementActionTable>,
 ): Promise<void> {
   if (onDay > tx.today) throw invalidField('onDay', 'improvement.problem.future')
+  // An entry that is typed late does not overrule an entry with a later date.
+  const [latest] = await followUpsOf(tx.db, row.id)
+  const isOverruled = kind !== 'same' && kind !== 'closed' && latest && latest.onDay > onDay
   const {payload} = await followUps.insert(tx, {actionId: row.id, unitId: row.unitId, kind, onDay, words: text})
-  await improvements.change(tx, row, changes, kind, payload)
+  await improvements.change(tx, row, isOverruled ? {} : changes, kind, payload)
 }
 
 /** Records progress, with its evidence. */
@@ -123,6 +119,8 @@ export async function verifyAction(
   const row = await standing(tx, id, 'verify', version)
   if (row.state !== 'done') throw conflict('improvement.problem.notDone')
   if (await isHisOwn(tx.db, row, tx.actor.officialId, tx.today)) throw forbidden('improvement.problem.own')
+  if (outcome === 'closed' && row.doneOn && onDay < row.doneOn)
+    throw invalidField('onDay', 'improvement.problem.beforeDone', {day: row.doneOn})
   const changes =
     outcome === 'closed' ? {state: 'closed' as const, closedOn: onDay} : {state: 'open' as const, doneOn: null}
   await follow(tx, row, {kind: outcome, onDay, words: text}, changes)
@@ -136,6 +134,7 @@ export const followUpWithdrawal = followUps.withdrawal({
   parent: (tx, id, version) => improvements.lockForUpdate(tx, id, 'improve', version),
   version: 'parent',
   async apply(tx, step, {reason}: Reasoned, {parent: row}) {
+    if (row.sameAsId && isLink(step)) return unlink(tx, row, step, reason)
     if (row.state === 'carried') throw conflict('improvement.problem.over')
     if (step.kind === 'closed' || step.kind === 'not-done') {
       tx.require('verify', 'ImprovementAction', row)
@@ -143,8 +142,8 @@ export const followUpWithdrawal = followUps.withdrawal({
     }
     const others = (await followUpsOf(tx.db, row.id)).filter((each) => each.id !== step.id)
     const last = others.find(({kind}) => kind !== 'closed')
-    const inherited =
-      row.carriedFromId && !last ? (await improvements.locked(tx, row.carriedFromId, null)).doneOn : null
+    const copied = row.carriedFromId && !last ? await improvements.locked(tx, row.carriedFromId, null) : null
+    const inherited = copied?.assessmentId === row.assessmentId ? copied.doneOn : null
     const doneOn = last?.kind === 'done' ? last.onDay : inherited
     const closedOn = step.kind === 'closed' ? null : row.closedOn
     if (closedOn && !doneOn) throw conflict('auditPaper.problem.notLast')
@@ -153,76 +152,36 @@ export const followUpWithdrawal = followUps.withdrawal({
   },
 })
 
-// The plan that follows an assessment: its gaps with their remedies, and what earlier plans left open.
+export const samenessFields = {
+  sameAsId: field.reference({kind: 'radios', label: 'improvement.fact.sameAs'}),
+  onDay: followUpFields.onDay,
+  words: followUpFields.words,
+}
 
-type Needed = Pick<ImprovementActionTable, 'standard' | 'practice' | 'gap' | 'remedy'>
-
-const needed = (rows: readonly PracticeScoreTable[]): Needed[] =>
-  rows.flatMap(({standard, practice, gap, remedy}) => (gap && remedy ? [{standard, practice, gap, remedy}] : []))
-
-/** @returns whether everything has an owner and a day already; this is also true when there is nothing to improve */
-export async function planImprovements(
+/** Records that a recommendation is the same as another, under which it is followed up. Withdrawing the entry undoes this. */
+export async function markAsSame(
   tx: Tx,
-  assessment: QualityAssessmentTable,
-  rows: readonly PracticeScoreTable[],
-): Promise<boolean> {
-  const own = await actionsOfAssessment(tx.db, assessment.id)
-  // the first conclusion took over the earlier plans, so what stands elsewhere now belongs to later ones
-  const standing = isBeingAmended(assessment) ? [] : await standingActions(tx.db, assessment.unitId)
-  const earlier = standing.filter(({assessmentId}) => assessmentId !== assessment.id)
-  const wanted = needed(rows)
-  await renew(tx, own, wanted)
-  const fresh = wanted
-    .filter(({practice}) => !own.some((each) => each.practice === practice))
-    .map((each) =>
-      actionOf(
-        assessment,
-        each,
-        earlier.find(({practice}) => practice === each.practice),
-      ),
-    )
-  const goneOn = new Set(fresh.map(({carriedFromId}) => carriedFromId))
-  const carried = earlier.filter(({id}) => !goneOn.has(id)).map((each) => actionOf(assessment, each, each))
-  await improvements.insertAll(tx, await withoutLeavers(tx.db, [...fresh, ...carried], tx.today))
-  for (const each of earlier) await carry(tx, each, assessment)
-  return (await actionsOfAssessment(tx.db, assessment.id)).filter(isStanding).every(isPlanned)
+  id: string,
+  {sameAsId, onDay, words: text, version}: Versioned<typeof samenessFields>,
+): Promise<void> {
+  const row = await standing(tx, id, 'plan', version)
+  const found = await improvements.one(tx.db, tx.ability, sameAsId)
+  const other = found && (await improvements.locked(tx, found.id, null))
+  if (!other || other.id === id || other.unitId !== row.unitId || other.state === 'carried')
+    throw invalidField('sameAsId', 'form.choiceUnknown')
+  if (other.closedOn && other.closedOn < onDay)
+    throw invalidField('sameAsId', 'improvement.problem.closedBefore', {day: other.closedOn})
+  await follow(tx, row, {kind: 'same', onDay, words: text}, {state: 'carried', sameAsId})
+  improvements.tell(tx, other, 'duplicate-linked', {after: {recommendation: row.recommendation}})
+  await settlePlan(tx, row.assessmentId, onDay, 'onDay')
 }
 
-/**
- * When an assessment is concluded again, its plan takes over the changes. Improvements that are no longer asked for are
- * deleted, unless somebody has worked on them.
- */
-async function renew(tx: Tx, own: readonly ImprovementActionTable[], wanted: readonly Needed[]) {
-  for (const row of own) {
-    const now = wanted.find(({practice}) => practice === row.practice)
-    if (!now && row.version === 1 && row.carriedFromId === null) await deleteAction(tx.db, row.id)
-    if (now && (now.gap !== row.gap || now.remedy !== row.remedy))
-      await improvements.update(tx, row, {gap: now.gap, remedy: now.remedy})
-  }
-}
-
-/** `before`: the same improvement in an earlier plan, whose owner and day are kept. */
-const actionOf = (
-  {id, unitId}: QualityAssessmentTable,
-  {standard, practice, gap, remedy}: Needed,
-  before?: ImprovementActionTable,
-) => ({
-  unitId,
-  assessmentId: id,
-  standard,
-  practice,
-  gap,
-  remedy,
-  ownerId: before?.ownerId ?? null,
-  ownerName: before?.ownerName ?? null,
-  dueOn: before?.dueOn ?? null,
-  state: before?.state ?? ('open' as const),
-  doneOn: before?.doneOn ?? null,
-  carriedFromId: before?.id ?? null,
-})
-
-async function carry(tx: Tx, row: ImprovementActionTable, {fiscalYear}: QualityAssessmentTable): Promise<void> {
-  const {id: actionId, unitId} = row
-  await followUps.insert(tx, {actionId, unitId, kind: 'carried', onDay: tx.today, words: String(fiscalYear)})
-  await improvements.change(tx, row, {state: 'carried'}, 'carried', {after: {fiscalYear}})
+async function unlink(tx: Tx, row: ImprovementActionTable, link: ImprovementFollowUpTable, reason: string) {
+  tx.require('plan', 'ImprovementAction', row)
+  await improvements.update(tx, row, {sameAsId: null, state: row.doneOn ? 'done' : 'open'})
+  await followUps.remove(tx, link, 'follow-up-withdrawn', {reason})
+  // A plan that was complete only because of the link is incomplete again.
+  const assessment = await assessments.locked(tx, row.assessmentId, null)
+  if (!isPlanned(row) && assessment.improvementPlanOn && assessment.improvementPlanOn >= link.onDay)
+    await assessments.change(tx, assessment, {improvementPlanOn: null}, 'dates-corrected', {reason})
 }

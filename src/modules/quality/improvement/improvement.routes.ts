@@ -21,7 +21,7 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {assessmentById} from '../assessment/assessment.store.ts'
+import {assessmentById, visibleAssessments} from '../assessment/assessment.store.ts'
 import {assessmentPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -31,8 +31,10 @@ import {
   followUpAction,
   followUpFields,
   followUpWithdrawal,
+  markAsSame,
   planAction,
   planFields,
+  samenessFields,
   verificationFields,
   verifyAction,
 } from './improvement.actions.ts'
@@ -41,17 +43,23 @@ import {
   followUpsOf,
   improvements,
   lineageOf,
+  readDuplicates,
   visibleActions,
   withoutLeavers,
 } from './improvement.store.ts'
-import {improvementPath, improvementsPath, isLate, isStanding} from './improvement.ts'
+import {improvementPath, improvementsPath, isLate, isLink, isStanding} from './improvement.ts'
 import {actionBadge, actionRows} from './improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 type ShownList = 'standing' | 'closed'
 
 /** `/audit/quality/improvements` */
-function improvementsPage(rows: readonly ImprovementActionTable[], which: ShownList, reader: PageReader) {
+function improvementsPage(
+  rows: readonly ImprovementActionTable[],
+  sources: ReadonlyMap<string, string>,
+  which: ShownList,
+  reader: PageReader,
+) {
   const {ability, today, t} = reader
   const late = rows.filter((row) => isLate(row, today)).length
   return {
@@ -62,7 +70,10 @@ function improvementsPage(rows: readonly ImprovementActionTable[], which: ShownL
       which === 'standing'
         ? {label: t('improvement.list.closed'), href: `${improvementsPath}?show=closed`}
         : {label: t('improvement.list.standing'), href: improvementsPath},
-    items: actionRows(rows, reader),
+    items: actionRows(rows, reader).map((item, index) => ({
+      ...item,
+      notes: [sources.get(rows[index]?.assessmentId ?? '') ?? ''],
+    })),
     next: null,
     total: rows.length,
     empty: {why: t(`improvement.none.${which}`), todo: t('improvement.noneTodo'), action: null},
@@ -74,6 +85,7 @@ type ImprovementRead = {
   assessment: QualityAssessmentTable
   /** This reader reported it as done himself, so somebody else has to verify it. */
   own: boolean
+  duplicates: readonly ImprovementActionTable[]
   followUps: readonly ImprovementFollowUpTable[]
   files: Awaited<ReturnType<typeof filesFor>>
   history: History
@@ -85,27 +97,42 @@ const tones = {
   'not-done': 'attention',
   closed: 'good',
   carried: 'neutral',
+  same: 'neutral',
 } as const
 
-const nameOf = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) => t('improvement.name', {practice})
+const nameOf = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) =>
+  practice ? t('improvement.name', {practice}) : t('improvement.one')
 
 /** `/audit/quality/improvements/:id` */
-function improvementPage({row, assessment, own, followUps, files, history}: ImprovementRead, reader: PageReader) {
+function improvementPage(
+  {row, assessment, own, duplicates, followUps, files, history}: ImprovementRead,
+  reader: PageReader,
+) {
   const {ability, lang, t} = reader
   const path = improvementPath(row.id)
   const may = (action: Action<'ImprovementAction'>) => isStanding(row) && can(ability, action, 'ImprovementAction', row)
+  const mayWithdraw = (entry: ImprovementFollowUpTable) =>
+    row.state === 'carried'
+      ? row.sameAsId !== null && isLink(entry) && can(ability, 'plan', 'ImprovementAction', row)
+      : can(ability, 'improve', 'ImprovementAction', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return {
     ...pageHead(nameOf(row, reader), {label: t('improvement.many'), href: improvementsPath}),
     badge: actionBadge(row, reader),
     plan: may('plan') ? `${path}/plan` : null,
+    same: may('plan') ? `${path}/sameness` : null,
     follow: may('improve') ? `${path}/follow-ups/new` : null,
     awaits: own ? t('improvement.awaitsOther') : null,
     verify: row.state === 'done' && !own && may('verify') ? `${path}/verification` : null,
     parts: [
       {id: 'gap', label: t('improvement.gap'), text: row.gap},
       {id: 'remedy', label: t('improvement.remedy'), text: row.remedy},
-    ],
+      {
+        id: 'recommendation',
+        label: t('improvement.field.recommendation'),
+        text: row.recommendation === row.remedy ? null : row.recommendation,
+      },
+    ].filter(({text}) => text),
     facts: [
       fact(t('improvement.fact.assessment'), assessmentName(assessment, lang, t), {
         href: assessmentPath(assessment.id),
@@ -114,6 +141,10 @@ function improvementPage({row, assessment, own, followUps, files, history}: Impr
       fact(t('improvement.fact.dueOn'), day(row.dueOn)),
       fact(t('improvement.fact.doneOn'), day(row.doneOn)),
       fact(t('improvement.fact.closedOn'), day(row.closedOn)),
+      ...(row.sameAsId
+        ? [fact(t('improvement.fact.sameAs'), t('improvement.one'), {href: improvementPath(row.sameAsId)})]
+        : []),
+      ...duplicates.map(({id, remedy}) => fact(t('improvement.fact.includes'), remedy, {href: improvementPath(id)})),
       ...(row.carriedFromId
         ? [
             fact(t('improvement.fact.carriedFrom'), t('improvement.earlierPlan'), {
@@ -128,10 +159,7 @@ function improvementPage({row, assessment, own, followUps, files, history}: Impr
       day: formatDay(each.onDay, lang, 'short'),
       words: each.kind === 'carried' ? t('improvement.carriedTo', {year: each.words}) : each.words,
       who: each.recordedByName,
-      mistake:
-        row.state !== 'carried' && can(ability, 'improve', 'ImprovementAction', row)
-          ? `${path}/follow-ups/${each.id}/mistake`
-          : null,
+      mistake: mayWithdraw(each) ? `${path}/follow-ups/${each.id}/mistake` : null,
     })),
     files,
     ...historyModel(history),
@@ -150,9 +178,9 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<ImprovementActionTable>(router, deps, {
     messages: 'improvement',
     keyOf: (name) => `improvement.${name}`,
-    above: ({id, practice}, t) => [
+    above: (row, t) => [
       {label: t('improvement.many'), href: improvementsPath},
-      {label: t('improvement.name', {practice}), href: improvementPath(id)},
+      {label: nameOf(row, {t}), href: improvementPath(row.id)},
     ],
   })
   form('planForm', {
@@ -168,7 +196,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
     values: (row) => row,
     version: (row) => row.version,
-    page: (row) => ({lead: row.gap}),
+    page: (row) => ({lead: row.gap || row.remedy}),
     run: (tx, {id}, input, {version}) => planAction(tx, id, {...input, version}),
     flash: 'improvement.said.planned',
   })
@@ -185,6 +213,17 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     fields: {...followUpFields, files: field.files({label: 'improvement.files'})},
     ...ofOutcome,
     run: (tx, {id}, {files, ...input}, {version}) => followUpAction(tx, id, {...input, version}, files),
+    flash: 'improvement.said.followed',
+  })
+  form('sameForm', {
+    path: `${one}/sameness`,
+    load: loadById(deps, improvements, 'plan'),
+    requireOpen: requireStanding,
+    fields: samenessFields,
+    widgets: async (row, _, ctx) => ({sameAsId: {options: await readSamenessOptions(ctx, deps, row)}}),
+    ...ofOutcome,
+    page: ({remedy}, t) => ({lead: t('improvement.sameForm.lead', {remedy})}),
+    run: (tx, {id}, input, {version}) => markAsSame(tx, id, {...input, version}),
     flash: 'improvement.said.followed',
   })
   const improvable = loadById(deps, improvements, 'improve')
@@ -228,6 +267,25 @@ const statesOf = {standing: ['open', 'done'], closed: ['closed']} as const satis
   ImprovementActionTable['state'][]
 >
 
+/** Reads the names of the assessments from which recommendations come, by id. */
+async function readSourceNames(ctx: Ctx, {db}: Deps) {
+  const rows = await visibleAssessments(db, ctx.state.caller.ability)
+  return new Map(rows.map((row) => [row.id, assessmentName(row, ctx.state.lang, translatorFor(ctx))]))
+}
+
+async function readSamenessOptions(ctx: Ctx, deps: Deps, {id, unitId}: ImprovementActionTable) {
+  const sources = await readSourceNames(ctx, deps)
+  const rows = await visibleActions(deps.db, ctx.state.caller.ability, ['open', 'done', 'closed'])
+  return rows
+    .filter((row) => row.id !== id && row.unitId === unitId)
+    .sort((a, b) => Number(isStanding(b)) - Number(isStanding(a)))
+    .map((row) => ({
+      value: row.id,
+      label: `${row.practice} ${row.remedy}`.trim(),
+      help: `${sources.get(row.assessmentId)} · ${actionBadge(row, readerOf(ctx, deps)).label}`,
+    }))
+}
+
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
@@ -237,7 +295,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
     await visibleActions(deps.db, ability, statesOf[which]),
     deps.clock.today(),
   )
-  return improvementsPage(rows, which, readerOf(ctx, deps))
+  return improvementsPage(rows, await readSourceNames(ctx, deps), which, readerOf(ctx, deps))
 }
 
 async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
@@ -249,6 +307,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
     row,
     assessment,
     own: row.state === 'done' && (await isHisOwn(deps.db, row, actor.officialId, deps.clock.today())),
+    duplicates: await readDuplicates(deps.db, row.id),
     followUps: await followUpsOf(deps.db, row.id),
     files: [...files.values()].flat(),
     history: await timelineFor(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),

@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, type Reader, type Writer, withEvents} from '#core'
+import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
 import {presentAuditorIds} from '#modules/audit'
 import {isGoneOn, lastDays} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -9,10 +9,10 @@ const eventOptions = {subject: improvementSubject, event: 'quality.improvement'}
 
 export const improvements = entity('improvementAction', {
   ...eventOptions,
-  name: 'practice',
+  name: 'remedy',
   page: {label: 'improvement.one', messages: 'improvement', href: improvementPath, confidential: true},
   // the follow-up that changes these has its day, and the type of its event says the state
-  unlogged: ['ownerId', 'state', 'doneOn', 'closedOn'],
+  unlogged: ['ownerId', 'state', 'doneOn', 'closedOn', 'assessmentId', 'sameAsId'],
 })
 
 export const followUps = withEvents('improvementFollowUp', {
@@ -36,8 +36,15 @@ export const visibleActions = (
     .orderBy('id')
     .execute()
 
+/** Lists the recommendations of an assessment, without the rows that an earlier version replaced by copies. */
 export const actionsOfAssessment = (db: Reader, assessmentId: string): Promise<ImprovementActionTable[]> =>
-  db.selectFrom('improvementAction').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()
+  db
+    .selectFrom('improvementAction')
+    .selectAll()
+    .where('assessmentId', '=', assessmentId)
+    .where((eb) => eb('state', '<>', 'carried').or('sameAsId', 'is not', null))
+    .orderBy('id')
+    .execute()
 
 /** Improvements of a unit that are neither closed nor carried into a later plan. */
 export const standingActions = (db: Reader, unitId: string): Promise<ImprovementActionTable[]> =>
@@ -98,13 +105,59 @@ export async function lineageOf(db: Reader, row: ImprovementActionTable): Promis
   return ids
 }
 
-/** Latest first. */
-export const followUpsOf = (db: Reader, actionId: string): Promise<ImprovementFollowUpTable[]> =>
-  db.selectFrom('improvementFollowUp').selectAll().where('actionId', '=', actionId).orderBy('id', 'desc').execute()
+/** Lists the follow-ups of several improvements, the latest date first. */
+export const readFollowUps = async (db: Reader, actionIds: readonly string[]): Promise<ImprovementFollowUpTable[]> =>
+  actionIds.length === 0
+    ? []
+    : db
+        .selectFrom('improvementFollowUp')
+        .selectAll()
+        .where('actionId', 'in', actionIds)
+        .orderBy('onDay', 'desc')
+        .orderBy('id', 'desc')
+        .execute()
 
-/** For an improvement on which nobody has worked; the event of the assessment says that its plan was made anew. */
-export const deleteAction = (db: Writer, id: string) =>
-  db.deleteFrom('improvementAction').where('id', '=', id).execute()
+export const followUpsOf = (db: Reader, actionId: string) => readFollowUps(db, [actionId])
+
+/** Lists the improvements that a person has declared to be the same as this one. */
+export const readDuplicates = (db: Reader, id: string) =>
+  db.selectFrom('improvementAction').selectAll().where('sameAsId', '=', id).orderBy('id').execute()
+
+/** Lists a unit's improvements that were open at the end of a day, by the dates of the events. */
+export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
+  const linkedLater = db
+    .selectFrom('improvementFollowUp')
+    .select('actionId')
+    .where('kind', 'in', ['same', 'carried'])
+    .where('onDay', '>', day)
+  return db
+    .selectFrom('improvementAction as item')
+    .innerJoin('qualityAssessment as origin', 'origin.id', 'item.assessmentId')
+    .selectAll('item')
+    .select('origin.fiscalYear')
+    .where('item.unitId', '=', unitId)
+    .where('origin.completedOn', '<=', day)
+    .where((eb) =>
+      eb.or([
+        eb('item.state', 'in', ['open', 'done']),
+        eb('item.closedOn', '>', day),
+        eb('item.sameAsId', 'is not', null).and('item.id', 'in', linkedLater),
+      ]),
+    )
+    .orderBy('origin.completedOn')
+    .orderBy('item.id')
+    .execute()
+}
+
+/** Lists what the assessments before this one had left open on a day. */
+export const readEarlierActions = async (
+  db: Reader,
+  assessment: {id: string; unitId: string; fiscalYear: number},
+  day: Day,
+) =>
+  (await readActionsOpenOn(db, assessment.unitId, day)).filter(
+    ({assessmentId, fiscalYear}) => assessmentId !== assessment.id && fiscalYear <= assessment.fiscalYear,
+  )
 
 export const openActionsOf = (db: Reader, ownerId: string) =>
   db.selectFrom('improvementAction').selectAll().where('ownerId', '=', ownerId).where('state', '=', 'open').execute()

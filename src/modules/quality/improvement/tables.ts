@@ -8,8 +8,9 @@ declare module '#core' {
 }
 
 /**
- * What an assessment asks to be improved. What is still open at the next assessment is `carried` into its plan, where a
- * new row refers to it by `carriedFromId`.
+ * One recommendation of an assessment, with its follow-up. `practice` and `gap` may be empty. It is `carried` when it is
+ * followed up under the one that `sameAsId` names. Earlier versions also carried a row into a copy, which names that row
+ * by `carriedFromId` and replaces it.
  */
 export type ImprovementActionTable = Recorded & {
   id: string
@@ -18,7 +19,14 @@ export type ImprovementActionTable = Recorded & {
   standard: string
   practice: string
   gap: string
+  /** The assessor's wording. */
+  recommendation: string | null
+  /** What the unit will do, which begins as the recommendation. */
   remedy: string
+  /** 1 if it was typed in the list of a conclusion or received report, and not beside a score. */
+  isListed: number | null
+  sameAsId: string | null
+  plannedOn: string | null
   ownerId: string | null
   ownerName: string | null
   dueOn: string | null
@@ -36,7 +44,7 @@ export type ImprovementFollowUpTable = Recorded & {
   id: string
   actionId: string
   unitId: string
-  kind: 'progress' | 'done' | 'not-done' | 'closed' | 'carried'
+  kind: 'progress' | 'done' | 'not-done' | 'closed' | 'carried' | 'same'
   onDay: string
   words: string
 }

@@ -14,20 +14,27 @@ export type ReadinessParams = {
   problem: Message | null
   years: number
   edition: Edition
+  /** The edition by which the unit is assessed on that day. */
+  inUse: Edition
 }
 
 /**
  * Reads the question from an address. If the day is unreadable or in the future, today is used and the problem is
  * shown.
  */
-export function parseQuery(query: Record<string, string | undefined>, today: Day): ReadinessParams {
+export function parseQuery(
+  query: Record<string, string | undefined>,
+  today: Day,
+  choices: Parameters<typeof standardsOn>[1],
+): ReadinessParams {
   const typed = (query.on ?? '').trim().slice(0, 60)
   const years = yearChoices.find((each) => String(each) === query.years) ?? 1
   const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
   const day = typed === '' ? today : read === null ? typed : read.ok ? read.day : today
   const wrong = read !== null && !read.ok ? read.problem : day > today ? {key: 'audit.problem.notYet'} : null
   const shown = wrong ? today : day
-  return {day: shown, typed, problem: wrong, years, edition: findEdition(query.edition ?? '') ?? standardsOn(shown)}
+  const inUse = standardsOn(shown, choices)
+  return {day: shown, typed, problem: wrong, years, edition: findEdition(query.edition ?? '') ?? inUse, inUse}
 }
 
 /** The address of a page with the same question, changed by `other`. What equals the default is left out. */
@@ -42,7 +49,7 @@ export function readinessPath(
   return withQuery(path, {
     on: params.day === today ? null : params.day,
     years: years === 1 ? null : years,
-    edition: edition === standardsOn(params.day).edition ? null : edition,
+    edition: edition === params.inUse.edition ? null : edition,
   })
 }
 

@@ -2,9 +2,10 @@ import type {Translate} from '#core'
 import type {Day, Lang} from '#thai'
 import type {PageReader} from '#web'
 import {assessmentPath, assessmentsPath} from '../assessment/assessment.ts'
-import {assessmentName, bandText} from '../assessment/assessment-text.page.ts'
+import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {concluded} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
+import {statedVerdict} from '../assessment/verdict.ts'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {edition, editions, type Standard, standardPath} from '../standard/standard.ts'
 import {type ReadinessParams, readinessPath, yearChoices} from './params.ts'
@@ -215,7 +216,7 @@ export function againstSelf(
   const overall = concluded(scores, by.scale)
   return {
     ready,
-    result: [overall && percentText(overall.percent, t), bandText(self, by, lang)].filter(Boolean).join(' · '),
+    result: [overall && percentText(overall.percent, t), statedVerdict(self, scores)].filter(Boolean).join(' · '),
     href: assessmentPath(self.id),
     name: t('readiness.self.concluded', {name: assessmentName(self, lang, t), day: self.completedOn ?? ''}),
     gaps: gaps.sort((one, other) => other.points - one.points).slice(0, mostGaps),

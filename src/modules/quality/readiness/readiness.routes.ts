@@ -15,6 +15,7 @@ import {evidenceOf} from '../evidence/evidence.store.ts'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {quarterEnds} from '../monitoring/quarter.ts'
 import {qualityPath} from '../quality-tabs.ts'
+import {readEditionChoices} from '../standard/edition-choice.store.ts'
 import {editions, standardPath} from '../standard/standard.ts'
 import {parseQuery} from './params.ts'
 import {readReadiness} from './read-readiness.ts'
@@ -40,7 +41,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     return ctx.redirect(assessmentsPath)
   }
   const unit = await ownAuditUnit(deps.db, ability, 'read', evidenceSubject)
-  const params = parseQuery(queryOf(ctx), deps.clock.today())
+  const params = parseQuery(queryOf(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
   const before = addMonths(params.day, -monthsCompared)
   const found = await readReadiness(deps, {unitId: unit.id, days: [before, params.day], years: params.years})
   const read = {
@@ -71,7 +72,7 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
   const unit = await ownAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
-  const params = parseQuery(queryOf(ctx), deps.clock.today())
+  const params = parseQuery(queryOf(ctx), deps.clock.today(), await readEditionChoices(deps.db, unit.id))
   // the code is looked up in the chosen edition first, then in all others
   const edition = [params.edition, ...editions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),

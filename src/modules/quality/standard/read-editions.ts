@@ -32,7 +32,7 @@ const scale = z.strictObject({
    */
   conclusion: z.strictObject({
     by: z.literal('percent-of-highest'),
-    bands: list(labels.extend({name: text, from: z.number().min(0).max(100)})),
+    bands: z.array(labels.extend({name: text, from: z.number().min(0).max(100)})),
   }),
 })
 
@@ -122,7 +122,8 @@ function checkCodes({file, report}: EditionContext): void {
   const scores = file.scale.levels.map(({score}) => score)
   for (const [at, score] of scores.entries())
     if (scores.indexOf(score) !== at) report(`scale.levels[${at}].score`, 'sameCode', {code: score})
-  if (!file.scale.conclusion.bands.some(({from}) => from === 0)) report('scale.conclusion.bands', 'noLowestBand')
+  const {bands} = file.scale.conclusion
+  if (bands.length > 0 && !bands.some(({from}) => from === 0)) report('scale.conclusion.bands', 'noLowestBand')
 }
 
 function checkCrosswalk({file, report}: EditionContext, all: readonly EditionContext[]): void {

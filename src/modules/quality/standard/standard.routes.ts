@@ -1,11 +1,21 @@
 import {canSome, type Deps} from '#core'
-import {notFound} from '#lib'
-import {type Ctx, fact, type PageReader, queryOf, type Routes, readerOf, show} from '#web'
+import {forbidden, notFound, orNotFound} from '#lib'
+import {ownAuditUnit, ownAuditUnits} from '#modules/audit'
+import {formatDay} from '#thai'
+import {type Ctx, fact, field, formGroup, type PageReader, queryOf, type Routes, readerOf, show} from '#web'
+import {problemAt} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
-import {type Edition, editions, findEdition, standardPath, standardsOn, standardsPath} from './standard.ts'
+import {parseBands} from './bands.ts'
+import {saveEditionChoice} from './edition-choice.actions.ts'
+import {readBands, readEditionChoice, readEditionInUse} from './edition-choice.store.ts'
+import {type Edition, editions, findEdition, standardPath, standardsPath} from './standard.ts'
+
+const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
+
+type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readBands>>}
 
 /** `/audit/quality/standards` */
-function standardsPage(edition: Edition, {ability, lang, t}: PageReader) {
+function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
   const {from, to, scale, citation} = edition
   return {
     title: edition.name[lang],
@@ -16,9 +26,11 @@ function standardsPage(edition: Edition, {ability, lang, t}: PageReader) {
       href: `${standardsPath}?edition=${other.edition}`,
       current: other === edition,
     })),
+    choose: canSome(ability, 'correct', 'QualityProgramme') ? choicePath(edition.edition) : null,
     about: [
       fact(t('standard.instrument'), citation.instrument),
-      fact(t('standard.use'), t(edition.use === 'assessment' ? 'standard.assessment' : 'standard.crosswalkOnly')),
+      fact(t('standard.use'), t(isInUse ? 'standard.assessment' : 'standard.crosswalkOnly')),
+      ...(usedFrom ? [fact(t('standard.field.usedFrom'), formatDay(usedFrom, lang, 'long'))] : []),
       fact(t('standard.certainty'), t(`rules.certainty.${citation.certainty}`)),
     ],
     note: edition.note[lang],
@@ -26,7 +38,7 @@ function standardsPage(edition: Edition, {ability, lang, t}: PageReader) {
       certainty: t(`rules.certainty.${scale.certainty}`),
       levels: scale.levels.map((level) => ({score: String(level.score), name: level[lang]})),
       notApplicable: scale.notApplicable,
-      bands: scale.conclusion.bands.map((band) => ({name: band[lang], from: t('standard.from', {from: band.from})})),
+      bands: bands.map((band) => ({name: band[lang], from: t('standard.from', {from: band.from})})),
     },
     parts: edition.parts.map((part) => ({
       name: part[lang],
@@ -62,12 +74,49 @@ export function standardRoutes(router: Routes, deps: Deps): void {
   // read before any page is shown, so that a wrong file is reported with its name and property
   editions()
   router.get(standardsPath, (ctx) => showStandards(ctx, deps))
+  formGroup(router, deps, {messages: 'standard', above: (_, t) => [{label: t('standard.title'), href: standardsPath}]})(
+    'choice',
+    {
+      path: choicePath(':edition'),
+      async load(ctx: Ctx) {
+        const {ability} = ctx.state.caller
+        if (!canSome(ability, 'correct', 'QualityProgramme'))
+          throw canSome(ability, 'read', 'QualityProgramme') ? forbidden() : notFound()
+        const unit = await ownAuditUnit(deps.db, ability, 'correct', 'QualityProgramme')
+        const {edition, name} = orNotFound(findEdition(String(ctx.params.edition)))
+        return {
+          unitId: unit.id,
+          edition,
+          name: name[ctx.state.lang],
+          choice: await readEditionChoice(deps.db, unit.id, edition),
+        }
+      },
+      fields: {
+        usedFrom: field.date({optional: true, help: true}),
+        bands: field.textarea(1000, {optional: true, help: true, rows: 6}),
+      },
+      values: ({choice}) => choice,
+      version: ({choice}) => choice?.version ?? 0,
+      lead: ({name}) => ({name}),
+      check: ({bands}) => (bands && !parseBands(bands) ? [problemAt('bands', 'standard.invalidBands')] : []),
+      run: (tx, {unitId, edition}, input, {version}) => saveEditionChoice(tx, {unitId, edition, ...input}, version),
+      redirect: (_, {edition}) => `${standardsPath}?edition=${edition}`,
+    },
+  )
 }
 
 /** For everybody who assesses the unit or is assessed. */
 async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   if (!canSome(reader.ability, 'read', 'QualityAssessment')) throw notFound()
-  const edition = findEdition(queryOf(ctx).edition ?? '') ?? standardsOn(reader.today)
-  show(ctx, deps, 'quality/standard/index', standardsPage(edition, reader))
+  const [unit] = await ownAuditUnits(deps.db, reader.ability, 'inspect', 'StandardEvidence')
+  const unitId = unit?.id ?? ''
+  const inUse = await readEditionInUse(deps.db, unitId, reader.today)
+  const edition = findEdition(queryOf(ctx).edition ?? '') ?? inUse
+  const use = {
+    isInUse: edition === inUse,
+    usedFrom: (await readEditionChoice(deps.db, unitId, edition.edition))?.usedFrom ?? null,
+    bands: await readBands(deps.db, unitId, edition),
+  }
+  show(ctx, deps, 'quality/standard/index', standardsPage(edition, use, reader))
 }

@@ -36,25 +36,26 @@ export function edition(id: string): Edition {
   return found
 }
 
-/** The edition by which the office is assessed on a day; for days before the first edition, the first one. */
-export function standardsOn(day: Day): Edition {
+/**
+ * Finds the edition by which a unit is assessed on a day: the one that began last, by its file or by the unit's choice.
+ * For days before the first edition, it is the first one.
+ */
+export function standardsOn(day: Day, choices: readonly {edition: string; usedFrom: Day | null}[] = []): Edition {
   const assessed = editions().filter(({use}) => use === 'assessment')
-  const found = assessed.findLast(({from}) => from <= day) ?? assessed[0]
+  const chosen = choices.flatMap(({edition, usedFrom}) =>
+    usedFrom && findEdition(edition) ? [{edition, from: usedFrom}] : [],
+  )
+  const found =
+    [...assessed, ...chosen].sort((a, b) => a.from.localeCompare(b.from)).findLast(({from}) => from <= day) ??
+    assessed[0]
   if (!found) throw new Error('no edition of standards to be assessed by')
-  return found
+  return edition(found.edition)
 }
 
-/**
- * What the scores amount to: the percentage of the highest possible score, and its band. A score of null is not
- * applicable and left out; the result is null when all are.
- */
-export function conclusionOf({levels, conclusion}: Scale, scores: readonly (number | null)[]) {
+/** Calculates the percentage of the highest possible score. Null scores are left out; the result is null when all are. */
+export function conclusionOf({levels}: Scale, scores: readonly (number | null)[]) {
   const scored = scores.filter((score) => score !== null)
   if (scored.length === 0) return null
   const highest = Math.max(...levels.map(({score}) => score))
-  const percent = (sum(scored) * 100) / (scored.length * highest)
-  const band = conclusion.bands
-    .filter(({from}) => from <= percent)
-    .reduce((best, each) => (each.from > best.from ? each : best))
-  return {percent, band}
+  return {percent: (sum(scored) * 100) / (scored.length * highest)}
 }

@@ -57,6 +57,7 @@ const resultBlocks = (figures: Figures): DocumentBlock[] => [
   {kind: 'facts', rows: moneyRows(figures)},
   ...unreturnedBlocks(figures.unreturned ?? []),
   ...tortBlocks(figures.tort),
+  ...(figures.unitStatus ?? []).flatMap(({title, text}) => [heading(title), ...lines(text)]),
   heading('การพัฒนาผู้ตรวจสอบภายใน'),
   {
     kind: 'table',

@@ -1,7 +1,8 @@
-import type {Deps, Reader} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {idsOf} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {postedOn} from '#modules/personnel'
+import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
@@ -138,6 +139,7 @@ export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: nu
     ...(await findings(db, span)),
     ...(await workFigures(db, span)),
     training: await training(db, span),
+    unitStatus: await readUnitStatus(deps, db, {unitId, day: span.asOf, t: translator('th')}),
   }
 }
 

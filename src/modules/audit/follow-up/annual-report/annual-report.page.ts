@@ -130,6 +130,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
           ]
         : []),
       fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued})),
+      ...(figures.unitStatus ?? []).map(({title, text}) => fact(title, text)),
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
     audits: auditLines(figures, t),

@@ -1,6 +1,7 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
 
 import type {Translate} from '#core'
+import type {UnitStatus} from '#services/handover'
 import type {Day} from '#thai'
 import {type Fate, fateText} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
@@ -78,6 +79,8 @@ export type Figures = {
   asOf: Day
   /** They lack what was destroyed. */
   gap?: true
+  /** Where the cycle of quality assessments stands. Reports of earlier versions lack it. */
+  unitStatus?: UnitStatus[]
   plannedItems: number
   plannedDays: number
   opened: number

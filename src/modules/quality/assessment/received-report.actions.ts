@@ -1,0 +1,133 @@
+// Records an external assessment from the report that its assessors sent.
+import type {Deps, Reasoned, Tx} from '#core'
+import {conflict, idsOf, invalid, invalidField, type Problem} from '#lib'
+import {renewAbilities} from '#services/accounts'
+import {withdrawReturned} from '#services/approvals'
+import {attachAll, filesOfRecord} from '#services/files'
+import {removeScans} from '#services/from-paper'
+import {type Day, fiscalYearOf} from '#thai'
+import {problemAt} from '#web/fields'
+import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {removeRecommendations, saveListedRecommendations} from '../improvement/recommendation.actions.ts'
+import {validateRecommendations} from '../improvement/recommendation.fields.ts'
+import {readEditionInUse} from '../standard/edition-choice.store.ts'
+import {findEdition} from '../standard/standard.ts'
+import {addAssessment, completeAssessment, giveUpAssessment} from './assessment.actions.ts'
+import {type ReceivedReport, validateConclusionDates} from './assessment.fields.ts'
+import {assessments, assessmentsOf} from './assessment.store.ts'
+import {assessmentSubject, isCompleted, mayWithdrawReport, takesReport} from './assessment.ts'
+import {validateNotAfter} from './assessment-dates.actions.ts'
+import {externalKind} from './external-kind.ts'
+import {hasScoreSheet} from './practice-score.store.ts'
+import type {QualityAssessmentTable} from './tables.ts'
+
+export function validateReceivedReport(input: Partial<ReceivedReport>, today: Day): Problem[] {
+  const {completedOn, reportedOn, edition} = input
+  const year = input.year ?? fiscalYearOf(completedOn ?? today)
+  return [
+    ...validateConclusionDates(input, today),
+    ...(reportedOn && year >= fiscalYearOf(today) ? [problemAt('reportedOn', 'assessment.problem.toPropose')] : []),
+    ...(edition && !findEdition(edition) ? [problemAt('edition', 'form.choiceUnknown')] : []),
+    ...validateRecommendations(input.recommendations),
+  ]
+}
+
+export function requireTakesReport(row: QualityAssessmentTable): void {
+  if (!takesReport(row)) throw conflict('assessment.problem.state')
+}
+
+/** Completes the unfinished assessment of the report's kind and year, or else adds an assessment. Returns its id. */
+export async function addReceivedReport(tx: Tx, deps: Deps, unitId: string, input: ReceivedReport): Promise<string> {
+  const {kind, form, completedOn} = input
+  const fiscalYear = input.year ?? fiscalYearOf(completedOn)
+  const begun = (await assessmentsOf(tx.db, unitId)).find(
+    (row) => row.kind === kind && row.fiscalYear === fiscalYear && !isCompleted(row),
+  )
+  const {edition} = await readEditionInUse(tx.db, unitId, completedOn)
+  const row = {unitId, kind, form, fiscalYear, edition, onPaper: 1, startsOn: completedOn, state: 'preparing'} as const
+  const id = begun?.id ?? (await addAssessment(tx, 'edit', row, 'report-received'))
+  await saveReceivedReport(tx, deps, {id, version: begun?.version ?? 1}, input)
+  return id
+}
+
+/** Records or corrects the report of an existing assessment. @throws Refusal forbidden; conflict; invalid */
+export async function saveReceivedReport(
+  tx: Tx,
+  deps: Deps,
+  {id, version}: {id: string; version: number},
+  input: ReceivedReport,
+): Promise<void> {
+  const row = await assessments.lockForUpdate(tx, id, 'edit', version)
+  requireTakesReport(row)
+  const {kind, form, assessorNames, verdict, statedScore, summary, completedOn, reason} = input
+  const fiscalYear = input.year ?? fiscalYearOf(completedOn)
+  const others = (await assessmentsOf(tx.db, row.unitId)).filter((each) => each.id !== id)
+  if (others.some((each) => each.kind === kind && each.fiscalYear === fiscalYear))
+    throw invalidField('year', 'assessment.problem.there', {year: fiscalYear})
+  if (row.sentOn && row.state === 'reported' && !input.reportedOn) throw invalidField('reportedOn', 'form.required')
+  const problems = validateNotAfter('reportedOn', input.reportedOn, row.sentOn)
+  if (problems.length > 0) throw invalid(problems)
+  const result = {
+    kind,
+    form,
+    fiscalYear,
+    assessorNames,
+    verdict,
+    verdictByName: null,
+    statedScore,
+    summary,
+    edition: await chooseEdition(tx, row, input),
+    coversAllStandards: Number(input.coversAllStandards),
+    assessorsConfirmed: Number(input.assessorsConfirmed),
+  }
+  await saveListedRecommendations(tx, {...row, ...result}, input.recommendations)
+  const event = {after: {kind: externalKind(kind)?.name.th}, ...(reason && {reason})}
+  await completeAssessment(tx, deps, row, {result, dates: input, listsAllRecommendations: true, event})
+  await removeScans(tx, assessmentSubject, id, input)
+  await attachAll(tx, input.files, {subject: assessmentSubject, subjectId: id, unitId: row.unitId})
+}
+
+/** An assessment with a score sheet keeps its edition, because the sheet returns if the report is withdrawn. */
+async function chooseEdition(tx: Tx, row: QualityAssessmentTable, {edition, completedOn}: ReceivedReport) {
+  if (!(await hasScoreSheet(tx.db, row.id)))
+    return edition ?? (await readEditionInUse(tx.db, row.unitId, completedOn)).edition
+  if (edition && edition !== row.edition) throw invalidField('edition', 'assessment.problem.otherEdition')
+  return row.edition
+}
+
+const noResult = {
+  assessorNames: null,
+  verdict: null,
+  statedScore: null,
+  summary: null,
+  coversAllStandards: null,
+  assessorsConfirmed: null,
+  completedOn: null,
+  improvementPlanOn: null,
+  reportedOn: null,
+}
+
+/** Withdraws a report with its scans and recommendations. An assessment that was prepared in Mukda stays, unfinished. */
+export const receivedReportWithdrawal = assessments.withdrawal({
+  action: 'edit',
+  guard(_db, row) {
+    if (!mayWithdrawReport(row)) throw conflict('assessment.problem.state')
+  },
+  async apply(tx, row, {reason}: Reasoned) {
+    const {id} = row
+    await removeRecommendations(
+      tx,
+      (await actionsOfAssessment(tx.db, id)).filter(({isListed}) => isListed),
+      reason,
+    )
+    await removeScans(tx, assessmentSubject, id, {
+      wrongScans: idsOf(await filesOfRecord(tx.db, assessmentSubject, id)),
+      reason,
+    })
+    await withdrawReturned(tx, assessmentSubject, id)
+    const state = (await hasScoreSheet(tx.db, id)) ? 'scoring' : 'preparing'
+    await assessments.change(tx, row, {...noResult, state}, 'report-withdrawn', {reason})
+    await renewAbilities(tx)
+    if (row.dueOn === null) await giveUpAssessment(tx, id, {reason, version: row.version + 1})
+  },
+})

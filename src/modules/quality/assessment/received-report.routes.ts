@@ -1,0 +1,107 @@
+import type {Deps} from '#core'
+import {filesFor} from '#services/files'
+import {scanChoice} from '#services/from-paper'
+import {fiscalYearOf} from '#thai'
+import {type Ctx, field, formGroup, type Routes, type ShownForm, withdrawalForm} from '#web'
+import {optionalText} from '#web/fields'
+import {actionsOfAssessment} from '../improvement/improvement.store.ts'
+import {
+  groupRecommendationFields,
+  recommendationRows,
+  recommendationValues,
+} from '../improvement/recommendation.fields.ts'
+import {editions} from '../standard/standard.ts'
+import {receivedReportFields} from './assessment.fields.ts'
+import {
+  assessmentPath,
+  assessmentSubject,
+  assessmentsPath,
+  externalPath,
+  isBeingAmended,
+  isCompleted,
+  receivedReportPath,
+} from './assessment.ts'
+import {assessmentCrumbs, loadAssessment, loadAuditUnit} from './assessment-forms.ts'
+import {aboveAssessments} from './assessment-text.page.ts'
+import {externalKinds} from './external-kind.ts'
+import {readAuthors} from './read-report.ts'
+import {
+  addReceivedReport,
+  receivedReportWithdrawal,
+  requireTakesReport,
+  saveReceivedReport,
+  validateReceivedReport,
+} from './received-report.actions.ts'
+
+const listChoices = ({state: {lang}}: Ctx) => ({
+  kind: {options: externalKinds.map(({kind, name}) => ({value: kind, label: name[lang]}))},
+  edition: {options: editions().map(({edition, name}) => ({value: edition, label: name[lang]}))},
+})
+
+const reportForm = {
+  fields: receivedReportFields,
+  view: 'quality/assessment/conclusion',
+  model: async (_: unknown, {page, form}: ShownForm) => ({
+    ...(await page()),
+    ...groupRecommendationFields(form),
+    lacks: null,
+    result: null,
+  }),
+}
+
+export function receivedReportRoutes(router: Routes, deps: Deps): void {
+  const group = {messages: 'assessment', keyOf: (name: string) => `assessment.${name}`}
+  const loadUnit = loadAuditUnit(deps, 'edit')
+  formGroup(router, deps, {...group, above: (_, t) => aboveAssessments(t)})('receivedReport', {
+    path: `${externalPath}/received-report`,
+    load: loadUnit,
+    ...reportForm,
+    adapt: () => ({reason: null}),
+    widgets: (_unit, _t, ctx) => ({...listChoices(ctx), wrongScans: null}),
+    suggest: () => ({kind: externalKinds[0]?.kind, form: 'full'}),
+    check: (input) => validateReceivedReport(input, deps.clock.today()),
+    run: (tx, unit, input) => addReceivedReport(tx, deps, unit.id, input),
+    redirect: assessmentPath,
+    created: true,
+  })
+  const form = formGroup(router, deps, {...group, load: loadAssessment(deps, 'edit'), above: assessmentCrumbs})
+  form('receivedReport', {
+    path: receivedReportPath(':id'),
+    requireOpen: requireTakesReport,
+    ...reportForm,
+    adapt: async (row, ctx) => ({
+      recommendations: recommendationRows(await actionsOfAssessment(deps.db, row.id), ctx),
+      ...(!isCompleted(row) && {reason: null}),
+      ...(isBeingAmended(row) && {
+        improvementPlanOn: null,
+        reportedOn: null,
+        completedOn: field.hidden(optionalText(60).transform(() => row.completedOn ?? '')),
+      }),
+    }),
+    widgets: async ({id}, t, ctx) => ({
+      ...listChoices(ctx),
+      wrongScans: scanChoice(await filesFor(deps, assessmentSubject, id, t)),
+    }),
+    async values(row) {
+      const actions = await actionsOfAssessment(deps.db, row.id)
+      const authors = (await readAuthors(deps.db, row)).map(({name, office}) => `${name} ${office}`)
+      // Values that only followed from the report's date stay empty, so that they follow a corrected date too.
+      const hasOwnPlanDate = actions.length > 0 || row.improvementPlanOn !== row.completedOn
+      return {
+        ...row,
+        ...recommendationValues(actions),
+        assessorNames: row.assessorNames ?? authors.join('\n'),
+        year: row.completedOn && fiscalYearOf(row.completedOn) === row.fiscalYear ? null : row.fiscalYear,
+        improvementPlanOn: hasOwnPlanDate ? row.improvementPlanOn : null,
+      }
+    },
+    version: (row) => row.version,
+    check: (input) => validateReceivedReport(input, deps.clock.today()),
+    run: (tx, {id}, input, {version}) => saveReceivedReport(tx, deps, {id, version}, input),
+  })
+  form('withdrawReport', {
+    path: `${receivedReportPath(':id')}/withdrawal`,
+    ...withdrawalForm(deps, receivedReportWithdrawal),
+    redirect: () => assessmentsPath,
+  })
+}

@@ -1,0 +1,86 @@
+// Stores the recommendations of one locked assessment. Those of other assessments are never touched.
+import {differs, type Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {filesOfRecord, removeFile} from '#services/files'
+import {rowField} from '#web'
+import {practicesOf} from '../assessment/practice-score.ts'
+import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
+import {edition} from '../standard/standard.ts'
+import {actionsOfAssessment, followUpsOf, improvements, readDuplicates} from './improvement.store.ts'
+import {improvementSubject} from './improvement.ts'
+import type {RecommendationRow} from './recommendation.fields.ts'
+import type {ImprovementActionTable} from './tables.ts'
+
+type Wording = Pick<ImprovementActionTable, 'standard' | 'practice' | 'gap' | 'isListed'> & {recommendation: string}
+
+/** Adds or corrects a recommendation. A remedy that the unit has worded itself is preserved. */
+async function saveRecommendation(
+  tx: Tx,
+  {id, unitId}: QualityAssessmentTable,
+  wording: Wording,
+  stored?: ImprovementActionTable,
+) {
+  const remedy = stored && stored.remedy !== stored.recommendation ? stored.remedy : wording.recommendation
+  if (!stored) {
+    const row = {...wording, remedy, unitId, assessmentId: id, state: 'open'} as const
+    const added = await improvements.insert(tx, row)
+    improvements.tell(tx, {...row, id: added.id}, 'recommended', added.payload)
+  } else if (differs(stored, wording))
+    await improvements.change(
+      tx,
+      await improvements.locked(tx, stored.id, stored.version),
+      {...wording, remedy},
+      'corrected',
+    )
+}
+
+const isFollowedUp = async ({db}: Tx, {id, carriedFromId}: ImprovementActionTable): Promise<boolean> =>
+  carriedFromId !== null || (await followUpsOf(db, id)).length > 0 || (await readDuplicates(db, id)).length > 0
+
+/** Deletes recommendations that were recorded by mistake. @throws Refusal conflict: one of them has been followed up */
+export async function removeRecommendations(tx: Tx, rows: readonly ImprovementActionTable[], reason?: string) {
+  for (const {id, version} of rows) {
+    const row = await improvements.locked(tx, id, version)
+    if (await isFollowedUp(tx, row)) throw conflict('improvement.problem.followedUp')
+    for (const file of await filesOfRecord(tx.db, improvementSubject, id)) await removeFile(tx, file.id, reason)
+    await improvements.remove(tx, row, 'withdrawn', reason ? {reason} : {})
+  }
+}
+
+/** Saves the recommendations that stand beside scores. One that is gone from its score stays if somebody worked on it. */
+export async function saveScoredRecommendations(
+  tx: Tx,
+  assessment: QualityAssessmentTable,
+  scores: readonly PracticeScoreTable[],
+) {
+  const unmatched = new Set((await actionsOfAssessment(tx.db, assessment.id)).filter(({isListed}) => !isListed))
+  for (const {standard, practice, gap, remedy} of scores) {
+    if (!gap || !remedy) continue
+    const stored = [...unmatched].find((each) => each.practice === practice)
+    if (stored) unmatched.delete(stored)
+    await saveRecommendation(tx, assessment, {standard, practice, gap, recommendation: remedy, isListed: null}, stored)
+  }
+  for (const row of unmatched)
+    if (row.ownerId === null && !(await isFollowedUp(tx, row))) await removeRecommendations(tx, [row])
+}
+
+/** Saves the rows of a form's list. An emptied row is deleted. @throws Refusal invalid: that row has been followed up */
+export async function saveListedRecommendations(
+  tx: Tx,
+  assessment: QualityAssessmentTable,
+  rows: readonly RecommendationRow[],
+) {
+  const actions = await actionsOfAssessment(tx.db, assessment.id)
+  const standards = new Map(
+    practicesOf(edition(assessment.edition)).map((each) => [each.practice.code, each.standard.code]),
+  )
+  for (const {key, recommendation, ...input} of rows) {
+    const stored = actions.find(({id}) => id === key)
+    const practice = input.practice ?? ''
+    const wording = {standard: standards.get(practice) ?? '', practice, gap: input.gap ?? '', isListed: 1}
+    if (recommendation) await saveRecommendation(tx, assessment, {...wording, recommendation}, stored)
+    else if (stored && (await isFollowedUp(tx, stored)))
+      throw invalidField(rowField('recommendation', key), 'improvement.problem.followedUp')
+    else if (stored) await removeRecommendations(tx, [stored])
+  }
+}

@@ -1,0 +1,51 @@
+// The list of recommendations in the forms that conclude an assessment.
+import {type Ctx, type FormModel, field, type Input, rowField} from '#web'
+import {problemAt} from '#web/fields'
+import type {ImprovementActionTable} from './tables.ts'
+
+const parts = ['recommendation', 'gap', 'practice'] as const
+const rowsPerGroup = 3
+const emptyRowKeys = Array.from({length: 15}, (_, index) => String(index + 1))
+
+const rowFields = (number: number) => ({
+  recommendation: field.textarea(8000, {
+    label: 'improvement.listed.recommendation',
+    values: {number},
+    optional: true,
+    rows: 2,
+  }),
+  gap: field.textarea(8000, {label: 'improvement.listed.gap', values: {number}, optional: true, rows: 2}),
+  practice: field.text(20, {label: 'improvement.listed.practice', values: {number}, optional: true}),
+})
+export type RecommendationRow = Input<ReturnType<typeof rowFields>> & {key: string}
+
+/** Declares a row for each listed recommendation, keyed by its id, and empty rows. A row that is not sent is left alone. */
+export function recommendationRows(actions: readonly ImprovementActionTable[], ctx?: Ctx) {
+  const isPresent = (id: string) =>
+    ctx?.method !== 'POST' || ctx.state.body[rowField('recommendation', id)] !== undefined
+  const keys = [...actions.filter(({id, isListed}) => isListed && isPresent(id)).map(({id}) => id), ...emptyRowKeys]
+  return field.rows({keys, fieldsOf: (key) => rowFields(keys.indexOf(key) + 1)})
+}
+
+export const recommendationValues = (actions: readonly ImprovementActionTable[]) =>
+  Object.fromEntries(actions.flatMap((row) => parts.map((part) => [rowField(part, row.id), row[part]])))
+
+export const validateRecommendations = (rows: readonly RecommendationRow[] = []) =>
+  rows
+    .filter(({recommendation, gap, practice}) => recommendation === null && (gap || practice))
+    .map(({key}) => problemAt(rowField('recommendation', key), 'form.required'))
+
+/** Splits a form's fields into the main ones and groups of recommendations. Empty groups after the first are folded. */
+export function groupRecommendationFields({list: fields}: FormModel) {
+  const inRows = fields.filter(({name}) => parts.some((part) => name.startsWith(`${part}-`)))
+  const groups = Map.groupBy(inRows, (_, index) => Math.floor(index / parts.length / rowsPerGroup) * rowsPerGroup)
+  return {
+    mainFields: fields.filter((each) => !inRows.includes(each)),
+    recommendationGroups: [...groups].map(([before, list]) => ({
+      from: before + 1,
+      to: before + list.length / parts.length,
+      isOpen: before === 0 || list.some(({value, error}) => value || error),
+      list,
+    })),
+  }
+}

@@ -1,0 +1,21 @@
+// Score bands only suggest a verdict to the person who concludes an assessment.
+
+type Band = {from: number; th: string; en: string}
+
+const thaiDigits = '๐๑๒๓๔๕๖๗๘๙'
+
+/** Parses lines such as '80 ดี'. Returns null unless all percentages are different and the lowest is 0. */
+export function parseBands(text: string): Band[] | null {
+  const bands = text
+    .split('\n')
+    .filter((line) => line.trim())
+    .map((line) => {
+      const [, number = 'NaN', name = ''] = /^([\d๐-๙.]+)%?\s+(\S.*)$/.exec(line.trim()) ?? []
+      return {from: Number(number.replace(/[๐-๙]/g, (digit) => String(thaiDigits.indexOf(digit)))), th: name, en: name}
+    })
+  const limits = new Set(bands.map(({from}) => from))
+  return limits.has(0) && limits.size === bands.length && bands.every(({from}) => from <= 100) ? bands : null
+}
+
+export const findBand = (bands: readonly Band[], percent: number): Band | undefined =>
+  bands.toSorted((a, b) => b.from - a.from).find(({from}) => from <= percent)

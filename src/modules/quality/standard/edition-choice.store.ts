@@ -1,0 +1,40 @@
+// What an audit unit has decided about an edition of the standards: from when it is used, and its score bands.
+import {type Reader, withEvents} from '#core'
+import type {Day} from '#thai'
+import type {Recorded} from '../assessment/tables.ts'
+import {parseBands} from './bands.ts'
+import {type Edition, standardsOn} from './standard.ts'
+
+declare module '#core' {
+  interface Database {
+    editionChoice: Recorded & {
+      id: string
+      unitId: string
+      edition: string
+      usedFrom: string | null
+      bands: string | null
+      version: number
+    }
+  }
+}
+
+export const editionChoices = withEvents('editionChoice', {
+  subject: 'QualityProgramme',
+  event: 'quality.programme',
+  of: 'unitId',
+  known: ['edition'],
+})
+
+export const readEditionChoices = (db: Reader, unitId: string) =>
+  db.selectFrom('editionChoice').selectAll().where('unitId', '=', unitId).orderBy('recordedAt').orderBy('id').execute()
+
+export const readEditionChoice = async (db: Reader, unitId: string, edition: string) =>
+  (await readEditionChoices(db, unitId)).find((each) => each.edition === edition)
+
+export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Promise<Edition> =>
+  standardsOn(day, await readEditionChoices(db, unitId))
+
+/** Reads the bands that the unit entered, or else those of the edition's file. The shipped files have none. */
+export async function readBands(db: Reader, unitId: string, {edition, scale}: Edition) {
+  return parseBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
+}

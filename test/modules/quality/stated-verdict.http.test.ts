@@ -1,0 +1,195 @@
+import test from 'ava'
+import {handoverPath} from '#modules/personnel/handover/handover.ts'
+import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {idIn, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {upload} from '../../support/others.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+import {assessedUnit, invited, selected} from '../../support/quality/assessors.ts'
+import {assessed, external, externals} from '../../support/quality/quality.ts'
+import {watchWrites} from '../../support/written.ts'
+
+const assessments = '/audit/quality/assessments'
+const newReport = `${externals}/received-report`
+const report = {
+  kind: 'comptroller-general',
+  form: 'full',
+  assessorNames: 'นางสุภาวดี ศรีประเสริฐ',
+  completedOn: '30/6/2569',
+  verdict: 'เป็นไปตามมาตรฐาน',
+  statedScore: '3.45 จาก 4',
+  'recommendation-1': 'งดเป็นเจ้าหน้าที่พัสดุ',
+  'practice-1': '1110.1',
+  'recommendation-2': 'รายงานตรงต่อผู้ว่าราชการจังหวัด',
+  'practice-2': '1110.1',
+  'recommendation-3': 'เพิ่มอัตรากำลัง',
+}
+const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
+
+test('one form records a received report, which sets the cycle and can be corrected and withdrawn', async (t) => {
+  const {chief, deps} = await auditOffice(t)
+  t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
+  const writes = await watchWrites(deps)
+  const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
+  await send(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
+  const readDueOn = async () => (await read(chief, assessments)).cycle.dueOn
+  const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
+  t.is(await readDueOn(), '2031-06-30')
+  t.like(await readFacts(), {standardsRated: undefined, assessorsIndependent: undefined, improvementPlanOn: null})
+  t.regex(await readHtml(chief, `${page}/print`), /สุภาวดี.*เป็นไปตามมาตรฐาน \(คะแนน 3.45 จาก 4\).*เพิ่มอัตรากำลัง/s)
+  t.deepEqual(await htmlProblems(await readHtml(chief, page)), [])
+  const {actions, files} = await read(chief, page)
+  t.is((await chief.client.get(files[0].href)).status, 200)
+  await resend(t, chief, `${page}/received-report`, {
+    completedOn: '29/6/2569',
+    coversAllStandards: 'yes',
+    assessorsConfirmed: 'yes',
+    [`recommendation-${actions[2].id}`]: '',
+  })
+  t.deepEqual((await read(chief, page)).actions, actions.slice(0, 2))
+  t.like(await readFacts(), {completedOn: '2026-06-29', standardsRated: 50, assessorsIndependent: true})
+  await resend(t, chief, `${page}/received-report/withdrawal`)
+  t.is(await readDueOn(), '2026-07-01')
+  t.is((await chief.client.get(page)).status, 404)
+  t.deepEqual(writes().unread, [])
+})
+
+test('a wrong report gets all its errors, and a recommendation with progress is not deleted', async (t) => {
+  const {chief} = await auditOffice(t)
+  const refused = await chief.client.post(newReport, {
+    ...report,
+    verdict: '',
+    completedOn: '1/2/2570',
+    'gap-9': 'ขาด',
+    edition: 'x',
+  })
+  t.is(problemsOf(refused.text).split('; ').length, 4)
+  const page = await send(t, chief, newReport, report)
+  await resend(t, chief, newReport, report, 422)
+  const {id, href} = (await read(chief, page)).actions[2]
+  await resend(t, chief, `${href}/follow-ups/new`, {outcome: 'progress', words: 'ขอแล้ว'})
+  await resend(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''}, 422)
+  await resend(t, chief, `${page}/received-report/withdrawal`, {}, 409)
+})
+
+test('a report replaces scores until it is withdrawn, and needs an amendment once it is noted', async (t) => {
+  const {chief, governor, assessor, assessment: page} = await assessed(t)
+  const input = {...report, kind: 'peer', completedOn: '5/1/2570'}
+  await score(t, assessor, page, '4')
+  await resend(t, chief, `${page}/received-report`, input)
+  t.like((await read(chief, page)).result, {band: report.verdict, percent: null})
+  await resend(t, chief, `${page}/received-report/withdrawal`)
+  t.like((await read(chief, page)).result, {band: null, percent: 80})
+  t.is(await send(t, chief, newReport, input), page)
+  await send(
+    t,
+    governor,
+    `${await send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
+    takenNote,
+  )
+  t.is((await chief.client.get(`${page}/received-report`)).status, 409)
+  await resend(t, chief, `${page}/revision`)
+  await resend(t, chief, `${page}/received-report`, {verdict: 'ผ่านบางส่วน'})
+  t.regex(await readHtml(chief, `${page}/print`), /ผ่านบางส่วน/)
+})
+
+test('an assessor signs the verdict, stays its author without access, and can be admitted again', async (t) => {
+  const {chief, outsider, assessment: page} = await invited(t)
+  await resend(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
+  await score(t, outsider, page, '4')
+  await send(t, outsider, `${page}/draft`, {version: '2'})
+  await send(t, chief, `${page}/answers`)
+  await resend(t, outsider, `${page}/conclusion`, {summary: 'สรุป'}, 422)
+  await conclude(t, outsider, page)
+  t.is((await chief.client.get(`${page}/received-report`)).status, 409)
+  const [{end, renew}] = (await read(chief, `${page}/assessors`)).members
+  await resend(t, chief, end)
+  t.regex(await readHtml(chief, `${page}/print`), /หัวหน้าคณะผู้ประเมิน.*พิมพ์ใจ.*10 ม.ค. 2570.*ผู้ลงนามสรุปผลในระบบ/s)
+  t.is((await outsider.client.get(page)).status, 403)
+  await resend(t, chief, renew, {toDay: '31/1/2570'})
+  await send(t, outsider, `${page}/reopening`)
+})
+
+test('a declaration of independence counts for one assessment, and not years later', async (t) => {
+  const {chief, register} = await assessedUnit(t)
+  const id = await register({declaredOn: '5/1/2565'})
+  const prepare = async (kind: string) => `${await send(t, chief, externals, external({kind}))}/assessors`
+  const [first, second] = [await prepare('ministry'), await prepare('comptroller-general')]
+  const select = async (team: string, declaredOn: string) =>
+    (await chief.client.post(team, selected(id, {declaredOn}))).status
+  t.deepEqual(
+    [
+      await select(first, ''),
+      await select(first, '5/1/2570'),
+      await select(second, '5/1/2570'),
+      await select(second, '6/1/2570'),
+    ],
+    [422, 303, 422, 303],
+  )
+  await resend(t, chief, (await read(chief, first)).members[0].declare, {declaredOn: '4/1/2570'})
+  t.is((await read(chief, first)).members[0].declaredOn, '2027-01-04')
+})
+
+test('an assessor reads the previous report, its scan and its improvements, but not its sample', async (t) => {
+  const {chief, outsider} = await invited(t)
+  const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
+  const {actions, files} = await read(chief, page)
+  await resend(t, chief, `${actions[0].href}/follow-ups/new`, {outcome: 'done', words: 'ยกเลิกคำสั่งแล้ว'})
+  t.regex(await readHtml(outsider, page), /งดเป็นเจ้าหน้าที่พัสดุ.*ยกเลิกคำสั่งแล้ว/s)
+  const paths = [
+    `${page}/print`,
+    files[0].href,
+    '/audit/quality/standards',
+    `${page}/sample`,
+    `${page}/received-report`,
+  ]
+  t.deepEqual(
+    await Array.fromAsync(paths, async (path) => (await outsider.client.get(path)).status),
+    [200, 200, 200, 404, 403],
+  )
+})
+
+test('the office changes its standards and enters bands, which give neither a verdict nor a trend', async (t) => {
+  const {chief} = await auditOffice(t)
+  const {choose} = await read(chief, '/audit/quality/standards?edition=global-2024')
+  await resend(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
+  await resend(t, chief, choose, {usedFrom: '1/10/2569', bands: '0 ระดับเงิน\n๘๐ ระดับทอง'})
+  const earlier = await send(t, chief, assessments, {year: '2569', startsOn: '1/9/2569'})
+  await score(t, chief, earlier, '5')
+  await conclude(t, chief, earlier)
+  const page = await send(t, chief, assessments, {year: '2570'})
+  await score(t, chief, page, '3')
+  t.regex((await read(chief, `${page}/conclusion`)).result, /100.0.*ระดับทอง/)
+  await resend(t, chief, `${page}/conclusion`, {summary: 'สรุป'})
+  t.regex(await readHtml(chief, `${page}/print`), />ร้อยละ 100.0</)
+  t.like((await read(chief, `${assessments}/comparison`)).items[0].cells, [{text: '5.0'}, {text: '3.0', change: null}])
+})
+
+test('the annual report states the cycle at the end of its year, and the handover states it today', async (t) => {
+  const {chief} = await auditOffice(t)
+  await send(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  await send(t, chief, newReport, {...report, completedOn: '1/7/2564'})
+  const annual = await send(t, chief, '/audit/annual-reports', {year: '2569'})
+  t.regex(await readHtml(chief, `${annual}/print`), /ครบกำหนดเมื่อวันที่ 1 กรกฎาคม.*2569.*ภายนอก 3 ข้อ/)
+  const handover = handoverPath(chief.caller.actor.officialId ?? '')
+  for (const path of [handover, `${handover}/print`])
+    t.regex(await readHtml(chief, path), /ภายในวันที่ 1 ธันวาคม.*2574.*ภายนอก 6 ข้อ/)
+})
+
+test('a new letter omits the verdict that an earlier version calculated', async (t) => {
+  const {chief, deps} = await auditOffice(t)
+  const page = await send(t, chief, externals, external({year: '2569', dueOn: '30/6/2569'}))
+  await score(t, chief, page, '4')
+  await resend(t, chief, `${page}/conclusion`, {verdict: 'ผ่าน', summary: 'สรุป', reportedOn: '1/7/2569'})
+  const document = JSON.stringify({
+    opening: 'ขอรายงาน',
+    closing: 'จึงเรียนมาเพื่อโปรดทราบ',
+    blocks: [{kind: 'facts', rows: [{label: 'ผลการประเมิน', value: 'ดีมาก (ร้อยละ 80.0)'}]}],
+  })
+  await deps.db.updateTable('qualityAssessment').set({verdict: null, conclusion: 'very-good', document}).execute()
+  await resend(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '15/1/2570'})
+  t.regex(await readHtml(chief, `${page}/letter`), />ร้อยละ 80.0</)
+  t.regex(await readHtml(chief, `${page}/print`), /ดีมาก/)
+})
