@@ -19,10 +19,13 @@ function lent(connection: Handle): Handle {
   let isClosed = false
   return {
     db: connection.db,
-    statement(text) {
-      if (isClosed) throw new Error('database is not open')
-      return connection.statement(text)
-    },
+    statement: Object.assign(
+      (text: string) => {
+        if (isClosed) throw new Error('database is not open')
+        return connection.statement(text)
+      },
+      {clear: connection.statement.clear},
+    ),
     close() {
       isClosed = true
     },

@@ -1,8 +1,11 @@
+import {join} from 'node:path'
 import {DatabaseSync} from 'node:sqlite'
 import test from 'ava'
+import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {sharedView} from '#core/db/sqlite/shared-view.ts'
 import {statementCache} from '#core/db/sqlite/statements.ts'
+import {tempFolder} from '../../support/folder.ts'
 
 test('when the statements take too much room, those that were not used for longest are closed', (t) => {
   const statement = statementCache(new DatabaseSync(':memory:'), 20)
@@ -32,4 +35,20 @@ test('a read just before the database is closed leaves nothing that fails afterw
   view.open()
   db.close()
   t.notThrows(view.close)
+})
+
+test('after a table has changed, readers and writers get its new columns', async (t) => {
+  const db = openDatabase(`sqlite:${join(tempFolder(), 'columns.db')}`)
+  t.teardown(() => db.destroy())
+  const query = sql`select * from sample`
+  async function expectRow(row: object) {
+    t.deepEqual((await query.execute(db)).rows, [row])
+    t.deepEqual((await db.transaction().execute((tx) => query.execute(tx))).rows, [row])
+  }
+  await sql`create table sample as select 1 as first`.execute(db)
+  await expectRow({first: 1})
+  await sql`alter table sample add column second default 2`.execute(db)
+  await expectRow({first: 1, second: 2})
+  await db.transaction().execute((tx) => sql`alter table sample drop column first`.execute(tx))
+  await expectRow({second: 2})
 })

@@ -116,10 +116,20 @@ function connectionOn(
 ): Connection {
   let inTransaction = false
   let changed = 0
+  let hasAlteredTable = false
+  /** Runs after the write is committed or rolled back, when both connections can see the final columns. */
+  function clearStaleStatements(): void {
+    if (hasAlteredTable) for (const {statement} of [writer, reader]) statement.clear()
+    hasAlteredTable = false
+  }
   const run = <R>({sql, parameters}: CompiledQuery): QueryResult<R> => {
     const found = writer.statement(sql)
     if (found.rowOf) return {rows: arraysOf(found, parameters).map(found.rowOf) as R[]}
     const {changes} = found.prepared.run(...(parameters as never[]))
+    if (/^\s*(alter|drop) table/i.test(sql)) {
+      hasAlteredTable = true
+      writer.statement.clear()
+    }
     changed += Number(changes)
     if (inTransaction) cache.changed(changed)
     return {numAffectedRows: BigInt(changes), rows: []}
@@ -128,7 +138,7 @@ function connectionOn(
     async executeQuery<R>(query: CompiledQuery) {
       if (inTransaction) return run<R>(query)
       if (isRead(query)) return {rows: await reads.read<R>(query.sql, query.parameters)}
-      return writing.alone(() => run<R>(query))
+      return writing.alone(() => run<R>(query)).finally(clearStaleStatements)
     },
     async *streamQuery<R>(query: CompiledQuery) {
       const rows = (inTransaction ? writer : reader).db.prepare(query.sql).iterate(...(query.parameters as never[]))
@@ -141,7 +151,7 @@ function connectionOn(
     },
     async commit() {
       inTransaction = false
-      await writing.commit(changed).finally(cache.ended)
+      await writing.commit(changed).finally(cache.ended).finally(clearStaleStatements)
     },
     async rollback() {
       // Kysely also calls this after a failed commit, when nothing is left to roll back
@@ -149,6 +159,7 @@ function connectionOn(
       inTransaction = false
       await writing.rollback()
       cache.ended()
+      clearStaleStatements()
     },
   }
 }

@@ -13,8 +13,14 @@ export type Statement = {
   slowRuns?: number
 }
 
+type StatementCache = {
+  (text: string): Statement
+  /** Forgets all statements after a table has changed, because each statement remembers its columns. */
+  clear(): void
+}
+
 /** A connection with its statements. */
-export type Handle = {db: DatabaseSync; statement: (text: string) => Statement; close(): void}
+export type Handle = {db: DatabaseSync; statement: StatementCache; close(): void}
 
 export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
   prepared.all(...(values as never[])) as unknown as unknown[][]
@@ -23,10 +29,11 @@ export const arraysOf = ({prepared}: Statement, values: readonly unknown[]) =>
 const maxCharacters = 800_000
 
 /** Returns the statement for a text. Use it at once: the one that was not used for longest is closed to make room. */
-export function statementCache(db: DatabaseSync, most = maxCharacters): (text: string) => Statement {
+export function statementCache(db: DatabaseSync, most = maxCharacters): StatementCache {
   const statements = new Map<string, Statement & {usedAt: number}>()
   let characters = 0
   let uses = 0
+  let isSchemaStale = false
 
   function makeRoom(): void {
     for (const [text, {prepared}] of [...statements].sort(([, one], [, other]) => one.usedAt - other.usedAt)) {
@@ -38,10 +45,19 @@ export function statementCache(db: DatabaseSync, most = maxCharacters): (text: s
     }
   }
 
-  return (text) => {
+  function clear(): void {
+    statements.clear()
+    characters = 0
+    isSchemaStale = true
+  }
+
+  function findStatement(text: string): Statement {
     let found = statements.get(text)
     if (!found) {
       if (characters > most) makeRoom()
+      // A connection notices another connection's change of the schema only when it runs a statement.
+      if (isSchemaStale) db.exec('select 1 from sqlite_schema limit 1')
+      isSchemaStale = false
       const prepared = db.prepare(text)
       found = {prepared, rowOf: rowMaker(prepared), usedAt: 0}
       statements.set(text, found)
@@ -50,6 +66,8 @@ export function statementCache(db: DatabaseSync, most = maxCharacters): (text: s
     found.usedAt = ++uses
     return found
   }
+
+  return Object.assign(findStatement, {clear})
 }
 
 /**
