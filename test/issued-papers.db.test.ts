@@ -39,6 +39,7 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
   'salary-percentages': ['hr-head', (id) => `/personnel/salary-rounds/${id}/publication/print`],
   'pmqa-assessment': ['hr-head', (id) => `/duties/years/${id}/pmqa/print`],
   'duty-evidence': ['hr-head', (id) => `/duties/evidence/${id}`],
+  'ethics-plan': ['hr-head', (id) => `/duties/ethics/years/${id}/plan`],
   'ethics-report': ['hr-head', (id) => `/duties/ethics/years/${id}/report`],
   'duty-year': ['hr-head', (id) => `/duties/years/${id}/print`],
 }

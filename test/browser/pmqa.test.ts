@@ -22,6 +22,8 @@ test.serial('a working group takes PMQA from profile to score and plan', async (
   await hr.goto('/duties/years/new')
   await fillIn(hr, {kind: 'pmqa'})
   const year = new URL(hr.url()).pathname
+  await follow(hr, '/source')
+  await fillIn(hr, {source: 'แบบประเมินของปี'})
   await follow(hr, '/pmqa/profile')
   await fillIn(hr, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
   await follow(hr, '/pmqa/owners')

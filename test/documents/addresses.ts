@@ -14,6 +14,7 @@ export const otherAddresses = [
   '/damrongtham/permissions/requests/:id/papers/:paper',
   '/damrongtham/reports/letter',
   '/damrongtham/reports/memo',
+  '/duties/ethics/years/:id/plan',
   '/duties/ethics/years/:id/report',
   '/duties/evidence/:id',
   '/duties/privacy/breaches/:id/papers/notice',

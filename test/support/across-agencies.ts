@@ -34,6 +34,7 @@ const published = [
   'GET /audit/plans/:id',
   'GET /compliance/rules/:authority/:rule',
   'GET /duties/development/courses/:id',
+  'GET /duties/ethics/years/:id/plan',
   'GET /duties/ethics/years/:id/report',
   'GET /duties/evidence/:id',
   'GET /duties/items/:id',

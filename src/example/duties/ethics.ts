@@ -1,12 +1,15 @@
 // Ethics in the example province.
 
 import type {Deps} from '#core'
-import type {DutyTable} from '#modules/duties/duty.ts'
+import {type DutyTable, dutySubject} from '#modules/duties/duty.ts'
+import {proposeDocument} from '#modules/duties/ethics/document.actions.ts'
 import {addActivity, advise, ask, nameResponsible, sendReport} from '#modules/duties/ethics/ethics.actions.ts'
 import {breaches} from '#modules/duties/ethics/ethics.store.ts'
-import {standardsOn} from '#modules/duties/ethics/ethics.ts'
+import {type DocumentKind, standardsOn} from '#modules/duties/ethics/ethics.ts'
+import {planActivity} from '#modules/duties/ethics/plan.actions.ts'
 import {actorNamed} from '#services/accounts'
-import {addDays, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {openDecision, sign} from '#services/approvals'
+import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {hasCome} from '../acting.ts'
 import {actingOn, exampleYears} from './years.ts'
 
@@ -15,6 +18,17 @@ const activities = [
   [160, 'training', 'อบรมมาตรฐานทางจริยธรรมสำหรับข้าราชการบรรจุใหม่', 48, 0],
   [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
 ] as const
+
+async function approveDocument(all: Deps, dutyId: string, kind: DocumentKind, day: Day): Promise<void> {
+  await actingOn(all, 'hr-officer')(day, (tx, deps) =>
+    proposeDocument(tx, deps, dutyId, kind, {route: 'governor', note: null}),
+  )
+  await actingOn(all, 'governor')(day, async (tx, deps) => {
+    const request = await openDecision(tx.db, dutySubject, dutyId)
+    if (request)
+      await sign(tx, deps, request.id, {outcome: 'approve', words: null, returnTo: null, version: request.version})
+  })
+}
 
 export async function ethicsDemo(all: Deps): Promise<void> {
   const hr = actingOn(all, 'hr-officer')
@@ -40,8 +54,16 @@ export async function ethicsDemo(all: Deps): Promise<void> {
         remarks: over ? 'เจ้าหน้าที่ในอำเภอห่างไกลเข้าร่วมอบรมได้น้อย ควรจัดอบรมทางออนไลน์เพิ่มเติม' : null,
       }
       await nameResponsible(tx, id, 1, named)
-      for (const [day, kind, title, staff, citizens] of activities.filter(([day]) => addDays(start, day) < today))
-        await addActivity(tx, id, {kind, title, staff, citizens, heldOn: addDays(start, day), words: null})
+      for (const [day, kind, title, staff, citizens] of activities) {
+        const heldOn = addDays(start, day)
+        const plannedId = await planActivity(tx, id, {
+          kind,
+          title,
+          plannedOn: heldOn,
+          target: 'เจ้าหน้าที่ของส่วนราชการประจำจังหวัด',
+        })
+        if (heldOn < today) await addActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
+      }
       if (!over) return
       const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'
       await advise(tx, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
@@ -52,7 +74,9 @@ export async function ethicsDemo(all: Deps): Promise<void> {
         orderedBy: 'คลังจังหวัดมุกดาหาร',
       })
     })
-    if (hasCome(all, sentOn))
-      await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
+    if (over) await approveDocument(all, id, 'plan', addDays(start, 83))
+    if (!hasCome(all, sentOn)) return
+    await approveDocument(all, id, 'report', sentOn)
+    await hr(sentOn, (tx, deps) => sendReport(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })
 }

@@ -1,8 +1,9 @@
-// PMQA in the example province: last year's assessed and closed, this year's copied from it and under way.
+// PMQA in the example province: last year's is scored from a confirmed list and closed. This year's is copied and has no score yet.
 
 import type {Deps, Tx} from '#core'
 import {dutySubject} from '#modules/duties'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {nameSource} from '#modules/duties/list/list.actions.ts'
 import {planGap, writeAnswer} from '#modules/duties/pmqa/answer.actions.ts'
 import {
   handOutCategories,
@@ -66,6 +67,7 @@ export async function pmqaDemo(all: Deps): Promise<void> {
   const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
+    await nameSource(tx, deps, id, 1, 'แบบประเมินสมมติของจังหวัดตัวอย่าง')
     await writeProfile(tx, id, null, profile)
     const owner = (number: number) => (number === 1 ? ownerId : (tx.actor.accountId ?? ''))
     await handOutCategories(tx, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))

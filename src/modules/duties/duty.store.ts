@@ -64,6 +64,8 @@ export const duties = entity('duty', {
       allow('read', 'SentTable', {...tables, accountId: actor.accountId})
       allow(['read', 'edit'], 'TableAnswer', tables)
       allow(proposerActions, 'Decision', {matter: 'pmqa-assessment', unitId: {$in: provinces(...keepersOf.pmqa)}})
+      for (const matter of ['ethics-plan', 'ethics-report'])
+        allow(proposerActions, 'Decision', {matter, unitId: {$in: provinces(...keepersOf.ethics)}})
       if (actor.accountId) allow(['read', 'answer'], itemSubject, {ownerId: actor.accountId})
     },
   },

@@ -45,6 +45,9 @@ export type DutyTable = Recorded & {
   listCertainty: Certainty
   /** When the office last changed the list itself. Such a list is handed on to later years. */
   listEditedOn: Day | null
+  /** When and by whom the list was confirmed on the pages. Earlier releases recorded this only in the history. */
+  listConfirmedOn: Day | null
+  listConfirmedByName: string | null
   /** JSON: what the list says beside its items, such as a formula. Only the kind reads it. */
   more: string
   closedOn: Day | null

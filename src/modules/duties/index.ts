@@ -88,11 +88,17 @@ export const duties: Module = {
   },
   paperActs: {
     'pmqa-approved': async () => (await import('./pmqa/assessment.actions.ts')).pmqaApproved,
+    'ethics-plan-approved': async () => (await import('./ethics/document.actions.ts')).definePaperApproval('plan'),
+    'ethics-report-approved': async () => (await import('./ethics/document.actions.ts')).definePaperApproval('report'),
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: breachSubject}),
   },
-  approvalKinds: {[pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval},
+  approvalKinds: {
+    'ethics-plan': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.plan,
+    'ethics-report': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.report,
+    [pmqaMatter]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval,
+  },
   issuedDocuments: async () => [
-    (await import('./ethics/report.ts')).reportTemplate,
+    ...Object.values((await import('./ethics/document.paper.ts')).ethicsTemplates),
     (await import('./pmqa/pmqa.paper.ts')).pmqaDocument,
     (await import('./evidence/live.ts')).evidenceTemplate,
     (await import('./year/year.paper.ts')).yearTemplate,

@@ -10,6 +10,7 @@ import {ethicsYearPath} from './ethics/ethics.ts'
 import {submissionOf} from './office-year.store.ts'
 import {disclosurePath, pagesOf} from './openness/disclosure.ts'
 import {type Edition, publicationsOf} from './openness/year-facts.ts'
+import {standingNow} from './pmqa/pmqa.store.ts'
 import {hasReached, pmqaYearPath, type Stage} from './pmqa/pmqa.ts'
 
 type Year = {fiscalYear: number}
@@ -79,7 +80,9 @@ export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}) => {
 export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<string> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)
-  const stage = (await submissionOf(db, id))?.state ?? 'profile'
+  if (!duty) return dutyPath(id)
+  const {stage, official} = await standingNow(db, duty)
   if (hasReached(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : dutyPath(id)
+  if (fact === 'overall' && official?.origin !== 'confirmed') return pmqaYearPath(id, 'score')
   return hasReached(stage, 'reviewed') ? pmqaYearPath(id, 'amendment') : dutyPath(id)
 }

@@ -178,12 +178,13 @@ export async function markWithdrawn(tx: Tx, entry: PaperRecordTable, reason: str
   tx.record({...eventOf('withdrawn', entry), before: logged(entry), reason})
 }
 
-type Withdrawn = {subject: string; id: string; partId?: string}
+type Withdrawn = {act?: string; subject: string; id: string; partId?: string}
 
 /** Takes the marks off a record, or off one of its parts, that the module itself withdraws as a mistake. */
-export async function withdrawMarks(tx: Tx, {subject, id, partId}: Withdrawn, reason: string): Promise<void> {
+export async function withdrawMarks(tx: Tx, {subject, id, partId, act}: Withdrawn, reason: string): Promise<void> {
   for (const entry of await paperEntriesOf(tx.db, {subject, id}))
-    if (partId === undefined || entry.partId === partId) await markWithdrawn(tx, entry, reason)
+    if ((partId === undefined || entry.partId === partId) && (!act || entry.act === act))
+      await markWithdrawn(tx, entry, reason)
 }
 
 /** Puts the latest mark back on a record that the module reinstates. Earlier ones were replaced by corrections. */

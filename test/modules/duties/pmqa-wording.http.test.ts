@@ -9,7 +9,7 @@ import {addedSentence, rewordFrom} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the PMQA memorandum is approved in the office’s wording, and the doubt about its list is for the signer', async (t) => {
-  const {deps, hr, head, year, step, decide} = await pmqaOffice(t)
+  const {deps, hr, head, year, step, decide} = await pmqaOffice(t, 2570, {isConfirmed: false})
   const editor = await rewordFrom(t, `${year.address}/pmqa/review`, hr, head)
   await step('review')
   await decide('approve')

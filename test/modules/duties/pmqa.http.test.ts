@@ -116,8 +116,8 @@ quick(test)('it goes from review to the assessor’s score, each step at its sta
 })
 
 test('whoever signs or prints by the shipped check points is told where they come from', async (t) => {
-  const {deps, hr, governor, step, answer} = await pmqaOffice(t)
-  const {address: path} = await answer('1.1', all)
+  const {deps, hr, governor, step, answer} = await pmqaOffice(t, 2570, {isConfirmed: false})
+  const {address: path} = await answer('1.1', [])
   await step('review')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   t.regex((await governor.get(`/decisions/${id}`)).text, /ที่มาของบัญชีรายการ/)
@@ -174,6 +174,8 @@ test('a new year takes drafts and open actions from the last, and stands beside 
   await office.post(hr, `${(await year.item('+2')).address}/waiver`, {reason: 'ซ้ำ'})
   await submitted(office)
   const next = await open('pmqa', 2570, true)
+  t.is((await panelOf(hr, next.address)).overall, null, 'last year’s confirmation does not hold')
+  await office.confirmList(next.address)
   const {stage, rows, plan} = await panelOf(hr, next.address)
   t.deepEqual([stage, ...rows[0].cells.map(({text}: {text: string}) => text)], ['profile', '0.00', '87.50'])
   t.is(plan.length, 1)
@@ -201,7 +203,10 @@ test('a year’s own file brings its own formula, and one that lacks it is told'
   mkdirSync(folder, {recursive: true})
   const levels = shipped.more.levels.map((level) => ({...level, name: `ขั้น ${level.name}`}))
   const items = [shipped.items[0], {code: '9', title: 'ไม่มีจุดตรวจ', due: '01-31'}]
-  writeFileSync(join(folder, '2570.json'), JSON.stringify({...shipped, more: {...shipped.more, levels}, items}))
+  writeFileSync(
+    join(folder, '2570.json'),
+    JSON.stringify({...shipped, certainty: 'confirmed', more: {...shipped.more, levels}, items}),
+  )
   const {address: path, item} = await open('pmqa', 2570)
   t.is((await panelOf(hr, (await item('1.1')).address)).levels[0].name, 'ขั้น Basic 0/2')
   t.regex((await panelOf(hr, path)).notice.items[0].text, /จุดตรวจที่ 9 /)
@@ -241,7 +246,7 @@ test('the score is reported in the province’s agreement without being typed', 
   t.like(await result(), {indicatorId, period: 12, value: 178_600})
   const scores = Object.fromEntries(shipped.items.map((_, at) => [`score-${at + 1}`, '322.20']))
   await step('assessor', {assessedOn: today(office), ...scores})
-  t.regex((await panelOf(hr, year.address)).facts[1].note, /17\.86 ต่างจาก/)
+  t.regex((await panelOf(hr, year.address)).facts.at(-1).note, /17\.86 ต่างจาก/)
   await step('indicator', {indicatorId})
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
 })
@@ -280,10 +285,7 @@ inLibreOffice(test)('the longest answers keep to two pages in LibreOffice', asyn
   const [first, second, whole] = pagesOf([...files, await word(year.address)])
   t.deepEqual([first?.length, second?.length], [2, 2])
   const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
-  // The caveat for the signer follows the last item, and may need a further page.
-  const [items = '', caveat] = whole?.join('\f').split('ข้อควรทราบ') ?? []
-  t.truthy(caveat)
-  const itemPages = items.split('\f').filter((page) => /[ก-ฮ]/.test(page))
+  const itemPages = whole?.filter((page) => /[ก-ฮ]/.test(page)) ?? []
   t.deepEqual([pageOf('2.3') - pageOf('2.2'), itemPages.length - pageOf('7.6')], [2, 2])
 })
 

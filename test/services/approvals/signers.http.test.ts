@@ -65,6 +65,8 @@ const offices: Record<string, Office> = {
   discipline: waiting,
   'disposal-list': again('disposal'),
   'engagement-report': waiting,
+  'ethics-plan': again(),
+  'ethics-report': again(),
   async 'finding-edition'(t) {
     const office = await hearing(t)
     const id = await office.issued()

@@ -69,6 +69,18 @@ const rows: SignerRow[] = [
       return {typist: hr, path: `${year}/pmqa/from-paper`, fields}
     },
   },
+  ...['plan', 'report'].map(
+    (kind): SignerRow => ({
+      act: `ethics-${kind}-approved`,
+      async open(t, {hr}) {
+        const year = await send(t, hr, '/duties/years/new', {kind: 'ethics', fiscalYear: '2569'})
+        const at = year.replace('/years', '/ethics/years')
+        await send(t, hr, `${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+        await send(t, hr, `${at}/planned`, {kind: 'training', title: 'อบรม', plannedOn: '1/8/2569'})
+        return {typist: hr, path: `${at}/${kind}/from-paper`, fields}
+      },
+    }),
+  ),
   {
     act: 'misconduct-ordered',
     open: async (_, {hr, clerk, treasurer}) => ({

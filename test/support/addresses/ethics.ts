@@ -21,6 +21,10 @@ export const ethicsAddresses: Record<string, May> = {
   'GET /duties/ethics/breaches': seesBreaches,
   'GET /duties/ethics/breaches/:id': seesBreaches,
   ...formsAt('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
+  'GET /duties/ethics/years/:id/plan': readsDuties,
+  ...formsAt('/duties/ethics/years/:id', ['planned', 'planned/:planned', 'planned/:planned/outcome'], hr),
+  ...formsAt('/duties/ethics/years/:id/plan', ['proposal', 'from-paper', 'amendment'], hr),
+  ...formsAt('/duties/ethics/years/:id/report', ['proposal', 'from-paper', 'amendment'], hr),
   'GET /duties/ethics/years/:id/report': readsDuties,
   ...formsAt(
     '/duties/ethics/years/:id',

@@ -4,6 +4,7 @@ import {formsAt, keepsDuties, readsDuties} from './duty.ts'
 const steps = [
   'profile',
   'owners',
+  'score',
   'review',
   'amendment',
   'submission',

@@ -17,6 +17,10 @@ export const dutiesCorrections: Record<string, CorrectedBy> = {
   ita_result: ['/duties/measures/result'],
   ethics_year: ['/duties/ethics/years/:id/responsible', '/duties/ethics/years/:id/sending/withdrawal'],
   ethics_activity: ['/duties/ethics/years/:id/activities/:activity'],
+  ethics_planned_activity: [
+    '/duties/ethics/years/:id/planned/:planned',
+    '/duties/ethics/years/:id/planned/:planned/outcome',
+  ],
   ethics_question: ['/duties/ethics/questions/:id/answer', '/duties/ethics/questions/:id/withdrawal'],
   ethics_breach: ['/duties/ethics/breaches/:id/edit'],
   pmqa_assessment: [

@@ -14,8 +14,8 @@ export const formOf = async (client: Client, path: string) => (await client.getJ
 export const panelOf = async (client: Client, path: string) =>
   (await client.getJson(path)).json().sections.main[0].model
 
-/** A year of PMQA with the shipped list and its profile. */
-export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
+/** A year of PMQA with its profile. The office has confirmed the shipped list, unless `isConfirmed` is false. */
+export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570, {isConfirmed = true} = {}) {
   const office = await dutyOffice(t)
   const {deps, hr, bySystem} = office
   const year = await office.year('pmqa', fiscalYear)
@@ -47,6 +47,8 @@ export async function pmqaOffice(t: ExecutionContext, fiscalYear = 2570) {
     const {id, version} = await papers.executeTakeFirstOrThrow()
     await sent(t, governor, `/decisions/${id}/signature`, {outcome, version: String(version), ...more})
   }
+  const confirmList = (address = year.address) => post(hr, `${address}/source`, {source: 'แบบประเมินของปี'})
+  if (isConfirmed) await confirmList()
   await step('profile', {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
-  return {...office, open: office.year, year, governor, post, step, answer, decide}
+  return {...office, open: office.year, year, governor, post, step, answer, decide, confirmList}
 }

@@ -66,7 +66,7 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
   'public-sector-development/permission-delay-explained': ['083781b272ef6d63', 'b97b66b79b00b73f'],
   'public-sector-development/pmqa-answers-complete': ['faf231348a1aa7e2'],
   'public-sector-development/pmqa-first-target': ['a62112f8e1770fee'],
-  'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f'],
+  'public-sector-development/pmqa-score-from-gates': ['e6abaca6659afc0f', 'e2e53ac41eb60e99'],
   'state-audit/demand-completed': ['9a2cf6a721c17614'],
   'state-audit/demand-reported': ['fca9923fb9dba07c'],
 }
@@ -98,6 +98,7 @@ export const equivalentEditions: Readonly<Record<string, readonly string[]>> = {
   'prime-minister/minutes-form-11': ['560b8932c00f6ec1', '97192bc30e473039'],
   'public-sector-development/permission-delay-explained': ['18a4c1f446445bdf', '22f011f0df23985e'],
   'state-audit/demand-reported': ['f467b10dceb9ecb3', 'cb0e75a62160b9c2'],
+  'public-sector-development/pmqa-score-from-gates': ['571f9856ffd2e2d4', '9aa20732e37fc1ee'],
 }
 
 /** For each rule and parameter, the numbers that were shipped earlier. An import accepts the ranges that these allowed. */

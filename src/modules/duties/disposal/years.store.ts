@@ -18,6 +18,7 @@ export const tablesOfYear = [
   'pmqaAnswer',
   'pmqaAssessment',
   'ethicsActivity',
+  'ethicsPlannedActivity',
   'ethicsYear',
   'dutyEvidence',
   'dutyItem',
@@ -78,7 +79,12 @@ async function destroy(tx: Tx, id: string): Promise<void> {
   for (const {subject} of calendarDuties.filter((each) => each.duty?.columns?.kind === duty.kind))
     await forgetResults(tx, subject.name, [id, periodId(duty.unitId, fiscalYearStart(duty.fiscalYear))])
   for (const table of tablesOfYear) await db.deleteFrom(table).where('dutyId', '=', id).execute()
-  await duties.update(tx, duty, {listSource: '', more: JSON.stringify(more), destroyedOn: tx.today})
+  await duties.update(tx, duty, {
+    listSource: '',
+    listConfirmedByName: null,
+    more: JSON.stringify(more),
+    destroyedOn: tx.today,
+  })
 }
 
 /** Its kept papers name the owners of its items. */
@@ -125,7 +131,7 @@ export const disposableYears: Disposable = {
 
 // What hangs on a year that was opened by mistake.
 
-const work = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity'] as const
+const work = ['dutyEvidence', 'disclosure', 'disclosureScore', 'ethicsActivity', 'ethicsPlannedActivity'] as const
 /** Opening a year can fill these by itself, from its list or from the year before. */
 const drafts = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
 

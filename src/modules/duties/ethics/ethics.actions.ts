@@ -1,5 +1,5 @@
 import {assertUnchanged, can, type Deps, type Reasoned, type RowOf, type Tx} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import {postsHeldOn} from '#modules/personnel'
 import {headPower} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
@@ -8,11 +8,12 @@ import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
 import {whileOpen} from '../item/item.actions.ts'
-import {activities, ethicsYearOf, ethicsYears, questions} from './ethics.store.ts'
+import {ethicsTemplates} from './document.paper.ts'
+import {readDocumentState} from './document-state.ts'
+import {activities, ethicsYearOf, ethicsYears, questions, readPlannedActivities} from './ethics.store.ts'
 import {activityKinds, questionSubject} from './ethics.ts'
-import {reportTemplate} from './report.ts'
 
-const lockYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
+export const lockEthicsYear = async (tx: Tx, id: string) => whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
 
 export const responsibleFields = {
   responsible: field.text(240),
@@ -28,13 +29,14 @@ export async function nameResponsible(
   version: number,
   input: Input<typeof responsibleFields>,
 ): Promise<void> {
-  const {unitId} = await lockYear(tx, dutyId)
+  const {unitId} = await lockEthicsYear(tx, dutyId)
   const there = await ethicsYearOf(tx.db, dutyId)
   if (there) assertUnchanged(there, version)
   await ethicsYears.put(tx, there, {...input, unitId, dutyId}, 'named')
 }
 
 export const activityFields = {
+  plannedId: field.reference({label: 'duty.field.plannedActivity', optional: true}),
   kind: field.radios(activityKinds, 'duty.activityKind', {label: 'duty.field.activityKind'}),
   title: field.text(240, {label: 'duty.field.activity'}),
   heldOn: field.actDay(),
@@ -45,25 +47,41 @@ export const activityFields = {
 
 type Activity = Input<typeof activityFields>
 
+/** Returns the title of a planned activity, for the history. @throws Refusal invalid if the year's plan lacks it */
+async function namePlannedActivity(tx: Tx, dutyId: string, plannedId: string | null) {
+  const planned = (await readPlannedActivities(tx.db, dutyId)).find(({id}) => id === plannedId)
+  if (plannedId && !planned) throw invalidField('plannedId', 'form.choiceUnknown')
+  return {after: {plannedActivity: planned?.title ?? null}}
+}
+
 export async function addActivity(tx: Tx, dutyId: string, input: Activity): Promise<void> {
-  await activities.add(tx, {...input, dutyId, unitId: (await lockYear(tx, dutyId)).unitId}, 'held')
+  const {unitId} = await lockEthicsYear(tx, dutyId)
+  await activities.add(tx, {...input, dutyId, unitId}, 'held', await namePlannedActivity(tx, dutyId, input.plannedId))
 }
 
 /** Null removes it. */
 export async function changeActivity(tx: Tx, dutyId: string, id: string, version: number, input: Activity | null) {
-  await lockYear(tx, dutyId)
+  await lockEthicsYear(tx, dutyId)
   const row = await activities.locked(tx, id, version, {dutyId})
-  await (input ? activities.change(tx, row, input, 'corrected') : activities.remove(tx, row, 'struck'))
+  if (!input) return activities.remove(tx, row, 'struck')
+  const extras = input.plannedId === row.plannedId ? {} : await namePlannedActivity(tx, dutyId, input.plannedId)
+  await activities.change(tx, row, input, 'corrected', extras)
 }
 
-/** Keeps the report as it is now. Sent again, it is a further edition, and the first letter and its day still count. */
+/**
+ * Records that the report was sent. If it is sent again, the first letter and its day still count. A report that was not
+ * proposed in Mukda is archived as it is now, without a signature.
+ */
 export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sentOn: Day; letter: string}) {
-  await lockYear(tx, dutyId)
+  await lockEthicsYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
   if (!year) throw conflict('ethics.nameFirst')
+  const {state, requests} = await readDocumentState(tx.db, dutyId, 'report')
+  const day = requests.findLast((each) => each.state === 'approved')?.closedOn
+  if (day && input.sentOn < day) throw invalidField('sentOn', 'ethics.problem.beforeApproval', {day})
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  await archiveIssued(tx, deps, reportTemplate, dutyId, {on: input.sentOn})
+  if (state === 'draft') await archiveIssued(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
 }
 
 export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>
@@ -77,7 +95,7 @@ export async function advise(tx: Tx, id: string, version: number, input: {answer
 
 /** The report counts as not sent. What was archived of it stays as an earlier edition. */
 export async function withdrawSending(tx: Tx, dutyId: string, reason: string): Promise<void> {
-  await lockYear(tx, dutyId)
+  await lockEthicsYear(tx, dutyId)
   const year = await ethicsYearOf(tx.db, dutyId)
   if (!year?.sentOn) throw conflict('ethics.notSent')
   await ethicsYears.change(tx, year, {sentOn: null, letter: null}, 'sending-withdrawn', {reason})

@@ -1,8 +1,18 @@
-import {type Ability, cached, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {
+  type Ability,
+  cached,
+  cachedQuery,
+  entity,
+  type Reader,
+  type SqlCondition,
+  type Tx,
+  visible,
+  withEvents,
+} from '#core'
 import {firstDaysIn, type RecordSource} from '#services/settings'
 import type {Day} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
-import {breachPath, breachSubject, questionPath, questionSubject} from './ethics.ts'
+import {breachPath, breachSubject, type DocumentKind, ethicsDocuments, questionPath, questionSubject} from './ethics.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -12,10 +22,16 @@ declare module '#core' {
 }
 
 const ofYear = {subject: dutySubject, of: 'dutyId', event: 'duties.ethics'} as const
-export const ethicsYears = withEvents('ethicsYear', ofYear)
+export const ethicsYears = withEvents('ethicsYear', {...ofYear, unlogged: ['planRequestId', 'reportRequestId']})
+export const plannedActivities = withEvents('ethicsPlannedActivity', {
+  ...ofYear,
+  as: {kind: 'activityKind', title: 'activity'},
+  known: ['title'],
+})
 export const activities = withEvents('ethicsActivity', {
   ...ofYear,
   as: {kind: 'activityKind', title: 'activity', staff: 'attended'},
+  unlogged: ['plannedId'],
   known: ['title'],
 })
 
@@ -65,6 +81,29 @@ const yearOfDuty = cachedQuery((db, {dutyId}: {dutyId: string}) =>
 )
 
 export const ethicsYearOf = async (db: Reader, dutyId: string) => (await yearOfDuty(db, {dutyId}))[0]
+
+/** Stores the request that approved a document, or null to reopen the document. The caller has locked the year. */
+export async function setApprovedRequest(
+  tx: Tx,
+  dutyId: string,
+  kind: DocumentKind,
+  requestId: string | null,
+  reason?: string,
+) {
+  const year = await ethicsYearOf(tx.db, dutyId)
+  const verb = `${kind}-${requestId ? 'approved' : 'reopened'}`
+  if (year)
+    await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: requestId}, verb, reason ? {reason} : {})
+}
+
+export const readPlannedActivities = (db: Reader, dutyId: string) =>
+  db
+    .selectFrom('ethicsPlannedActivity')
+    .selectAll()
+    .where('dutyId', '=', dutyId)
+    .orderBy('plannedOn')
+    .orderBy('id')
+    .execute()
 
 const heldInYear = cachedQuery((db, {dutyId}: {dutyId: string}) =>
   db.selectFrom('ethicsActivity').selectAll().where('dutyId', '=', dutyId).orderBy('heldOn').orderBy('id'),

@@ -4,6 +4,27 @@ import type {Day} from '#thai'
 
 export const activityKinds = ['activity', 'training', 'clean-thailand'] as const
 
+export const documentKinds = ['plan', 'report'] as const
+export type DocumentKind = (typeof documentKinds)[number]
+
+/** The two documents of a year. `act` names an approval from paper, and `column` holds the approved request. */
+export const ethicsDocuments = {
+  plan: {
+    matter: 'ethics-plan',
+    act: 'ethics-plan-approved',
+    column: 'planRequestId',
+    label: 'ethics.document.plan',
+    title: 'แผนการส่งเสริมจริยธรรม',
+  },
+  report: {
+    matter: 'ethics-report',
+    act: 'ethics-report-approved',
+    column: 'reportRequestId',
+    label: 'ethics.document.report',
+    title: 'รายงานผลการดำเนินงานด้านจริยธรรม',
+  },
+} as const
+
 /** The Civil Service Act knows no other, and no fine (EC-05). */
 export const measures = ['warning', 'weighed', 'development'] as const
 
@@ -14,6 +35,7 @@ declare module '#core' {
   interface Database {
     ethicsYear: YearTable
     ethicsActivity: ActivityTable
+    ethicsPlannedActivity: PlannedActivityTable
     ethicsQuestion: QuestionTable
     ethicsBreach: BreachTable
   }
@@ -30,6 +52,18 @@ type YearTable = Own & {
   remarks: string | null
   sentOn: Day | null
   letter: string | null
+  /** The requests that approved the plan and the report. Each is null while its document is being drafted or amended. */
+  planRequestId: string | null
+  reportRequestId: string | null
+}
+
+type PlannedActivityTable = Own & {
+  dutyId: string
+  kind: (typeof activityKinds)[number]
+  title: string
+  plannedOn: Day
+  target: string | null
+  notHeldReason: string | null
 }
 
 type ActivityTable = Own & {
@@ -40,6 +74,8 @@ type ActivityTable = Own & {
   staff: number
   citizens: number
   words: string | null
+  /** The planned activity that this activity carried out. */
+  plannedId: string | null
 }
 
 type QuestionTable = Own & {

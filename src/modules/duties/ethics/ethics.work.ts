@@ -1,24 +1,63 @@
 // Ethics on the page of its year.
 import {canSome, type Reader} from '#core'
+import {decisionPath, knownDecision, openDecision} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {fiscalYearEnd} from '#thai'
-import type {DutyTable} from '../duty.ts'
-import type {DutyKindHooks} from '../work-of-kind.ts'
+import {type DutyTable, dutySubject} from '../duty.ts'
+import type {DutyKindHooks, Reading} from '../work-of-kind.ts'
+import {readDocumentState} from './document-state.ts'
 import {activitiesOf, ethicsYearOf, ethicsYears} from './ethics.store.ts'
-import {breachesPath, breachSubject, ethicsPath, ethicsYearPath} from './ethics.ts'
+import {breachesPath, breachSubject, type DocumentKind, ethicsDocuments, ethicsPath, ethicsYearPath} from './ethics.ts'
+import {describeOutcome, readPlanProgress} from './plan.ts'
 
 /** Whether the province sends a report of its own is not certain (EC-03). */
 export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
   (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 
+/** Describes the state of the plan or the report, with a link to its latest request if the reader may open that. */
+async function describeDocument({deps: {db}, caller, duty, t}: Reading, kind: DocumentKind) {
+  const {state, request, requests} = await readDocumentState(db, duty.id, kind)
+  const latest = requests[0] && (await knownDecision(db, caller.ability, requests[0].id))
+  return {
+    kind,
+    state,
+    name: t(ethicsDocuments[kind].label),
+    text: t(`ethics.state.${state}`, {day: request?.closedOn ?? ''}),
+    href: latest ? decisionPath(latest.id) : null,
+  }
+}
+
 export const ethicsHooks: DutyKindHooks = {
-  async year({deps: {db, clock}, caller, duty, may, t}) {
+  async year(reading) {
+    const {deps, caller, duty, may, t} = reading
+    const {db, clock} = deps
+    const plan = await readPlanProgress(db, duty.id)
+    const documents = {plan: await describeDocument(reading, 'plan'), report: await describeDocument(reading, 'report')}
+    const mayPlan = may.keep && documents.plan.state === 'draft'
     const [year, activities] = await Promise.all([ethicsYearOf(db, duty.id), activitiesOf(db, duty.id)])
     const at = ethicsYearPath(duty.id)
     const over = clock.today() > fiscalYearEnd(duty.fiscalYear)
     const link = (shown: boolean, name: string, next = false, href = `${at}/${name}`) =>
       shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
+    function approvalLinks(kind: DocumentKind, isReady: boolean, isNext: boolean) {
+      const names = {draft: isReady ? ['proposal', 'from-paper'] : [], proposed: [], approved: ['amendment']}
+      return names[documents[kind].state].flatMap((name) =>
+        link(may.keep && year !== undefined, `${kind}-${name}`, isNext && name === 'proposal', `${at}/${kind}/${name}`),
+      )
+    }
+    const owesReport = over && !year?.sentOn && (await reportsItself(db, duty))
     const model = {
+      documents: Object.values(documents),
+      plan: plan.map((each) => ({
+        title: each.title,
+        plannedOn: each.plannedOn,
+        outcome: describeOutcome(each, t),
+        links: [
+          ...link(may.keep && !each.heldOn, 'carriedOut', false, `${at}/activity?planned=${each.id}`),
+          ...link(may.keep && !each.heldOn, 'outcome', false, `${at}/planned/${each.id}/outcome`),
+          ...link(mayPlan, 'replanning', false, `${at}/planned/${each.id}`),
+        ],
+      })),
       year: year
         ? {responsible: year.responsible, namedBy: year.namedBy, sentOn: year.sentOn, letter: year.letter}
         : null,
@@ -32,9 +71,13 @@ export const ethicsHooks: DutyKindHooks = {
       main: [{view: 'duties/ethics/year', model}],
       ways: [
         ...link(may.keep, 'responsible', !year),
+        ...link(mayPlan, 'planned', !over && plan.length === 0),
+        ...link(year !== undefined && plan.length > 0, 'plan'),
+        ...approvalLinks('plan', plan.length > 0, !over),
         ...link(may.keep, 'activity'),
         ...link(year !== undefined, 'report'),
-        ...link(may.keep && year !== undefined, 'sending', over && !year?.sentOn && (await reportsItself(db, duty))),
+        ...approvalLinks('report', over, owesReport),
+        ...link(may.keep && year !== undefined, 'sending', owesReport && documents.report.state === 'approved'),
         ...link(may.keep && Boolean(year?.sentOn), 'mistake', false, `${at}/sending/withdrawal`),
         ...link(true, 'advice', false, ethicsPath),
         ...link(canSome(caller.ability, 'edit', breachSubject), 'breaches', false, breachesPath),
@@ -44,6 +87,7 @@ export const ethicsHooks: DutyKindHooks = {
   async hindrances(db, duty) {
     const year = await ethicsYearOf(db, duty.id)
     if (!year) return [{key: 'ethics.nameFirst'}]
+    if (await openDecision(db, dutySubject, duty.id)) return [{key: 'ethics.problem.waiting'}]
     return !year.sentOn && (await reportsItself(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
   },
   async copy(tx, {from, to}) {

@@ -1,16 +1,14 @@
 // What the office tells of its work on ethics: two live pages, and the second as the yearly report.
 import {deletedOfYear} from '#services/disposal'
-import type {DocumentTemplate} from '#services/documents'
 import type {Block, LivePage} from '#services/live-pages'
 import {unrecordedOf} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {dutyById, dutyOfYear} from '../duty.store.ts'
-import {dutyPath} from '../duty.ts'
-import {drawLive, sheetOf} from '../evidence/live.ts'
+import {dutyOfYear} from '../duty.store.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsRecordSource, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
+import {drawPlanProgress, drawPlanTable} from './plan.ts'
 
-type EthicsReportRequest = Parameters<LivePage>[0]
+type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
 
 /** Null until the year names who is responsible. */
 async function yearOf({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
@@ -46,12 +44,15 @@ export const ethicsCode: LivePage = async (context) => {
     {heading: t('ethics.standards'), text: t('ethics.standardsOf', citation)},
     ...standards.map((standard, at) => ({text: `(${at + 1}) ${standard}`})),
     ...found.blocks(found.unrecorded?.text ?? t('ethics.none')),
+    ...(found.year.planRequestId
+      ? [{heading: t('ethics.document.plan'), table: await drawPlanTable(db, found.year.dutyId, t)}]
+      : []),
     {heading: t('advice.many'), text: t('ethics.whereToAsk', {responsible: found.year.responsible})},
     ...advice.map(({forAll}) => ({text: String(forAll)})),
   ]
 }
 
-export const ethicsReport: LivePage = async (context) => {
+export async function ethicsReport(context: EthicsReportRequest): Promise<Block[] | null> {
   const {db, provinceId, fiscalYear, t} = context
   const found = await yearOf(context)
   if (!found) return null
@@ -70,20 +71,9 @@ export const ethicsReport: LivePage = async (context) => {
   return [
     ...(unrecorded ? [{text: unrecorded.text}] : []),
     ...found.blocks(none),
+    ...(await drawPlanProgress(db, found.year.dutyId, t)),
     {heading: t('advice.many'), text: advice},
     {heading: t('misconduct.many'), table: {head: [t('misconduct.field.measure'), t('ethics.cases')], rows}},
     {heading: t('duty.field.remarks'), text: found.year.remarks ?? t('setting.records.missing')},
   ]
-}
-
-export const reportTemplate: DocumentTemplate = {
-  name: 'ethics-report',
-  view: 'duties/sheet',
-  async draw(deps, db, id) {
-    const {unitId, fiscalYear} = await dutyById(db, id)
-    const blocks = await drawLive(deps, db, unitId, {page: 'ethics-report', fiscalYear})
-    const head = {unitId, fiscalYear, title: 'รายงานผลการดำเนินงานด้านจริยธรรม', back: dutyPath(id)}
-    return blocks && {model: await sheetOf(deps, db, head, blocks), named: []}
-  },
-  unkept: async () => [],
 }

@@ -1,12 +1,12 @@
 import type {Deps, Translate} from '#core'
-import {notFound} from '#lib'
-import {showIssued} from '#services/documents'
+import {notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
-import {type Ctx, correctionReason, field, type Routes} from '#web'
+import {type Ctx, correctionReason, field, queryOf, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
 import {daysAhead, dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
+import {ethicsDocumentRoutes} from './document.routes.ts'
 import {
   activityFields,
   addActivity,
@@ -16,9 +16,9 @@ import {
   sendReport,
   withdrawSending,
 } from './ethics.actions.ts'
-import {activitiesOf, ethicsYearOf} from './ethics.store.ts'
-import {ethicsYearPath} from './ethics.ts'
-import {reportTemplate} from './report.ts'
+import {activitiesOf, ethicsYearOf, readPlannedActivities} from './ethics.store.ts'
+import {documentKinds, ethicsYearPath} from './ethics.ts'
+import {changePlannedActivity, planActivity, plannedFields, recordNotHeld} from './plan.actions.ts'
 
 export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const form = dutyForms(router, deps, 'duty')
@@ -43,7 +43,49 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   const heldInYear = ({duty}: OpenedYear) => ({
     heldOn: pastDay((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
   })
+  const plannedInYear = ({duty}: OpenedYear) => ({
+    plannedOn: field.parsedBy(
+      plannedFields.plannedOn,
+      thaiDate().refine((day) => fiscalYearOf(day) === duty.fiscalYear, 'ethics.otherYear'),
+    ),
+  })
+  const findPlanned = async ({duty}: OpenedYear, plannedId: unknown) =>
+    (await readPlannedActivities(deps.db, duty.id)).find(({id}) => id === plannedId)
+  async function loadPlanned(ctx: Ctx) {
+    const opened = await load(ctx)
+    return {...opened, row: orNotFound(await findPlanned(opened, ctx.params.planned))}
+  }
+  async function offerPlanned({duty}: OpenedYear) {
+    const options = (await readPlannedActivities(deps.db, duty.id)).map(({id, title}) => ({value: id, label: title}))
+    return {plannedId: options.length > 0 ? {options} : null}
+  }
+  const remove = field.checkbox({label: 'ethics.remove', optional: true})
 
+  form('planned', {
+    ...ofYear('planned'),
+    fields: plannedFields,
+    adapt: plannedInYear,
+    run: (tx, {duty}, input) => planActivity(tx, duty.id, input),
+  })
+  form('replanning', {
+    ...ofYear('replanning', 'planned/:planned'),
+    load: loadPlanned,
+    fields: {...plannedFields, remove},
+    adapt: plannedInYear,
+    uncheckedIf: 'remove',
+    values: ({row}) => row,
+    version: ({row}) => row.version,
+    run: (tx, {row}, {remove, ...input}, {version}) =>
+      changePlannedActivity(tx, {...row, version}, remove ? null : input),
+  })
+  form('outcome', {
+    ...ofYear('outcome', 'planned/:planned/outcome'),
+    load: loadPlanned,
+    fields: {notHeldReason: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'})},
+    values: ({row}) => row,
+    version: ({row}) => row.version,
+    run: (tx, {row}, {notHeldReason}, {version}) => recordNotHeld(tx, {...row, version}, notHeldReason),
+  })
   form('responsible', {
     ...ofYear('responsible'),
     async load(ctx) {
@@ -60,7 +102,11 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     ...ofYear('activity'),
     fields: activityFields,
     adapt: heldInYear,
-    values: () => ({citizens: 0}),
+    widgets: offerPlanned,
+    async values(year, ctx) {
+      const planned = await findPlanned(year, queryOf(ctx).planned)
+      return {citizens: 0, plannedId: planned?.id, kind: planned?.kind, title: planned?.title}
+    },
     run: (tx, {duty}, input) => addActivity(tx, duty.id, input),
   })
   form('correction', {
@@ -71,13 +117,17 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       if (!row) throw notFound()
       return {...opened, row}
     },
-    fields: {...activityFields, remove: field.checkbox({label: 'ethics.remove', optional: true})},
+    fields: {...activityFields, remove},
+    widgets: offerPlanned,
     adapt: heldInYear,
     uncheckedIf: 'remove',
     values: ({row}) => row,
     version: ({row}) => row.version,
-    run: (tx, {duty, row}, {remove, ...input}, {version}) =>
-      changeActivity(tx, duty.id, row.id, version, remove ? null : input),
+    run(tx, {duty, row}, {remove, ...input}, {version, ctx}) {
+      // A program that does not know the plan leaves the activity's place in the plan unchanged.
+      const {plannedId} = ctx.state.body.plannedId === undefined ? row : input
+      return changeActivity(tx, duty.id, row.id, version, remove ? null : {...input, plannedId})
+    },
   })
   form('mistake', {
     ...ofYear('mistake', 'sending/withdrawal'),
@@ -86,13 +136,23 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   })
   form('sending', {
     ...ofYear('sending'),
+    async page(year, t) {
+      const isApproved = (await ethicsYearOf(deps.db, year.duty.id))?.reportRequestId
+      const items = ['proposal', 'from-paper'].map((name) => ({
+        text: t(`ethics.way.report-${name}`),
+        href: `${ethicsYearPath(year.duty.id)}/report/${name}`,
+      }))
+      return {
+        ...ofYear('sending').page(year, t),
+        callout: isApproved
+          ? null
+          : {tone: 'attention', title: t('ethics.state.draft'), text: t('ethics.unapproved'), items},
+      }
+    },
     fields: {sentOn: field.actDay(), letter: field.text(120)},
     adapt: ({duty}) => ({sentOn: pastDay((day) => day >= dueIn(duty.fiscalYear, '09-01'), 'ethics.tooEarly')}),
     values: () => ({sentOn: deps.clock.today()}),
     run: (tx, {duty}, input) => sendReport(tx, deps, duty.id, input),
   })
-  router.get(`${ethicsYearPath(':id')}/report`, async (ctx) => {
-    const {duty} = await openedYear(ctx, deps, 'read', 'ethics')
-    await showIssued(ctx, deps, reportTemplate, duty.id, {drafting: !(await ethicsYearOf(deps.db, duty.id))?.sentOn})
-  })
+  for (const kind of documentKinds) ethicsDocumentRoutes(router, deps, kind)
 }

@@ -63,11 +63,12 @@ export async function assertEditable(db: Reader, duty: DutyTable): Promise<void>
 }
 
 /** A list whose source is emptied is again only as certain as the file from which it began. */
-function withSource(deps: Deps, duty: DutyTable, source?: string | null): Partial<DutyTable> {
-  if (source) return {listSource: source, listYear: duty.fiscalYear, listCertainty: 'confirmed'}
+function withSource(tx: Tx, deps: Deps, duty: DutyTable, source?: string | null): Partial<DutyTable> {
+  const confirmation = {listConfirmedOn: tx.today, listConfirmedByName: tx.actor.name}
+  if (source) return {listSource: source, listYear: duty.fiscalYear, listCertainty: 'confirmed', ...confirmation}
   if (source === undefined || isDoubted(duty)) return {}
   const {listSource, listYear, listCertainty} = listFor(deps, duty.kind, duty.fiscalYear).head
-  return {listSource, listYear, listCertainty}
+  return {listSource, listYear, listCertainty, listConfirmedOn: null, listConfirmedByName: null}
 }
 
 type Edit = {version?: number; source?: string | null}
@@ -75,13 +76,13 @@ type Edit = {version?: number; source?: string | null}
 async function editList(tx: Tx, deps: Deps, id: string, {version, source}: Edit = {}): Promise<ListContext> {
   const duty = await duties.lockForUpdate(tx, id, 'edit', version ?? null)
   await assertEditable(tx.db, duty)
-  await duties.change(tx, duty, {listEditedOn: tx.today, ...withSource(deps, duty, source)}, 'relisted')
+  await duties.change(tx, duty, {listEditedOn: tx.today, ...withSource(tx, deps, duty, source)}, 'relisted')
   return listContext(deps, tx.db, duty)
 }
 
 export async function nameSource(tx: Tx, deps: Deps, id: string, version: number, source: string | null) {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
-  await duties.change(tx, duty, {listEditedOn: tx.today, ...withSource(deps, duty, source)}, 'relisted')
+  await duties.change(tx, duty, {listEditedOn: tx.today, ...withSource(tx, deps, duty, source)}, 'relisted')
 }
 
 export async function replaceList(tx: Tx, deps: Deps, id: string, table: Table, edit: Edit): Promise<void> {

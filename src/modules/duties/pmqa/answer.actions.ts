@@ -59,7 +59,9 @@ export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: New
   if ((criterion.answer?.version ?? 0) !== input.version) throw conflict('refusal.changed')
   const problems = textProblems(input, input.done)
   if (problems.length > 0) throw invalid(problems)
-  const claims: Claims = {}
+  // While the form hides the check points, their claims stay for the day when the list is confirmed.
+  const isHidden = !standing.computed && input.claims.length === 0
+  const claims: Claims = isHidden ? JSON.parse(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
     claims[claim.point] = await evidenceFor(tx, deps, criterion, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input

@@ -1,11 +1,12 @@
 import type {Deps, Translate} from '#core'
 import {showDocument} from '#services/documents'
+import {fiscalYearStart} from '#thai'
 import {type Ctx, field, type Routes, type ShownForm} from '#web'
 import {problemAt} from '#web/fields'
 import {drawLive} from '../evidence/live.ts'
 import {dutyForms} from '../forms.ts'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
-import {doubted, doubtNotes} from '../list/doubt.ts'
+import {doubted} from '../list/doubt.ts'
 import {openedItem} from '../year/opened.ts'
 import {bare, criterionIn, pageChoice, planGap, textProblems, writeAnswer} from './answer.actions.ts'
 import {answerFields, claimRows, pointField} from './pmqa.fields.ts'
@@ -13,6 +14,7 @@ import {gapsOf} from './pmqa.page.ts'
 import {itemDocument} from './pmqa.paper.ts'
 import {standingNow} from './pmqa.store.ts'
 import {answerParts, pageLimits, pmqaItemPath} from './pmqa.ts'
+import {documentNotes} from './warnings.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'answer' | 'edit') {
   const reading = await openedItem(ctx, deps, action)
@@ -44,8 +46,8 @@ export function answerRoutes(router: Routes, deps: Deps): void {
     fields: answerFields,
     adapt: ({criterion, standing}) => ({claims: claimRows(criterion.checks, standing.levels)}),
     async widgets(record) {
-      const options = await evidenceOptions(record)
-      return Object.fromEntries(record.criterion.checks.flat().map(({point}) => [pointField(point), {options}]))
+      const widget = record.standing.computed && {options: await evidenceOptions(record)}
+      return Object.fromEntries(record.criterion.checks.flat().map(({point}) => [pointField(point), widget]))
     },
     values: ({criterion: {answer, checks}, item}) => ({
       ...Object.fromEntries(answerParts.map((part) => [part, answer?.[part]])),
@@ -76,14 +78,18 @@ export function answerRoutes(router: Routes, deps: Deps): void {
     widgets: async ({item}) => ({
       ownerId: {options: ownerOptions(await possibleOwners(deps.db, item.unitId, deps.clock.today()))},
     }),
-    values: ({criterion, item}) => ({opportunity: gapsOf(criterion).join(' · '), ownerId: item.ownerId}),
-    check: ({dueOn}) => (dueOn && dueOn < deps.clock.today() ? [problemAt('dueOn', 'pmqa.problem.dayPast')] : []),
+    values: ({standing, criterion, item}) => ({
+      opportunity: gapsOf(standing, criterion).join(' · '),
+      ownerId: item.ownerId,
+    }),
+    check: ({dueOn}, {duty}) =>
+      dueOn && dueOn < fiscalYearStart(duty.fiscalYear) ? [problemAt('dueOn', 'pmqa.problem.beforeYear')] : [],
     run: (tx, {item}, input) => planGap(tx, item.id, input),
   })
   router.get(pmqaItemPath(':id', 'print'), async (ctx) => {
-    const {standing, criterion, duty, t} = await opened(ctx, deps, 'read')
+    const {standing, criterion, t} = await opened(ctx, deps, 'read')
     // Nobody signs a single item, and it must fit on two pages. The whole report prints the doubt.
-    const notes = doubtNotes(duty, t).map(({text, href}) => ({text, href}))
+    const notes = documentNotes(standing, t).map(({text, href}) => ({text, href}))
     await showDocument(ctx, deps, 'duties/pmqa/print', itemDocument(standing, criterion), notes)
   })
 }

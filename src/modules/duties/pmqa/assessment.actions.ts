@@ -21,6 +21,7 @@ import {assignItems, finishItem, whileOpen} from '../item/item.actions.ts'
 import {assessments, staffOf, standingNow} from './pmqa.store.ts'
 import {type Profile, pmqaMatter, type Stage} from './pmqa.ts'
 import {formatScore, highestScore, type Level} from './score.ts'
+import type {TypedTotals} from './score-basis.ts'
 import {scoresOf} from './standing.ts'
 
 const thai = translator('th')
@@ -29,6 +30,7 @@ const thai = translator('th')
 const takenAt = {
   profile: ['profile', 'drafting'],
   owners: ['profile', 'drafting'],
+  score: ['drafting', 'reviewed', 'approved', 'submitted', 'assessed', 'plan-running'],
   review: ['drafting'],
   'from-paper': ['drafting'],
   correction: ['submitted', 'assessed', 'plan-running'],
@@ -90,15 +92,15 @@ export async function review(
   input: Omit<Routing, 'route'>,
   earlier?: Input<typeof approvalFields>,
 ) {
-  const {row, marks, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
+  const {row, marks, basis, own, asked, wrong} = await begun(tx, dutyId, 'review', version)
   if (wrong.length > 0) throw invalidField('', 'pmqa.wrongList', {places: wrong.join(', ')})
   for (const {item, complete} of asked) if (complete && item.state === 'open') await finishItem(tx, item.id)
   const reviewed = {
     state: 'reviewed',
     reviewedOn: earlier ? null : proposalDay(tx, input),
-    marks: JSON.stringify(marks),
+    marks: JSON.stringify({...marks, basis, ownTotals: row.ownTotals}),
   } as const
-  await assessments.change(tx, row, reviewed, 'pmqa-reviewed', {after: {overall: formatScore(own.overall)}})
+  await assessments.change(tx, row, reviewed, 'pmqa-reviewed', own ? {after: {overall: formatScore(own.overall)}} : {})
   if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
   return propose(tx, deps, {matter: pmqaMatter, subjectId: dutyId, ...input, route: null, earlier})
 }
@@ -127,16 +129,38 @@ export async function recordSubmission(tx: Tx, dutyId: string, version: number |
   await assessments.change(tx, row, {state: 'submitted', submittedOn}, 'pmqa-submitted')
 }
 
+/** Records, corrects or removes the self-assessment's score from the system of ก.พ.ร. A signed document stays as it is. */
+export async function recordScore(tx: Tx, dutyId: string, version: number | null, totals: TypedTotals | null) {
+  const {row} = await begun(tx, dutyId, 'score', version)
+  await assessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
+}
+
 /** `scores`: hundredths by code. An item that is left out was confirmed as the office scored it. */
-type Assessed = {assessedOn: Day; assessorNote: string | null; scores: Record<string, number>}
+type Assessed = {
+  assessedOn: Day
+  assessorNote: string | null
+  scores: Record<string, number>
+  totals?: TypedTotals | null
+}
 
 export async function recordAssessor(tx: Tx, dutyId: string, version: number | null, input: Assessed) {
-  const {row, marks} = await begun(tx, dutyId, 'assessor', version)
-  const {scores, ...details} = input
+  const {row, marks, computed} = await begun(tx, dutyId, 'assessor', version)
+  const {scores, totals = null, ...details} = input
   assertBetween(tx, 'assessedOn', details.assessedOn, row.submittedOn)
-  const changes = {...details, state: 'assessed', assessorScores: JSON.stringify(scores)} as const
-  const overall = formatScore(scoresOf(marks, scores).overall)
-  await assessments.change(tx, row, changes, 'pmqa-assessed', {after: {overall}})
+  const changes = {
+    ...details,
+    state: 'assessed',
+    assessorScores: JSON.stringify(scores),
+    assessorTotals: totals && JSON.stringify(totals),
+  } as const
+  const result = totals ?? (computed && scoresOf(marks, scores))
+  await assessments.change(
+    tx,
+    row,
+    changes,
+    'pmqa-assessed',
+    result ? {after: {overall: formatScore(result.overall)}} : {},
+  )
 }
 
 /** The targets of an indicator that can be this score: not those of a percentage. */
@@ -144,10 +168,12 @@ export const scoreRange = (levels: readonly Level[]) => ({above: 100, most: high
 
 /** Reports the score that counts as the indicator's result for the year. */
 export async function reportScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
-  const {row, duty, marks, final, assessed} = await begun(tx, dutyId, 'indicator', version)
-  const overall = formatScore(final.overall)
-  const note = thai(assessed ? 'pmqa.source.assessor' : 'pmqa.source.own', {year: duty.fiscalYear})
-  const result = {hundredths: final.overall, note}
+  const {row, duty, marks, official, assessed} = await begun(tx, dutyId, 'indicator', version)
+  if (!official) throw conflict('pmqa.problem.noScore')
+  const overall = formatScore(official.overall)
+  const ownSource = official.origin === 'typed' ? 'pmqa.source.typed' : 'pmqa.source.own'
+  const note = thai(assessed ? 'pmqa.source.assessor' : ownSource, {year: duty.fiscalYear})
+  const result = {hundredths: official.overall, note}
   const indicator = await reportYearlyResult(tx, {...duty, ...scoreRange(marks.levels)}, indicatorId, result)
   await assessments.change(tx, row, {indicatorId}, 'pmqa-reported', {after: {indicator, overall}})
 }
@@ -193,7 +219,12 @@ export async function correctDays(tx: Tx, dutyId: string, version: number, input
   if (assessedOn) assertBetween(tx, 'assessedOn', assessedOn, submittedOn)
   const firstSubmittedOn = input.firstSubmittedOn ?? row.firstSubmittedOn
   if (input.firstSubmittedOn) assertBetween(tx, 'firstSubmittedOn', input.firstSubmittedOn, null)
-  const unassessed = {state: submittedOn ? 'submitted' : 'approved', assessorNote: null, assessorScores: null} as const
+  const unassessed = {
+    state: submittedOn ? 'submitted' : 'approved',
+    assessorNote: null,
+    assessorScores: null,
+    assessorTotals: null,
+  } as const
   await assessments.change(
     tx,
     row,

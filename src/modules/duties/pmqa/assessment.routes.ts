@@ -2,29 +2,40 @@ import type {Deps, Translate} from '#core'
 import {approvalFields, proposedOnField, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
-import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {ownerOptions, possibleOwners} from '../item/owner.store.ts'
-import {doubtNotes, doubtOf} from '../list/doubt.ts'
+import {doubtOf} from '../list/doubt.ts'
 import {openedYear} from '../year/opened.ts'
 import {
   amend,
   correctDays,
   handOutCategories,
   recordAssessor,
+  recordScore,
   recordSubmission,
   reportScore,
   review,
   type Step,
   writeProfile,
 } from './assessment.actions.ts'
-import {assessorFields, ownerRows, profileFields, scoreRows} from './pmqa.fields.ts'
+import {
+  assessorFields,
+  ownerRows,
+  profileFields,
+  scoreRows,
+  toTypedTotals,
+  totalsFields,
+  totalsValues,
+  validateTotals,
+} from './pmqa.fields.ts'
 import {indicatorsFor, notice} from './pmqa.page.ts'
 import {pmqaDocument} from './pmqa.paper.ts'
 import {staffOf, standingNow} from './pmqa.store.ts'
 import {hasReached, pmqaMatter, pmqaYearPath, profileParts} from './pmqa.ts'
 import {formatScore} from './score.ts'
-import {evidenceWarnings, warningsOf} from './warnings.ts'
+import type {Totals} from './score-basis.ts'
+import {documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
 
 async function opened(ctx: Ctx, deps: Deps, action: 'read' | 'edit') {
   const reading = await openedYear(ctx, deps, action, 'pmqa')
@@ -48,6 +59,10 @@ const step = (name: Step, lead?: (year: Opened) => Promise<Values> | Values) => 
   },
   model: (year: Opened, shown: ShownForm) => withNotes(year, shown),
 })
+
+const scoreOrMissing = (totals: Totals | null, t: Translate) =>
+  totals ? formatScore(totals.overall) : t('pmqa.notRecorded')
+
 type Values = Record<string, string | number>
 
 /** Who has all items of the category with this number, if that is one person. */
@@ -103,7 +118,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
       return handOutCategories(tx, year.duty.id, new Map(changed))
     },
   })
-  const reviewStep = step('review', ({own}) => ({score: formatScore(own.overall)}))
+  const reviewStep = step('review', ({own, t}) => ({score: scoreOrMissing(own, t)}))
   form('review', {
     ...reviewStep,
     async page(year, t) {
@@ -119,7 +134,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty}, input, {version}) => review(tx, deps, duty.id, version, input),
   })
   form('from-paper', {
-    ...step('from-paper', ({own}) => ({score: formatScore(own.overall)})),
+    ...step('from-paper', ({own, t}) => ({score: scoreOrMissing(own, t)})),
     fields: approvalFields,
     widgets: ({duty}, t, ctx) => offerSigners(deps, 'pmqa-approved')(duty, t, ctx),
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
@@ -140,7 +155,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     }),
     values: ({assessment}) => assessment,
     follows: async (db, {duty}, t) => [
-      {label: t('duty.field.overall'), value: formatScore((await standingNow(db, duty)).final.overall)},
+      {label: t('duty.field.overall'), value: scoreOrMissing((await standingNow(db, duty)).final, t)},
     ],
     run: (tx, {duty}, input, {version}) => correctDays(tx, duty.id, version, input),
     flash: 'dutyItem.said',
@@ -156,10 +171,19 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     values: ({assessment}) => ({submittedOn: assessment?.submittedOn ?? deps.clock.today()}),
     run: (tx, {duty}, {submittedOn}, {version}) => recordSubmission(tx, duty.id, version, submittedOn),
   })
+  form('score', {
+    ...step('score'),
+    fields: totalsFields(),
+    adapt: totalsFields,
+    values: ({assessment}) => totalsValues(assessment?.ownTotals),
+    check: validateTotals,
+    run: (tx, {duty}, input, {version}) => recordScore(tx, duty.id, version, toTypedTotals(input)),
+  })
   form('assessor', {
     ...step('assessor'),
     fields: assessorFields,
-    adapt: (year) => ({scores: scoreRows(year)}),
+    adapt: (year) => ({...totalsFields(year), scores: scoreRows(year)}),
+    check: validateTotals,
     values({assessment, marks}) {
       const stored = new Map(Object.entries<number>(JSON.parse(assessment?.assessorScores ?? '{}')))
       const scores = marks.items.map(({code}, at) => {
@@ -167,19 +191,28 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
         return [`score-${at + 1}`, score === undefined ? null : formatScore(score)]
       })
       const assessedOn = assessment?.assessedOn ?? deps.clock.today()
-      return {assessedOn, assessorNote: assessment?.assessorNote, ...Object.fromEntries(scores)}
+      return {
+        assessedOn,
+        assessorNote: assessment?.assessorNote,
+        ...totalsValues(assessment?.assessorTotals),
+        ...Object.fromEntries(scores),
+      }
     },
-    run(tx, {duty, marks}, {scores: rows, ...input}, {version}) {
+    run(tx, {duty, marks}, {scores: rows, overall, categories, ...input}, {version}) {
       const scores = marks.items.flatMap(({code}, at) => {
         const score = rows[at]?.score ?? null
         return score === null ? [] : [[code, score] as const]
       })
-      return recordAssessor(tx, duty.id, version, {...input, scores: Object.fromEntries(scores)})
+      return recordAssessor(tx, duty.id, version, {
+        ...input,
+        totals: toTypedTotals({overall, categories}),
+        scores: Object.fromEntries(scores),
+      })
     },
   })
   const indicatorField = (ids: string[]) => field.custom({kind: 'radios', label: 'duty.field.indicator'}, choice(ids))
   form('indicator', {
-    ...step('indicator', ({final}) => ({score: formatScore(final.overall)})),
+    ...step('indicator', ({official, t}) => ({score: scoreOrMissing(official, t)})),
     async load(ctx: Ctx) {
       const year = await opened(ctx, deps, 'edit')
       return {...year, indicators: await indicatorsFor(deps, year, year.t)}
@@ -203,8 +236,9 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     run: (tx, {duty}, {indicatorId}, {version}) => reportScore(tx, duty.id, version, indicatorId),
   })
   router.get(pmqaYearPath(':id', 'print'), async (ctx) => {
-    const {duty, stage} = await opened(ctx, deps, 'read')
-    const options = {drafting: !hasReached(stage, 'approved'), since: doubtNotes(duty, translatorFor(ctx))}
+    const year = await opened(ctx, deps, 'read')
+    const {duty, stage, t} = year
+    const options = {drafting: !hasReached(stage, 'approved'), since: documentNotes(year, t)}
     await showIssued(ctx, deps, pmqaDocument, duty.id, options)
   })
 }

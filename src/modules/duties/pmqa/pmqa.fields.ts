@@ -2,10 +2,11 @@
 import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {optionalDecimal} from '#modules/performance'
-import {field, type Option} from '#web'
-import {optionalChoice, optionalText} from '#web/fields'
+import {field, type Input, type Option} from '#web'
+import {optionalChoice, optionalText, problemAt} from '#web/fields'
 import {type Profile, profileParts} from './pmqa.ts'
 import {formatScore, highestScore} from './score.ts'
+import {parseTypedTotals, type TypedTotals} from './score-basis.ts'
 import type {Criterion, Standing} from './standing.ts'
 
 export const profileFields = Object.fromEntries(
@@ -27,21 +28,64 @@ export const ownerRows = (categories: readonly string[], options: readonly Optio
   })
 
 /** A row for each item, in the order of the list. */
-export const scoreRows = (year?: Pick<Standing, 'marks' | 'own'>) =>
+export const scoreRows = (year?: Pick<Standing, 'marks' | 'computed'>) =>
   field.rows({
     keys: numbersOf(year?.marks.items ?? []),
     nameOf: (_, number) => `score-${number}`,
     fieldsOf(key) {
       const {code = '', title = ''} = year?.marks.items[Number(key) - 1] ?? {}
-      const values = {code, title, score: formatScore(year?.own.items.get(code) ?? 0)}
-      const widget = {kind: 'number', label: 'pmqa.itemNamed', help: 'pmqa.help.score', values, optional: true} as const
+      const values = {code, title, score: formatScore(year?.computed?.items.get(code) ?? 0)}
+      const widget = {
+        kind: 'number',
+        label: 'pmqa.itemNamed',
+        ...(year?.computed && {help: 'pmqa.help.score'}),
+        values,
+        optional: true,
+      } as const
       const max = year ? highestScore(year.marks.levels) : 0
       return {score: field.custom(widget, optionalDecimal({places: 2, min: 0, max}))}
     },
   })
 
+/** The overall score and the categories' scores, as the system of ก.พ.ร. shows them. */
+export function totalsFields(year?: Pick<Standing, 'marks'>) {
+  const {categories = [], levels = []} = year?.marks ?? {}
+  const schema = optionalDecimal({places: 2, min: 0, max: highestScore(levels)})
+  const widget = {kind: 'number', optional: true} as const
+  return {
+    overall: field.custom({...widget, label: 'duty.field.overall', help: 'pmqa.help.overall'}, schema),
+    categories: field.rows({
+      keys: numbersOf(categories),
+      nameOf: (_, number) => `category-${number}`,
+      fieldsOf(key) {
+        const values = {number: Number(key), title: categories[Number(key) - 1] ?? ''}
+        return {score: field.custom({...widget, label: 'pmqa.categoryNamed', values}, schema)}
+      },
+    }),
+  }
+}
+type TotalsInput = Input<ReturnType<typeof totalsFields>>
+
+export const validateTotals = ({overall, categories}: Partial<TotalsInput>) =>
+  overall === null && categories?.some(({score}) => score !== null) ? [problemAt('overall', 'form.required')] : []
+
+export function toTypedTotals({overall, categories}: TotalsInput): TypedTotals | null {
+  const scores = categories.flatMap(({key, score}) => (score === null ? [] : [[key, score]]))
+  return overall === null ? null : {overall, categories: Object.fromEntries(scores)}
+}
+
+export function totalsValues(json: string | null | undefined) {
+  const totals = parseTypedTotals(json)
+  const categories = [...(totals?.categories ?? [])].map(([number, score]) => [
+    `category-${number}`,
+    formatScore(score),
+  ])
+  return {overall: totals && formatScore(totals.overall), ...Object.fromEntries(categories)}
+}
+
 export const assessorFields = {
   assessedOn: field.actDay(),
+  ...totalsFields(),
   assessorNote: field.textarea(4000, {optional: true}),
   scores: scoreRows(),
 }

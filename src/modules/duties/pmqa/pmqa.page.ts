@@ -15,6 +15,7 @@ import {profileBlocks, scoreTable} from './pmqa.paper.ts'
 import {standingNow, twoYears} from './pmqa.store.ts'
 import {answerParts, hasReached, type Profile, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
 import {asIndicator, formatScore, isShut} from './score.ts'
+import {describeBasis} from './score-basis.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
 import {warningsOf} from './warnings.ts'
 
@@ -25,8 +26,10 @@ export const notice = (texts: string[]) =>
     : null
 
 /** The check points to meet next: those of the lowest level that is not complete. */
-export const gapsOf = ({checks}: Criterion): string[] =>
-  checks.map((level) => level.flatMap(({point, by}) => (by ? [] : [point]))).find(({length}) => length > 0) ?? []
+export const gapsOf = ({computed}: Standing, {checks}: Criterion): string[] =>
+  (computed ? checks : [])
+    .map((level) => level.flatMap(({point, by}) => (by ? [] : [point])))
+    .find(({length}) => length > 0) ?? []
 
 function pathOf({stage, assessment: row}: Standing, {t, lang}: Reading) {
   const days = [row?.profileUpdatedOn, null, row?.reviewedOn, row?.approvedOn, row?.submittedOn, row?.assessedOn]
@@ -52,10 +55,10 @@ async function reportedOf(now: Standing, {deps, t}: Reading) {
   if (!canTake('indicator', now.stage)) return {fact: [], waits: false, possible: false}
   const {all, chosen, notYet} = await indicatorsFor(deps, now, t)
   const result = chosen?.hundredths == null ? null : {...chosen, score: formatScore(chosen.hundredths)}
-  const same = result?.hundredths === now.final.overall
+  const same = result?.hundredths === now.final?.overall
   const note = result ? t(same ? 'pmqa.reported' : 'pmqa.reportedOther', {score: result.score}) : notYet
   const value = result?.name ?? t(all.length > 0 ? 'pmqa.unreported' : 'pmqa.noIndicator')
-  const possible = !notYet && (result ? [result] : all).some(({sentOn}) => sentOn === null)
+  const possible = now.official !== null && !notYet && (result ? [result] : all).some(({sentOn}) => sentOn === null)
   return {fact: [{label: t('duty.field.indicator'), value, id: result?.id, note}], waits: possible && !same, possible}
 }
 
@@ -69,7 +72,7 @@ async function year(reading: Reading): Promise<Section> {
   const {deps, duty, may, t, caller} = reading
   const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
   if (!now) return {}
-  const {stage, asked, own, assessed, final, marks, plan} = now
+  const {stage, asked, computed, assessedItems, final, official, marks, plan} = now
   const [reported, paper, all] = await Promise.all([
     reportedOf(now, reading),
     approvalLinks(reading),
@@ -83,39 +86,46 @@ async function year(reading: Reading): Promise<Section> {
   })
   const step = (name: Step, next: boolean) => (may.keep && canTake(name, stage) ? [link(name, next)] : [])
   const {head, rows} = scoreTable(now, last, t)
-  const indicator = asIndicator(marks.levels, final.overall)
+  const indicator = official && asIndicator(marks.levels, official.overall)
   const closes = new Map(plan.map((item) => [item.id, gapOf(item)]))
   const worths = marks.levels.map(({name, worth}) => `${name} ${worth}`).join(', ')
   const formula = {label: t('dutyList.formula'), value: worths, href: null, note: t('dutyList.formulaNote')}
   const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
   const model = {
     stage,
-    overall: formatScore(final.overall),
+    overall: scoreText(final?.overall),
+    heading: final ? t('pmqa.scoreIs', {score: formatScore(final.overall)}) : t('pmqa.noScore'),
+    basis: describeBasis(now.basis, t),
+    isComputed: computed !== null,
     path: pathOf(now, reading),
     notice: notice(warningsOf(now, t)),
     head: head.slice(1),
     rows: rows.map(([name, ...cells]) => ({name, cells: cells.map((text, at) => ({text, label: head[at + 1]}))})),
     facts: [
-      {
-        label: t('pmqa.asIndicator'),
-        value: indicator === null ? t('pmqa.belowTarget') : formatScore(indicator),
-        href: null,
-        note: t('pmqa.asIndicatorNote', {score: formatScore(final.overall)}),
-      },
-      ...(duty.listEditedOn ? [formula] : []),
+      ...(official
+        ? [
+            {
+              label: t('pmqa.asIndicator'),
+              value: indicator === null ? t('pmqa.belowTarget') : formatScore(indicator),
+              href: null,
+              note: t('pmqa.asIndicatorNote', {score: formatScore(official.overall)}),
+            },
+          ]
+        : []),
+      ...(computed && duty.listEditedOn ? [formula] : []),
       ...reported.fact.map(({id, ...fact}) => ({...fact, href: id && readsAgreement ? indicatorPath(id) : null})),
       ...(now.assessment?.assessorNote
         ? [{label: t('duty.field.assessorNote'), value: now.assessment.assessorNote, href: null, note: null}]
         : []),
     ],
     profile: now.assessment ? blocksModel(profileBlocks(now.assessment, t)) : null,
-    isAssessed: assessed !== null,
+    isAssessed: assessedItems.size > 0,
     items: asked.map((each) => ({
       name: `${each.item.code} ${each.item.title}`,
       href: itemPath(each.item.id),
-      own: scoreText(own.items.get(each.item.code)),
-      assessor: scoreText(assessed?.items.get(each.item.code)),
-      gaps: gapsOf(each).join(' · '),
+      own: scoreText(computed?.items.get(each.item.code)),
+      assessor: scoreText(assessedItems.get(each.item.code)),
+      gaps: gapsOf(now, each).join(' · '),
       planned: [...closes.values()].includes(each.item.code),
       plan: may.keep ? pmqaItemPath(each.item.id, 'gap') : null,
     })),
@@ -133,6 +143,7 @@ async function year(reading: Reading): Promise<Section> {
     ),
     ...step('review', now.incomplete.length === 0),
     ...step('submission', stage === 'approved'),
+    ...step('score', !official && hasReached(stage, 'submitted')),
     ...step('assessor', stage === 'submitted'),
     ...(reported.possible ? step('indicator', reported.waits) : []),
     ...step('amendment', false),
@@ -163,21 +174,25 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
   if (!now || !criterion) return {}
   const score = (label: string, value: number | undefined) =>
     value === undefined ? [] : [{label, value: formatScore(value), href: null, note: null}]
-  const before = last && hasReached(last.stage, 'approved') ? last.final.items.get(row.code) : undefined
+  const before =
+    last && last.basis.kind !== 'unconfirmed' && hasReached(last.stage, 'approved')
+      ? (last.assessedItems.get(row.code) ?? last.computed?.items.get(row.code))
+      : undefined
   const ties: (keyof Profile)[] = JSON.parse(criterion.answer?.ties ?? '[]')
   const actions = now.plan.filter((each) => gapOf(each) === row.code && can(caller.ability, 'read', itemSubject, each))
   const model = {
-    score: scoreText(now.own.items.get(row.code)),
+    score: scoreText(now.computed?.items.get(row.code)),
     notice: notice(now.pastGate.includes(row.code) ? [t('pmqa.pastGate', {codes: row.code})] : []),
     texts: [
       ...answerParts.map((part) => ({label: t(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? null})),
       ...ties.map((part) => ({label: t('pmqa.tied', {part}), text: now.assessment?.[part] ?? null})),
     ],
-    levels: levelsShown(now, criterion, t),
+    levels: now.computed ? levelsShown(now, criterion, t) : [],
+    basis: describeBasis(now.basis, t),
     source: duty.listSource,
     facts: [
-      ...score(t('pmqa.own'), now.own.items.get(row.code)),
-      ...score(t('pmqa.byAssessor'), now.assessed?.items.get(row.code)),
+      ...score(t('pmqa.own'), now.computed?.items.get(row.code)),
+      ...score(t('pmqa.byAssessor'), now.assessedItems.get(row.code)),
       ...score(t('pmqa.ofYear', {year: duty.fiscalYear - 1}), before),
       ...actions.map(({id, title, state}) => ({
         label: t('pmqa.plan'),

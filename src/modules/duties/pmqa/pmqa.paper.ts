@@ -17,7 +17,6 @@ import {type DocumentTemplate, shippedBody} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
-import {doubtNotes} from '../list/doubt.ts'
 import {decided, reopenApproval, review} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
 import {
@@ -30,27 +29,34 @@ import {
   type Staff,
 } from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
+import {describeBasis, parseTypedTotals, type Totals} from './score-basis.ts'
 import type {Criterion, Standing} from './standing.ts'
-import {evidenceWarnings, warningsOf} from './warnings.ts'
+import {documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
 
 const thai = translator('th')
 
 const bandName = ({marks}: Standing, overall: number, t: Translate): string =>
   bandOf(marks.levels, overall)?.name ?? t('pmqa.belowBands')
 
+/** Returns a column's heading, which says so if the scores were typed or rest on unconfirmed check points. */
+const withOrigin = (label: string, {origin}: Totals, t: Translate): string =>
+  origin === 'confirmed' ? label : t(origin === 'typed' ? 'pmqa.origin.typed' : 'pmqa.origin.unconfirmed', {label})
+
 /** By category and overall: the office's own score, the assessor's once there is one, and last year's final one. */
-export function scoreTable(now: Standing, last: Standing | undefined, t: Translate) {
+export function scoreTable(now: Standing, last: Standing | undefined, t: Translate, namesOrigin = true) {
   const before = last && hasReached(last.stage, 'approved') ? last : undefined
   const columns = [
     {label: t('pmqa.own'), of: now, scores: now.own},
-    ...(now.assessed ? [{label: t('pmqa.byAssessor'), of: now, scores: now.assessed}] : []),
+    {label: t('pmqa.byAssessor'), of: now, scores: now.assessed},
     ...(before ? [{label: t('pmqa.ofYear', {year: before.duty.fiscalYear}), of: before, scores: before.final}] : []),
-  ]
+  ].flatMap(({label, of, scores}) =>
+    scores ? {label: namesOrigin ? withOrigin(label, scores, t) : label, of, scores} : [],
+  )
   const scoreText = (score: number | undefined) => (score === undefined ? '-' : formatScore(score))
   return {
     head: [t('pmqa.category'), ...columns.map(({label}) => label)],
     rows: [
-      ...now.marks.categories.map((name, at) => [
+      ...(columns.some(({scores}) => scores.categories.size > 0) ? now.marks.categories : []).map((name, at) => [
         `${at + 1} ${name}`,
         ...columns.map(({scores}) => scoreText(scores.categories.get(at + 1))),
       ]),
@@ -63,7 +69,11 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
 /** Nothing is told before the governor has approved it. */
 export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await twoYears(db, provinceId, fiscalYear)
-  return now && hasReached(now.stage, 'approved') ? [{table: scoreTable(now, last, t)}] : null
+  if (!now?.final || !hasReached(now.stage, 'approved')) return null
+  return [
+    {table: scoreTable(now, last, t)},
+    ...(now.final.origin === 'typed' ? [] : [{text: describeBasis(now.basis, t)}]),
+  ]
 }
 
 export function profileBlocks(row: AssessmentTable | undefined, t: Translate): Block[] {
@@ -88,13 +98,13 @@ function evidenceLine({evidence}: Criterion): string {
     : all
 }
 
-function itemSheet({marks, own}: Standing, criterion: Criterion, evidence = evidenceLine(criterion)) {
+function itemSheet({marks, computed}: Standing, criterion: Criterion, evidence = evidenceLine(criterion)) {
   const {code, title} = criterion.item
-  const counts = marks.items.find((item) => item.code === code)?.counts ?? []
+  const counts = (computed && marks.items.find((item) => item.code === code)?.counts) ?? []
   const ties: string[] = JSON.parse(criterion.answer?.ties ?? '[]')
   return {
     name: `${code} ${title}`,
-    score: formatScore(own.items.get(code) ?? 0),
+    score: computed && formatScore(computed.items.get(code) ?? 0),
     levels: counts.map(({done, all}, at) => `${marks.levels[at]?.name} ${done}/${all}`).join(', '),
     texts: answerParts.map((part) => ({label: thai(`pmqa.part.${part}`), text: criterion.answer?.[part] ?? '-'})),
     ties: ties.map((part) => thai(`duty.field.${part}`)).join(', '),
@@ -113,18 +123,31 @@ export const itemDocument = (standing: Standing, criterion: Criterion) => ({
   items: [itemSheet(standing, criterion)],
 })
 
+/** What an earlier release has proposed must keep reading as it was frozen. */
+const isEarlierReview = ({assessment, marks}: Standing) => Boolean(assessment?.marks) && !marks.basis
+
+/** The document shows the score that was reviewed, whatever was typed afterwards. */
+function reviewedScoreBlocks(now: Standing): Block[] {
+  const own = now.assessment?.marks ? (parseTypedTotals(now.marks.ownTotals) ?? now.computed) : now.own
+  if (!own) return []
+  const namesOrigin = !isEarlierReview(now)
+  const table = scoreTable({...now, own, assessed: null}, undefined, thai, namesOrigin)
+  return [
+    {heading: thai('pmqa.scores'), table, ...(namesOrigin && now.computed && {text: describeBasis(now.basis, thai)})},
+  ]
+}
+
 async function drawDocument(deps: Deps, db: Reader, id: string) {
   const now = await standingById(db, id)
   const {unitId} = now.duty
   const {unit: province} = await officeNames(deps, db, unitId)
   const [request] = hasReached(now.stage, 'reviewed') ? await decisionsOf(db, dutySubject, id) : []
   const frozen = request && namesOf(request)
-  const scores = {heading: thai('pmqa.scores'), table: scoreTable({...now, assessed: null}, undefined, thai)}
   const model = {
     title: titleOf(now),
     crumbs: [],
     back: dutyPath(id),
-    front: {province, blocks: blocksModel([scores, ...profileBlocks(now.assessment, thai)])},
+    front: {province, blocks: blocksModel([...reviewedScoreBlocks(now), ...profileBlocks(now.assessment, thai)])},
     items: now.asked.map((criterion) => itemSheet(now, criterion, frozen?.[criterion.item.id])),
   }
   return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
@@ -147,6 +170,11 @@ const thaiBandNames = new Map([
 const shippedRequest = `
   คณะทำงานได้ทบทวนผลการประเมินตนเองตามเกณฑ์ PMQA 4.0 ปีงบประมาณ พ.ศ. {ปีงบประมาณ} แล้ว ได้คะแนนรวม {คะแนนรวม} ระดับ{ระดับ} ดังนี้
   {ตารางคะแนน}
+  {ข้อที่ยังไม่ครบถ้วน}
+  จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ส่งสำนักงาน ก.พ.ร. ต่อไป`
+
+const requestWithoutScore = `
+  คณะทำงานได้ทบทวนคำตอบและหลักฐานของการประเมินตนเองตามเกณฑ์ PMQA 4.0 ปีงบประมาณ พ.ศ. {ปีงบประมาณ} แล้ว
   {ข้อที่ยังไม่ครบถ้วน}
   จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติให้ส่งสำนักงาน ก.พ.ร. ต่อไป`
 
@@ -175,7 +203,7 @@ export const pmqaApproval: ApprovalKind = {
   reopen: reopenApproval,
   async doubt(db, id, t) {
     const standing = await standingById(db, id)
-    const doubts = doubtNotes(standing.duty, t).map((note) => note.text)
+    const doubts = documentNotes(standing, t).map((note) => note.text)
     return [...warningsOf(standing, t), ...evidenceWarnings(standing, t), ...doubts].join(' · ') || undefined
   },
   async requireAuthor(_, db, {ability}, id) {
@@ -195,9 +223,15 @@ export const pmqaApproval: ApprovalKind = {
     if (!now) return null
     // evidence stays open to change, so the titles that the approved document lists are kept with the request
     for (const criterion of now.asked) say(criterion.item.id, evidenceLine(criterion))
-    const {head, rows} = scoreTable(now, last, thai)
+    const {head, rows} = scoreTable(now, last, thai, !isEarlierReview(now))
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
     const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
+    const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+    const request = {unitId, unitName, title: titleOf(now), amount: null, names: usedNames}
+    if (!now.own) {
+      const facts = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
+      return {...request, ...shippedBody({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...facts})}
+    }
     const {overall} = now.own
     const band = bandName(now, overall, thai)
     // A request that was proposed with the level's English name must keep reading as it was frozen.
@@ -213,7 +247,6 @@ export const pmqaApproval: ApprovalKind = {
         ระดับ: (isInThai && thaiBandNames.get(band)) || band,
       },
     })
-    const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    return {unitId, unitName, title: titleOf(now), amount: null, ...body, names: usedNames}
+    return {...request, ...body}
   },
 }

@@ -5,9 +5,18 @@ import {dutyById, dutyOfYear} from '../duty.store.ts'
 import {type DutyTable, dutySubject, itemSubject} from '../duty.ts'
 import type {Claims, Staff} from './pmqa.ts'
 import {formatScore} from './score.ts'
+import type {TypedTotals} from './score-basis.ts'
 import {type Standing, standingOf} from './standing.ts'
 
 const thai = translator('th')
+
+function describeTotals(json: string): string[] {
+  const {overall, categories}: TypedTotals = JSON.parse(json)
+  return [
+    formatScore(overall),
+    ...Object.entries(categories).map(([number, score]) => `${thai('pmqa.category')} ${number}: ${formatScore(score)}`),
+  ]
+}
 
 export const assessments = withEvents('pmqaAssessment', {
   subject: dutySubject,
@@ -15,6 +24,8 @@ export const assessments = withEvents('pmqaAssessment', {
   event: 'duties.duty',
   say: {
     staff: (json) => (JSON.parse(json) as Staff[]).reduce((all, {count}) => all + count, 0),
+    ownTotals: describeTotals,
+    assessorTotals: describeTotals,
     assessorScores: (json) =>
       Object.entries<number>(JSON.parse(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
   },

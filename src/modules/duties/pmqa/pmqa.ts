@@ -51,6 +51,9 @@ export type AssessmentTable = OfYear &
     assessedOn: Day | null
     /** JSON: hundredths by code, of the items that the assessor scored otherwise. */
     assessorScores: string | null
+    /** JSON: the `TypedTotals` of the self-assessment and of the assessor. */
+    ownTotals: string | null
+    assessorTotals: string | null
     assessorNote: string | null
     /** The indicator of the province's agreement to which the score was reported. */
     indicatorId: string | null

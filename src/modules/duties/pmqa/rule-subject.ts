@@ -15,6 +15,11 @@ export const pmqaRuleSubject: RuleSubject = {
       fiscalYearEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นปีงบประมาณ', en: 'last day of the fiscal year'}},
       profileUpdatedOn: {type: 'date', label: {th: 'วันที่ปรับปรุงลักษณะสำคัญขององค์การ', en: 'day the profile was updated'}},
       itemsIncomplete: {type: 'int', label: {th: 'จำนวนข้อที่ขาดคำตอบหรือหลักฐาน', en: 'items without answer or evidence'}},
+      isComputed: {
+        type: 'flag',
+        absent: true,
+        label: {th: 'คะแนนคำนวณจากจุดตรวจที่ยืนยันแล้ว', en: 'the score is computed from confirmed check points'},
+      },
       itemsScoredPastGate: {type: 'int', label: {th: 'จำนวนข้อที่คะแนนเกินขั้นที่ผ่าน', en: 'items scored past their gate'}},
       meanOfCategories: {type: 'number', label: {th: 'ค่าเฉลี่ยของทุกหมวด', en: 'mean of the categories'}},
       overall: {type: 'number', label: {th: 'คะแนนรวม', en: 'overall score'}},
@@ -26,7 +31,7 @@ export const pmqaRuleSubject: RuleSubject = {
   keeper: 'hr-head',
   async facts({db}, which) {
     const all = await standingsOf(db, await yearsToJudge(db, which))
-    return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, final}) => ({
+    return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, official}) => ({
       id: duty.id,
       unitId: duty.unitId,
       label: dutyName(duty),
@@ -35,8 +40,12 @@ export const pmqaRuleSubject: RuleSubject = {
         profileUpdatedOn: assessment?.profileUpdatedOn ?? null,
         itemsIncomplete: incomplete.length,
         itemsScoredPastGate: pastGate.length,
-        meanOfCategories: (assessed ?? supported).overall / 100,
-        overall: final.overall / 100,
+        isComputed: official?.origin === 'confirmed',
+        // A typed overall score is the mean that the system of ก.พ.ร. has worked out.
+        meanOfCategories: official
+          ? (official.origin === 'typed' ? official : (assessed ?? supported)).overall / 100
+          : undefined,
+        overall: official ? official.overall / 100 : undefined,
         submittedOn: assessment?.submittedOn ?? null,
       },
     }))

@@ -3,6 +3,7 @@ import {z} from 'zod'
 import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
 import {type AnswerTable, type AssessmentTable, answerParts, type Claims, type Stage} from './pmqa.ts'
 import {type Count, exact, hundredths, itemScore, type Level, totalsOf} from './score.ts'
+import {findScoreBasis, parseTypedTotals, type ScoreBasis, type Totals} from './score-basis.ts'
 
 const labels = z.string().trim().min(1).max(500)
 const whole = z.int().min(0).max(10_000)
@@ -30,6 +31,9 @@ export type Marks = {
   categories: string[]
   levels: Level[]
   items: {code: string; title: string; category: number; counts: Count[]}[]
+  /** The review freezes these two. Reviews of earlier releases have neither. */
+  basis?: ScoreBasis
+  ownTotals?: string | null
 }
 
 /** `given`: hundredths by code, which stand in place of what the check points give. */
@@ -67,6 +71,30 @@ function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof
 
 export type Criterion = ReturnType<typeof criterionOf>
 
+/** Chooses between typed and computed scores. A score from the system of ก.พ.ร. prevails over a computed one. */
+function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: AssessmentTable | undefined) {
+  const assessorScores: Record<string, number> = JSON.parse(assessment?.assessorScores ?? '{}')
+  const computed = origin === 'typed' ? null : {...scoresOf(marks), origin}
+  const recomputed = computed && assessment?.assessorScores ? {...scoresOf(marks, assessorScores), origin} : null
+  const typed = parseTypedTotals(assessment?.ownTotals)
+  const isRescored = origin === 'confirmed' && Object.keys(assessorScores).length > 0
+  const own: Totals | null = typed ?? computed
+  const assessed: Totals | null =
+    parseTypedTotals(assessment?.assessorTotals) ?? (typed && !isRescored ? null : recomputed)
+  const final = assessed ?? own
+  return {
+    /** What the check points give. It is null in a year that does not use them. */
+    computed,
+    own,
+    assessed,
+    assessedItems: recomputed?.items ?? new Map(Object.entries(assessorScores)),
+    /** The score that the pages show. */
+    final,
+    /** The score that rules and agreements may use. */
+    official: final?.origin === 'unconfirmed' ? null : final,
+  }
+}
+
 /** `wrong`: the places at which the year's list does not say what scoring needs. */
 export function standingOf(duty: DutyTable, rows: Rows) {
   const {categories, levels} = formulaOf(duty)
@@ -85,16 +113,17 @@ export function standingOf(duty: DutyTable, rows: Rows) {
   const plan = rows.items.filter(gapOf)
   const stored = assessment?.state ?? 'profile'
   const stage: Stage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
-  const own = scoresOf(marks)
+  const basis = findScoreBasis(duty, assessment?.marks ? marks : null)
+  const scores = chooseScores(marks, basis, assessment)
   const supported = scoresOf(now)
-  const assessed = assessment?.assessorScores ? scoresOf(marks, JSON.parse(assessment.assessorScores)) : null
   return {
-    ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, own, supported, assessed},
+    ...{duty, assessment, stage, asked: criteria, wrong, plan, marks, basis, supported},
     levels,
-    /** The score that counts. */
-    final: assessed ?? own,
+    ...scores,
     /** Codes of items whose reviewed score is more than their check points give by now. */
-    pastGate: [...own.items].flatMap(([code, score]) => (score > (supported.items.get(code) ?? 0) ? [code] : [])),
+    pastGate: [...(scores.computed?.items ?? [])].flatMap(([code, score]) =>
+      score > (supported.items.get(code) ?? 0) ? [code] : [],
+    ),
     incomplete: criteria.flatMap(({item, complete}) => (complete ? [] : [item.code])),
   }
 }

@@ -1,5 +1,9 @@
 // What the working group and the signers of a self-assessment are warned of.
-import type {Translate} from '#core'
+import {type Translate, translator} from '#core'
+import type {Note} from '#services/documents'
+import {doubtNotes} from '../list/doubt.ts'
+import {formatScore} from './score.ts'
+import {describeBasis} from './score-basis.ts'
 import type {Standing} from './standing.ts'
 
 /** Returns the warnings about the year's list and its scoring. */
@@ -11,7 +15,18 @@ export function warningsOf({wrong, pastGate}: Standing, t: Translate): string[] 
 }
 
 /** Returns a warning about the items whose check points were claimed without evidence. */
-export function evidenceWarnings({asked: criteria}: Standing, t: Translate): string[] {
+export function evidenceWarnings({asked: criteria, computed}: Standing, t: Translate): string[] {
+  if (!computed) return []
   const unproven = criteria.filter(({checks}) => checks.flat().some(({claimed, by}) => claimed && !by))
   return unproven.length > 0 ? [t('pmqa.unproven', {codes: unproven.map(({item}) => item.code).join(', ')})] : []
+}
+
+/** Returns the notes beside a document: doubts about its list and its score, and a score that was typed after the review. */
+export function documentNotes({duty, basis, assessment, marks, own}: Standing, t: Translate): Note[] {
+  const notes = doubtNotes(duty, t)
+  if (basis.kind === 'unconfirmed')
+    notes.push({text: describeBasis(basis, t), href: null, forSigner: describeBasis(basis, translator('th'))})
+  if (own && assessment?.marks && assessment.ownTotals !== (marks.ownTotals ?? null))
+    notes.push({text: t('pmqa.scoredSince', {score: formatScore(own.overall)}), href: null})
+  return notes
 }

@@ -75,7 +75,12 @@ export async function takeOverList(tx: Tx, deps: Deps, id: string, seen: string)
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', null))
   const list: List = listFor(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
-  await duties.change(tx, duty, {...list.head, listEditedOn: null}, 'relisted')
+  await duties.change(
+    tx,
+    duty,
+    {...list.head, listEditedOn: null, listConfirmedOn: null, listConfirmedByName: null},
+    'relisted',
+  )
   await applyDifferences(tx, duty, differences(await itemsOf(tx.db, id), list.items))
 }
 

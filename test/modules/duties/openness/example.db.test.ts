@@ -27,6 +27,6 @@ test('the example’s agreement has last year’s score of PMQA, and takes this 
   const deps = await seeded(t, exampleProvince)
   const [now, last] = await twoYears(deps.db, (await provinceUnit(deps.db)) ?? '', 2570)
   if (!now || !last) return t.fail('two years')
-  t.like(await indicatorsFor(deps, last, translator('th')), {chosen: {hundredths: last.own.overall}, notYet: null})
+  t.like(await indicatorsFor(deps, last, translator('th')), {chosen: {hundredths: last.own?.overall}, notYet: null})
   t.regex(String((await indicatorsFor(deps, now, translator('th'))).notYet), /30 มิ\.ย\. 2570/)
 })

@@ -1,0 +1,172 @@
+// The ethics plan and the yearly report as documents that the governor signs.
+import {type Reader, translator} from '#core'
+import {notFound} from '#lib'
+import {
+  type ApprovalKind,
+  cell,
+  contentOf,
+  type DocumentBlock,
+  drawRequest,
+  heading,
+  holderName,
+  lines,
+  nameLine,
+  officeNames,
+  postOf,
+  shownDocument,
+  stepsOf,
+} from '#services/approvals'
+import {type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
+import type {Block} from '#services/live-pages'
+import {fiscalYearStart} from '#thai'
+import {duties, dutyById} from '../duty.store.ts'
+import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
+import {sheetOf} from '../evidence/live.ts'
+import {whileOpen} from '../item/item.actions.ts'
+import {readDocumentState} from './document-state.ts'
+import {ethicsYearOf, setApprovedRequest} from './ethics.store.ts'
+import {type DocumentKind, ethicsDocuments} from './ethics.ts'
+import {drawPlanTable} from './plan.ts'
+import {ethicsReport} from './report.ts'
+
+const thai = translator('th')
+
+const shippedWording = {
+  plan: `
+    จังหวัดกำหนดแผนการส่งเสริมจริยธรรม ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} โดยมี{หน่วยงานรับผิดชอบ} เป็นผู้รับผิดชอบ ดังนี้
+    {กิจกรรมตามแผน}`,
+  report: `
+    จังหวัดขอรายงานผลการดำเนินงานด้านจริยธรรม ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ดังนี้
+    {ผลการดำเนินงาน}`,
+}
+
+const toDocumentBlocks = ({heading: title, text, table}: Block): DocumentBlock[] => [
+  ...(title ? [heading(title)] : []),
+  ...lines(text ?? null),
+  ...(table
+    ? [{kind: 'table' as const, head: table.head.map(cell), rows: table.rows.map((row) => row.map(cell))}]
+    : []),
+]
+
+/** Programs read the report's JSON as the blocks of a live page, with one block for each heading. */
+function toPageBlocks(blocks: readonly DocumentBlock[]): Block[] {
+  const sections: Block[] = []
+  for (const block of blocks) {
+    const section = (block.kind !== 'heading' && sections.pop()) || {}
+    if (block.kind === 'heading') section.heading = block.text
+    if (block.kind === 'text') section.text = section.text ? `${section.text}\n${block.text}` : block.text
+    if (block.kind === 'table') {
+      const [head = [], ...rows] = [block.head, ...block.rows].map((row) => row.map(({text}) => text))
+      section.table = {head, rows}
+    }
+    sections.push(section)
+  }
+  return sections
+}
+
+async function drawContent(
+  db: Reader,
+  {id, unitId, fiscalYear}: DutyTable,
+  kind: DocumentKind,
+): Promise<Record<string, DocumentBlock[]>> {
+  if (kind === 'plan') return {กิจกรรมตามแผน: toDocumentBlocks({table: await drawPlanTable(db, id, thai)})}
+  // The report covers the whole year, and follows the office's latest statement of when its records begin.
+  const blocks = await ethicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
+  return {ผลการดำเนินงาน: (blocks ?? []).flatMap(toDocumentBlocks)}
+}
+
+const authorCheck =
+  (kind: DocumentKind): RequireAuthor =>
+  async (_, db, {ability}, id) => {
+    const duty = await duties.require(db, ability, id, 'edit')
+    if (duty.kind !== 'ethics' || duty.destroyedOn) throw notFound()
+    const isDraft = !duty.closedOn && (await readDocumentState(db, id, kind)).state === 'draft'
+    const record = {subject: dutySubject, subjectId: id, unitId: duty.unitId}
+    return {record, href: dutyPath(id), stage: isDraft ? 'draft' : 'frozen'}
+  }
+
+const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
+  name: ethicsDocuments[kind].matter,
+  view: 'duties/ethics/document',
+  async draw(deps, db, id) {
+    const {unitId, fiscalYear} = await dutyById(db, id)
+    const {state, request} = await readDocumentState(db, id, kind)
+    const body = request ? contentOf(request) : (await drawRequest(db, ethicsApprovals[kind], id))?.document
+    if (!body) return null
+    const signed =
+      request && state === 'approved'
+        ? (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
+        : null
+    const head = {unitId, fiscalYear, title: ethicsDocuments[kind].title, back: dutyPath(id)}
+    const model = {
+      ...(await sheetOf(deps, db, head, toPageBlocks(body.blocks))),
+      document: shownDocument(body),
+      signedOn: signed?.signedOn ?? null,
+      signature: signed?.signature
+        ? JSON.parse(signed.signature)
+        : [
+            nameLine(await holderName(deps, db, 'governor', unitId)),
+            postOf('governor', await officeNames(deps, db, unitId)),
+          ],
+    }
+    return {model, named: []}
+  },
+  requireAuthor: authorCheck(kind),
+  unkept: async () => [],
+})
+
+export const ethicsTemplates = {plan: defineTemplate('plan'), report: defineTemplate('report')}
+
+const governor = {office: 'governor', kind: 'decision'} as const
+
+function defineApproval(kind: DocumentKind): ApprovalKind {
+  const {matter, title, label} = ethicsDocuments[kind]
+  return {
+    label,
+    subject: dutySubject,
+    routes: [
+      {
+        id: 'head-of-office',
+        label: 'ethics.route.head',
+        steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+      },
+      {id: 'governor', label: 'ethics.route.governor', steps: [governor]},
+    ],
+    href: dutyPath,
+    covers: `ร่าง${title}`,
+    printed: ethicsTemplates[kind],
+    requireAuthor: authorCheck(kind),
+    async draw(db, id) {
+      const year = await ethicsYearOf(db, id)
+      if (!year) return null
+      const duty = await dutyById(db, id)
+      const {unitId, fiscalYear} = duty
+      const body = shippedBody({
+        kind: matter,
+        unitId,
+        shipped: shippedWording[kind],
+        required: await drawContent(db, duty, kind),
+        optional: {ปีงบประมาณ: String(fiscalYear), หน่วยงานรับผิดชอบ: year.responsible},
+      })
+      return {
+        unitId,
+        unitName: year.responsible,
+        title: `${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`,
+        amount: null,
+        ...body,
+      }
+    },
+    earliestDay: async (db, id) =>
+      kind === 'report' ? fiscalYearStart((await dutyById(db, id)).fiscalYear + 1) : null,
+    async ended(tx, id, {state, decisionId}) {
+      await duties.locked(tx, id, null)
+      if (state === 'approved') await setApprovedRequest(tx, id, kind, decisionId)
+    },
+    async reopen(tx, id) {
+      whileOpen(await duties.locked(tx, id, null))
+      await setApprovedRequest(tx, id, kind, null)
+    },
+  }
+}
+
+export const ethicsApprovals = {plan: defineApproval('plan'), report: defineApproval('report')}

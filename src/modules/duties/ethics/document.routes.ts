@@ -1,0 +1,61 @@
+// The print pages of the ethics plan and the yearly report, and the forms of their approval.
+import type {Deps, Translate} from '#core'
+import {approvalFields, differencesOf, proposalFor, requestDocumentName} from '#services/approvals'
+import {draftCallout, showIssued} from '#services/documents'
+import {offerSigners} from '#services/from-paper'
+import {type Ctx, queryOf, type Routes} from '#web'
+import {dutyForms, reasonFields} from '../forms.ts'
+import {type OpenedYear, openedYear} from '../year/opened.ts'
+import {amendDocument, findProposalObstacle, proposeDocument} from './document.actions.ts'
+import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
+import {readDocumentState} from './document-state.ts'
+import {ethicsYearOf} from './ethics.store.ts'
+import {type DocumentKind, ethicsDocuments, ethicsYearPath} from './ethics.ts'
+
+export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentKind): void {
+  const {matter, act} = ethicsDocuments[kind]
+  const form = dutyForms(router, deps, 'duty')
+  const printPath = (id: string) => `${ethicsYearPath(id)}/${kind}`
+  async function beforeSigning({duty, t}: OpenedYear) {
+    if (duty.closedOn || (await readDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
+    const obstacle = await findProposalObstacle(deps.db, duty, kind, deps.clock.today())
+    if (obstacle) return {tone: 'attention', title: t(obstacle), text: null, items: []}
+    return draftCallout(t, requestDocumentName(matter), duty.id, `${printPath(duty.id)}?draft=yes`)
+  }
+  const step = (name: string) => ({
+    path: `${printPath(':id')}/${name}`,
+    load: (ctx: Ctx) => openedYear(ctx, deps, 'edit', 'ethics'),
+    async page(year: OpenedYear, t: Translate) {
+      const title = t(`ethics.way.${kind}-${name}`)
+      return {title, verb: title, lead: t(`ethics.lead.${name}`), callout: await beforeSigning(year)}
+    },
+  })
+  form('proposal', {
+    ...step('proposal'),
+    ...proposalFor(ethicsApprovals[kind].routes, 'ethics.field'),
+    run: (tx, {duty}, input) => proposeDocument(tx, deps, duty.id, kind, input),
+  })
+  form('from-paper', {
+    ...step('from-paper'),
+    fields: approvalFields,
+    widgets: ({duty}, t, ctx) => offerSigners(deps, act)(duty, t, ctx),
+    run: (tx, {duty}, earlier) => proposeDocument(tx, deps, duty.id, kind, {route: null, note: null, earlier}),
+  })
+  form('amendment', {
+    ...step('amendment'),
+    fields: reasonFields(),
+    run: (tx, {duty}, {reason}) => amendDocument(tx, duty.id, kind, reason),
+  })
+  router.get(printPath(':id'), async (ctx) => {
+    const {duty, t} = await openedYear(ctx, deps, 'read', 'ethics')
+    const {state, request} = await readDocumentState(deps.db, duty.id, kind)
+    // Until its amendment is proposed, a report that was sent is shown as it went out.
+    const showsSent = kind === 'report' && !queryOf(ctx).draft && (await ethicsYearOf(deps.db, duty.id))?.sentOn
+    const hasChanged = request && !duty.closedOn && (await differencesOf(deps, deps.db, request)).length > 0
+    await showIssued(ctx, deps, ethicsTemplates[kind], duty.id, {
+      drafting: state === 'proposed' || (state === 'draft' && !showsSent),
+      isProposed: state === 'proposed',
+      since: hasChanged ? [{text: t('ethics.changedSince'), href: null}] : [],
+    })
+  })
+}

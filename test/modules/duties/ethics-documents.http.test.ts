@@ -1,0 +1,119 @@
+import test, {type ExecutionContext} from 'ava'
+import {wordingPath} from '#services/documents/paths.ts'
+import {dutyOffice} from '../../support/duties/duties.ts'
+import {formOf, panelOf} from '../../support/duties/pmqa.ts'
+import {sent} from '../../support/performance/agreements.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+
+async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
+  const office = await dutyOffice(t)
+  const {deps, hr} = office
+  const duty = await office.year('ethics', fiscalYear)
+  const governor = await office.as('governor')
+  const at = `/duties/ethics/years/${duty.id}`
+  const send = (name: string, fields = {}) => sent(t, hr, `${at}/${name}`, fields)
+  const planned = {kind: 'training', title: 'อบรมตามแผน', plannedOn: `1/8/${fiscalYear}`}
+  async function plan(title: string) {
+    await send('planned', {...planned, title})
+    const rows = deps.db.selectFrom('ethicsPlannedActivity').select('id').where('title', '=', title)
+    return (await rows.executeTakeFirstOrThrow()).id
+  }
+  async function decide(outcome = 'approve') {
+    const {id, version} = await deps.db
+      .selectFrom('decision')
+      .selectAll()
+      .where('state', '=', 'open')
+      .executeTakeFirstOrThrow()
+    const answer = {outcome, version: String(version), words: 'ตามนี้', returnTo: '0'}
+    return (await governor.post(`/decisions/${id}/signature`, answer)).status
+  }
+  await send('responsible', {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+  const plannedId = await plan(planned.title)
+  const printed = async (name: string) => (await hr.getJson(`${at}/${name}`)).text
+  return {...office, duty, governor, at, send, plan, planned, plannedId, decide, printed}
+}
+
+const activity = {kind: 'training', title: 'อบรมที่จัดจริง', heldOn: '9/8/2569', staff: '40', citizens: '0'}
+
+test('a plan takes future activities, and is frozen from its proposal until it is returned or amended', async (t) => {
+  const {hr, at, send, plan, planned, plannedId, decide, printed} = await ethicsOffice(t, 2570)
+  const refusals = async () => [
+    (await hr.post(`${at}/planned`, planned)).status,
+    (await hr.post(`${at}/planned/${plannedId}`, {remove: 'yes', version: '1'})).status,
+    (await hr.post(`${at}/plan/proposal`, {})).status,
+  ]
+  t.is((await hr.post(`${at}/report/proposal`, {})).status, 409, 'the year is not over')
+  await send('plan/proposal')
+  t.deepEqual(await refusals(), [409, 409, 409])
+  await decide('return')
+  await plan('เสวนา')
+  await send('plan/proposal')
+  await decide()
+  t.deepEqual(await refusals(), [409, 409, 409])
+  await send('plan/amendment', {reason: 'ปรับกิจกรรม'})
+  await send(`planned/${plannedId}`, {remove: 'yes', version: '1'})
+  await send('plan/proposal')
+  await decide()
+  t.notRegex(await printed('plan'), /อบรมตามแผน/)
+  t.regex(await printed('plan?edition=1'), /อบรมตามแผน/)
+})
+
+test('the report counts a planned activity as held only when that was recorded', async (t) => {
+  const {hr, at, send, plan, plannedId, printed} = await ethicsOffice(t)
+  await send(`planned/${await plan('เสวนา')}/outcome`, {notHeldReason: 'อุทกภัย', version: '1'})
+  await plan('นิทรรศการ')
+  t.regex(await printed('report'), /ดำเนินการแล้ว 0 /)
+  t.is((await hr.post(`${at}/activity`, {...activity, plannedId: 'other'})).status, 422)
+  await send('activity', {...activity, plannedId})
+  t.regex(await printed('report'), /3 กิจกรรม ดำเนินการแล้ว 1 .*เมื่อ 9 ส.ค. 2569.*อุทกภัย.*ยังไม่มีบันทึกผล/)
+  await send(`planned/${plannedId}`, {remove: 'yes', version: '1'})
+  t.regex(await printed('report'), /อบรมที่จัดจริง.*2 กิจกรรม ดำเนินการแล้ว 0 /)
+})
+
+test('a report is not signed on screen after its records have changed, and is sent as it was signed', async (t) => {
+  const {hr, at, send, decide, printed} = await ethicsOffice(t)
+  t.is((await hr.post(`${at}/report/proposal`, {proposedOn: '30/9/2569'})).status, 422)
+  const {location} = await hr.post(`${at}/report/proposal`, {proposedOn: '1/10/2569'})
+  await send('activity', activity)
+  t.is(await decide(), 409)
+  await sent(t, hr, `${location}/update`, {})
+  t.is(await decide(), 303)
+  const signed = await printed('report')
+  await send('activity', {...activity, title: 'ลืมบันทึก'})
+  t.is((await hr.post(`${at}/sending`, {sentOn: '14/1/2570', letter: '1'})).status, 422)
+  await send('sending', {sentOn: '15/1/2570', letter: '1'})
+  t.is(await printed('report'), signed)
+  t.regex((await hr.get(`${at}/report`)).text, /ต่างจากฉบับที่ลงนาม/)
+})
+
+for (const kind of ['plan', 'report']) {
+  test(`the ${kind} is signed in the office's wording, and has a Word file`, async (t) => {
+    const {hr, governor, duty, at, send, decide, printed} = await ethicsOffice(t)
+    const editor = wordingPath(`ethics-${kind}-request`, duty.id)
+    const {fields, version} = await formOf(hr, editor)
+    await sent(t, hr, editor, {wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`, version: String(version)})
+    await send(`${kind}/proposal`)
+    t.is(await decide(), 303)
+    t.regex(await printed(kind), new RegExp(`ถ้อยคำของจังหวัด.*${governor.caller.actor.name}`))
+    t.true((await hr.get(`${at}/${kind}?as=word`)).text.startsWith('PK'))
+    await send(`${kind}/amendment`, {reason: 'แก้ถ้อยคำ'})
+  })
+
+  test(`a ${kind} from paper is corrected and withdrawn without touching the other document`, async (t) => {
+    const {deps, hr, governor, duty, at, printed} = await ethicsOffice(t)
+    const other = kind === 'plan' ? 'report' : 'plan'
+    const paper = {doneOn: '20/10/2569', signer: governor.caller.actor.name}
+    for (const each of [kind, other]) t.is((await sendWithScan(hr, `${at}/${each}/from-paper`, paper)).status, 303)
+    const entries = deps.db.selectFrom('paperRecord').select('id').where('act', '=', `ethics-${kind}-approved`)
+    const entry = `/recorded-later/${(await entries.executeTakeFirstOrThrow()).id}`
+    await sent(t, hr, `${entry}/correction`, {...paper, doneOn: '21/10/2569', reason: 'พิมพ์ผิด', version: '1'})
+    t.regex(await printed(kind), /2026-10-21/)
+    await sent(t, hr, `${entry}/withdrawal`, {reason: 'ผิดปี', version: '2'})
+    const {documents} = await panelOf(hr, duty.address)
+    t.like(
+      Object.groupBy(documents, (each: {kind: string}) => each.kind),
+      {[kind]: [{state: 'draft'}], [other]: [{state: 'approved'}]},
+    )
+    t.is((await hr.get(duty.address)).status, 200)
+  })
+}

@@ -1,0 +1,99 @@
+import test, {type ExecutionContext} from 'ava'
+import {drawLive} from '#modules/duties/evidence/live.ts'
+import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
+import {panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
+
+async function unconfirmedYear(t: ExecutionContext) {
+  const office = await pmqaOffice(t, 2570, {isConfirmed: false})
+  const {deps, hr, year, province} = office
+  return {
+    ...office,
+    panel: () => panelOf(hr, year.address),
+    facts: async () => (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts,
+    document: async () => (await hr.getJson(`${year.address}/pmqa/print`)).text,
+    livePage: async () =>
+      JSON.stringify(await drawLive(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})),
+  }
+}
+
+test('check points and computed scores appear only once the office has confirmed the list', async (t) => {
+  const {hr, year, answer, confirmList, panel} = await unconfirmedYear(t)
+  const {address} = await answer('1.1', [])
+  const itemPages = ['', '/pmqa/answer', '/pmqa/gap', '/pmqa/print'].map((page) => address + page)
+  const yearPages = ['', '/pmqa/review', '/pmqa/from-paper', '/pmqa/assessor', '/pmqa/print'].map(
+    (page) => year.address + page,
+  )
+  for (const isConfirmed of [false, true]) {
+    if (isConfirmed) await confirmList()
+    for (const path of [...itemPages, ...yearPages]) {
+      const {status, text} = await hr.get(path)
+      t.is(status, 200, path)
+      t.is(/ผู้บริหารกำหนดวิสัยทัศน์|[ >]0\.00/.test(text), isConfirmed, path)
+    }
+  }
+  t.regex((await panel()).basis, new RegExp(`${hr.caller.actor.name}.*15 ม.ค. 2570`))
+})
+
+test('an answer keeps its check points while they are hidden', async (t) => {
+  const {hr, year, answer, post, confirmList} = await pmqaOffice(t)
+  const {address} = await answer('1.1', [0, 1])
+  await post(hr, `${year.address}/source`, {source: ''})
+  t.is((await post(hr, `${address}/pmqa/answer`, texts)).status, 303)
+  t.is((await panelOf(hr, address)).score, null)
+  await confirmList()
+  t.is((await panelOf(hr, address)).score, '300.00')
+})
+
+test('a score that arrives after the submission is typed and corrected, and the signed document stays', async (t) => {
+  const {deps, hr, year, step, decide, panel, facts, document, livePage, confirmList} = await unconfirmedYear(t)
+  await step('review')
+  t.notRegex((await deps.db.selectFrom('decision').select('content').executeTakeFirstOrThrow()).content, /0\.00/)
+  await decide('approve')
+  await step('submission', {submittedOn: '15/1/2570'})
+  await confirmList()
+  const signed = await document()
+  t.like(await facts(), {overall: undefined, isComputed: false})
+  t.is(await livePage(), 'null')
+  const refused = await hr.postJson(`${year.address}/pmqa/score`, {overall: '500.01', 'category-2': 'มาก'})
+  t.deepEqual(Object.keys(refused.json().error.fields), ['overall', 'category-2'])
+  await step('score', {overall: '241.5'})
+  await step('score', {overall: '421.5', 'category-2': '410'})
+  t.regex(await livePage(), /410\.00.*421\.50/)
+  await step('assessor', {assessedOn: '15/1/2570', 'score-1': '280'})
+  t.like(await facts(), {overall: 421.5})
+  await step('assessor', {assessedOn: '15/1/2570', overall: '399.99'})
+  t.like(await facts(), {overall: 399.99})
+  await step('correction', {submittedOn: '15/1/2570', reason: 'ยังไม่ได้ผลตรวจ'})
+  t.is((await panel()).overall, '421.50')
+  t.is(await document(), signed)
+})
+
+test('a score that is typed before the review is in the signed document', async (t) => {
+  const {step, decide, document} = await unconfirmedYear(t)
+  await step('score', {overall: '421.5'})
+  await step('review')
+  await decide('approve')
+  t.regex(await document(), /421\.50/)
+})
+
+test('a score that an earlier release computed from the shipped list says so and is not official', async (t) => {
+  const {deps, hr, year, answer, step, decide, post, confirmList, panel, facts, livePage} = await unconfirmedYear(t)
+  await confirmList()
+  await answer('1.1', [0, 1])
+  await step('review')
+  await decide('approve')
+  await post(hr, `${year.address}/source`, {source: ''})
+  t.like(await facts(), {overall: 10.71})
+  const {marks} = await deps.db.selectFrom('pmqaAssessment').select('marks').executeTakeFirstOrThrow()
+  const {categories, levels, items} = JSON.parse(marks ?? '')
+  await deps.db
+    .updateTable('pmqaAssessment')
+    .set({marks: JSON.stringify({categories, levels, items})})
+    .execute()
+  t.is((await panel()).overall, '10.71')
+  for (const text of [(await panel()).basis, await livePage(), (await hr.get(`${year.address}/pmqa/print`)).text])
+    t.regex(text, /ไม่ใช่คะแนนทางการ/)
+  t.like(await facts(), {overall: undefined})
+  await step('score', {overall: '350'})
+  t.like(await facts(), {overall: 350})
+})
