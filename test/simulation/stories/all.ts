@@ -3,11 +3,13 @@ import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
 import {complaint} from './complaint.ts'
+import {ethics} from './ethics.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
+import {pmqa} from './pmqa.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -34,6 +36,8 @@ export const stories: Record<string, Entry> = {
   'summer audit': {story: audit('06-10', '07-20', '09-01')},
   'annual report': {story: annualReport},
   agreements: {story: agreements},
+  ethics: {story: ethics},
+  pmqa: {story: pmqa},
   complaint: {story: complaint},
   operating: {story: operating},
 }

@@ -1,0 +1,21 @@
+// The deadline and the figures of the yearly report on ethics (facts EC-02 and EC-03).
+import {dayIn} from './days.ts'
+import type {Duty} from './records.ts'
+
+export const ethicsReportDuty = (year: number): Duty => ({
+  rule: 'civil-service/ethics-report-in-october',
+  dueOn: dayIn(year + 1, '10-31'),
+})
+
+/** `staff` is the attendance of an activity that took place. */
+export type Activity = {title: string; isPlanned: boolean; staff?: number}
+
+export function expectedReport(activities: Activity[]) {
+  const carriedOut = activities.filter(({staff}) => staff !== undefined)
+  const countPlanned = (some: Activity[]) => some.filter(({isPlanned}) => isPlanned).length
+  return {
+    attendance: Object.fromEntries(carriedOut.map(({title, staff}) => [title, staff])),
+    planned: countPlanned(activities),
+    done: countPlanned(carriedOut),
+  }
+}

@@ -1,0 +1,97 @@
+// A year of ethics: a signed plan, activities that are held, cancelled or forgotten, and the report after 30 September.
+import type {Dice} from '../dice.ts'
+import {dayIn, printed, typed} from '../model/days.ts'
+import {type Activity, ethicsReportDuty, expectedReport} from '../model/ethics.ts'
+import {firstYear, type Office, type Steps, type Story, workDayAfter} from '../office.ts'
+
+/** `page` is the year's page, and `forms` is the address under which its forms and documents are. */
+type Year = {year: number; page: string; forms: string; activities: Activity[]}
+type Block = {heading: string; text: string | null; table: {rows: string[][]} | null}
+
+const programme = [
+  {date: '12-10', kind: 'clean-thailand', title: 'วันต่อต้านคอร์รัปชัน'},
+  {date: '03-10', kind: 'training', title: 'อบรมข้าราชการใหม่'},
+  {date: '09-20', kind: 'activity', title: 'ยกย่องข้าราชการต้นแบบ'},
+]
+
+async function* approve(office: Office, document: string, says: string[]): Steps {
+  const request = await office.propose('hr', document, {proposedOn: office.typedToday})
+  yield workDayAfter(office.today)
+  await office.sign('governor', request)
+  await office.file('hr', document, [...says, office.model.holder('governor').name, printed(office.today)])
+}
+
+async function* followPlan(office: Office, dice: Dice, {year, page, forms, activities}: Year): Steps {
+  for (const {date, ...fields} of programme)
+    await office.post('officer', `${forms}/planned`, {...fields, plannedOn: typed(dayIn(year, date))})
+  if (dice.chance(0.5)) {
+    await office.sign('governor', await office.propose('hr', `${forms}/plan`, {proposedOn: office.typedToday}))
+    await office.post('hr', `${forms}/plan/amendment`, {reason: 'เพิ่มกิจกรรม'})
+    const title = 'เสวนาผลประโยชน์ทับซ้อน'
+    await office.post('officer', `${forms}/planned`, {kind: 'activity', title, plannedOn: typed(dayIn(year, '09-30'))})
+    activities.push({title, isPlanned: true})
+    office.note('amended ethics plan')
+  }
+  yield* approve(
+    office,
+    `${forms}/plan`,
+    [...programme, ...activities].map(({title}) => title),
+  )
+  const {plan} = (await office.read('officer', page)).sections.main[0].model
+  for (const [at, {date, title}] of programme.entries()) {
+    yield dayIn(year, date)
+    const [carriedOut, notHeld] = plan[at].links
+    const activity: Activity = {title, isPlanned: true}
+    activities.push(activity)
+    if (dice.chance(0.6)) {
+      activity.staff = dice.between(20, 400)
+      await office.fill('officer', carriedOut.href, {heldOn: office.typedToday, staff: String(activity.staff)})
+    } else if (dice.chance(0.5)) await office.fill('officer', notHeld.href, {notHeldReason: 'ไม่ได้รับงบประมาณ'})
+  }
+}
+
+async function readReport(office: Office, forms: string) {
+  const {blocks}: {blocks: Block[]} = await office.read('hr', `${forms}/report`)
+  const section = (title: string) => blocks.find(({heading}) => heading === title)
+  const [planned = 0, done = 0] = section('ผลการดำเนินงานเทียบกับแผน')?.text?.match(/\d+/g)?.map(Number) ?? []
+  const rows = section('กิจกรรมและการฝึกอบรม')?.table?.rows ?? []
+  return {attendance: Object.fromEntries(rows.map(([, title, , staff]) => [title, Number(staff)])), planned, done}
+}
+
+/** Plays the year whose report is due in `dueYear`. The year of the founding is nearly over, so it gets no plan. */
+export const ethics: Story = async function* (office, dice, dueYear) {
+  const year = dueYear - 1
+  const duty = office.model.owe(ethicsReportDuty(year))
+  yield dayIn(year, '11-10')
+  const page = await office.post('hr', '/duties/years/new', {kind: 'ethics', fiscalYear: String(year), copy: 'yes'})
+  const forms = page.replace('/years', '/ethics/years')
+  const order = {namedBy: `คำสั่งจังหวัด ที่ 12/${year}`, namedOn: office.typedToday}
+  await office.fill('hr', `${forms}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล', ...order})
+  const activities: Activity[] = []
+  if (year >= firstYear) yield* followPlan(office, dice, {year, page, forms, activities})
+
+  yield dayIn(dueYear, dice.pick(['10-01', '10-10', '10-10', '10-20']))
+  // An activity outside the plan is entered only when the report is written.
+  const unplanned = {title: 'บรรยายพิเศษ', isPlanned: false, staff: dice.between(10, 90)}
+  const {title, staff} = unplanned
+  await office.post('officer', `${forms}/activity`, {
+    kind: 'training',
+    title,
+    heldOn: typed(dayIn(year, '09-28')),
+    staff: String(staff),
+    citizens: '0',
+  })
+  activities.push(unplanned)
+  yield* approve(
+    office,
+    `${forms}/report`,
+    activities.map((each) => each.title),
+  )
+  await office.fill('hr', `${forms}/sending`, {sentOn: office.typedToday, letter: office.nextLetter()})
+  duty.doneOn = office.today
+  office.figures.set(`ethics report of ${year}`, {
+    read: () => readReport(office, forms),
+    expected: () => expectedReport(activities),
+  })
+  office.note('ethics report')
+}

@@ -1,0 +1,108 @@
+// The PMQA self-assessment: answered in September, submitted in the new fiscal year, and scored weeks afterwards.
+import type {Dice} from '../dice.ts'
+import {dayIn} from '../model/days.ts'
+import {type Answer, type Assessment, expectedOutcomes, expectedScore, submissionDuty} from '../model/pmqa.ts'
+import {firstYear, type Link, type Office, optionsOf, type Story, tableFile, workDayAfter} from '../office.ts'
+
+/** The office's own list is short, because each item costs four requests. */
+const list = [
+  'ข้อ,รายการ,Basic,Advance,Significance',
+  ...['1.1,การนำองค์การ', '1.2,ความโปร่งใส', '2.1,แผนยุทธศาสตร์'].map(
+    (item) => `${item},มีแนวทาง,"ใช้ทั่วถึง\nทบทวนทุกปี",เป็นแบบอย่าง`,
+  ),
+]
+const texts = {approach: 'กำหนดแนวทางร่วมกัน', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
+
+async function answerItems(office: Office, dice: Dice, path: string): Promise<Answer[]> {
+  const answers: Answer[] = []
+  for (const {name, href} of (await office.read('officer', path)).sections.main[0].model.items) {
+    await office.post('officer', `${href}/link`, {
+      title: 'รายงานผล',
+      url: 'https://www.example.org/pmqa',
+      onDay: office.typedToday,
+    })
+    const {fields, version} = (await office.read('officer', `${href}/pmqa/answer`)).form
+    const met: Answer['met'] = [true, dice.chance(0.7), dice.chance(0.7), dice.chance(0.5)]
+    const claims = Object.keys(fields)
+      .filter((field) => field.startsWith('point-'))
+      .map((field, at) => [field, met[at] ? optionsOf(fields[field]).find(Boolean) : ''])
+    await office.post('officer', `${href}/pmqa/answer`, {
+      ...texts,
+      ...Object.fromEntries(claims),
+      done: 'yes',
+      version: String(version),
+    })
+    answers.push({code: name.split(' ')[0], met})
+  }
+  return answers
+}
+
+async function readOutcomes({db}: Office, path: string) {
+  const rows = await db
+    .selectFrom('ruleResult')
+    .select(['ruleId', 'outcome'])
+    .where('subject', '=', 'pmqa-assessment')
+    .where('subjectId', '=', path.slice(-26))
+    .where('outcome', '<>', 'not-applicable')
+    .execute()
+  return Object.fromEntries(rows.map(({ruleId, outcome}) => [ruleId.split('/')[1], outcome]))
+}
+
+/** Plays the assessment that is due in `dueYear`, which is about the year before. */
+export const pmqa: Story = async function* (office, dice, dueYear) {
+  const {model} = office
+  const year = dueYear - 1
+  const duty = model.owe(submissionDuty(year))
+  yield dayIn(year, '09-10')
+  const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
+  if (dueYear === firstYear) await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, tableFile(list)))
+  // The years alternate, so that every run has both kinds of score.
+  const isListConfirmed = year % 2 === 0
+  if (isListConfirmed) await office.fill('hr', `${path}/source`, {source: `แบบประเมินปี ${year}`})
+  await office.fill('hr', `${path}/pmqa/profile`, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
+  const assessment: Assessment = {isListConfirmed, answers: await answerItems(office, dice, path)}
+  office.figures.set(`PMQA score of ${year}`, {
+    read: async () => (await office.read('hr', path)).sections.main[0].model.overall,
+    expected: () => expectedScore(assessment)?.toFixed(2) ?? null,
+  })
+
+  yield dayIn(year, '09-20')
+  await office.fill('hr', `${path}/pmqa/review`, {proposedOn: office.typedToday})
+  const request = (await office.read('hr', path)).otherWays.find(({name}: Link) => name === 'decision').href
+  await office.sign('chief', request, 'agree')
+  model.matters.set(request, {title: 'PMQA', list: '/decisions', owners: () => ['governor']})
+  yield dayIn(dueYear, '10-10')
+  await office.sign('governor', request)
+  await office.file(
+    'hr',
+    `${path}/pmqa/print`,
+    [texts.approach, expectedScore(assessment)?.toFixed(2) ?? texts.outcome],
+    model.people,
+  )
+
+  yield dayIn(dueYear, dice.pick(['10-10', '10-20', '10-20', '11-10']))
+  await office.fill('hr', `${path}/pmqa/submission`, {submittedOn: office.typedToday})
+  duty.doneOn = office.today
+  office.note('PMQA submission')
+  office.figures.set(`PMQA results of ${year}`, {
+    read: () => readOutcomes(office, path),
+    expected: () => expectedOutcomes(assessment),
+  })
+  const throwScore = () => dice.between(30_000, 50_000) / 100
+  // A second entry corrects a mistyped score.
+  for (let entries = isListConfirmed ? 0 : dice.between(1, 2); entries > 0; entries--) {
+    yield workDayAfter(office.today, 2)
+    assessment.typedScore = throwScore()
+    await office.fill('hr', `${path}/pmqa/score`, {overall: String(assessment.typedScore)})
+    office.note('typed PMQA score')
+  }
+  yield dayIn(dueYear, '01-10')
+  if (dice.chance(0.7)) {
+    assessment.assessorScore = throwScore()
+    await office.fill('hr', `${path}/pmqa/assessor`, {
+      assessedOn: office.typedToday,
+      overall: String(assessment.assessorScore),
+    })
+  }
+  await office.fill('hr', `${path}/closing`)
+}
