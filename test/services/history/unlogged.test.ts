@@ -45,7 +45,6 @@ const untold: Reasons = {
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page ethicsActivity.plannedId',
-  'names the request whose approval the event records': 'ethicsYear.planRequestId ethicsYear.reportRequestId',
   'is for who asked and who answered': 'ethicsQuestion.*',
   'is gone when the member withdraws his question': 'itemQuestion.text itemQuestion.answer',
   'is told when the change to the agreement is drafted': 'indicator.targets',
