@@ -45,7 +45,7 @@ const untold: Reasons = {
   'is logged in the history of the recommendation that it names': 'improvementAction.sameAsId',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
-  'is told by its title': 'dutyEvidence.page',
+  'is told by its title': 'dutyEvidence.page ethicsActivity.plannedId',
   'is for who asked and who answered': 'ethicsQuestion.*',
   'is gone when the member withdraws his question': 'itemQuestion.text itemQuestion.answer',
   'is told when the change to the agreement is drafted': 'indicator.targets',

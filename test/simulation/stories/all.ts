@@ -3,19 +3,21 @@ import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
 import {complaint} from './complaint.ts'
+import {control} from './control.ts'
 import {decorations} from './decorations.ts'
 import {development} from './development.ts'
-import {control} from './control.ts'
 import {employees} from './employees.ts'
+import {ethics} from './ethics.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
 import {merger} from './merger.ts'
 import {anonymousComplaints, disclosure} from './openness.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
+import {pmqa} from './pmqa.ts'
+import {postChanges} from './post-changes.ts'
 import {privacy} from './privacy.ts'
 import {riskPlan} from './risk-plan.ts'
-import {postChanges} from './post-changes.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -47,6 +49,8 @@ export const stories: Record<string, Entry> = {
   development: {story: development},
   decorations: {story: decorations, spansYears: true},
   agreements: {story: agreements},
+  ethics: {story: ethics},
+  pmqa: {story: pmqa},
   complaint: {story: complaint},
   control: {story: control, spansYears: true},
   'risk plan': {story: riskPlan, spansYears: true},
