@@ -2,9 +2,10 @@
 import {can, type Reader, rowById} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
+import {findSignatureForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {dutyOfYear} from './duty.store.ts'
-import {type DutyKind, type DutyTable, dutyPath, type ItemTable, itemPath} from './duty.ts'
+import {type DutyKind, type DutyTable, dutyPath, dutySubject, type ItemTable, itemPath} from './duty.ts'
 import {ethicsYearOf} from './ethics/ethics.store.ts'
 import {ethicsYearPath} from './ethics/ethics.ts'
 import {submissionOf} from './office-year.store.ts'
@@ -15,15 +16,16 @@ import {hasReached, pmqaYearPath, type Stage} from './pmqa/pmqa.ts'
 
 type Year = {fiscalYear: number}
 
-const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? dutyPath(id) : `${dutyPath(id)}/reopening`)
+const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? null : `${dutyPath(id)}/reopening`)
 
 /** A year must be opened, or reopened, before any of its forms can be sent. */
 const inOpenYear =
-  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable) => Promise<string>) =>
-  async ({fiscalYear}: Year, _fact: string, {deps: {db}, unitId}: MendContext): Promise<string> => {
-    const duty = await dutyOfYear(db, unitId ?? '', kind, fiscalYear)
+  (kind: DutyKind, findForm: (db: Reader, duty: DutyTable, context: MendContext) => Promise<ResolvingForm>) =>
+  async ({fiscalYear}: Year, _fact: string, context: MendContext): Promise<ResolvingForm> => {
+    const {db} = context.deps
+    const duty = await dutyOfYear(db, context.unitId ?? '', kind, fiscalYear)
     if (!duty) return `${dutyPath('new')}?kind=${kind}&year=${fiscalYear}`
-    return duty.closedOn ? reopeningForm(duty) : findForm(db, duty)
+    return duty.closedOn ? reopeningForm(duty) : findForm(db, duty, context)
   }
 
 export const ethicsReportForm = inOpenYear(
@@ -40,7 +42,7 @@ const publicationDateForm = ({id, itemId, url}: Edition) => disclosurePath(itemI
 export const disclosureForm = inOpenYear('openness', async (db, duty) => {
   const {unpublished, latest} = await publicationsOf(db, duty)
   if (unpublished[0]) return publicationForm(unpublished[0])
-  return latest ? publicationDateForm(latest) : dutyPath(duty.id)
+  return latest ? publicationDateForm(latest) : `${dutyPath(duty.id)}/item`
 })
 
 const giftReportForm = inOpenYear('openness', async (db, duty) => {
@@ -60,7 +62,7 @@ export async function giftPolicyForm(year: Year, fact: string, context: MendCont
   }
 }
 
-/** A reviewed assessment waits for the governor, so the office has no form to send. */
+/** A reviewed assessment waits for the governor's signature. */
 const submissionSteps: Record<Stage, string | null> = {
   profile: 'profile',
   drafting: 'review',
@@ -71,18 +73,20 @@ const submissionSteps: Record<Stage, string | null> = {
   'plan-running': 'correction',
 }
 
-export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}) => {
+export const pmqaSubmissionForm = inOpenYear('pmqa', async (db, {id}, context) => {
   const step = submissionSteps[(await submissionOf(db, id))?.state ?? 'profile']
-  return step ? pmqaYearPath(id, step) : dutyPath(id)
+  return step ? pmqaYearPath(id, step) : findSignatureForm(dutySubject, id, context)
 })
 
 /** Reviewed answers change only by an amendment. After the assessor's visit, only the assessor's score can be corrected. */
-export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<string> {
+export async function pmqaAssessmentForm(id: string, fact: string, {deps: {db}}: MendContext): Promise<ResolvingForm> {
   const duty = await rowById(db, 'duty', id)
   if (duty?.closedOn) return reopeningForm(duty)
-  if (!duty) return dutyPath(id)
+  if (!duty) return null
   const {stage, official} = await standingNow(db, duty)
-  if (hasReached(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : dutyPath(id)
+  if (hasReached(stage, 'assessed')) return fact === 'overall' ? pmqaYearPath(id, 'assessor') : null
   if (fact === 'overall' && official?.origin !== 'confirmed') return pmqaYearPath(id, 'score')
-  return hasReached(stage, 'reviewed') ? pmqaYearPath(id, 'amendment') : dutyPath(id)
+  return hasReached(stage, 'reviewed')
+    ? pmqaYearPath(id, 'amendment')
+    : pmqaYearPath(id, submissionSteps[stage] ?? 'review')
 }

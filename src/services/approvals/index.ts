@@ -26,6 +26,7 @@ export {assertNoDifferences, changedLines, differencesNotice, differencesOf, mis
 export {type HoldersSought, type OfficeHolder, penHolders} from './holders.ts'
 export {requestsToSign} from './inbox.briefing.ts'
 export {delegatedSignature, letterSignature, signerPostLines} from './letter-signature.ts'
+export {toDocumentBlocks} from './live-blocks.ts'
 export {letterheadOf, officeNames} from './office-names.ts'
 export {recordOnPaper} from './on-paper.actions.ts'
 export {isAuthor, isRequestFor} from './own-requests.store.ts'

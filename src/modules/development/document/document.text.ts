@@ -1,9 +1,8 @@
 // Builds the text of the development plan and of the decorations list from the records of their year.
 import {inBatches, type Reader, translator} from '#core'
 import {directoryOn, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type ApprovalKind, cell, type DocumentBlock, figure, heading, lines, nameFreezer} from '#services/approvals'
+import {type ApprovalKind, nameFreezer, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
-import type {Block} from '#services/live-pages'
 import {fiscalYearEnd} from '#thai'
 import {listedProposals} from '../decoration/decoration.store.ts'
 import {referenceDay} from '../decoration/list.ts'
@@ -12,15 +11,6 @@ import {findDocument, readRequests} from './document.store.ts'
 import {type DocumentKey, documentTitle, planMatter} from './document.ts'
 
 type FreezeName = ReturnType<typeof nameFreezer>['say']
-
-const convertBlocks = (blocks: Block[] = []): DocumentBlock[] =>
-  blocks.flatMap(({heading: title, text = null, table}) => [
-    ...(title ? [heading(title)] : []),
-    ...lines(text),
-    ...(table ? [{kind: 'table' as const, head: table.head.map(cell), rows: table.rows.map(convertRow)}] : []),
-  ])
-
-const convertRow = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? figure(text) : cell(text)))
 
 async function buildPlan(db: Reader, {unitId, matter, year}: DocumentKey, province: string) {
   const sections = await readPlanSections(db, {unitId, fiscalYear: year}, fiscalYearEnd(year), translator('th'))
@@ -35,15 +25,15 @@ async function buildPlan(db: Reader, {unitId, matter, year}: DocumentKey, provin
       {งบประมาณ}
       {เกณฑ์วัดผล}`,
     required: {
-      เป้าหมาย: convertBlocks(sections?.aims),
-      หลักสูตร: convertBlocks(sections?.courses),
-      งบประมาณ: convertBlocks(sections?.budget),
+      เป้าหมาย: toDocumentBlocks(sections?.aims),
+      หลักสูตร: toDocumentBlocks(sections?.courses),
+      งบประมาณ: toDocumentBlocks(sections?.budget),
     },
     optional: {
       จังหวัด: province,
       ปีงบประมาณ: String(year),
-      ความจำเป็น: convertBlocks(sections?.needs),
-      เกณฑ์วัดผล: convertBlocks(sections?.measures),
+      ความจำเป็น: toDocumentBlocks(sections?.needs),
+      เกณฑ์วัดผล: toDocumentBlocks(sections?.measures),
     },
   })
 }
@@ -75,7 +65,7 @@ async function buildList(db: Reader, {unitId, matter, year}: DocumentKey, provin
     shipped: `
       {จังหวัด}เสนอรายชื่อเพื่อขอพระราชทานเครื่องราชอิสริยาภรณ์ ประจำปี พ.ศ. {ปี} จำนวน {จำนวนราย} ราย ดังนี้
       {บัญชีรายชื่อ}`,
-    required: {บัญชีรายชื่อ: convertBlocks([{table}])},
+    required: {บัญชีรายชื่อ: toDocumentBlocks([{table}])},
     optional: {จังหวัด: province, ปี: String(year), จำนวนราย: String(posts.size)},
   })
 }

@@ -3,18 +3,16 @@ import {type Reader, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type ApprovalKind,
-  cell,
   contentOf,
   type DocumentBlock,
   drawRequest,
-  heading,
   holderName,
-  lines,
   nameLine,
   officeNames,
   postOf,
   shownDocument,
   stepsOf,
+  toDocumentBlocks,
 } from '#services/approvals'
 import {type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
 import type {Block} from '#services/live-pages'
@@ -40,14 +38,6 @@ const shippedWording = {
     {ผลการดำเนินงาน}`,
 }
 
-const toDocumentBlocks = ({heading: title, text, table}: Block): DocumentBlock[] => [
-  ...(title ? [heading(title)] : []),
-  ...lines(text ?? null),
-  ...(table
-    ? [{kind: 'table' as const, head: table.head.map(cell), rows: table.rows.map((row) => row.map(cell))}]
-    : []),
-]
-
 /** Programs read the report's JSON as the blocks of a live page, with one block for each heading. */
 function toPageBlocks(blocks: readonly DocumentBlock[]): Block[] {
   const sections: Block[] = []
@@ -69,10 +59,10 @@ async function drawContent(
   {id, unitId, fiscalYear}: DutyTable,
   kind: DocumentKind,
 ): Promise<Record<string, DocumentBlock[]>> {
-  if (kind === 'plan') return {กิจกรรมตามแผน: toDocumentBlocks({table: await drawPlanTable(db, id, thai)})}
+  if (kind === 'plan') return {กิจกรรมตามแผน: toDocumentBlocks([{table: await drawPlanTable(db, id, thai)}])}
   // The report covers the whole year, and follows the office's latest statement of when its records begin.
   const blocks = await ethicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
-  return {ผลการดำเนินงาน: (blocks ?? []).flatMap(toDocumentBlocks)}
+  return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
 }
 
 const authorCheck =
