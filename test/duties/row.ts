@@ -29,6 +29,8 @@ export type DeadlineRow = {
   intakePath?: string
   /** No form corrects the date of the act as this row performs it, and a late result must say so. */
   isDateFinal?: true
+  /** The duty lapses, but an act after the deadline can still be recorded. */
+  isRecordableLate?: true
   /** A known gap: a late result links to a record, and the form that corrects the date is at this path below it. */
   correctionBelowLink?: string
   /** Creates a duty that is not done yet, and leaves the clock on or before its last day. */

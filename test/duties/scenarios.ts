@@ -33,7 +33,7 @@ async function linkedForm(t: ExecutionContext, {owner}: Situation, resultId: str
 }
 
 /** Arranges a duty and checks it on its last day. */
-async function onLastDay(t: ExecutionContext, {rule, arrange}: DeadlineRow) {
+async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRow) {
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)
   const results = await checkedResults(duty, rule)
@@ -45,7 +45,7 @@ async function onLastDay(t: ExecutionContext, {rule, arrange}: DeadlineRow) {
     duty,
     path: `/compliance/results/${result.id}`,
     overdue: lapses ? 'past' : 'open',
-    late: lapses ? 'past' : 'late',
+    late: lapses && !isRecordableLate ? 'past' : 'late',
     form: () => linkedForm(t, duty, result.id),
     state: async (options?: {full: true}) =>
       (await checkedResults(duty, rule, options)).find(({id}) => id === result.id)?.state,

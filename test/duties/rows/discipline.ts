@@ -137,6 +137,7 @@ export const rows: Rows = {
     ),
     {
       rule: 'civil-service/objection-decided',
+      isRecordableLate: true,
       async arrange(t) {
         const {deps, owner, submit} = await paperCase(t, [...inquiry, objection])
         const dueOn = '2026-11-17'
@@ -145,10 +146,7 @@ export const rows: Rows = {
           owner,
           dueOn,
           async perform(doneOn, {href}) {
-            const decision: CaseStep = ['objection-decided', {outcome: 'refused'}]
-            // After the deadline the member is out, and nothing is left to decide.
-            if (doneOn > dueOn) t.is((await submit(decision, doneOn)).status, 409)
-            else await submit(decision, doneOn, href)
+            await submit(['objection-decided', {outcome: 'refused'}], doneOn, href)
           },
         }
       },

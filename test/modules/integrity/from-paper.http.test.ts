@@ -102,7 +102,6 @@ test('an objection that was decided in time on paper puts no member out', async 
   t.regex((await officer.get((await latest('objection')).paper)).text, /วันที่ได้รับแจ้ง.*ผู้ว่าราชการ.*ผู้ถูกคัดค้าน รับทราบ/s)
   t.true((await possible()).includes('objection-decided'))
   const decision = {objection: (await latest('objection')).id, outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '2200/2569'}
-  t.is((await fromPaper('objection-decided', {...decision, onDay: '30/11/2569'})).status, 409)
   t.is((await fromPaper('objection-decided', {...decision, onDay: '16/11/2569'})).status, 303)
   await night()
   t.deepEqual(await opens(lawyer), [true])
@@ -199,7 +198,6 @@ for (const outcome of ['refused', 'upheld'])
     const objection = (await latest('objection')).id
     await take('objection-answered', {objection, onDay: '12/11/2569', words: 'ไม่เคย'})
     const decision = {objection, outcome, words: 'ตามเอกสาร', letter: '2200/2569'}
-    t.is((await fromPaper('objection-decided', {...decision, onDay: '30/11/2569'})).status, 409)
     t.is((await fromPaper('objection-decided', {...decision, onDay: '16/11/2569'})).status, 303)
     await night()
     const steps: {kind: string; state: string}[] = (await page()).steps

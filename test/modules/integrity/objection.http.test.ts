@@ -1,4 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
+import {checkedResults} from '../../duties/scenarios.ts'
+import {tryOut} from '../../support/integrity/docket-corrections.ts'
 import {refusedAt} from '../../support/integrity/dockets.ts'
 import {inquiryOffice} from '../../support/integrity/inquiries.ts'
 
@@ -142,4 +144,24 @@ test('when the only investigator is out, another is ordered', async (t) => {
   t.deepEqual(await next(), ['fact-finding-ordered'])
   await take('fact-finding-ordered', {chair: chair.name})
   t.deepEqual(await opens(lawyer, chair), [false, true])
+})
+
+test('a late refusal from paper leaves the member out, until its date is corrected to one in time', async (t) => {
+  const {deps, object, turnTo, night, send, fromPaper, opens, lawyer, latest, officer} = await posted(t)
+  const decision = {objection: await object('2027-03-22'), outcome: 'refused', words: 'ฟังไม่ขึ้น', letter: '220/2570'}
+  const readState = async () => [
+    (await checkedResults({deps}, 'civil-service/objection-decided'))[0]?.state,
+    ...(await opens(lawyer)),
+  ]
+  turnTo('2027-04-20')
+  await night()
+  t.is((await send('objection-decided', decision)).status, 409)
+  t.is((await fromPaper('objection-decided', {...decision, onDay: '7/4/2570'})).status, 303)
+  t.deepEqual(await readState(), ['late', false])
+  const {facts, correct} = await latest('objection-decided')
+  t.regex(JSON.stringify(facts), /สั่งเมื่อพ้นกำหนด/)
+  await (await tryOut(officer, correct, {onDay: '5/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
+  t.deepEqual(await readState(), ['met', true])
+  await (await tryOut(officer, correct, {onDay: '8/4/2570', reason: 'พิมพ์วันที่ผิด'})).confirm()
+  t.deepEqual(await readState(), ['late', false])
 })

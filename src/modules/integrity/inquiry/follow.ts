@@ -60,7 +60,8 @@ export async function recuse(tx: Tx, at: At, member: Member): Promise<At> {
 /** Takes back what was written for a lapse, once a decision shows that there was none. Other bars on him stay. */
 export async function undoLapse(tx: Tx, at: At, {objectionStepId, upheld}: Details['objection-decided']): Promise<At> {
   const out = within(at, 'member-out').find(({details}) => details.objectionStepId === objectionStepId)
-  if (!out) return at
+  const objection = objectionsOf({...at, who: null}, at.today).find(({step}) => step.id === objectionStepId)
+  if (!out || objection?.state === 'lapsed') return at
   const {id, unitId} = at.docket
   const reason = thai('inquiry.objection.decidedInTime')
   const row = await steps.locked(tx, out.id, null)

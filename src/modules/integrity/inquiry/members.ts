@@ -30,6 +30,8 @@ export type Objection = {
   state: 'open' | 'upheld' | 'refused' | 'lapsed' | 'moot'
   /** The day on which it ceased to be open. */
   endedOn: Day | null
+  /** A decision after the deadline is recorded, but the objection stays lapsed and the member stays out (DP-14). */
+  decision: Step<'objection-decided'> | undefined
 }
 
 export function objectionsOf(of: Of, today: Day): Objection[] {
@@ -38,6 +40,7 @@ export function objectionsOf(of: Of, today: Day): Objection[] {
   return within(inquiry, 'objection').map((step) => ({
     step,
     member: named.findLast(({key}) => key === step.details.memberKey),
+    decision: within(inquiry, 'objection-decided').find(({details}) => details.objectionStepId === step.id),
     ...endOf(inquiry as Inquiry, step, today),
   }))
 }
@@ -46,7 +49,8 @@ function endOf(inquiry: Inquiry, objection: Step<'objection'>, today: Day): Pick
   const {memberKey, decideBy} = objection.details
   const decisions = within(inquiry, 'objection-decided')
   const decided = decisions.find(({details}) => details.objectionStepId === objection.id)
-  if (decided) return {state: decided.details.upheld ? 'upheld' : 'refused', endedOn: decided.onDay}
+  if (decided && decided.onDay <= decideBy)
+    return {state: decided.details.upheld ? 'upheld' : 'refused', endedOn: decided.onDay}
   const others = within(inquiry, 'objection').filter(({details}) => details.memberKey === memberKey)
   const gone = [
     ...within(inquiry, 'member-out').filter(({details}) => details.memberKey === memberKey),
@@ -56,7 +60,7 @@ function endOf(inquiry: Inquiry, objection: Step<'objection'>, today: Day): Pick
     ),
   ].find(({onDay}) => onDay <= decideBy)
   if (gone) return {state: 'moot', endedOn: gone.onDay}
-  return today > decideBy ? {state: 'lapsed', endedOn: addDays(decideBy, 1)} : {state: 'open', endedOn: null}
+  return decided || today > decideBy ? {state: 'lapsed', endedOn: addDays(decideBy, 1)} : {state: 'open', endedOn: null}
 }
 
 /** Its members, also those who rest. One whose objection lapsed is out whether or not a step says so yet. */

@@ -8,7 +8,7 @@ import {lawOf} from '../law.ts'
 import * as ask from '../step/ask.ts'
 import {letterSigners} from '../step/letter-signers.ts'
 import {facts, longDay, thai} from '../step/paper.ts'
-import {type Now, next, possible, stepKind} from '../step/step.ts'
+import {type At, type Now, next, possible, stepKind} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 import {describeOut, followMembers, memberByKey, recuse, undoLapse} from './follow.ts'
 import {grounds, servedSince} from './informing.ts'
@@ -106,6 +106,12 @@ const lapsedAfter = (now: Now) =>
     state === 'lapsed' ? step.details.decideBy : [],
   )
 
+const undecidedLapses = (now: Now) =>
+  objectionsOf({...now, who: null}, now.today).filter(({state, decision}) => state === 'lapsed' && !decision)
+
+/** Mukda proposes no decision after the deadline, but records one that was signed on paper. */
+const decidableObjections = (at: At) => [...openObjections(at), ...(at.fromPaper ? undecidedLapses(at) : [])]
+
 const isAnswered = (now: Now, {step}: Objection) =>
   within(now, 'objection-answered').some(({details}) => details.objectionStepId === step.id)
 
@@ -159,14 +165,14 @@ export const objectionDecided = stepKind({
   by: 'edit',
   signed: true,
   handed: true,
-  when: (now) => next(openObjections(now).length > 0),
-  lapsedAfter,
+  when: (now) => next(openObjections(now).length > 0) || possible(undecidedLapses(now).length > 0),
+  isOnlyFromPaper: (now) => openObjections(now).length === 0,
   letter: 'optional',
   isOrder: true,
   words: 'required',
   own: ['words'],
   asks(at) {
-    const open = openObjections(at)
+    const open = decidableObjections(at)
     const late = open.some(({step}) => step.details.late) ? (['late'] as const) : []
     return {objection: which(at, open), outcome: ask.one(ask.worded('inquiry.outcome', ['upheld', 'refused', ...late]))}
   },
@@ -174,8 +180,15 @@ export const objectionDecided = stepKind({
     if (outcome === 'late' && !objectionById(at, id).step.details.late) refuse('outcome', 'inquiry.problem.notLate')
     return {objectionStepId: id, upheld: outcome === 'upheld'}
   },
+  says(at, {onDay, details}, answers) {
+    const day = objectionById(at, details.objectionStepId).step.details.decideBy
+    const effect = {label: 'inquiry.objection.effect', value: {key: 'inquiry.objection.decidedLate', values: {day}}}
+    return onDay > day ? [...answers, effect] : answers
+  },
   problems: async (at, {details}) =>
-    openObjections(at).some(({step}) => step.id === details.objectionStepId) ? [] : [problem('objection', 'notOpen')],
+    decidableObjections(at).some(({step}) => step.id === details.objectionStepId)
+      ? []
+      : [problem('objection', 'notOpen')],
   async paper(at, {words: wording}, {objection: id, outcome}) {
     const {step, member} = objectionById(at, id)
     const answer = within(at, 'objection-answered').find(({details}) => details.objectionStepId === id)

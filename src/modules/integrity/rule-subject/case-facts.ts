@@ -85,10 +85,10 @@ function currentObjection(whose: Whose, today: Day) {
 }
 
 export function objectionFacts(objection: Objection | undefined) {
-  const {step, state, endedOn = null} = objection ?? {}
+  const {step, state, decision, endedOn = null} = objection ?? {}
   return {
     objectionReceivedOn: dayOf(step),
-    objectionDecidedOn: state === 'upheld' || state === 'refused' ? endedOn : null,
+    objectionDecidedOn: dayOf(decision),
     objectedMemberLeftOn: state === 'moot' ? endedOn : null,
     objectedMemberOut: state === 'upheld' || state === 'lapsed' || state === 'moot',
   }

@@ -66,7 +66,11 @@ function stepForm(now: Case, names: readonly StepName[], needed: 'next' | 'possi
       const when = whenOf(kind, {...now, who})
       if (needed === 'next' ? when !== 'next' : !openOn(kind, {...now, who}, true)) continue
       const href = newStepPath(now.docket.id, kind.kind, who?.id)
-      return offer(now, kind.signed && !when ? withParam(href, 'paper=1') : href, kind.by)
+      return offer(
+        now,
+        kind.signed && (!when || kind.isOnlyFromPaper?.(now)) ? withParam(href, 'paper=1') : href,
+        kind.by,
+      )
     }
   }
   return undefined
@@ -166,8 +170,11 @@ export async function caseResolvingForm(id: string, context: MendContext): Promi
   const found = duty && traceDuty(duty, caseSnapshots(now, now.who)).find(({key}) => key === occurrence)
   if (!found) return null
   const {start, whose} = found
-  // A decision on an objection that was signed in time can still be recorded from paper.
-  if (start.kind === 'objection') return stepForm(now, ['objection-decided'], 'possible') ?? correctionOf(now, start)
+  if (start.kind === 'objection') {
+    const decision = ever(now, 'objection-decided').find(({details}) => details.objectionStepId === start.id)
+    if (decision) return correctionOf(now, decision)
+    return stepForm(now, ['objection-decided'], 'possible') ?? correctionOf(now, start)
+  }
   const then = {...now, steps: whose.steps}
   return correctionOf(now, lateStep(then, clocksOfRule(then, ruleId)) ?? start)
 }

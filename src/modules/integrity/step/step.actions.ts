@@ -74,7 +74,7 @@ export async function takeStep(tx: Tx, deps: Deps, taken: Taken): Promise<string
   const isDated = fromPaper || !kind.signed
   const day = isDated ? typedDay(now, body.onDay) : undefined
   const today = day && whenOf(kind, {...now, today: day}) ? day : openOn(kind, now, isDated && !day)
-  if (!today) throw conflict('docket.problem.notNow')
+  if (!today || (!fromPaper && kind.isOnlyFromPaper?.(now))) throw conflict('docket.problem.notNow')
   if (fromPaper && kind.signed === true && (await pastGovernor(now))) throw conflict('docket.problem.governorConcerned')
   const at = {...now, today, fromPaper}
   const isOvertaken = body.taken && !kind.aside && Number(body.taken) < timesTaken(kind, at)

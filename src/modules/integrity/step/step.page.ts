@@ -38,7 +38,10 @@ export const stepLinksIn = (opened: Opened, today: Day, t: Translate): StepLink[
           kind: kind.kind,
           accusedId,
           label: stepName(opened, kind.kind, accusedId, t),
-          href: kind.signed && !when ? withParam(href, 'paper=1') : href,
+          href:
+            kind.signed && (!when || kind.isOnlyFromPaper?.({...opened, who, today}))
+              ? withParam(href, 'paper=1')
+              : href,
           next: when === 'next' && !waits,
         }
       }),

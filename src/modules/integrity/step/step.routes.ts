@@ -26,7 +26,8 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     path: newStepPath(':id', ':kind'),
     load: (ctx: Ctx) => loadNewStep(ctx, deps),
     requireOpen(at) {
-      if (!whenOf(at.kind, at)) throw conflict('docket.problem.notNow')
+      if (!whenOf(at.kind, at) || (at.isProposed && at.kind.isOnlyFromPaper?.(at)))
+        throw conflict('docket.problem.notNow')
     },
     adapt: () => stepDays,
     questions: (at, days, {state}) =>

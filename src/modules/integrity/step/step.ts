@@ -76,6 +76,8 @@ export type StepKind<K extends StepName = StepName, A extends Asks = Asks> = {
   earliest?(now: Now): Day | undefined
   /** Last days that have passed, by which it may have been done on paper. */
   lapsedAfter?(now: Now): Day[]
+  /** Whether the step can no longer be proposed, although a signed paper can still be recorded. */
+  isOnlyFromPaper?(now: Now): boolean
   /** Another record that gives it its day and number and stands for its files, so that the form asks none of them. */
   takenFrom?(now: Now): Pick<Draft, 'onDay' | 'letter'> | undefined
   asks?(at: At): A | Promise<A>
