@@ -41,6 +41,16 @@ export function listSilences(link: JudgedLink, clock: LinkClock): Silence[] {
   return silences
 }
 
+/** Returns one reminder for each round, in order. A round begins after the deadline of the round before it. */
+function selectAnsweringReminders(reminders: readonly CourseEntry[], from: Day, clock: LinkClock): CourseEntry[] {
+  const answering: CourseEntry[] = []
+  for (const entry of reminders.toSorted((one, other) => one.onDay.localeCompare(other.onDay))) {
+    const previousDueOn = answering.length > 0 ? clock.nextReminder(from, answering.length - 1) : null
+    if (previousDueOn === null || entry.onDay > previousDueOn) answering.push(entry)
+  }
+  return answering
+}
+
 /** An occurrence with the entry that answers it. */
 type ReminderOccurrence = Occurrence & {entry: CourseEntry | undefined}
 
@@ -48,7 +58,7 @@ type ReminderOccurrence = Occurrence & {entry: CourseEntry | undefined}
 export function reminderOccurrences(silences: readonly Silence[], clock: LinkClock, today: Day): ReminderOccurrence[] {
   const occurrences: ReminderOccurrence[] = []
   for (const {key, from, endedOn, reminders} of silences) {
-    const entries = reminders.toSorted((one, other) => one.onDay.localeCompare(other.onDay))
+    const entries = selectAnsweringReminders(reminders, from, clock)
     for (let index = 0; ; index += 1) {
       const dueOn = clock.nextReminder(from, index)
       const entry = entries[index]
