@@ -59,6 +59,7 @@ export {
   wordType,
 } from './show-document.ts'
 export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
+export {signedCopiesOf} from './signed-copy/signed-copy.store.ts'
 export {
   type Authorship,
   applyWording,

@@ -5,7 +5,7 @@ declare module '#core' {
   interface Database {
     issuedPaper: IssuedDocumentTable
     documentWording: WordingTable
-    signedOriginal: SignedOriginalTable
+    signedOriginal: SignedOriginalTable & ClosingBalance
   }
 }
 
@@ -57,3 +57,6 @@ export type SignedOriginalTable = {
   fileId: string | null
   version: number
 }
+
+/** What the signed copy of a periodic report carries forward. The amount is in satang. */
+export type ClosingBalance = {closingOn: Day | null; closingCount: number | null; closingAmount: number | null}

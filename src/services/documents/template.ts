@@ -6,6 +6,7 @@ import {shownDocument} from './body.ts'
 import {editionsOf, type Sent} from './issued.store.ts'
 import type {Period} from './period.ts'
 import type {DocumentPage} from './show-document.ts'
+import type {ClosingBalance} from './tables.ts'
 import type {Fill} from './withheld.ts'
 import {rewordedBody} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
@@ -75,6 +76,8 @@ export type DocumentTemplate = {
   recurringKind?: string | undefined
   /** Returns this report's template for a reporting period, so that the wording editor previews the same period. */
   forPeriod?(period: Period, caller: Caller): DocumentTemplate
+  /** For a report that carries a balance forward: proposes the closing balance that a signed copy records. */
+  readClosingBalance?(db: Reader, subjectId: string, day: Day): Promise<ClosingBalance>
   /** Lets the document's authors reword it and record its signed original. */
   requireAuthor?: RequireAuthor
   /** Stores number and date in the record and archives the document again. Without this, the archive stores them. */

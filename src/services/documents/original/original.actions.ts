@@ -4,30 +4,37 @@ import {storeFile} from '#services/files'
 import type {Day} from '#thai'
 import {editionOf, editionsOf} from '../issued.store.ts'
 import {readSheet} from '../sheet-html.ts'
+import type {ClosingBalance} from '../tables.ts'
 import {type Authorship, documentTemplates} from '../template.ts'
 import {type OriginalInput, scanKinds} from './original.fields.ts'
 import {insertOriginal, originalOf, replaceScan, updateOriginal} from './original.store.ts'
 import {hasBlankNumber, mayOpenScan} from './original.ts'
 
 type Numbered = {letter: string | null; signedOn: Day | null}
-type Changes = OriginalInput & {numbered?: Numbered; removeScan?: boolean; reason?: string | null}
+type Changes = OriginalInput & {
+  numbered?: Numbered
+  balance?: ClosingBalance | undefined
+  removeScan?: boolean
+  reason?: string | null
+}
 
 /** A replaced or removed scan is no longer shown, but stays stored until its record is destroyed. */
 export async function saveOriginal(tx: Tx, {keys}: Deps, id: string, record: Authorship['record'], changes: Changes) {
-  const {scan, signerChanges = null, numbered, removeScan, reason} = changes
+  const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
   const before = await originalOf(tx.db, id)
   const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
   const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanKinds, sealWith: keys}))
   const fileId = newFileId ?? (removeScan ? null : (before?.fileId ?? null))
   const {letter = null, signedOn = null} = numbered ?? before ?? {}
-  const row = {id, letter, signedOn, signerChanges, fileId, version: (before?.version ?? 0) + 1}
+  const row = {id, letter, signedOn, signerChanges, fileId, ...balance, version: (before?.version ?? 0) + 1}
   await (before ? updateOriginal(tx.db, row) : insertOriginal(tx.db, row))
   // The signer's changes may quote withheld values, so the history only says whether there are any.
-  const payload = ({letter, signedOn, fileId, signerChanges}: typeof row) => ({
+  const payload = ({letter, signedOn, fileId, signerChanges, closingOn, closingCount, closingAmount}: typeof row) => ({
     letter,
     signedOn,
     fileId,
     changedBySigner: signerChanges !== null,
+    ...(balance && {closingOn, closingCount, closingAmount}),
   })
   tx.record({
     type: before ? 'documents.original.corrected' : 'documents.original.recorded',

@@ -1,10 +1,12 @@
 import {sql} from 'kysely'
 import {type Reader, rowById, type Writer} from '#core'
 import type {Day} from '#thai'
-import type {SignedOriginalTable} from '../tables.ts'
+import type {ClosingBalance, SignedOriginalTable} from '../tables.ts'
 
-export const originalOf = (db: Reader, editionId: string): Promise<SignedOriginalTable | undefined> =>
-  rowById(db, 'signedOriginal', editionId)
+export const originalOf = (
+  db: Reader,
+  editionId: string,
+): Promise<(SignedOriginalTable & ClosingBalance) | undefined> => rowById(db, 'signedOriginal', editionId)
 
 export const insertOriginal = (db: Writer, row: SignedOriginalTable) =>
   db.insertInto('signedOriginal').values(row).execute()

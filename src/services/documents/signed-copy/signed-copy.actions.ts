@@ -3,21 +3,28 @@ import {conflict, newId, notFound, orNotFound} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import type {Upload} from '#web'
 import {saveOriginal} from '../original/original.actions.ts'
+import type {ClosingBalance} from '../tables.ts'
 import {editableDocuments} from '../wording/editable.ts'
 import {insertWording, ownWording} from '../wording/wording.store.ts'
 import {insertSignedCopy, signedCopiesOf} from './signed-copy.store.ts'
 
 type DocumentAddress = {name: string; subjectId: string}
 type CopyAddress = DocumentAddress & {edition: number}
-type CopyInput = {letter: string | null; signedOn: Day; scan: Upload | null; signerChanges: string | null}
+type CopyInput = {
+  letter: string | null
+  signedOn: Day
+  scan: Upload | null
+  signerChanges: string | null
+  balance: ClosingBalance | undefined
+}
 
 /** Loads the signed copies of a document for one of its authors. @throws Refusal not-found, forbidden */
 export async function loadSignedCopies(deps: Deps, db: Reader, caller: Caller, {name, subjectId}: DocumentAddress) {
   const document = (await editableDocuments(deps)).find((each) => each.name === name)
   if (!document?.isNeverArchived) throw notFound()
   const {record, href} = await document.requireAuthor(deps, db, caller, subjectId)
-  const {recurringKind} = document
-  return {name, subjectId, record, href, recurringKind, copies: await signedCopiesOf(db, name, subjectId)}
+  const {recurringKind, template} = document
+  return {name, subjectId, record, href, recurringKind, template, copies: await signedCopiesOf(db, name, subjectId)}
 }
 
 /** @throws Refusal not-found, forbidden */
@@ -34,9 +41,9 @@ export async function addSignedCopy(
   input: CopyInput & {period: string | null},
 ): Promise<void> {
   const {name, subjectId, record, recurringKind} = await loadSignedCopies(deps, tx.db, tx.caller, address)
-  const {letter, signedOn, scan, signerChanges} = input
+  const {letter, signedOn, scan, signerChanges, balance} = input
   const id = await insertSignedCopy(tx, name, subjectId, input)
-  await saveOriginal(tx, deps, id, record, {scan, signerChanges, numbered: {letter, signedOn}})
+  await saveOriginal(tx, deps, id, record, {scan, signerChanges, balance, numbered: {letter, signedOn}})
   const own = recurringKind && (await ownWording(tx.db, recurringKind, subjectId))
   // A copy that is recorded late may be older than the wording, which is then meant for the next copy.
   if (!own || signedOn < bangkokDay(own.recordedAt)) return
@@ -54,9 +61,9 @@ export async function correctSignedCopy(
 ): Promise<void> {
   const {id, record, version} = await loadSignedCopy(deps, tx.db, tx.caller, address)
   if (input.version !== version) throw conflict('refusal.changed')
-  const {letter, signedOn, scan, signerChanges, reason} = input
+  const {letter, signedOn, scan, signerChanges, balance, reason} = input
   const changes = input.withdraw
     ? {removeScan: true, numbered: {letter: null, signedOn: null}}
-    : {scan, signerChanges, numbered: {letter, signedOn}}
+    : {scan, signerChanges, balance, numbered: {letter, signedOn}}
   await saveOriginal(tx, deps, id, record, {...changes, reason})
 }

@@ -54,7 +54,9 @@ export async function showWithSignedCopies(
   const editor = withQuery(wordingPath(name, wordingId), periodQuery(wordingPeriod))
   const actions = [
     ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: editor}] : []),
-    ...(author ? [{label: t('original.form.addCopy.title'), href: withQuery(copiesPath, {period})}] : []),
+    ...(author
+      ? [{label: t('original.form.addCopy.title'), href: withQuery(copiesPath, {period, periodTo: wordingPeriod?.to})}]
+      : []),
   ]
   await sendDocument(ctx, deps, view, model, {notes: [...notes, ...reworded, ...caveat, ...copies], actions, isDraft})
 }

@@ -1,12 +1,13 @@
 import type {Deps} from '#core'
 import {orNotFound, type Problem} from '#lib'
-import type {Day} from '#thai'
+import {type Day, isDay} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes} from '#web'
 import {problemAt} from '#web/fields'
 import {originalFields} from '../original/original.fields.ts'
 import {sendScanFile} from '../original/original.page.ts'
 import {duplicateNumberQuestions} from '../original/original.ts'
 import {signedCopiesPath} from '../paths.ts'
+import type {ClosingBalance} from '../tables.ts'
 import {addSignedCopy, correctSignedCopy, loadSignedCopies, loadSignedCopy} from './signed-copy.actions.ts'
 import {signedCopyLabel} from './signed-copy.page.ts'
 
@@ -14,7 +15,29 @@ const copyFields = {
   letter: field.text(120, {optional: true, help: true}),
   signedOn: field.date({usualWithin: 330}),
   ...originalFields,
+  closingOn: field.date({optional: true, help: true}),
+  closingCount: field.integer(0, 1_000_000, {optional: true}),
+  closingAmount: field.money({zero: true}, {optional: true}),
 }
+
+type SignedDocument = Awaited<ReturnType<typeof loadSignedCopies>>
+
+const balanceNames = ['closingOn', 'closingCount', 'closingAmount'] as const
+
+const adaptBalanceFields = ({template}: SignedDocument) =>
+  template?.readClosingBalance ? {} : {closingOn: null, closingCount: null, closingAmount: null}
+
+/** A closing balance is entered completely or not at all. */
+const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
+  balanceNames.some((name) => (input[name] ?? null) !== null)
+    ? balanceNames
+        .filter((name) => input[name] === null)
+        .map((name) => problemAt(name, 'original.problem.partialBalance'))
+    : []
+
+/** Returns undefined for a request without the fields, which keeps the stored balance. */
+const readSentBalance = ({closingOn, closingCount, closingAmount}: ClosingBalance, {state}: Ctx) =>
+  state.body.closingOn === undefined ? undefined : {closingOn, closingCount, closingAmount}
 
 const addressOf = ({params: {kind = '', id = '', edition}}: Ctx) => ({
   name: kind,
@@ -27,7 +50,7 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
   const loadCopy = (ctx: Ctx) => loadSignedCopy(deps, deps.db, ctx.state.caller, addressOf(ctx))
   const dateProblems = (signedOn: Day | undefined): Problem[] =>
     signedOn && signedOn > deps.clock.today() ? [problemAt('signedOn', 'original.problem.future')] : []
-  const form = formGroup<Awaited<ReturnType<typeof loadSignedCopies>>>(router, deps, {
+  const form = formGroup<SignedDocument>(router, deps, {
     messages: 'original',
     load: (ctx) => loadSignedCopies(deps, deps.db, ctx.state.caller, addressOf(ctx)),
     above: ({href}, t) => [{label: t('original.document'), href}],
@@ -35,7 +58,16 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
   form('addCopy', {
     path,
     fields: {...copyFields, period: field.text(120, {optional: true})},
-    suggest: (_, ctx) => ({period: queryOf(ctx).period}),
+    adapt: adaptBalanceFields,
+    async suggest({template, subjectId}, ctx) {
+      const {period, periodTo = ''} = queryOf(ctx)
+      if (!isDay(periodTo)) return {period}
+      const today = deps.clock.today()
+      return {
+        period,
+        ...(await template?.readClosingBalance?.(deps.db, subjectId, periodTo < today ? periodTo : today)),
+      }
+    },
     page({name, subjectId, copies}, t) {
       const items = copies.map((copy) => ({
         text: signedCopyLabel(copy, t),
@@ -44,26 +76,29 @@ export function signedCopyRoutes(router: Routes, deps: Deps): void {
       const title = t('original.form.correctCopy.title')
       return {callout: items.length > 0 ? {tone: 'info', title, text: null, items} : null}
     },
-    check: ({letter, signedOn, scan}) => [
+    check: ({letter, signedOn, scan, ...balance}) => [
+      ...validateBalance(balance),
       ...dateProblems(signedOn),
       ...(letter === null && !scan ? [problemAt('scan', 'original.problem.emptyCopy')] : []),
     ],
     questions: (_, {letter, signedOn}) => duplicateNumberQuestions(deps.db, letter, signedOn),
-    run: (tx, document, input) => addSignedCopy(tx, deps, document, input),
+    run: (tx, document, input, {ctx}) =>
+      addSignedCopy(tx, deps, document, {...input, balance: readSentBalance(input, ctx)}),
   })
   form('correctCopy', {
     path: `${path}/:edition`,
     load: loadCopy,
     fields: {...copyFields, withdraw: field.checkbox(), reason: field.text(500)},
-    values: ({letter, signedOn, signerChanges}) => ({letter, signedOn, signerChanges}),
+    adapt: adaptBalanceFields,
+    values: (copy) => copy,
     version: ({version}) => version,
-    check: ({signedOn}) => dateProblems(signedOn),
+    check: (input) => [...dateProblems(input.signedOn), ...validateBalance(input)],
     questions: (copy, {letter, signedOn}) =>
       letter === copy.letter ? [] : duplicateNumberQuestions(deps.db, letter, signedOn),
     run(tx, copy, input, {version, ctx}) {
       // An empty field removes the signer's changes. A request without the field keeps them.
       const {signerChanges} = ctx.state.body.signerChanges === undefined ? copy : input
-      return correctSignedCopy(tx, deps, copy, {...input, signerChanges, version})
+      return correctSignedCopy(tx, deps, copy, {...input, signerChanges, version, balance: readSentBalance(input, ctx)})
     },
   })
   router.get(`${path}/:edition/scan`, async (ctx) => sendScanFile(ctx, deps, orNotFound((await loadCopy(ctx)).fileId)))

@@ -28,6 +28,7 @@ export const signedCopiesOf = (db: Reader, name: string, subjectId: string) =>
       'signerChanges',
       'version',
     ])
+    .select(['closingOn', 'closingCount', 'closingAmount'])
     .where('subjectId', '=', subjectId)
     .where('kind', '=', archiveKind(name))
     .where('signedOn', 'is not', null)

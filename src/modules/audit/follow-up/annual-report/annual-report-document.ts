@@ -6,6 +6,7 @@ import {shippedBody} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {tortBlocks, unreturnedBlocks} from '../finding/finding.paper.ts'
+import {describeBalances} from '../finding/opening-balance.ts'
 import {annualReportMatter, auditLines, type Counted, type Figures, lawParts, reportsDue} from './annual-report.ts'
 
 const t = translator('th')
@@ -46,6 +47,7 @@ export const annualReportBody = (row: AnnualAuditReportTable, figures: Figures) 
 const resultBlocks = (figures: Figures): DocumentBlock[] => [
   ...(figures.gap ? lines(t('engagement.gap')) : []),
   {kind: 'facts', rows: workRows(figures)},
+  ...describeBalances(figures.balances, t).flatMap((sentence) => lines(sentence)),
   ...auditBlocks(figures),
   ...counts('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
   ...counts('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),

@@ -2,7 +2,7 @@ import type {Deps, Reader} from '#core'
 import {idsOf} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {postedOn} from '#modules/personnel'
-import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
+import {type Day, daysBetween, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {isConsulting, planLineageOf} from '../../fieldwork/engagement/engagement.ts'
@@ -11,8 +11,8 @@ import {editionsOfPlans, planOfYear} from '../../planning/plan/annual-audit-plan
 import {fatesIn} from '../../planning/plan/carry-over.store.ts'
 import {itemsOf} from '../../planning/plan/plan-item.store.ts'
 import {unreturnedOf} from '../finding/balance.ts'
-import {balanceColumns, returnedAtIssue} from '../finding/finding.store.ts'
-import {findingThen, followUpsOf} from '../finding/rule-subject/rule-subject.store.ts'
+import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.store.ts'
+import type {SentBalance} from '../finding/opening-balance.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {tortTotals} from '../tort/tort-totals.store.ts'
 import {type AuditOutcome, ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
@@ -141,40 +141,24 @@ export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: nu
   }
 }
 
-/** Each finding as it stood on the day: what was closed, reopened or repaid later does not count. */
-async function findingsThen(db: Reader, {unitId, asOf}: Span) {
-  const found = await db
-    .selectFrom('finding')
-    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
-    .leftJoin('unit as above', 'above.id', 'agency.parentId')
-    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
-    .select(['finding.number', 'engagement.title as audit', 'engagement.number as auditNumber', 'fiscalYear'])
-    .select(['finding.doneReportedOn', 'finding.verifiedOn'])
-    .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
-    .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
-    .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
-    .select([...balanceColumns(asOf), returnedAtIssue.as('atIssue')])
-    .select(agencyColumnsOn(asOf))
-    .where('finding.unitId', '=', unitId)
-    .where('finding.state', '<>', 'withdrawn')
-    .where('finding.issuedOn', '<=', asOf)
-    .orderBy('finding.id')
-    .execute()
-  const histories = await followUpsOf(db, idsOf(found))
-  return found.map(withAgency).map((row) => {
-    const steps = histories.get(row.id) ?? []
-    // this report outlasts the audit's file, so it keeps none of the finding's words
-    const title =
-      row.audit === null
-        ? row.title
-        : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
-    return {...row, title, ...findingThen(row, steps, asOf)}
-  })
+/** Finds the closing balance of the last annual report that went to the governor before this year. */
+async function findLastClosing(db: Reader, {unitId, from}: Span): Promise<SentBalance | undefined> {
+  const report = await db
+    .selectFrom('annualAuditReport')
+    .select('figures')
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '<', fiscalYearOf(from))
+    .where('figures', 'is not', null)
+    .orderBy('fiscalYear', 'desc')
+    .executeTakeFirst()
+  if (!report?.figures) return undefined
+  const {asOf, open, unreturned}: Figures = JSON.parse(report.figures)
+  return {until: asOf, count: open, amount: unreturned?.reduce((sum, {amount}) => sum + amount, 0) ?? null}
 }
 
 async function findings(db: Reader, span: Span) {
   const {from, asOf} = span
-  const all = await findingsThen(db, span)
+  const all = await readFindingsOn(db, span.unitId, asOf)
   const issued = all.filter(({source, issuedOn}) => source === 'own' && (issuedOn ?? '') >= from)
   const open = all.filter(({closedOn}) => closedOn === null)
   const aged = Map.groupBy(open, ({issuedOn}) => ageOf(daysBetween(issuedOn ?? asOf, asOf)))
@@ -184,6 +168,7 @@ async function findings(db: Reader, span: Span) {
     issued: issued.length,
     implemented: issued.filter(({verifiedOn, closureVerified}) => verifiedOn || closureVerified).length,
     open: open.length,
+    balances: await readPeriodBalances(db, span, await findLastClosing(db, span)),
     openOfOthers: open.filter(({source}) => source !== 'own').length,
     openVerified: open.filter(({verifiedOn}) => verifiedOn).length,
     unreturned: unreturnedOf(all),

@@ -9,6 +9,7 @@ import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {tortLines, whyUnreturned} from '../finding/balance.ts'
+import {describeBalances} from '../finding/opening-balance.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
@@ -132,6 +133,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       fact(t('annualReport.fact.implemented'), t('annualReport.of', {count: figures.implemented, of: figures.issued})),
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
+    balances: describeBalances(figures.balances, t),
     audits: auditLines(figures, t),
     unreturned: (figures.unreturned ?? []).map((each) =>
       fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {

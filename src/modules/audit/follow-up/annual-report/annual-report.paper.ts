@@ -48,7 +48,8 @@ export const annualReportApproval: ApprovalKind = {
         .join()
     for (const list of ['byAgency', 'training', 'audits', 'unreturned'] as const)
       if (!frozen[list] || unnamed(now[list]) === unnamed(frozen[list])) Object.assign(now, {[list]: frozen[list]})
-    for (const added of ['tort', 'ordered', 'openVerified'] as const) if (!(added in frozen)) delete now[added]
+    for (const added of ['tort', 'ordered', 'openVerified', 'balances'] as const)
+      if (!(added in frozen)) delete now[added]
     return changedLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
   printed: annualReportSheet,

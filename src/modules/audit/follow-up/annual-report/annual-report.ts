@@ -5,6 +5,7 @@ import type {Day} from '#thai'
 import {type Fate, fateText} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {TortTotals, Unreturned} from '../finding/balance.ts'
+import type {PeriodBalances} from '../finding/opening-balance.ts'
 
 export const annualReportMatter = 'annual-audit-report'
 
@@ -96,6 +97,7 @@ export type Figures = {
   issued: number
   implemented: number
   open: number
+  balances?: PeriodBalances
   openOfOthers?: number
   openVerified?: number
   unreturned?: Unreturned[]

@@ -1,7 +1,7 @@
 // The follow-up reports as memoranda to the governor. They show how things stand, and are not archived.
 import {type Ability, can, type Reader} from '#core'
 import {notFound} from '#lib'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, signedCopiesOf} from '#services/documents'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {withQuery} from '#web'
 import {hasGap} from '../../../disposal/gap.store.ts'
@@ -14,6 +14,8 @@ import {ownAuditUnits} from '../../../own-unit.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {tortTotals} from '../../tort/tort-totals.store.ts'
 import {findingsPath} from '../finding.ts'
+import {readBalance, readPeriodBalances} from '../opening-balance.store.ts'
+import type {SentBalance} from '../opening-balance.ts'
 import {followUpReport} from './follow-up-report.paper.ts'
 import {findingsReported, findingsWithdrawn} from './follow-up-report.store.ts'
 
@@ -41,12 +43,23 @@ export const engagementFollowUpMemo: DocumentTemplate = {
   unkept: async () => [],
 }
 
+const periodReportName = 'follow-up-period-report'
+
+/** Finds the latest closing balance before a period. Of two copies for one date, the one that was signed later counts. */
+async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
+  return (await signedCopiesOf(db, periodReportName, unitId))
+    .flatMap(({closingOn: until, closingCount: count, closingAmount: amount}) =>
+      until !== null && count !== null && until < from ? {until, count, amount} : [],
+    )
+    .sort((one, other) => other.until.localeCompare(one.until))[0]
+}
+
 /**
  * The report of a period belongs to the audit unit, and not to a record of its own. Without a request, the report
  * covers the current fiscal year and leaves out the totals of tort cases.
  */
 export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
-  name: 'follow-up-period-report',
+  name: periodReportName,
   view: 'audit/print',
   async draw(deps, db, unitId) {
     const today = deps.clock.today()
@@ -58,7 +71,9 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     const tort = readsTorts ? await tortTotals(db, unitId, day, found) : null
     const withdrawn = await findingsWithdrawn(db, {unitId, ...period})
     const gap = await hasGap(db, {unitId, from: period.from})
-    const of = {unitId, unitName: await unitNameOf(db, unitId), day, gap, tort, ...period}
+    const sent = await findLastClosing(db, unitId, period.from)
+    const balances = await readPeriodBalances(db, {unitId, from: period.from, asOf: day}, sent)
+    const of = {unitId, unitName: await unitNameOf(db, unitId), day, gap, tort, balances, ...period}
     return memoToGovernor(deps, db, followUpReport(found, withdrawn, of), {day: today, back: findingsPath})
   },
   async requireAuthor(_, db, {ability}, unitId) {
@@ -66,6 +81,10 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     if (!units.some(({id}) => id === unitId)) throw notFound()
     const href = withQuery(`${findingsPath}/report`, {...request?.period})
     return {record: {subject: 'AuditUnit', subjectId: unitId, unitId}, href, stage: 'draft'}
+  },
+  async readClosingBalance(db, unitId, closingOn) {
+    const {count, amount} = await readBalance(db, unitId, closingOn)
+    return {closingOn, closingCount: count, closingAmount: amount}
   },
   forPeriod: (period, {ability}) => periodFollowUpMemo({period, ability}),
   isNeverArchived: true,

@@ -9,6 +9,7 @@ import {type TortTotals, unreturnedOf} from '../balance.ts'
 import {standingBadge} from '../board/board.page.ts'
 import {tortBlocks, unreturnedBlocks} from '../finding.paper.ts'
 import {awaitsAgency, awaitsVerification, isFollowedUp} from '../follow-up/follow-up.ts'
+import {describeBalances, type PeriodBalances} from '../opening-balance.ts'
 import {whoseFinding} from '../others/others.paper.ts'
 import {replyStanding} from '../others/others.ts'
 import {mostReported, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
@@ -22,7 +23,7 @@ const isLate = (row: ReportedFinding, day: Day) => awaitsAgency(row) && row.dueO
 /** `tort` is null for a reader to whom a case is closed. One engagement's report has none: the agency gets it. */
 type Of = {unitId: string; unitName: string; day: Day; gap?: boolean; tort?: TortTotals | null} & (
   | {engagement: string}
-  | {from: Day; to: Day}
+  | {from: Day; to: Day; balances: PeriodBalances}
 )
 
 const aboutOf = (of: Of): string =>
@@ -70,6 +71,7 @@ export function followUpReport(all: readonly ReportedFinding[], withdrawn: reado
             ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
           ],
         },
+        ...('balances' in of ? describeBalances(of.balances, t).map(text) : []),
         ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
         ...unreturnedBlocks(unreturnedOf(all)),
         ...(of.tort === null ? [text('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : tortBlocks(of.tort)),

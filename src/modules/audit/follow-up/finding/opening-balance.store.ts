@@ -1,0 +1,69 @@
+// Reads what an audit unit's periodic reports carry over: the open findings, and the money that is still owed.
+import type {Reader} from '#core'
+import {idsOf} from '#lib'
+import {addDays, type Day} from '#thai'
+import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
+import {balanceOf} from './balance.ts'
+import {balanceColumns, returnedAtIssue} from './finding.store.ts'
+import type {Balance, PeriodBalances, SentBalance} from './opening-balance.ts'
+import {findingThen, followUpsOf} from './rule-subject/rule-subject.store.ts'
+
+/** Each finding as it stood on the day: what was closed, reopened or repaid later does not count. */
+export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
+  const found = await db
+    .selectFrom('finding')
+    .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+    .leftJoin('unit as above', 'above.id', 'agency.parentId')
+    .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select(['finding.number', 'engagement.title as audit', 'engagement.number as auditNumber', 'fiscalYear'])
+    .select(['finding.doneReportedOn', 'finding.verifiedOn'])
+    .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
+    .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
+    .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
+    .select([...balanceColumns(asOf), returnedAtIssue.as('atIssue')])
+    .select(agencyColumnsOn(asOf))
+    .where('finding.unitId', '=', unitId)
+    .where('finding.state', '<>', 'withdrawn')
+    .where('finding.issuedOn', '<=', asOf)
+    .orderBy('finding.id')
+    .execute()
+  const histories = await followUpsOf(db, idsOf(found))
+  return found.map(withAgency).map((row) => {
+    const steps = histories.get(row.id) ?? []
+    // the annual report outlasts the audit's file, so it keeps none of the finding's words
+    const title =
+      row.audit === null
+        ? row.title
+        : `ข้อตรวจพบที่ ${row.number} ${row.audit} (งานที่ ${row.auditNumber}/${row.fiscalYear})`
+    return {...row, title, ...findingThen(row, steps, asOf)}
+  })
+}
+
+const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): Balance => ({
+  count: findings.filter(({closedOn}) => closedOn === null).length,
+  amount: findings.reduce((sum, finding) => sum + (balanceOf(finding).outstanding ?? 0), 0),
+})
+
+/** Reads the balance at the end of a day, by today's records. */
+export const readBalance = async (db: Reader, unitId: string, day: Day): Promise<Balance> =>
+  sumBalance(await readFindingsOn(db, unitId, day))
+
+/** Reads a period's balances. A finding counts by its state at both ends, whatever happened in between. */
+export async function readPeriodBalances(
+  db: Reader,
+  {unitId, from, asOf}: {unitId: string; from: Day; asOf: Day},
+  sent: SentBalance | undefined,
+): Promise<PeriodBalances> {
+  const atStart = await readFindingsOn(db, unitId, addDays(from, -1))
+  const atEnd = await readFindingsOn(db, unitId, asOf)
+  const closedAtStart = new Set(idsOf(atStart.filter(({closedOn}) => closedOn !== null)))
+  const added = atEnd.filter(({issuedOn}) => (issuedOn ?? '') >= from)
+  return {
+    opening: sumBalance(atStart),
+    added: {count: added.length, amount: added.reduce((sum, {toReturn}) => sum + (toReturn ?? 0), 0)},
+    reopened: atEnd.filter(({id, closedOn}) => closedOn === null && closedAtStart.has(id)).length,
+    closed: atEnd.filter(({id, closedOn}) => closedOn !== null && !closedAtStart.has(id)).length,
+    closing: sumBalance(atEnd),
+    lastReport: sent ? {...sent, recounted: await readBalance(db, unitId, sent.until)} : null,
+  }
+}

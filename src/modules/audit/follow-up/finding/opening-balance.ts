@@ -1,0 +1,52 @@
+// Describes a period's opening and closing balances, and explains a difference from the last report that was sent.
+import type {Translate} from '#core'
+import {type Day, formatBaht, formatNumber} from '#thai'
+
+/** The number of open findings, and the satang that open and closed findings still owe. */
+export type Balance = {count: number; amount: number}
+
+/** The closing balance of a report that was sent. Annual reports of early releases have no amount. */
+export type SentBalance = {until: Day; count: number; amount: number | null}
+
+export type PeriodBalances = Record<'opening' | 'added' | 'closing', Balance> & {
+  reopened: number
+  closed: number
+  /** `recounted` is the balance of that report's last day by today's records. */
+  lastReport: (SentBalance & {recounted: Balance}) | null
+}
+
+/** Returns one sentence for the findings, one for the money if there is any, and one for each difference. */
+export function describeBalances(balances: PeriodBalances | undefined, t: Translate): string[] {
+  if (!balances) return []
+  const {opening, added, reopened, closed, closing} = balances
+  const owed = opening.amount + added.amount
+  const amounts = {opening: opening.amount, added: added.amount, repaid: owed - closing.amount, closing: closing.amount}
+  return [
+    t('followUp.opening.findings', {
+      opening: opening.count,
+      added: added.count,
+      reopened,
+      closed,
+      closing: closing.count,
+    }),
+    ...explainDifference(balances, 'count', t),
+    ...(owed + closing.amount > 0 ? [t('followUp.opening.money', amounts)] : []),
+    ...explainDifference(balances, 'amount', t),
+  ]
+}
+
+function explainDifference({opening, lastReport}: PeriodBalances, part: keyof Balance, t: Translate): string[] {
+  const sent = lastReport?.[part] ?? null
+  if (!lastReport || sent === null || sent === opening[part]) return []
+  const recounted = lastReport.recounted[part]
+  const format = (value: number) =>
+    part === 'amount'
+      ? t('audit.baht', {amount: formatBaht(value)})
+      : t('followUp.opening.count', {number: formatNumber(value)})
+  const values = {openingBalance: format(opening[part]), closingBalance: format(sent), recounted: format(recounted)}
+  const explanation = [
+    ...(recounted === sent ? [] : [t('followUp.opening.lateEntries', values)]),
+    ...(recounted === opening[part] ? [] : [t('followUp.opening.unsentDays', values)]),
+  ].reduce((first, second) => t('followUp.opening.both', {first, second}))
+  return [t('followUp.opening.difference', {...values, until: lastReport.until, explanation})]
+}
