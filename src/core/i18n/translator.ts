@@ -58,13 +58,14 @@ function missing(what: string): string {
   return what
 }
 
-/** Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`. */
+/** Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`, `{{count, days}}`. */
 const formats = (lang: Lang): Formats => ({
   day: (value) => formatDay(String(value), lang, 'short'),
   longDay: (value) => formatDay(String(value), lang, 'long'),
   month: (value) => formatMonth(String(value), lang),
   instant: (value) => formatInstant(String(value), lang),
   baht: (value) => formatBaht(Number(value)),
+  days: (value) => `${formatNumber(Number(value))} ${lang === 'th' ? 'วัน' : Number(value) === 1 ? 'day' : 'days'}`,
   number: (value) => formatNumber(Number(value)),
 })
 

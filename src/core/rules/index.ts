@@ -53,7 +53,7 @@ export {
   type RuleSubject,
   type TurningDay,
 } from './rule-subject.ts'
-export {fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
+export {findStatedDeadline, fittingSentence, hole, inText, isSame, sentenceOf} from './sentence.ts'
 export {shapeProblems} from './shape-problems.ts'
 export {
   type Arguments,

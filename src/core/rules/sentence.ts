@@ -1,7 +1,7 @@
 // Writes a result as a sentence for people, with its days and numbers.
 
 import {translator} from '#core'
-import {daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
+import {type Day, daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
 import {unstatedLateDates} from './breach-state.ts'
 import type {Leaf} from './condition.ts'
 import type {Evaluation, Reason} from './evaluation.ts'
@@ -28,6 +28,21 @@ export function sentenceOf(rule: Rule, evaluation: Evaluation, lang: Lang): stri
     return translator(lang)('rules.sentence.actDate', {label, day: inText(actual, lang)})
   })
   return [sentence, ...lateDates].join(' ')
+}
+
+/**
+ * Returns the deadline that a result's sentence speaks of. In a duty of several steps, `dueOn` belongs to the last step
+ * that was reached, while the breach may be that of an earlier step.
+ */
+export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | null {
+  const {outcome, dueOn, version, reasons} = evaluation
+  const hasSteps = rule.versions.some((each) => each.from === version && each.dueOn.length > 1)
+  if (outcome !== 'breached' || dueOn === null || !hasSteps) return dueOn
+  const names = [...fittingSentence(rule.sentences.breached, evaluation).th.matchAll(hole)].map(([, name]) => name)
+  const limit = reasons.find(
+    ({fact, operator, holds}) => operator === 'onOrBefore' && holds === false && names.includes(`expected.${fact}`),
+  )?.expected
+  return typeof limit === 'string' && isDay(limit) ? limit : dueOn
 }
 
 /** The first special sentence that fits the result, or else the plain one. */

@@ -1,5 +1,5 @@
 import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
-import {isUnsure, leavesOf, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
+import {findStatedDeadline, isUnsure, leavesOf, type Rule, type RuleSubject, sentenceOf} from '#core/rules'
 import {type Catalogue, outcomeName} from '#core/rules/engine'
 import type {Day, Lang} from '#thai'
 import {paths} from './addresses.ts'
@@ -36,6 +36,10 @@ export function readingOf(deps: LawDeps, ability: Ability, lang: Lang, day?: Day
 /** The heading of a rule's breach. A rule's title states what is required, and would read as if it had been done. */
 export const breachTitleOf = ({breachTitle, title}: Rule, {lang, t}: Pick<Reading, 'lang' | 't'>): string =>
   breachTitle?.[lang] ?? t('compliance.result.notMet', {title: title[lang]})
+
+/** Returns the breach title for a failure, and the rule's title for any other outcome. */
+export const resultHeading = (rule: Rule, outcome: string | null, reading: Pick<Reading, 'lang' | 't'>): string =>
+  outcome === 'breached' || outcome === 'missed' ? breachTitleOf(rule, reading) : rule.title[reading.lang]
 
 /** An uncertainty that must be shown with the result; null where the law itself was read. */
 export const doubtOf = ({citation: {certainty}}: Pick<Rule, 'citation'>, t: Translate): string | null =>
@@ -90,7 +94,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
     isPast: sees && isPastBreach(row),
     isLate: sees && row.late === 1,
     occurrence: row.occurrence,
-    heading: row.outcome === 'breached' ? breachTitleOf(rule, reading) : rule.title[lang],
+    heading: resultHeading(rule, row.outcome, reading),
     severity: rule.severity,
     rule: {id: rule.id, title: rule.title[lang], href: paths.rule(rule.id)},
     record: {
@@ -103,7 +107,7 @@ export function resultItem(reading: Reading, row: ResultRow) {
     sentence: sees ? describeResult(rule, row, reading) : null,
     doubt: doubtOf(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
-    dueOn: sees ? row.dueOn : null,
+    dueOn: sees ? findStatedDeadline(rule, evaluationOf(row)) : null,
     nextOn: sees ? row.nextOn : null,
   }
 }

@@ -3,7 +3,8 @@ import {type Caller, can, type Deps} from '#core'
 import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
 import {buddhistOffset} from '#thai'
-import {evaluationOf, type Reading, seesValues} from './reading.ts'
+import {shippedCatalogue} from './catalogue.ts'
+import {evaluationOf, type Reading, recordHref, seesValues} from './reading.ts'
 import {partOf} from './result.page.ts'
 import {isPastBreach, needsAction, pressing, recordUnitOf} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -29,7 +30,10 @@ export async function findResolution(
   const isPast = evaluation !== null && isPastBreach(row)
   const isFinished = isPast && !needsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
-  const found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
+  let found = evaluation && (await subject.mend(subjectId, firstOpen(rule, evaluation) ?? '', context))
+  // A module knows only the shipped rules, so it cannot say that nothing resolves an office's own rule.
+  const hasNoForm = !found || (typeof found === 'object' && 'waitsFor' in found)
+  if (evaluation && hasNoForm && !shippedCatalogue(deps).rules.has(ruleId)) found = recordHref(reading, row)
   if (evaluation && !found) return {mend: null, ask: t('compliance.result.noForm')}
   if (found && typeof found === 'object' && 'waitsFor' in found)
     return {mend: null, ask: t(`compliance.result.waitsFor.${found.waitsFor}`)}

@@ -7,6 +7,7 @@ import {passAssignment} from './follow-up/follow-up.actions.ts'
 import {assignedTo, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
 import {mayDirect} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
+import {resultHeading} from './reading.ts'
 
 /**
  * Only a query can tell who may know of a result. So a row names the rule and not the record, and secret results are
@@ -21,7 +22,8 @@ const assignedResult: ResponsibilityKind = {
     const open = (await withProgress(db, await assignedTo(db, accountId ?? ''))).filter(({settledOn}) => !settledOn)
     const rows: Responsibility[] = []
     for (const result of open.length > 0 ? await resultsOf(db, idsOf(open)).execute() : []) {
-      const label = catalogueOf(deps).rules.get(result.ruleId)?.title[t === translator('th') ? 'th' : 'en']
+      const rule = catalogueOf(deps).rules.get(result.ruleId)
+      const label = rule && resultHeading(rule, result.outcome, {t, lang: t === translator('th') ? 'th' : 'en'})
       if (!label || (await isSecretResult({db, modules}, result))) continue
       const directs = (ability: Ability) => mayDirect(modules, ability, result)
       rows.push({id: result.followUpId, label, href: paths.result(result.id), mayRead: directs, mayPass: directs})

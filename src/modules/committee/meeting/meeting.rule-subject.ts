@@ -63,6 +63,7 @@ export const meetingFacts: Subject = {
     },
     electronicControlsMissing: {
       type: 'list',
+      valueKeys: Object.fromEntries(electronicControls.map((name) => [name, `meeting.control.${name}`])),
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
     },
   },

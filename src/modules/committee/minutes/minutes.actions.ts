@@ -2,7 +2,7 @@
 import {assertUnchanged, type Deps, insertOrRefuse, system, type Tx, translator} from '#core'
 import {conflict, forbidden, idsOf, invalidField, notFound, orNotFound} from '#lib'
 import {renewAbilities} from '#services/accounts'
-import {field, type Input, type Versioned} from '#web'
+import {correctionReason, field, type Input, type Versioned} from '#web'
 import {items, visibleItem} from '../agenda/agenda-item.store.ts'
 import {itemSubject, namesTyped} from '../agenda/agenda-item.ts'
 import {confirmNoMore} from '../agenda/confirmation-item.ts'
@@ -72,7 +72,10 @@ export async function beginMinutes(tx: Tx, meetingId: string, completedOn = tx.t
   )
 }
 
-export const completionFields = {completedOn: field.actDay()}
+export const completionFields = {
+  completedOn: field.actDay(),
+  reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
+}
 
 /**
  * Records when the minutes were completed, and begins them if necessary. The date is no part of their text, so it can
@@ -81,7 +84,7 @@ export const completionFields = {completedOn: field.actDay()}
 export async function recordCompletion(
   tx: Tx,
   meetingId: string,
-  {completedOn, version}: Versioned<typeof completionFields>,
+  {completedOn, reason, version}: Versioned<typeof completionFields>,
 ): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   tx.require('edit', minutesSubject, {unitId: meeting.unitId})
@@ -91,7 +94,9 @@ export async function recordCompletion(
   const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
   if (!minutes) return beginMinutes(tx, meetingId, completedOn)
   assertUnchanged(minutes, version)
-  await allMinutes.change(tx, minutes, {completedOn}, 'edited')
+  if (minutes.confirmedOn !== null && completedOn > minutes.confirmedOn)
+    throw invalidField('completedOn', 'minutes.problem.completedAfterConfirmation', {day: minutes.confirmedOn})
+  await allMinutes.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
 }
 
 type EditableMinutes = {meeting: MeetingTable; row: MinutesTable}

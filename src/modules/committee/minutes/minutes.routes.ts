@@ -83,6 +83,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen: ({meeting}) => requireMinutesOwed(meeting),
     fields: completionFields,
+    widgets: ({minutes}) => (minutes ? {} : {reason: null}),
     values: ({minutes}) => minutes ?? {completedOn: deps.clock.today()},
     version: ({minutes}) => minutes?.version ?? 0,
     page: ({meeting, minutes}, t) => (minutes ? {} : {above: meetingCrumbs(meeting, t), back: meetingPath(meeting.id)}),

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {outcomeName} from '#core/rules/engine'
 import {addDays, type Day, daysBetween} from '#thai'
 import {paths} from '../addresses.ts'
-import {doubtOf, type Reading, recordHref, seesValues} from '../reading.ts'
+import {breachTitleOf, doubtOf, type Reading, recordHref, seesValues} from '../reading.ts'
 import {visibleResults} from '../visible-results.store.ts'
 import {forecastByRule, storedForecast} from './forecast.store.ts'
 
@@ -35,6 +35,7 @@ export function forecastItem(reading: Reading, row: Row) {
     href: row.resultId ? paths.result(row.resultId) : (recordHref(reading, row) ?? paths.rule(rule.id)),
     outcomeName: outcomeName('breached', row.missed),
     title: rule.title[reading.lang],
+    heading: breachTitleOf(rule, reading),
     remedy: rule.remedy[reading.lang],
     doubt: doubtOf(rule, reading.t),
   }

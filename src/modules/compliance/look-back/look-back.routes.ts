@@ -11,7 +11,7 @@ import {checkState} from '../check.store.ts'
 import {type DayRange, dayChoice, dayProblems} from '../day-choice.ts'
 import {checkedDays} from '../day-result.store.ts'
 import {checkDayJob} from '../listener.ts'
-import {type Reading, readingOf, recordHref} from '../reading.ts'
+import {type Reading, readingOf, recordHref, resultHeading} from '../reading.ts'
 import {byUrgency} from '../result.ts'
 import {pageSize} from '../result-list.ts'
 import {outcomeCounts, outcomeHeads} from '../rule.page.ts'
@@ -87,6 +87,10 @@ async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
     doubt: null,
     counts: outcomeCounts(await cachedCountsOn(db, visible, day, source), reading, null),
   })
+  function findHeading({ruleId, knownThen, knownNow}: (typeof rows)[number]) {
+    const rule = catalogue.rules.get(ruleId)
+    return rule ? resultHeading(rule, view === 'known-then' ? knownThen : knownNow, reading) : ''
+  }
   return {
     hasThen,
     hasNow,
@@ -100,6 +104,7 @@ async function resultsOn(ctx: Ctx, deps: Deps, reading: Reading, day: Day) {
       ...row,
       href: recordHref(reading, row) ?? paths.rule(row.ruleId),
       title: catalogue.rules.get(row.ruleId)?.title[lang] ?? '',
+      heading: findHeading(row),
     })),
     next,
     pager: pagerOf(offset > 0 ? at({}) : null, next),

@@ -41,7 +41,7 @@ export const atReportOf = ({engagement, objectives, papers, impairments, disclos
   hasConclusion: (engagement.conclusion ?? engagement.answer ?? '') !== '',
 })
 
-const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
+export const isSelfReviewed = ({preparerId, reviewerId}: Counted['papers'][number]): boolean =>
   reviewerId !== null && reviewerId === preparerId
 
 /** Of a report on paper only the team is known, and the working papers if any were typed. The rest is not recorded. */

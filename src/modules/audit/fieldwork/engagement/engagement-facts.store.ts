@@ -166,10 +166,10 @@ async function liveCounts(
   return ({id}) => counts.get(id)
 }
 
-const papersIn = (db: Reader, ids: readonly string[]) =>
+export const papersIn = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('workingPaper')
-    .select(['engagementId', 'state', 'preparerId', 'reviewerId'])
+    .select(['id', 'engagementId', 'state', 'preparerId', 'reviewerId'])
     .where('engagementId', 'in', ids)
     .execute()
 

@@ -2,22 +2,22 @@
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findingPath} from '../../follow-up/finding/finding.ts'
+import {referralsOf} from '../../follow-up/referral/referral.store.ts'
 import {referralsPath} from '../../follow-up/referral/referral.ts'
 import {paperEntryForm} from '../../paper-entry-form.ts'
+import {paperPath} from '../paper/working-paper.ts'
 import {impairmentsOf} from '../team/impairment.store.ts'
 import {keyOf} from '../team/impairment.ts'
 import {membersOf} from '../team/team.store.ts'
 import {isOn, teamPath} from '../team/team.ts'
+import {isSelfReviewed} from './at-report.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath, isOver} from './engagement.ts'
+import {papersIn} from './engagement-facts.store.ts'
 import {referralDuties, reportRule, seriousFindingRule} from './occurrences.ts'
 
 /** Where each of these facts is entered, until the report freezes it. */
 const sections: Record<string, string> = {
-  auditorsWithinLookBack: '/team',
-  impairmentsUndisclosed: '/team',
-  workingPapersUnreviewed: '/papers',
-  workingPapersSelfReviewed: '/papers',
   hasObjectives: '#objectives',
   hasScope: '#plan',
   hasConclusion: '#conclusion',
@@ -28,18 +28,38 @@ export async function engagementResolvingForm(id: string, fact: string, context:
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
   const engagement = await engagementById(deps.db, id)
   if (!engagement) return null
-  const section = engagement.reportSubmittedOn === null && !isOver(engagement) && sections[fact]
-  const href = (await formPath(engagement, fact, context)) ?? (section && `${engagementPath(id)}${section}`)
+  const isFrozen = engagement.reportSubmittedOn !== null || isOver(engagement)
+  const href =
+    (await formPath(engagement, context)) ?? (isFrozen ? null : await findFactForm(engagement, fact, context))
   return href ? {href, isAllowed, role: 'chief-auditor'} : null
 }
 
-async function formPath(engagement: EngagementRow, fact: string, context: MendContext): Promise<string | null> {
+/** Finds the form for a fact that the report has not frozen yet. */
+async function findFactForm(engagement: EngagementRow, fact: string, context: MendContext): Promise<string | null> {
+  if (fact === 'auditorsWithinLookBack' || fact === 'impairmentsUndisclosed') return teamForm(engagement, fact, context)
+  if (sections[fact]) return `${engagementPath(engagement.id)}${sections[fact]}`
+  if (fact !== 'workingPapersUnreviewed' && fact !== 'workingPapersSelfReviewed') return null
+  const paper = (await papersIn(context.deps.db, [engagement.id])).find((each) =>
+    fact === 'workingPapersUnreviewed' ? each.state !== 'reviewed' : isSelfReviewed(each),
+  )
+  // This section has the button to sign or to review, or else says who can review.
+  return paper ? `${paperPath(paper)}#signatures` : null
+}
+
+/** A result of an earlier release names no occurrence, so its link opens the first referral that is not settled. */
+async function findReferralForm(id: string, kind: string, {deps, occurrence}: MendContext): Promise<string> {
+  const all = occurrence ? [] : (await referralsOf(deps.db, [id])).filter((each) => each.kind === kind)
+  const referralId = occurrence || (all.find(({settledOn}) => settledOn === null) ?? all.at(-1))?.id
+  return `${referralsPath(id)}/${referralId ? `${referralId}/edit` : 'new'}`
+}
+
+async function formPath(engagement: EngagementRow, context: MendContext): Promise<string | null> {
   const {deps, ruleId, occurrence} = context
-  const {id, state, startedOn, reportSubmittedOn} = engagement
+  const {id, state, startedOn} = engagement
   const path = engagementPath(id)
   const correction = `${path}/correction`
-  if (referralDuties.some(({rule}) => rule === ruleId))
-    return occurrence ? `${referralsPath(id)}/${occurrence}/edit` : referralsPath(id)
+  const referralDuty = referralDuties.find(({rule}) => rule === ruleId)
+  if (referralDuty) return findReferralForm(id, referralDuty.kind, context)
   switch (ruleId) {
     case seriousFindingRule:
       return occurrence && !isOver(engagement) ? `${findingPath(occurrence)}/urgent-report` : null
@@ -51,9 +71,6 @@ async function formPath(engagement: EngagementRow, fact: string, context: MendCo
     case 'comptroller-general/engagement-in-approved-plan':
       if (startedOn === null) return isOver(engagement) ? null : `${path}/cancellation`
       return (await paperEntryForm(deps.db, {subject: 'Engagement', id}, 'fieldwork-begun')) ?? correction
-    case 'comptroller-general/auditor-one-year-look-back':
-    case 'internal-auditors/impairments-disclosed':
-      return reportSubmittedOn === null && !isOver(engagement) ? teamForm(engagement, fact, context) : null
     default:
       return null
   }

@@ -101,16 +101,16 @@ export const fromResultsRoutes: DefinePages = (router, deps) =>
         lead: t(open.length > 0 ? 'resultFinding.form.new.lead' : 'resultFinding.noEngagement', {most: maxInFinding}),
         address: withQuery(findingFromResultsPath, {...queryOf(ctx), from: null}),
         tabs: [],
-        heads: ['compliance.result.of', 'compliance.rule.one', 'compliance.result.found'],
+        heads: ['compliance.result.of', 'compliance.result.breachTitle', 'compliance.result.found'],
         none: t('resultFinding.none'),
         act: open.length > 0 ? {verb: t('resultFinding.form.new.submit'), total: breaches.length} : null,
       }
-      const rows = breaches.map(({id, href, record, unit, rule, sentence}) => ({
+      const rows = breaches.map(({id, href, record, unit, heading, sentence}) => ({
         id,
         href,
         name: record.label,
         under: unit?.name ?? null,
-        cells: [rule.title, sentence ?? ''],
+        cells: [heading, sentence ?? ''],
       }))
       return tickPage(place, rows.slice(rowsBefore(ctx)), rowsBefore(ctx), shown, t)
     },

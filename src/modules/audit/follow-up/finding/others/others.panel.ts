@@ -9,7 +9,7 @@ import {findingPath} from '../finding.ts'
 import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {SourceReplyTable} from '../tables.ts'
 import {ofSameLetter, repliesTo, subjectOf} from './others.store.ts'
-import {lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
+import {isDemand, lastReply, othersPath, replyFiles, replyStanding} from './others.ts'
 
 export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, lang) => {
   const {db, clock} = deps
@@ -27,7 +27,13 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
   const works = can(ability, 'follow-up', 'Finding', row)
   const last = lastReply(sent)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
-  const rounds = sent.some((reply) => reply.roundCountsFrom) ? await readFindingRounds(deps, row, 'demandReport') : []
+  const rounds = isDemand(row) ? await readFindingRounds(deps, row, 'demandReport') : []
+  const today = clock.today()
+  const skippedRounds = rounds.flatMap(({key, name, act, dueOn}) =>
+    name && !act && dueOn && dueOn < today && dueOn !== row.replyDueOn
+      ? {tone: 'attention', label: t('others.roundSkipped', {number: key, day: dueOn})}
+      : [],
+  )
   /** A reply that names its round is measured against the deadline of that round. */
   function describeLateness(reply: SourceReplyTable) {
     const round = reply.roundCountsFrom ? rounds.find(({act}) => act?.id === reply.id) : undefined
@@ -37,7 +43,8 @@ export const letterPanels: PanelsFor = async (deps, {ability}, {subject, id}, la
       : null
   }
   const model = {
-    standing: replyStanding(row, last, clock.today(), t),
+    standing: replyStanding(row, last, today, t),
+    skippedRounds,
     facts: [
       fact(t('followUp.otherForm.source'), t(`followUp.source.${row.source}`)),
       fact(t('followUp.otherForm.letter'), row.sourceLetter),

@@ -1,0 +1,119 @@
+import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
+import {orNotFound} from '#lib'
+import {engagementResolvingForm} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
+import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {readingOf} from '#modules/compliance/reading.ts'
+import {findResolution} from '#modules/compliance/resolving-form.ts'
+import {assertOpensForm, formAt} from '../../duties/linked-form.ts'
+import type {Rows} from '../../duties/row.ts'
+import {rows as centre} from '../../duties/rows/centre.ts'
+import {rows as findings} from '../../duties/rows/findings.ts'
+import {rows as gifts} from '../../duties/rows/gifts.ts'
+import {rows as meetings} from '../../duties/rows/meetings.ts'
+import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {pageText} from '../../support/audit/audit-figures.ts'
+import {idIn, send} from '../../support/audit/audit-plans.ts'
+import {audited} from '../../support/audit/findings.ts'
+
+/** Arranges a duty and opens the form of its first result on the deadline. */
+async function arrangeDuty(t: ExecutionContext, {deadlines}: Rows, name: string) {
+  const {rule, arrange} = orNotFound(deadlines.find((row) => row.rule.endsWith(name)))
+  const duty = await arrange(t)
+  setToday(duty.deps, duty.dueOn)
+  const check = async () => (await checkedResults(duty, rule)).filter(({dueOn}) => dueOn !== null)
+  const id = (await check()).find(({dueOn}) => dueOn === duty.dueOn)?.id
+  const readResult = async () => (await duty.owner.getJson(`/compliance/results/${id}`)).json()
+  const {mend, record} = await readResult()
+  return {...duty, check, readResult, record, form: formAt(t, duty.owner, mend.href)}
+}
+
+test('a second reminder within one round does not answer the next round', async (t) => {
+  const {deps, perform, form, check} = await arrangeDuty(t, centre, 'silent-agency-reminded')
+  for (const day of ['2027-02-13', '2027-02-14']) await perform(day, form)
+  setToday(deps, '2027-03-01')
+  t.like(await check(), [{state: 'met'}, {state: 'due'}])
+  await perform('2027-02-15', form)
+  t.like(await check(), [{state: 'met'}, {state: 'met'}])
+})
+
+test('a late first step shows the deadline that its sentence states', async (t) => {
+  const {deps, perform, form, check, readResult} = await arrangeDuty(t, gifts, 'gift-reported')
+  setToday(deps, '2027-03-01')
+  await perform('2027-03-01', form)
+  await check()
+  const {dueOn, sentence} = await readResult()
+  t.is(dueOn, '2027-01-31')
+  t.regex(sentence, /31 มกราคม/)
+})
+
+test('the completion of confirmed minutes takes a reason, and no date after the confirmation', async (t) => {
+  const {deps, owner, perform, form, dueOn, record} = await arrangeDuty(t, meetings, 'minutes-confirmed-next-meeting')
+  await perform(dueOn, form)
+  setToday(deps, '2027-04-01')
+  const path = `${record.href}/minutes/completion`
+  const version = String((await owner.getJson(path)).json().form.version)
+  t.regex((await owner.post(path, {completedOn: '2027-04-01', version})).text, /ไม่เกินวันดังกล่าว/)
+  await formAt(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
+  t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
+})
+
+test('a skipped round shows on the demand, and under its breach title in the look-back and the forecast', async (t) => {
+  const {deps, owner, perform, form, record, check} = await arrangeDuty(t, findings, 'demand-reported')
+  await perform('2027-03-06', form)
+  t.notRegex(await pageText(owner, record.href), /ไม่ได้รายงานครั้งที่/)
+  setToday(deps, '2027-06-01')
+  await form.send({sentOn: '2027-06-01', letter: 'มห 1/3', roundCountsFrom: '2027-05-05'})
+  t.regex(await pageText(owner, record.href), /ไม่ได้รายงานครั้งที่ 2 \(กำหนด 5 พ.ค. 2570/)
+  const {heading} = (await owner.getJson(`/compliance/results/${(await check())[1]?.id}`)).json()
+  setToday(deps, '2027-07-20')
+  await check()
+  await makeForecast(deps)
+  for (const path of ['/compliance/look-back?day=2027-06-01&view=known-then', '/compliance/forecast'])
+    t.true((await pageText(owner, path)).includes(heading), path)
+})
+
+test('one day of delay is written in the singular', (t) => {
+  t.deepEqual(
+    [1, 2].map((days) => translator('en')('others.sentLate', {days})),
+    ['1 day late', '2 days late'],
+  )
+})
+
+test('the breach of an electronic meeting names the missing controls only', async (t) => {
+  const {rule, arrange} = orNotFound(meetings.breaches.find((row) => row.rule.endsWith('electronic-meeting-controls')))
+  const office = await arrange(t)
+  const [result] = await checkedResults(office, rule)
+  const {sentence} = (await office.owner.getJson(`/compliance/results/${result?.id}`)).json()
+  t.regex(sentence, /จัดซื้อจัดจ้าง.*ลงคะแนน.*เก็บข้อมูลจราจร/)
+  t.notRegex(sentence, /แสดงตน/)
+})
+
+test('an unreviewed paper and a referral without an occurrence link to their forms', async (t) => {
+  const {deps, chief, address} = await audited(t)
+  await formAt(t, chief.client, `${address}/papers/new`).send({title: 'ตรวจใบสำคัญ', purpose: 'ตรวจความครบถ้วน'})
+  for (const [ruleId, fact, expected] of [
+    ['office/papers', 'workingPapersUnreviewed', /papers\/.+#signatures$/],
+    ['comptroller-general/obstruction-reported', '', /referrals\/new$/],
+  ] as const) {
+    const context = {deps, caller: chief.caller, ruleId, unitId: null, occurrence: '', isPast: false}
+    const {href} = (await engagementResolvingForm(idIn(address), fact, context)) as {href: string}
+    t.regex(href, expected)
+    await assertOpensForm(t, chief.client, href)
+  }
+})
+
+test('an office’s own rule links to the record when the module knows no form for it', async (t) => {
+  const {deps, chief, address} = await audited(t)
+  await send(t, chief, `${address}/referrals/new`, {
+    kind: 'obstruction',
+    arisesOn: '15/1/2570',
+    particulars: 'ไม่ให้เอกสาร',
+  })
+  const row = orNotFound((await checkedResults({deps}, 'comptroller-general/obstruction-reported'))[0])
+  const reading = readingOf(deps, chief.caller.ability, 'th')
+  const rule = {...orNotFound(reading.catalogue.rules.get(row.ruleId)), id: 'office/obstruction'}
+  const catalogue = {...reading.catalogue, rules: new Map([[rule.id, rule]])}
+  const result = {...row, ruleId: rule.id, unitName: null}
+  t.is((await findResolution(deps, chief.caller, {...reading, catalogue}, result)).mend?.href, address)
+})
