@@ -9,6 +9,7 @@ import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRef} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {tortLines, whyUnreturned} from '../finding/balance.ts'
+import {describeBalances} from '../finding/opening-balance.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
@@ -133,6 +134,7 @@ export function annualReportPage(read: AnnualReportRead, figures: Figures, reade
       ...(figures.unitStatus ?? []).map(({title, text}) => fact(title, text)),
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
+    balances: describeBalances(figures.balances, t),
     audits: auditLines(figures, t),
     unreturned: (figures.unreturned ?? []).map((each) =>
       fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {
