@@ -81,7 +81,7 @@ export const damrongtham: Module = {
     takeBackHandedOver,
     ...link.linkListeners,
     {hears: [matterSubject, 'AgendaItem'], listen: followBars},
-    {hears: [matterSubject], listen: updateStandings},
+    {hears: [matterSubject, link.linkSubject, disputeSubject], listen: updateStandings},
   ],
   imports: {
     outside: outsideIntake,

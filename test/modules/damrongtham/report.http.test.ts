@@ -30,9 +30,16 @@ const life = fc.record({
   start: fc.integer({min: 0, max: 100}),
   topic,
   nature: fc.constantFrom(...natures),
-  steps: fc.array(fc.record({after: fc.integer({min: 0, max: 30}), state: fc.constantFrom(...matterStates), topic}), {
-    maxLength: 4,
-  }),
+  steps: fc.array(
+    fc.record({
+      after: fc.integer({min: 0, max: 30}),
+      state: fc.constantFrom(...matterStates.filter((state) => state !== 'handed-over')),
+      topic,
+    }),
+    {
+      maxLength: 4,
+    },
+  ),
 })
 
 test('the table of every month and year equals a count made apart', async (t) => {
@@ -47,7 +54,6 @@ test('the table of every month and year equals a count made apart', async (t) =>
       if (day > '2027-01-15' || (state === 'closed' && days.at(-1)?.state === 'closed')) break
       await on(day, id, {state, topic, closedOn: state === 'closed' ? day : null})
       days.push({day, state, topic})
-      if (state === 'handed-over') break
     }
     lives.push({receivedOn, nature, days})
   }
@@ -65,14 +71,19 @@ test('the table of every month and year equals a count made apart', async (t) =>
     for (const {receivedOn, nature, days} of lives) {
       const then = days.findLast(({day}) => day <= until)
       if (!then || (then.state === 'closed' && then.day < from)) continue
-      const gone = days.at(-1)?.state === 'handed-over' ? 'handedOver' : then.state === 'joined' ? 'joined' : null
-      if (gone && receivedOn >= from) add(gone)
-      if (gone) continue
-      const progress = {closed: 'closed', answered: 'reported', checked: 'reported'}[then.state] ?? 'working'
-      for (const column of ['all', progress, ...(receivedOn < from ? ['carried'] : ['received', nature])])
+      const wasOpen = !['closed', 'joined'].includes(days.findLast(({day}) => day < from)?.state ?? 'closed')
+      if (then.state === 'joined' && receivedOn >= from) add('joined')
+      if (then.state === 'joined' && !wasOpen) continue
+      const progress =
+        {closed: 'closed', joined: 'left', answered: 'reported', checked: 'reported'}[then.state] ?? 'working'
+      for (const column of [
+        'all',
+        progress,
+        ...(receivedOn < from ? [wasOpen ? 'carried' : 'returned'] : ['received', nature]),
+      ])
         for (const row of [then.topic, 'total']) add(`${row} ${column}`)
     }
-    const {rows, total, ...others} = (await report(query)).counts
+    const {rows, total, movements: _, ...others} = (await report(query)).counts
     const cells = [...rows, {topic: 'total', ...total}].flatMap(({topic, ...row}) =>
       Object.entries(row).map(([column, count]) => [`${topic} ${column}`, count]),
     )
@@ -95,7 +106,7 @@ test('a matter that went to HR leaves no topic in the past', async (t) => {
   const {matter, on, report, deps} = await office(t)
   const {id} = await matter({receivedOn: '2026-11-20'})
   await on('2027-01-05', id, {state: 'handed-over', topic: null})
-  t.like((await report('month=2026-11')).counts, {total: {all: 0}, handedOver: 1})
+  t.like((await report('month=2026-11')).counts.rows.at(-1), {topic: null, received: 1})
   t.deepEqual(await deps.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
 })
 

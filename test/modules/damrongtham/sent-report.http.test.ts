@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {readSheets, textOf} from '#lib/sheets'
 import type {Client} from '../../support/app.ts'
 import {serve} from '../../support/app.ts'
+import {putRight} from '../../support/damrongtham/centre-corrections.ts'
 import {linkOffice} from '../../support/damrongtham/links.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {person} from '../../support/people.ts'
@@ -96,10 +97,10 @@ test('only the centre sends, only a period that has ended, and only the numbers 
 })
 
 test('what differs from the sent table tells neither a matter nor its topic', async (t) => {
-  const {deps, governor, first, send, page} = await office(t)
+  const {deps, officer, governor, first, send, page} = await office(t)
   await send()
   const before = await page()
-  await first.put({state: 'handed-over', topic: null})
+  await putRight(t, officer, `${first.address}/handover`, {category: 'duty', against: 'ปลัด', handedOn: '2026-12-30'})
   const {sent, counts} = await page()
   t.deepEqual(counts, before.counts)
   t.deepEqual(sent.differences.at(-1), {column: 'handedOver', sent: 0, now: 1})

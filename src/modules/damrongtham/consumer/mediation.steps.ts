@@ -5,7 +5,7 @@ import {archiveIssued} from '#services/documents'
 import {readClockTime} from '#thai'
 import {field} from '#web'
 import {problemAt, requiredText} from '#web/fields'
-import {dayWithin, letter, longText, plannedDayWithin} from '../counter/step.ts'
+import {dayWithin, letter, longText, optionalActDayWithin, plannedDayWithin} from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, mediations, meetingOfRound} from './consumer.store.ts'
 import {type Case, mediationEndsOn, mostMeetings} from './consumer.ts'
@@ -37,17 +37,22 @@ export const invitation = step({
     beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, clockTime),
     venue: field.text(240),
     letter,
+    invitedOn: optionalActDayWithin(lastDay(it), it.today),
   }),
   values(it) {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
     return {plannedOn: planned(it)?.plannedOn, beginsAt, venue, letter: planned(it)?.letter}
   },
+  check: ({invitedOn, plannedOn}) =>
+    invitedOn && plannedOn && invitedOn > plannedOn
+      ? [problemAt('invitedOn', 'counter.notAfter', {day: plannedOn})]
+      : [],
   async take(tx, deps, it, input) {
     const dispute = sheetOf(it)
     const round = meetingsHeld(it).length + 1
     const there = await meetingOfRound(tx.db, dispute.id, round)
     // one that is written down afterwards was not invited to later than it met
-    const invitedOn = input.plannedOn < tx.today ? input.plannedOn : tx.today
+    const invitedOn = input.invitedOn ?? (input.plannedOn < tx.today ? input.plannedOn : tx.today)
     const row = {...input, invitedOn, disputeId: dispute.id, round, withdrawnOn: null}
     const id = await mediations.put(tx, there, row, 'invited', {unitId: dispute.unitId})
     await disputes.update(tx, dispute, {})

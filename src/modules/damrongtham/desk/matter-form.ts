@@ -28,6 +28,9 @@ export const leadAbout = (key: string) => (matter: MatterTable, t: Translate) =>
 
 export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'desk.help.reason'})
 
+/** The true date of an act that moves a matter in the reports. */
+export const actDayField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
+
 /** Ticked ids. The form's `widgets` gives the options, and its action checks them. */
 export const tickedIds = (label: string) =>
   field.custom(

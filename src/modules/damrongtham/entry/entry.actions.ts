@@ -19,6 +19,7 @@ import {isNumberTaken, matters, nextNumber} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {tieToOuting} from '../mobile/outing.actions.ts'
+import {recordCorrectedKind} from '../report/standing.store.ts'
 import type {CorrectionInput, EntryInput, MatterInput} from './entry.fields.ts'
 import {enteredWith, entries, openedBy} from './entry.store.ts'
 import {petitionerFrom, petitionerProblems, placeIn, takenOn} from './entry.ts'
@@ -169,6 +170,7 @@ export async function correctMatter(
   if (!differs(matter, changes)) return
   const {reason} = input
   await matters.change(tx, matter, {...changes, searchText: searchTextOf(changes)}, 'changed', reason ? {reason} : {})
+  await recordCorrectedKind(tx, id)
   await followReceipt(tx, matter, receivedOn, differs(matter, numbering))
   await barMentioned(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
   if (aboutId && aboutId !== matter.aboutId) await addBars(tx, matter, await barsOf(tx.db, aboutId))

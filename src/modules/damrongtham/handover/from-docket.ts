@@ -12,6 +12,7 @@ import {matters, petitionerOf, petitioners} from '../matter/matter.store.ts'
 import {matterSubject, type ReplyChannel} from '../matter/matter.ts'
 import {sealedIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {recordStandings} from '../report/standing.store.ts'
 import {thai} from '../telling/telling.ts'
 import {handovers, handoversOf} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
@@ -56,16 +57,17 @@ async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: Handov
     const sender = await seatPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)
     const changes = {title, what, searchText: searchTextOf({title, what}), ...sender, ...state}
-    await matters.change(tx, matter, changes, 'came-from-hr')
+    await matters.change(tx, matter, changes, 'came-from-hr', {after: {cameOn: part.sentOn}})
+    await recordStandings(tx, [matter.id], part.sentOn)
     await addBars(tx, matter, bars)
     await barMentioned(tx, matter, `${title}\n${what}`)
-    if (tie) await handovers.update(tx, tie, {cameOn: tx.today})
-    else await handovers.insert(tx, {matterId: matter.id, docketId, cameOn: tx.today})
+    if (tie) await handovers.update(tx, tie, {cameOn: part.sentOn})
+    else await handovers.insert(tx, {matterId: matter.id, docketId, cameOn: part.sentOn})
     first ??= matter
   }
   if (!first || isWithheld) return
   const text = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
-  await addNote(tx, deps, first, {kind: 'note', words: text})
+  await addNote(tx, deps, first, {kind: 'note', onDay: part.sentOn, words: text})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
   for await (const file of uploadsFrom({db: tx.db, keys: deps.keys}, part.files)) await attachAll(tx, [file], owner)
 }
@@ -73,7 +75,12 @@ async function takeFromDocket(tx: Tx, deps: Deps, docketId: string, ties: Handov
 async function begin(tx: Tx, deps: Deps, part: Part, title: string): Promise<MatterTable> {
   const {unitId} = part
   const earlier = {firstReceivedOn: part.receivedOn, firstToldOn: part.toldOn}
-  const arrival = {unitId, receivedOn: tx.today, channel: thai('handover.came.channel'), nature: 'complaint'} as const
+  const arrival = {
+    unitId,
+    receivedOn: part.sentOn,
+    channel: thai('handover.came.channel'),
+    nature: 'complaint',
+  } as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const
   return (await beginMatter(tx, deps, {...arrival, ...earlier, ...unknown, title, what: title})).matter
 }

@@ -1,12 +1,13 @@
 import type {Deps, Reader, Tx} from '#core'
-import {conflict, idsOf} from '#lib'
+import {conflict, idsOf, invalid} from '#lib'
 import {categories, type Handed, lineOfCommand, takeFromCentre} from '#modules/integrity'
 import {filesOfRecord, filesOfRecords, removeFile, uploadsFrom} from '#services/files'
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {field, type Versioned} from '#web'
 import {isSettled} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
 import {disputeOf} from '../consumer/consumer.store.ts'
+import {actDayField} from '../desk/matter-form.ts'
 import {visits, visitsOf} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
 import {filesIn} from '../hiding/hiding.actions.ts'
@@ -18,6 +19,7 @@ import {answerClock, matterNumber} from '../matter/matter.ts'
 import {identityOf, noIdentity, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {taken, takenAt} from '../mobile/outing.store.ts'
+import {validateActDay} from '../report/standing.store.ts'
 import {joinedTo, tellings, tellingsOf} from '../telling/telling.store.ts'
 import {thai} from '../telling/telling.ts'
 import {handovers} from './handover.store.ts'
@@ -31,8 +33,9 @@ export const handoverFields = {
     help: 'intake.help.named',
     optional: true,
   }),
+  handedOn: actDayField('matter.field.handedOn'),
 }
-type Handover = Versioned<typeof handoverFields>
+type Handover = Omit<Versioned<typeof handoverFields>, 'handedOn'> & {handedOn?: Day | null}
 
 const emptied = {
   state: 'handed-over',
@@ -61,10 +64,16 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
   const all = [await contentOf(tx, deps, matter)]
   for (const joined of await joinedTo(tx.db, id))
     all.push(await contentOf(tx, deps, await matters.locked(tx, joined.id, null)))
+  const handedOn = input.handedOn ?? tx.today
+  for (const {row} of all) {
+    const problems = await validateActDay(tx, row, 'handedOn', handedOn)
+    if (problems.length > 0) throw invalid(problems)
+  }
   const bars = (await barsOf(tx.db, id)).filter(isSettled)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await takeFromCentre(tx, deps, {
     ...input,
+    handedOn,
     named: lineOfCommand.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
@@ -83,10 +92,10 @@ export async function handOver(tx: Tx, deps: Deps, id: string, {version, ...inpu
     const outing = await takenAt(tx.db, row.id)
     if (outing) await taken.remove(tx, outing, 'emptied')
     await petitioners.update(tx, petitioner, noIdentity)
-    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn: tx.today, toldOn: row.toldOn}
+    const tie = {docketId, complainantId: complainantIds[at] ?? null, handedOn, toldOn: row.toldOn}
     await handovers.insert(tx, {matterId: row.id, ...tie})
     await matters.update(tx, row, emptied)
-    matters.tell(tx, row, 'handed-over')
+    matters.tell(tx, row, 'handed-over', {after: {handedOn}})
   }
 }
 

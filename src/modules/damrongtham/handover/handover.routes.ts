@@ -4,8 +4,9 @@ import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {barsOf} from '../concern/concern.store.ts'
-import {leadAbout, matterForms} from '../desk/matter-form.ts'
+import {hasWrongField, leadAbout, matterForms} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterSubject, stateBadge} from '../matter/matter.ts'
+import {validateActDay} from '../report/standing.store.ts'
 import {thai} from '../telling/telling.ts'
 import {handOver, handoverFields} from './handover.actions.ts'
 import {handedOver} from './handover.store.ts'
@@ -19,6 +20,10 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
     values: async ({id}) => ({named: (await barsOf(deps.db, id)).flatMap(({post}) => post ?? [])}),
     version: ({version}) => version,
     page: (matter, t) => ({...leadAbout('handover')(matter, t), grave: true}),
+    check: (input, matter) =>
+      hasWrongField(input)
+        ? validateActDay({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
+        : [],
     run: (tx, {id}, input, {version}) => handOver(tx, deps, id, {...input, version}),
   })
   router.get(`${handoverPath(':id')}/print`, (ctx) => showRecord(ctx, deps))

@@ -3,7 +3,7 @@
 import type {Reader, Tx} from '#core'
 import {conflict, idsOf, invalid, invalidField, type Keys, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {cleanText} from '#thai'
+import {cleanText, type Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {addBars} from '../concern/concern.actions.ts'
 import {barsOf} from '../concern/concern.store.ts'
@@ -18,12 +18,13 @@ import {isOpen, type MatterState, matterNumber} from '../matter/matter.ts'
 import {isSamePerson} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {petitionersWith} from '../petitioner/petitioner.store.ts'
+import {recordStandings, validateActDay} from '../report/standing.store.ts'
 import {lapseResultsOf} from '../telling/telling.actions.ts'
 import {resultOf} from '../telling/telling.store.ts'
 import {joinedTo, knownAs} from './joining.store.ts'
 
 /** `numbers`: those of further matters, as they were typed. */
-type Chosen = {ids: string[]; numbers?: string}
+type Chosen = {ids: string[]; numbers?: string; joinedOn?: Day | null}
 
 export const mostJoined = 200
 
@@ -35,7 +36,7 @@ export const takesOthers = async (db: Reader, matter: MatterTable): Promise<bool
   isOpen(matter) && (await resultOf(db, matter.id)) === undefined
 
 /** The matters that were ticked or typed. @throws Refusal invalid */
-async function chosenIn({db, ability}: Tx, main: MatterTable, chosen: Chosen): Promise<string[]> {
+async function chosenIn({db, ability, today}: Tx, main: MatterTable, chosen: Chosen): Promise<string[]> {
   const ticked = chosen.ids
   const typed = cleanText((chosen.numbers ?? '').replace(/\s*\/\s*/g, '/').replace(/[\s,;]+/g, ' '))
     .split(' ')
@@ -61,6 +62,9 @@ async function chosenIn({db, ability}: Tx, main: MatterTable, chosen: Chosen): P
     ...problemsOf('notJoinable', fresh.filter((row) => !mayBeJoined(row)).map(matterNumber)),
     ...problemsOf('hasDispute', fresh.filter((row) => mayBeJoined(row) && disputes.has(row.id)).map(matterNumber)),
   ]
+  for (const matter of [main, ...fresh])
+    if (!problems.some(({field}) => field === 'joinedOn'))
+      problems.push(...(await validateActDay({db, today}, matter, 'joinedOn', chosen.joinedOn)))
   if (problems.length > 0) throw invalid(problems)
   if (fresh.length === 0) throw invalidField('numbers', 'desk.problem.noneChosen')
   return [...new Set(idsOf(fresh))]
@@ -73,6 +77,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
   if (!(await takesOthers(tx.db, main))) throw conflict('desk.problem.hasEnded')
   const ids = await chosenIn(tx, main, chosen)
+  const joinedOn = chosen.joinedOn ?? tx.today
   let {urgent} = main
   for (const each of ids) {
     const other = await matters.lockForUpdate(tx, each, 'edit', null)
@@ -81,21 +86,29 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
     await lapseResultsOf(tx, each)
     for (const {id: own} of await joinedTo(tx.db, tx.ability, each))
       await matters.change(tx, await matters.locked(tx, own, null), {joinedToId: id}, 'joined')
-    await matters.change(tx, other, {state: 'joined', joinedToId: id}, 'joined')
+    await matters.change(tx, other, {state: 'joined', joinedToId: id}, 'joined', {after: {joinedOn}})
   }
+  await recordStandings(tx, ids, joinedOn)
   const changed = urgent > main.urgent ? await matters.update(tx, main, {urgent}) : {}
   matters.tell(tx, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
 }
 
 /** @throws Refusal forbidden; invalid; conflict */
-export async function partMatter(tx: Tx, id: string, reason: string): Promise<void> {
+export async function partMatter(tx: Tx, id: string, reason: string, partedOn: Day): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', null)
   if (matter.state !== 'joined') throw conflict('desk.problem.notJoined')
-  await standAlone(tx, matter, {reason})
+  const problems = await validateActDay(tx, matter, 'partedOn', partedOn)
+  if (problems.length > 0) throw invalid(problems)
+  await standAlone(tx, matter, {reason, after: {partedOn}})
+  await recordStandings(tx, [id], partedOn)
 }
 
 /** A locked matter goes on where it stood: with the centre if it had been sorted, and without the result of the others. */
-export async function standAlone(tx: Tx, matter: MatterTable, more: {reason?: string} = {}): Promise<void> {
+export async function standAlone(
+  tx: Tx,
+  matter: MatterTable,
+  more: {reason?: string; after?: {partedOn: Day}} = {},
+): Promise<void> {
   const notes = await notesOf(tx.db, matter.id)
   const wasSorted = notes.some(({kind}) => kind === 'sorted')
   // what its petitioner was told may be about the leading matter, and stays with it
@@ -107,7 +120,7 @@ export async function standAlone(tx: Tx, matter: MatterTable, more: {reason?: st
 // A petitioner withdraws his own matter. What others brought goes on, led by the earliest of them.
 
 /** Of a locked matter that is being withdrawn. Further letters of the same person stay with it. */
-export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable, onDay = tx.today): Promise<void> {
   const all = await petitionersWith(tx.db, keys, matter)
   const own = all.find(({matterId}) => matterId === matter.id)
   const [heirId, ...otherIds] = all.flatMap((each) =>
@@ -120,6 +133,7 @@ export async function passLeadOn(tx: Tx, keys: Keys, matter: MatterTable): Promi
   const state = matter.state === 'new' ? 'new' : 'ours'
   const sorting = {topic: heir.topic ?? matter.topic, urgent: Math.max(heir.urgent, matter.urgent)}
   await matters.change(tx, heir, {state, joinedToId: null, ...sorting}, 'took-lead')
+  await recordStandings(tx, [heirId], onDay)
   for (const id of otherIds)
     await matters.change(tx, await matters.locked(tx, id, null), {joinedToId: heirId}, 'joined')
   if (matter.state === 'closed') await lapseResultsOf(tx, heirId)

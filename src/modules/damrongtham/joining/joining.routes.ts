@@ -2,12 +2,13 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {idsOf} from '#lib'
 import {type Ctx, field, type Routes} from '#web'
-import {below, matterForms, reasonField, tickedIds, titled} from '../desk/matter-form.ts'
+import {actDayField, below, hasWrongField, matterForms, reasonField, tickedIds, titled} from '../desk/matter-form.ts'
 import {similarTo} from '../list/alike.ts'
 import {briefly} from '../list/list.page.ts'
 import {ofPerson} from '../list/list.store.ts'
 import {petitionerOf} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {validateActDay} from '../report/standing.store.ts'
 import {joinMatters, mayBeJoined, mostJoined, partMatter} from './joining.actions.ts'
 
 export function joiningRoutes(router: Routes, deps: Deps): void {
@@ -20,6 +21,7 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
         {kind: 'text', help: true},
         z.unknown().transform((typed) => String(typed ?? '')),
       ),
+      joinedOn: actDayField('matter.field.joinedOn'),
     },
     async widgets(matter, t, ctx) {
       const options = (await candidatesFor(ctx, deps, matter)).map(({id, label, note, isHis}) => ({
@@ -38,9 +40,13 @@ export function joiningRoutes(router: Routes, deps: Deps): void {
   })
   form('desk.parting', {
     path: below(':id', 'parting'),
-    fields: {reason: reasonField},
+    fields: {reason: reasonField, partedOn: actDayField('matter.field.partedOn')},
+    check: (input, matter) =>
+      hasWrongField(input)
+        ? validateActDay({db: deps.db, today: deps.clock.today()}, matter, 'partedOn', input.partedOn)
+        : [],
     page: (_, t) => titled('desk.parting.title', t),
-    run: (tx, {id}, {reason}) => partMatter(tx, id, reason),
+    run: (tx, {id}, {reason, partedOn}) => partMatter(tx, id, reason, partedOn ?? tx.today),
     flash: 'desk.said.parted',
   })
 }

@@ -53,7 +53,7 @@ export async function enterAct(
   const clock = await linkClock(deps, tx.db)
   const onPaper = isOnPaper(tx.ability, act, link)
   const onDay = (onPaper || act.isDated || name === 'receipt' ? input.onDay : null) ?? tx.today
-  const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(tx.today)) : null
+  const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(onDay)) : null
   const accountId = name === 'revealed' ? tx.actor.accountId : null
   const letter = (onPaper && input.letter) || null
   const entry = {

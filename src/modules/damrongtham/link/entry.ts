@@ -26,8 +26,8 @@ export const acts: Record<ActName, Act> = {
   answer: {by: 'answer', when: isSent, words: 'required'},
   progress: {by: 'answer', when: isSent, words: 'required'},
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
-  accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional'},
-  more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required'},
+  accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional', isDated: true},
+  more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required', isDated: true},
   reminded: {by: 'edit', when: isWithAgency, words: 'required', inner: true, isDated: true},
   ended: {by: 'edit', when: (link) => isLive(link) && link.state !== 'answered', words: 'required', isDated: true},
   disclosed: {
@@ -77,12 +77,13 @@ export function entryProblems(
   {onDay, dueOn, words: text}: Entered,
   today: Day,
 ): Problem[] {
-  const earliest = (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
+  const answeredOn = name === 'accepted' || name === 'more' ? link.reportedOn : null
+  const earliest = answeredOn ?? (name === 'reminded' ? null : link.receivedOn) ?? link.sentOn ?? today
   const found: [string, boolean, string, Day?][] = [
     ['words', acts[name].words === 'required' && text === null, 'form.required'],
     ['onDay', onDay !== null && onDay > today, 'link.problem.notYet'],
     ['onDay', onDay !== null && onDay < earliest, 'link.problem.tooEarly', earliest],
-    ['dueOn', dueOn !== null && dueOn <= today, 'link.problem.passed'],
+    ['dueOn', dueOn !== null && dueOn <= (onDay ?? today), 'link.problem.passed'],
   ]
   return found.flatMap(([field, is, key, day]) => (is ? [{field, message: {key, ...(day && {values: {day}})}}] : []))
 }

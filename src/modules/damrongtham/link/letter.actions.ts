@@ -207,7 +207,9 @@ export async function letterEnded(
   if (state !== 'approved') return links.change(tx, link, {state: 'returned'}, 'returned')
   const sent = asSent(on, await linkClock(deps, tx.db))
   const signed = {...(letter ? {letter} : await numbered(tx, link, on)), signature: JSON.stringify(signature)}
-  await links.change(tx, link, {...sent, ...signed}, 'sent')
+  // A further letter is ready when it is typed, or on the earlier day on which it was signed.
+  const readyOn = on < link.readyOn ? on : link.readyOn
+  await links.change(tx, link, {...sent, ...signed, readyOn}, 'sent')
   await restand(tx, link.matterId)
   await followAgencies(tx)
 }

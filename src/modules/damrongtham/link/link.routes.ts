@@ -89,7 +89,8 @@ function correctionRoutes(router: Routes, deps: Deps): void {
       const today = deps.clock.today()
       const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
       // an agency types only the day of its receipt; its other entries are of the day on which it made them
-      const ownDay = act?.isDated ? optionalActDayWithin(sentOn, today) : null
+      const isCheck = entry.kind === 'accepted' || entry.kind === 'more'
+      const ownDay = act?.isDated ? optionalActDayWithin((isCheck && reportedOn) || sentOn, today) : null
       const paperDay = entry.onPaper ? dayWithin(receivedOn, today) : ownDay
       return {
         onDay: entry.kind === 'receipt' ? dayWithin(sentOn, reportedOn ?? today) : paperDay,

@@ -54,7 +54,8 @@ export function reminderOccurrences(silences: readonly Silence[], clock: LinkClo
       const entry = entries[index]
       if (dueOn === null) break
       const wasOwed = endedOn === null || dueOn < endedOn
-      if (!wasOwed && (!entry || entry.onDay > dueOn)) break
+      // Mukda may have reminded an agency whose answer had come and was not typed yet.
+      if (!wasOwed && (!entry || entry.onDay > endedOn)) break
       occurrences.push({
         key: `${key}-${index + 1}`,
         name: numberedOccurrence(occurrences.length + 1).name,

@@ -5,7 +5,16 @@ import {archiveIssued} from '#services/documents'
 import {addDays} from '#thai'
 import {field, plainOptions} from '#web'
 import {choices, problemAt} from '#web/fields'
-import {dayWithin, letter, longText, optionalDayWithin, orderProblems, type Steps, stepOf} from '../counter/step.ts'
+import {
+  dayWithin,
+  letter,
+  longText,
+  optionalActDayWithin,
+  optionalDayWithin,
+  orderProblems,
+  type Steps,
+  stepOf,
+} from '../counter/step.ts'
 import {explanationRounds, wasDelayed} from './explanations.ts'
 import {requestTemplates} from './permission.papers.ts'
 import {delays, requests} from './permission.store.ts'
@@ -88,11 +97,15 @@ const telling = step({
 const giveBack = step({
   offered: ({request: {state, supplyBy}, today}) =>
     state === 'incomplete' && supplyBy !== null && supplyBy < today && 'next',
-  fields: () => ({letter}),
+  fields: ({request: {supplyBy}, today}) => ({
+    letter,
+    decidedOn: optionalActDayWithin(supplyBy && addDays(supplyBy, 1), today),
+  }),
   async take(tx, deps, {request}, input) {
-    const ended = {state: 'ended', decision: 'returned', decidedOn: tx.today, toldOn: tx.today} as const
+    const decidedOn = input.decidedOn ?? tx.today
+    const ended = {state: 'ended', decision: 'returned', decidedOn, toldOn: decidedOn} as const
     await requests.change(tx, request, {...input, ...ended}, 'returned')
-    await archiveIssued(tx, deps, requestTemplates.result, request.id, {on: tx.today})
+    await archiveIssued(tx, deps, requestTemplates.result, request.id, {on: decidedOn})
   },
 })
 

@@ -3,11 +3,12 @@
 import type {Translate} from '#core'
 import type {Unrecorded} from '#services/settings'
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, formatNumber, type Lang} from '#thai'
-import {pageHead} from '#web'
+import {callout, pageHead} from '#web'
 import {deskPath, natures} from '../matter/matter.ts'
 import {
   agenciesPath,
   type Counts,
+  countPending,
   type MatterCounts,
   type Origins,
   type Period,
@@ -15,8 +16,14 @@ import {
   reportPath,
   type Share,
 } from './report.ts'
+import type {OpeningDifference} from './sent-report.ts'
 
-export type ReportPageData = {period: Period; counts: MatterCounts; unrecorded?: Unrecorded | null}
+export type ReportPageData = {
+  period: Period
+  counts: MatterCounts
+  openingDifference: OpeningDifference | null
+  unrecorded?: Unrecorded | null
+}
 
 export const periodName = ({year, month, from}: Period, lang: Lang, t: Translate): string =>
   month ? t('centreReport.ofMonth', {month: formatMonth(from, lang)}) : t('centreReport.ofYear', {year})
@@ -52,23 +59,43 @@ export const shownGrid = ({head, rows}: {head: string[]; rows: (string | number)
   ),
 })
 
+const isMovement = (column: string) => column === 'returned' || column === 'left'
+
+/** The two columns of movements appear only in a period that has such a movement. */
+const listProgressColumns = ({total}: MatterCounts) =>
+  progressColumns.filter((name) => !isMovement(name) || total[name] > 0)
+
+export const describeOpeningDifference = (difference: OpeningDifference | null, t: Translate): string[] =>
+  difference ? [t('centreReport.opening.difference', difference)] : []
+
+/** Says why matters returned or left. */
+export const describeMovements = ({movements}: MatterCounts, t: Translate): string[] =>
+  Object.entries(movements).flatMap(([name, count]) => (count > 0 ? t(`centreReport.movement.${name}`, {count}) : []))
+
 export const tablesOf = (counts: MatterCounts, t: Translate) =>
-  Object.entries({progress: progressColumns, natures}).map(([name, columns]) => ({
+  Object.entries({progress: listProgressColumns(counts), natures}).map(([name, columns]) => ({
     name,
     title: t(`centreReport.table.${name}`),
     ...shownGrid(gridOf(counts, columns, t)),
   }))
 
-export const notesOf = ({period, counts, unrecorded}: ReportPageData, t: Translate): string[] => [
+export const notesOf = ({period, counts, openingDifference, unrecorded}: ReportPageData, t: Translate): string[] => [
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
+  ...describeOpeningDifference(openingDifference, t),
+  ...describeMovements(counts, t),
+  ...(unrecorded?.isWhole ? [] : [t('centreReport.note.closing', {count: countPending(counts.total)})]),
   t('centreReport.note.progress'),
   t('centreReport.note.joined', {count: counts.joined}),
   t('centreReport.note.handedOver', {count: counts.handedOver}),
 ]
 
 export function sheetOf(read: ReportPageData, sending: readonly string[], lang: Lang, t: Translate) {
-  const {head, rows} = gridOf(read.counts, [...natures, ...progressColumns], t)
+  // The movements come last, so that the other columns have the same place in every workbook.
+  const columns = listProgressColumns(read.counts).sort(
+    (one, other) => Number(isMovement(one)) - Number(isMovement(other)),
+  )
+  const {head, rows} = gridOf(read.counts, [...natures, ...columns], t)
   const notes = [titleOf(read.period, lang, t), ...notesOf(read, t), ...sending]
   return {headings: head, widths: [34], rows: [...rows, [], ...notes.map((note) => [note])]}
 }
@@ -149,6 +176,10 @@ export function reportPage(
     ],
     period,
     counts,
+    openingDifference: read.openingDifference,
+    openingNotices: describeOpeningDifference(read.openingDifference, t).map((text) =>
+      callout('attention', null, text),
+    ),
     origins,
     tables: tablesOf(counts, t),
     chart: chartOf(origins, least, t),

@@ -8,11 +8,27 @@ import {applyWording, type DocumentTemplate, shippedBody} from '#services/docume
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
 import {listsOn} from '../lists.ts'
-import {notesOf, periodName, type ReportPageData, tablesOf, titleOf} from './report.page.ts'
+import {findOpeningDifference} from './opening-balance.ts'
+import {
+  describeMovements,
+  describeOpeningDifference,
+  notesOf,
+  periodName,
+  type ReportPageData,
+  tablesOf,
+  titleOf,
+} from './report.page.ts'
 import {countMatters, unrecordedIn} from './report.store.ts'
-import {type Period, periodOf, reportPath, tableOf} from './report.ts'
+import {countPending, type Period, periodOf, reportPath, tableOf} from './report.ts'
 import {reportingSubject, sentReportById} from './reporting.store.ts'
-import {countsSent, periodKey, periodSent, type SentReport, sentReportSubject} from './sent-report.ts'
+import {
+  countsSent,
+  parseOpeningDifference,
+  periodKey,
+  periodSent,
+  type SentReport,
+  sentReportSubject,
+} from './sent-report.ts'
 
 export const reportDocumentKinds = ['print', 'memo', 'letter'] as const
 
@@ -20,7 +36,9 @@ export type ReportDocumentKind = (typeof reportDocumentKinds)[number]
 
 const matters = (count: number) => `${formatNumber(count)} เรื่อง`
 
-function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: ReportPageData): string[] {
+function summaryOf({period, counts, openingDifference, unrecorded}: ReportPageData): string[] {
+  const {total, rows, handedOver} = counts
+  const t = translator('th')
   if (unrecorded?.isWhole) return [unrecorded.text]
   const ranked = rows
     .filter(({topic, received}) => topic !== null && received > 0)
@@ -29,12 +47,17 @@ function summaryOf({period, counts: {total, rows, handedOver}, unrecorded}: Repo
   const most = ranked
     .filter(({received}) => received > (ranked[3]?.received ?? 0))
     .map(({topic, received}) => `${topic} ${matters(received)}`)
+  const returned = total.returned > 0 ? ` นำกลับมาดำเนินการ ${matters(total.returned)}` : ''
+  const left = total.left > 0 ? ` จำหน่ายออก ${matters(total.left)}` : ''
   return [
-    `มีเรื่องยกมา ${matters(total.carried)} รับใหม่ ${matters(total.received)} รวม ${matters(total.all)} ` +
-      `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${matters(total.closed)} ` +
-      `หน่วยงานรายงานผลแล้ว ${matters(total.reported)} และอยู่ระหว่างดำเนินการ ${matters(total.working)}`,
+    `มีเรื่องยกมา ${matters(total.carried)} รับใหม่ ${matters(total.received)}${returned} รวม ${matters(total.all)} ` +
+      `ณ วันที่ ${formatDay(period.until, 'th', 'long')} ยุติเรื่องแล้ว ${matters(total.closed)}${left} ` +
+      `หน่วยงานรายงานผลแล้ว ${matters(total.reported)} และอยู่ระหว่างดำเนินการ ${matters(total.working)} ` +
+      `รวมคงเหลือยกไป ${matters(countPending(total))}`,
+    ...describeOpeningDifference(openingDifference, t),
+    ...describeMovements(counts, t),
     ...(most.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${most.join(' ')}`] : []),
-    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่ส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${matters(handedOver)}`] : []),
+    ...(handedOver > 0 ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${matters(handedOver)}`] : []),
   ]
 }
 
@@ -111,8 +134,12 @@ const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
     const day = sent?.sentOn ?? deps.clock.today()
     const period = sent ? periodSent(sent) : periodOfDraft(id, day)
     if (!period) return null
-    const counts = sent ? countsSent(sent) : await countProvince(db, (await provinceUnit(db)) ?? '', period, day)
-    const read = {period, counts, unrecorded: await unrecordedIn(db, period, day)}
+    const provinceId = (await provinceUnit(db)) ?? ''
+    const counts = sent ? countsSent(sent) : await countProvince(db, provinceId, period, day)
+    const openingDifference = sent
+      ? parseOpeningDifference(sent)
+      : await findOpeningDifference(db, provinceId, {period, counts})
+    const read = {period, counts, openingDifference, unrecorded: await unrecordedIn(db, period, day)}
     if (!sent) return drawReport(deps, db, kind, read)
     const drawn = await drawReport(deps, db, kind, read, sent)
     return {...(await applyWording(db, `centre-report-${kind}`, draftIdOf(period), drawn)), wording: undefined}

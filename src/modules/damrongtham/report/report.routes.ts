@@ -1,6 +1,7 @@
 import {type Ability, branches, canSome, type Deps, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
+import {provinceUnit} from '#modules/compliance'
 import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
@@ -12,6 +13,7 @@ import {centreTabs} from '../desk/tabs.ts'
 import {listsOn} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agenciesPage, readAgencies} from './agencies.page.ts'
+import {findOpeningDifference} from './opening-balance.ts'
 import {periodName, reportPage, sheetOf, titleOf} from './report.page.ts'
 import {
   countProvince,
@@ -40,7 +42,9 @@ import {
   differencesOf,
   fingerprint,
   hasEnded,
+  type OpeningDifference,
   type PaperReport,
+  parseOpeningDifference,
   type SentReport,
   sentReportSubject,
 } from './sent-report.ts'
@@ -80,11 +84,15 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       const {ability} = ctx.state.caller
       const unitId = provinceOf(ability, 'edit')
       const period = periodOf(queryOf(ctx), deps.clock.today())
-      return {unitId, period, earlier: await sentReportOf(deps.db, ability, period)}
+      const earlier = await sentReportOf(deps.db, ability, period)
+      const counts = await countProvince(deps.db, unitId, period, deps.clock.today())
+      const difference = await findOpeningDifference(deps.db, unitId, {period, counts}, earlier)
+      return {unitId, period, earlier, counts, difference}
     },
     fields: {
       seen: field.hidden(optionalText(64)),
       reason: field.text(500, {help: 'centreReport.sending.reasonHelp', optional: true}),
+      openingDifference: field.textarea(2000, {rows: 3, optional: true}),
       memoNumber: field.text(100, {optional: true}),
       letterNumber: field.text(100, {optional: true}),
       sentOn: field.actDay({optional: true}),
@@ -94,10 +102,13 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       ...(await duplicateNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
       ...(await duplicateNumberQuestions(deps.db, letterNumber, sentOn ?? deps.clock.today())),
     ],
-    widgets: ({earlier}) => ({reason: earlier ? {optional: false} : null}),
+    widgets: ({earlier, difference}) => ({
+      reason: earlier ? {optional: false} : null,
+      openingDifference: difference && {help: 'centreReport.opening.help', values: difference},
+    }),
+    suggest: ({difference}) => ({openingDifference: difference?.explanation}),
     version: ({earlier}) => earlier?.version ?? 0,
-    async page({unitId, period, earlier}, t, ctx) {
-      const counts = await countProvince(deps.db, unitId, period, deps.clock.today())
+    page({period, earlier, counts}, t, ctx) {
       const numbers = t('centreReport.lead', {period: periodName(period, ctx.state.lang, t), ...counts.total})
       return {
         ...titled(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
@@ -123,7 +134,12 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       const period = month ? periodOf({month}, deps.clock.today()) : await owedPeriod(deps, ability)
       return {unitId, period, earlier: await paperReportOf(deps.db, ability, period)}
     },
-    fields: {sentOn: field.actDay(), letterNumber: field.text(100), remove: field.omissible(field.checkbox())},
+    fields: {
+      sentOn: field.actDay(),
+      letterNumber: field.text(100),
+      closingBalance: field.integer(0, 999_999, {optional: true}),
+      remove: field.omissible(field.checkbox()),
+    },
     adapt: ({earlier}) => (earlier ? {} : {remove: null}),
     uncheckedIf: 'remove',
     values: ({earlier}) => earlier,
@@ -157,7 +173,13 @@ function differenceLines({differs, differences}: Compared, t: Translate): string
   )
 }
 
-type State = {sent: Compared | null; onPaper: PaperReport | undefined; isEnded: boolean; isToday: boolean}
+type State = {
+  sent: Compared | null
+  onPaper: PaperReport | undefined
+  isEnded: boolean
+  isToday: boolean
+  openingDifference: OpeningDifference | null
+}
 
 /** Null while the period lasts. */
 function sendingNotice({sent, onPaper, isEnded, isToday}: State, t: Translate) {
@@ -182,13 +204,13 @@ function sendingLines(state: State, t: Translate): string[] {
 }
 
 /** What the centre can do about it. */
-function sendingLinks(period: Period, {sent, onPaper, isEnded, isToday}: State, t: Translate) {
+function sendingLinks(period: Period, {sent, onPaper, openingDifference, isEnded, isToday}: State, t: Translate) {
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
   const form = reportPath(period, '/sending')
   const paper =
     onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', reportPath(period, '/from-paper'))] : []
   if (!sent) return isEnded ? [link('first', form), ...paper] : []
-  if (!sent.differs) return paper
+  if (!sent.differs) return openingDifference ? [link('again', form), ...paper] : paper
   const page = reportPath(period)
   return [isToday ? link('asSent', page) : link('today', `${page}&view=today`), link('again', form), ...paper]
 }
@@ -224,7 +246,10 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)
   const sent = report ? compared(report, await countProvince(db, report.unitId, period, today)) : null
   const onPaper = isEnded ? await paperReportOf(db, ability, period) : undefined
-  return {period, today, lists, counts, report, sent, onPaper, isEnded, isToday, sends, unrecorded}
+  const openingDifference = isToday
+    ? await findOpeningDifference(db, (await provinceUnit(db)) ?? '', {period, counts}, report)
+    : parseOpeningDifference(report)
+  return {period, today, lists, counts, openingDifference, report, sent, onPaper, isEnded, isToday, sends, unrecorded}
 }
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {

@@ -3,7 +3,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
 import {unrecordedOf} from '#services/settings'
-import type {Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {centreRecords} from '../records-begin.store.ts'
@@ -31,36 +31,48 @@ const standingAt = (db: Reader, among: Expression<SqlBool>, {until}: Period) =>
 const counted = <Row extends {count: unknown}>(rows: Row[]) => rows.map((row) => ({...row, count: Number(row.count)}))
 const count = sql<number>`count(*)`.as('count')
 
-/** Those that came in the period, and the earlier ones that were not ended before it. */
+const isWithHr = (day: Day) => sql<SqlBool>`matter.id in (select matter_id from handover
+  where handed_on <= ${day} and (came_on is null or came_on > ${day}))`
+
+/** One expression serves both ends of a period, so a closing balance is always the next opening balance. */
+const statusOn = (span: 'standing' | 'opening', day: Day) =>
+  sql<Group['progress']>`case when ${isWithHr(day)} then 'handed-over'
+    when ${sql.ref(`${span}.closedOn`)} > ${day} then 'working' else ${sql.ref(`${span}.progress`)} end`
+
+/** Counts the matters that were not closed before a period, by their status before the period and at its end. */
 export function tableQuery(db: Reader, scope: Scope, period: Period) {
   const {from, until} = period
-  const progress = sql<Group['progress']>`case when matter.state = 'handed-over' then 'handed-over'
-    when standing.closed_on > ${until} then 'working' else standing.progress end`
+  const dayBefore = addDays(from, -1)
+  const before = sql<Group['before']>`case when matter.received_on >= ${from} then 'new'
+    else ${statusOn('opening', dayBefore)} end`
   return standingAt(db, inScope(scope), period)
+    .leftJoin('matterStanding as opening', (join) =>
+      join
+        .onRef('opening.matterId', '=', 'matter.id')
+        .on('opening.fromDay', '<=', dayBefore)
+        .on('opening.toDay', '>=', dayBefore),
+    )
     .where((where) =>
       where.or([
         where('matter.receivedOn', '>=', from),
-        where.and([
-          where.or([where('standing.progress', 'in', ['working', 'reported']), where('standing.closedOn', '>=', from)]),
-          where('matter.state', '!=', 'handed-over'),
-        ]),
+        where('standing.progress', '!=', 'closed'),
+        where('standing.closedOn', '>=', from),
       ]),
     )
-    .select(['standing.topic', 'standing.nature', progress.as('stood'), count])
-    .select(sql<number>`case when matter.received_on >= ${from} then 1 else 0 end`.as('isNew'))
-    .groupBy(['standing.topic', 'standing.nature', 'stood', 'isNew'])
+    .select(['standing.topic', 'standing.nature', before.as('atStart'), statusOn('standing', until).as('atEnd'), count])
+    .groupBy(['standing.topic', 'standing.nature', 'atStart', 'atEnd'])
 }
 
 export async function countMatters(db: Reader, scope: Scope, period: Period): Promise<Group[]> {
   const rows = await tableQuery(db, scope, period).execute()
-  return counted(rows).map(({stood, isNew, ...row}) => ({...row, progress: stood, isNew: Number(isNew)}))
+  return counted(rows).map(({atStart, atEnd, ...row}) => ({...row, before: atStart, progress: atEnd}))
 }
 
 /** What the table counts as received. */
 const received = (db: Reader, ability: Ability, action: Action<'Matter'>, period: Period) =>
   standingAt(db, visible(ability, action, matterSubject, 'matter'), period)
     .where('matter.receivedOn', '>=', period.from)
-    .where('matter.state', '!=', 'handed-over')
+    .where(({not}) => not(isWithHr(period.until)))
     .where('standing.progress', '!=', 'joined')
 
 export const countPlaces = async (db: Reader, ability: Ability, period: Period): Promise<PlaceGroup[]> =>

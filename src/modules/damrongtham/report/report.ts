@@ -40,33 +40,66 @@ export const progressOf = {
   checked: 'reported',
   closed: 'closed',
   joined: 'joined',
-  // which matters HR has is asked of the present, so that no earlier month tells their topics
+  // The days on which HR had a matter are read from its handovers.
   'handed-over': 'working',
 } as const
 
 export type Progress = (typeof progressOf)[keyof typeof progressOf]
 
-/** carried + received = all = working + reported + closed */
-export const progressColumns = ['carried', 'received', 'all', 'working', 'reported', 'closed'] as const
+export const isPending = (progress: string): boolean => progress === 'working' || progress === 'reported'
+
+/** carried + received + returned = all = working + reported + closed + left */
+export const progressColumns = [
+  'carried',
+  'received',
+  'returned',
+  'all',
+  'working',
+  'reported',
+  'closed',
+  'left',
+] as const
 
 /** The kinds of work divide what was received. */
 export type Counts = Record<(typeof progressColumns)[number] | Nature, number>
 
+/** Returns the closing balance. */
+export const countPending = ({working, reported}: Counts): number => working + reported
+
+export const zeroCounts = Object.fromEntries([...progressColumns, ...natures].map((name) => [name, 0])) as Counts
+
+/** Matters with the same status before a period (`before`) and at its end (`progress`). */
 export type Group = {
   topic: string | null
   nature: Nature
+  before: Progress | 'handed-over' | 'new'
   progress: Progress | 'handed-over'
-  isNew: number
   count: number
 }
 
+const isElsewhere = ({progress}: Group) => progress === 'joined' || progress === 'handed-over'
+
 function countsOf(groups: readonly Group[]): Counts {
-  const counts = Object.fromEntries([...progressColumns, ...natures].map((name) => [name, 0])) as Counts
-  for (const {nature, progress, isNew, count} of groups)
-    for (const name of [...(isNew ? ['received', nature] : ['carried']), 'all', progress])
-      counts[name as keyof Counts] += count
+  const counts = {...zeroCounts}
+  for (const group of groups) {
+    const {nature, before, progress, count} = group
+    const origin = before === 'new' ? ['received', nature] : [isPending(before) ? 'carried' : 'returned']
+    for (const name of [...origin, 'all', isElsewhere(group) ? 'left' : progress]) counts[name as keyof Counts] += count
+  }
   return counts
 }
+
+const countWith = (groups: readonly Group[], side: 'before' | 'progress', status: Group['progress']) =>
+  sum(groups.map((group) => (group[side] === status ? group.count : 0)))
+
+/** Divides the columns `returned` and `left` by cause. The causes are not shown by topic. */
+export const countMovements = (groups: readonly Group[]) => ({
+  reopened: countWith(groups, 'before', 'closed'),
+  separated: countWith(groups, 'before', 'joined'),
+  takenBack: countWith(groups, 'before', 'handed-over'),
+  joined: countWith(groups, 'progress', 'joined'),
+  handedOver: countWith(groups, 'progress', 'handed-over'),
+})
 
 /** The words of the office's list, then those that it no longer has, then null if any has none. */
 function namesOf(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
@@ -75,14 +108,15 @@ function namesOf(listed: readonly string[], found: readonly (string | null)[]): 
 }
 
 export function tableOf(groups: readonly Group[], topics: readonly string[]) {
-  const apart = (name: Group['progress']) => sum(groups.map(({progress, count}) => (progress === name ? count : 0)))
-  const counted = groups.filter(({progress}) => progress !== 'joined' && progress !== 'handed-over')
+  const arrivals = groups.filter(({before}) => before === 'new')
+  const counted = groups.filter((group) => isPending(group.before) || !isElsewhere(group))
   const byTopic = Map.groupBy(counted, ({topic}) => topic)
   return {
     rows: namesOf(topics, [...byTopic.keys()]).map((topic) => ({topic, ...countsOf(byTopic.get(topic) ?? [])})),
     total: countsOf(counted),
-    joined: apart('joined'),
-    handedOver: apart('handed-over'),
+    joined: countWith(arrivals, 'progress', 'joined'),
+    handedOver: countWith(arrivals, 'progress', 'handed-over'),
+    movements: countMovements(counted),
   }
 }
 

@@ -17,6 +17,7 @@ export const sentReports = entity('centreReport', {
   name: 'memoNumber',
   // the papers that are kept with it have the numbers and the first day
   unlogged: ['counts', 'firstSentOn'],
+  say: {openingDifference: (json) => JSON.parse(json).explanation},
   page: {
     label: 'centreReport.one',
     messages: 'centreReport',
@@ -72,6 +73,23 @@ export const paperReportOf = (db: Reader, ability: Ability, period: Period) =>
     .where(visible(ability, 'read', sentReportSubject, 'centrePaperReport'))
     .where('period', '=', periodKey(period))
     .executeTakeFirst()
+
+/** Reads the last monthly report, the last yearly report and the last report on paper before a period. */
+export async function readLastSendings(db: Reader, unitId: string, {year, from}: Period) {
+  const month = from.slice(0, 7)
+  const last = db.selectFrom('centreReport').selectAll().where('unitId', '=', unitId).orderBy('period', 'desc').limit(1)
+  const monthly = await last.where('period', 'like', '%-%').where('period', '<', month).execute()
+  const yearly = await last.where('period', 'not like', '%-%').where('period', '<', String(year)).execute()
+  const onPaper = await db
+    .selectFrom('centrePaperReport')
+    .selectAll()
+    .where('unitId', '=', unitId)
+    .where('period', '<', month)
+    .orderBy('period', 'desc')
+    .limit(1)
+    .execute()
+  return {numbered: [...monthly, ...yearly], onPaper}
+}
 
 /** The monthly reports that went out, numbered here or on paper, the earliest first. */
 export const sendings = (db: Reader, unitId: string) =>

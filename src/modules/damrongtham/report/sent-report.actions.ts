@@ -4,6 +4,7 @@ import {lockProvince} from '#modules/personnel'
 import {archiveIssued, attachOriginal, type OriginalInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
+import {findOpeningDifference} from './opening-balance.ts'
 import {titleOf} from './report.page.ts'
 import {countProvince, reportForms} from './report.paper.ts'
 import {unrecordedIn} from './report.store.ts'
@@ -19,7 +20,7 @@ async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void>
 }
 
 /** `seen` is the fingerprint of the numbers on the form; a program sends none. `version` is 0 for the first sending. */
-type Sending = {seen: string | null; version: number; reason: string | null} & Signed
+type Sending = {seen: string | null; version: number; reason: string | null; openingDifference: string | null} & Signed
 
 /** Of a report that was signed before it is recorded. Empty numbers are taken from the register. */
 type Signed = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
@@ -31,7 +32,11 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvince(tx.db, unitId, period, tx.today)
   if (input.seen && input.seen !== fingerprint(counts)) throw conflict('centreReport.problem.changed')
-  if (earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)) throw conflict('centreReport.problem.same')
+  const difference = await findOpeningDifference(tx.db, unitId, {period, counts}, earlier)
+  const openingDifference =
+    difference && JSON.stringify({...difference, explanation: input.openingDifference ?? difference.explanation})
+  const hasSameCounts = earlier && fingerprint(countsSent(earlier)) === fingerprint(counts)
+  if (hasSameCounts && earlier.openingDifference === openingDifference) throw conflict('centreReport.problem.same')
   if (earlier && !input.reason) throw invalidField('reason', 'form.required')
 
   const sentOn = input.sentOn ?? tx.today
@@ -45,6 +50,7 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
     unitId,
     period: periodKey(period),
     counts: JSON.stringify(counts),
+    openingDifference,
     sentOn,
     firstSentOn: earlier ? earlier.firstSentOn : sentOn,
     memoNumber: input.memoNumber ?? (await takeLetterNumber(tx, deps, unitId, holder)),
@@ -59,7 +65,13 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   await attachOriginal(tx, deps, {kind: reportForms.letter.name, subjectId: id, record}, input)
 }
 
-type OnPaper = {sentOn: Day; letterNumber: string; remove: boolean | null; version: number}
+type OnPaper = {
+  sentOn: Day
+  letterNumber: string
+  closingBalance: number | null
+  remove: boolean | null
+  version: number
+}
 
 /** Records, corrects or removes the entry of a month whose report was not numbered here. */
 export async function recordPaperReport(tx: Tx, unitId: string, period: Period, {remove, version, ...sent}: OnPaper) {

@@ -1,7 +1,7 @@
 // The table of a month or a year as it was sent. It holds counts alone, so it is the same for every reader.
 import {hash} from 'node:crypto'
 import type {Day} from '#thai'
-import {type MatterCounts, type Period, periodOf, progressColumns} from './report.ts'
+import {countMovements, type MatterCounts, type Period, periodOf, progressColumns, zeroCounts} from './report.ts'
 
 export const sentReportSubject = 'CentreReport'
 
@@ -20,6 +20,8 @@ export type SentReport = {
   period: string
   /** `MatterCounts` as JSON. */
   counts: string
+  /** `OpeningDifference` as JSON. */
+  openingDifference: string | null
   sentOn: Day
   /** A correction leaves it alone. Null for a report from before this day was kept. */
   firstSentOn: Day | null
@@ -32,15 +34,40 @@ export type SentReport = {
   version: number
 }
 
-/** A month's report that went out without being numbered here, so that only its day and letter are known. */
-export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason'>
+/** A month's report that went out without being numbered here, so that its table is not known. */
+export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'> & {
+  closingBalance: number | null
+}
+
+/** An opening balance that differs from the closing balance which the letter `letterNumber` reported for the day `until`. */
+export type OpeningDifference = {
+  openingBalance: number
+  closingBalance: number
+  until: Day
+  letterNumber: string
+  explanation: string
+}
+
+export const parseOpeningDifference = (report?: SentReport | null): OpeningDifference | null =>
+  JSON.parse(report?.openingDifference ?? 'null')
 
 export const periodKey = ({year, month}: Period): string => month ?? String(year)
 
-export const periodSent = ({period, sentOn}: SentReport): Period =>
-  periodOf(period.includes('-') ? {month: period} : {year: period}, sentOn)
+export const parsePeriodKey = (key: string, today: Day): Period =>
+  periodOf(key.includes('-') ? {month: key} : {year: key}, today)
 
-export const countsSent = ({counts}: SentReport): MatterCounts => JSON.parse(counts)
+export const periodSent = ({period, sentOn}: SentReport): Period => parsePeriodKey(period, sentOn)
+
+/** Reads the table that was sent. The columns and movements that an earlier release did not count are zero. */
+export function countsSent({counts}: SentReport): MatterCounts {
+  const {rows, total, movements = countMovements([]), ...others}: MatterCounts = JSON.parse(counts)
+  return {
+    rows: rows.map(({topic, ...row}) => ({topic, ...zeroCounts, ...row})),
+    total: {...zeroCounts, ...total},
+    ...others,
+    movements,
+  }
+}
 
 export const hasEnded = ({until}: Period, today: Day): boolean => until < today
 

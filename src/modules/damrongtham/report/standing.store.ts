@@ -1,9 +1,15 @@
-// How each matter stood from day to day, so that a past month says what was true at its end.
-import {differs, insertMany, type Recorded, type Tx} from '#core'
-import {newId} from '#lib'
+// Stores each matter's timeline, so that a past month says what was true at its end.
+import {isDeepStrictEqual} from 'node:util'
+import {insertMany, type Reader, type Recorded, readInBatches, type Tx} from '#core'
+import {newId, type Problem} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
-import type {Nature} from '../matter/matter.ts'
-import {type Progress, progressOf} from './report.ts'
+import {problemAt} from '#web/fields'
+import {linkSubject} from '../link/link.ts'
+import {isGenuine} from '../matter/matter.store.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {readAnswerHistory} from './answers.store.ts'
+import {isPending} from './report.ts'
+import {applyAnswers, applyMatter, findLastChange, mergeEqualSpans, type Span} from './standing.ts'
 
 declare module '#core' {
   interface Database {
@@ -11,58 +17,88 @@ declare module '#core' {
   }
 }
 
-/** Both days belong to it. The rows of a matter cover all days, as its day of receipt may be corrected. */
-type Standing = {
-  id: string
-  matterId: string
-  fromDay: Day
-  toDay: Day
-  topic: string | null
-  nature: Nature
-  progress: Progress
-  closedOn: Day | null
-}
+/** `toDay` is the last day of the span. */
+type Standing = Span & {id: string; matterId: string; toDay: Day}
 
-const firstDay: Day = '1900-01-01'
+const selectSpans = (db: Reader, matterIds: readonly string[]) =>
+  db
+    .selectFrom('matterStanding')
+    .select(['matterId', 'fromDay', 'topic', 'nature', 'progress', 'closedOn'])
+    .where('matterId', 'in', matterIds)
+    .orderBy('fromDay')
 
-const atOnce = 500
-
-/** Hears of every change to a matter, whichever action made it. */
-export async function updateStandings(tx: Tx, events: readonly Recorded[]): Promise<void> {
-  const ids = [...new Set(events.flatMap(({subjectId}) => subjectId ?? []))]
-  for (let at = 0; at < ids.length; at += atOnce) await updateBatch(tx, ids.slice(at, at + atOnce))
-}
-
-async function updateBatch({db, today}: Tx, ids: string[]): Promise<void> {
-  const found = await db
+/** A matter that was withdrawn as a mistake keeps its timeline, because the withdrawal is no closing and can be undone. */
+const selectMatters = (db: Reader, ids: readonly string[]) =>
+  db
     .selectFrom('matter')
-    .leftJoin('matterStanding as was', (join) =>
-      join.onRef('was.matterId', '=', 'matter.id').on('toDay', '=', endOfTime),
+    .leftJoin('consumerDispute as dispute', 'dispute.id', 'matter.id')
+    .select([
+      'matter.id',
+      'matter.topic',
+      'matter.nature',
+      'matter.state',
+      'matter.closedOn',
+      'dispute.id as disputeId',
+    ])
+    .select(({selectFrom}) =>
+      selectFrom('link').select('link.id').whereRef('link.matterId', '=', 'matter.id').limit(1).as('linkId'),
     )
-    .select(['matter.id', 'matter.topic', 'matter.nature', 'matter.state', 'matter.closedOn', 'was.progress'])
-    .select(['was.topic as topicWas', 'was.nature as natureWas', 'was.closedOn as closedWas'])
     .where('matter.id', 'in', ids)
-    .execute()
+    .where(isGenuine)
+
+/** Makes the changes that were just written to these matters count from `day`, the true date of the act. */
+export async function recordStandings({db}: Tx, ids: string[], day: Day): Promise<void> {
+  const spansByMatter = Map.groupBy(await readInBatches(ids, (some) => selectSpans(db, some)), ({matterId}) => matterId)
   const rows: Standing[] = []
-  for (const {id: matterId, topic, nature, state, closedOn, ...was} of found) {
-    // nothing of what HR has stays with the centre
-    if (state === 'handed-over')
-      await db.updateTable('matterStanding').set({topic: null}).where('matterId', '=', matterId).execute()
-    const is = {topic, nature, progress: progressOf[state], closedOn: state === 'closed' ? closedOn : null}
-    if (!differs({topic: was.topicWas, nature: was.natureWas, progress: was.progress, closedOn: was.closedWas}, is))
-      continue
-    // an end that is entered late counts from its own day
-    const since = is.closedOn !== null && is.closedOn !== was.closedWas && is.closedOn < today ? is.closedOn : today
-    if (was.progress !== null) {
-      await db.deleteFrom('matterStanding').where('matterId', '=', matterId).where('fromDay', '>=', since).execute()
-      await db
-        .updateTable('matterStanding')
-        .set({toDay: addDays(since, -1)})
-        .where('matterId', '=', matterId)
-        .where('toDay', '>=', since)
-        .execute()
+  for (const matter of await readInBatches(ids, (some) => selectMatters(db, some))) {
+    const stored = (spansByMatter.get(matter.id) ?? []).map(({matterId: _, ...span}) => span)
+    const changed = applyMatter(stored, matter, day)
+    const hasAnswerHistory = (matter.linkId ?? matter.disputeId) !== null && matter.state !== 'handed-over'
+    const spans = mergeEqualSpans(
+      hasAnswerHistory ? applyAnswers(changed, await readAnswerHistory(db, matter.id)) : changed,
+    )
+    if (isDeepStrictEqual(spans, stored)) continue
+    if (stored.length > 0) await db.deleteFrom('matterStanding').where('matterId', '=', matter.id).execute()
+    for (const [index, span] of spans.entries()) {
+      const next = spans[index + 1]
+      rows.push({id: newId(), matterId: matter.id, ...span, toDay: next ? addDays(next.fromDay, -1) : endOfTime})
     }
-    rows.push({id: newId(), matterId, fromDay: was.progress === null ? firstDay : since, toDay: endOfTime, ...is})
   }
   await insertMany(db, 'matterStanding', rows)
+}
+
+/** Makes a corrected topic or kind of work count for as long as the wrong value did. */
+export async function recordCorrectedKind(tx: Tx, id: string): Promise<void> {
+  const spans = await selectSpans(tx.db, [id]).execute()
+  await recordStandings(
+    tx,
+    [id],
+    findLastChange(spans, ({topic, nature}) => `${nature} ${topic}`),
+  )
+}
+
+/** Follows every change of a matter, a letter or a dispute. A dispute has the id of its matter. */
+export async function updateStandings(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const linkIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? subjectId : []))
+  const matterIds = events.flatMap(({subject, subjectId}) => (subject === linkSubject ? [] : subjectId))
+  const links = await readInBatches(linkIds, (ids) =>
+    tx.db.selectFrom('link').select('matterId').where('id', 'in', ids),
+  )
+  await recordStandings(tx, [...new Set([...matterIds, ...links.map(({matterId}) => matterId)])], tx.today)
+}
+
+/** Checks that a stated date lies between the last day on which a matter entered or left the centre's work, and today. */
+export async function validateActDay(
+  {db, today}: {db: Reader; today: Day},
+  {id, receivedOn}: Pick<MatterTable, 'id' | 'receivedOn'>,
+  field: string,
+  day: Day | null | undefined,
+): Promise<Problem[]> {
+  if (!day || day === today) return []
+  if (day > today) return [problemAt(field, 'counter.notAfter', {day: today})]
+  const spans = await selectSpans(db, [id]).execute()
+  const movedOn = findLastChange(spans, ({progress, closedOn}) => isPending(progress) || closedOn)
+  const returns = await db.selectFrom('handover').select('cameOn').where('matterId', '=', id).execute()
+  const earliest = [receivedOn, movedOn, ...returns.flatMap(({cameOn}) => cameOn ?? [])].sort().at(-1) ?? receivedOn
+  return day < earliest ? [problemAt(field, 'counter.notBefore', {day: earliest})] : []
 }

@@ -14,6 +14,7 @@ import {handoverPath} from '../handover/handover.ts'
 import {listsOn} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {validateActDay} from '../report/standing.store.ts'
 import {replyChannelsOf} from '../telling/telling.actions.ts'
 import {replyChannelOptions} from '../telling/telling.fields.ts'
 import {type SortingInput, sortingFields, sortMatter} from './sorting.actions.ts'
@@ -63,7 +64,12 @@ export function sortingRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     page: (matter, t) => ({...leadAbout('sorting')(matter, t), hidden: [{name: 'asksConcern', value: 'yes'}]}),
     check: async (input, matter) =>
-      hasWrongField(input) ? (await concernIn(db, clock.today(), matter, input)).problems : [],
+      hasWrongField(input)
+        ? [
+            ...(await concernIn(db, clock.today(), matter, input)).problems,
+            ...(await validateActDay({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
+          ]
+        : [],
     async run(tx, matter, input, {version}) {
       await sortMatter(tx, deps, matter.id, {...input, version}, await concernIn(tx.db, tx.today, matter, input))
       return input.end

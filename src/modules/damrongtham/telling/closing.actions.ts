@@ -11,6 +11,7 @@ import {addNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject, type Outcome} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
+import {recordStandings, validateActDay} from '../report/standing.store.ts'
 import {lapseResultsOf, problemIf, redactFor, replyChannelsOf, wasTold, writeTelling} from './telling.actions.ts'
 import type {Closing} from './telling.fields.ts'
 import {resultOf} from './telling.store.ts'
@@ -66,37 +67,43 @@ export async function end(
   more: {reason?: string} = {},
 ) {
   const {outcome, elsewhere} = ending
+  const closedOn = ending.closedOn ?? tx.today
   const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const own = await redactFor(tx, deps, matter, text)
   // it leaves its group, but is still about the same people
   if (matter.state === 'joined') await addBars(tx, matter, await barsOf(tx.db, matter.id))
   if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
-    await passLeadOn(tx, deps.keys, matter)
-  await matters.change(
-    tx,
-    matter,
-    {state: 'closed', outcome, closedOn: ending.closedOn ?? tx.today, joinedToId: null},
-    'closed',
-    more,
-  )
+    await passLeadOn(tx, deps.keys, matter, closedOn)
+  await matters.change(tx, matter, {state: 'closed', outcome, closedOn, joinedToId: null}, 'closed', more)
   if (drops.includes(outcome)) await takeFromCommittees(tx, matter.id)
   if (text === '') return
   const result = await resultOf(tx.db, matter.id)
   if (result && (await wasTold(tx.db, matter.id, own))) return
   const isNews = !needsNoText(outcome, result !== undefined)
   if (result && isNews) await lapseResultsOf(tx, matter.id)
+  // The public page shows a text only from the day on which it is typed.
+  const toldOn = channel === 'page' ? tx.today : closedOn
   if (channel && isNews)
-    await writeTelling(tx, deps, matter, {what: 'result', way: channel, onDay: tx.today, words: text})
-  else await addNote(tx, deps, matter, {kind: 'closed', words: own})
+    await writeTelling(tx, deps, matter, {what: 'result', way: channel, onDay: toldOn, words: text})
+  else await addNote(tx, deps, matter, {kind: 'closed', onDay: closedOn, words: own})
 }
 
 /** @throws Refusal not-found; forbidden; conflict */
-export async function reopenMatter(tx: Tx, deps: Deps, id: string, input: {words: string; version: number}) {
+export async function reopenMatter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: {words: string; reopenedOn: Day | null; version: number},
+) {
   const matter = await matters.lockForUpdate(tx, id, 'settle', input.version)
   if (matter.state !== 'closed') throw conflict('reopening.problem.open')
+  const onDay = input.reopenedOn ?? tx.today
+  const problems = await validateActDay(tx, matter, 'reopenedOn', onDay)
+  if (problems.length > 0) throw invalid(problems)
   await lapseResultsOf(tx, id)
-  await addNote(tx, deps, matter, {kind: 'reopened', words: input.words})
+  await addNote(tx, deps, matter, {kind: 'reopened', onDay, words: input.words})
   await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
+  await recordStandings(tx, [id], onDay)
 }
 
 /** Ends a matter that should never have been entered. It keeps its number. @throws Refusal not-found; forbidden; conflict */

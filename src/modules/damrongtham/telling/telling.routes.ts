@@ -4,7 +4,15 @@ import {acceptedFiles} from '#lib/file-kinds'
 import {applyWording, duplicateNumberQuestions, showDocument, showIssued} from '#services/documents'
 import {type Ctx, correctionForm, field, loadEntry, optionsOf, type Routes, translatorFor, withdrawalForm} from '#web'
 import {dayWithin} from '../counter/step.ts'
-import {below, correctionPage, leadAbout, matterForms, reasonField} from '../desk/matter-form.ts'
+import {
+  actDayField,
+  below,
+  correctionPage,
+  hasWrongField,
+  leadAbout,
+  matterForms,
+  reasonField,
+} from '../desk/matter-form.ts'
 import {linksOf} from '../link/link.store.ts'
 import {isLive} from '../link/link.ts'
 import {matterConsequences} from '../matter/consequences.ts'
@@ -14,6 +22,7 @@ import {openMatter} from '../matter/opened.ts'
 import {identityOf, revealedSince} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {revealPetitioner} from '../petitioner/petitioner.actions.ts'
+import {validateActDay} from '../report/standing.store.ts'
 import {closeMatter, matterWithdrawal, reopenMatter} from './closing.actions.ts'
 import {drawLetter, tellingLetter} from './letter.ts'
 import {note, noteHelped, noteWithdrawal, replyChannelsOf, tell, tellingCorrection} from './telling.actions.ts'
@@ -136,7 +145,14 @@ export function tellingRoutes(router: Routes, deps: Deps): void {
     ...at('reopening'),
     load: settleable,
     elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
-    fields: {words: field.textarea(longest, fieldLabels('reopening'))},
+    fields: {
+      words: field.textarea(longest, fieldLabels('reopening')),
+      reopenedOn: actDayField('matter.field.reopenedOn'),
+    },
+    check: (input, matter) =>
+      hasWrongField(input)
+        ? validateActDay({db: deps.db, today: deps.clock.today()}, matter, 'reopenedOn', input.reopenedOn)
+        : [],
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),
   })
   form('noting', {

@@ -40,6 +40,7 @@ export type Handing = {
   /** The centre's number, and the day on which it received the matter. */
   number: string
   centreOn: Day
+  handedOn: Day
   /** When the petitioner was first told. */
   toldOn: Day | null
   category: Category
@@ -58,7 +59,7 @@ const pen = '.'.repeat(40)
  * @returns its id, and for each matter that of its complainant
  */
 export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
-  const {unitId, number, centreOn, toldOn, category, named, matters} = handing
+  const {unitId, number, centreOn, handedOn, toldOn, category, named, matters} = handing
   const [first] = matters
   const without = (text: string) => matters.reduce((left, {identity}) => withoutWriter(left, identity), text)
   const texts = {
@@ -68,7 +69,7 @@ export async function takeFromCentre(tx: Tx, deps: Deps, handing: Handing) {
     whenWhere: first.whenWhere && without(first.whenWhere),
   }
   const arrival = {channel: 'damrongtham', sender: thai('docket.channel.damrongtham'), letter: number} as const
-  const receivedOn = centreOn > tx.today ? centreOn : tx.today
+  const receivedOn = centreOn > handedOn ? centreOn : handedOn
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
   const {docket, bars} = await beginDocket(tx, entry, {named})
@@ -148,6 +149,7 @@ export async function partForCentre(tx: Tx, {keys}: Deps, docketId: string) {
     toldOn: [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()[0] ?? null,
     title: docket.title,
     what: [docket.what, docket.whenWhere, ...added.map(({words: text}) => text)].filter(Boolean).join('\n\n'),
+    sentOn: steps.findLast(({kind}) => kind === 'sent-on')?.onDay ?? tx.today,
     memorandum: steps.findLast(({kind}) => kind === 'sent-on')?.words ?? null,
     files,
     barred: bars.flatMap(({accountId, liftedReason}) => (liftedReason === null && accountId) || []),

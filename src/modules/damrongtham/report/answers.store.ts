@@ -1,0 +1,63 @@
+// Derives from the dates in a matter's letters and consumer dispute on which days the matter had its answer.
+import type {Reader} from '#core'
+import {idsOf} from '#lib'
+import type {Day} from '#thai'
+import {disputeOf} from '../consumer/consumer.store.ts'
+import {entriesOf, linksOf} from '../link/link.store.ts'
+import type {EntryTable, LinkState, LinkTable} from '../link/tables.ts'
+import type {AnswerHistory} from './standing.ts'
+
+const stateAfterEntry: Partial<Record<EntryTable['kind'], LinkState>> = {
+  answer: 'answered',
+  accepted: 'checked',
+  more: 'sent',
+  'not-ours': 'not-ours',
+  dissolved: 'not-ours',
+  ended: 'ended',
+  'matter-joined': 'ended',
+}
+
+/** Reads the reopenings and handovers, after which earlier answers no longer count. Ids are in the order of entry. */
+const readRestarts = (db: Reader, matterId: string) =>
+  db
+    .selectFrom('handover')
+    .select(['id', 'handedOn as onDay'])
+    .where('matterId', '=', matterId)
+    .unionAll(
+      db
+        .selectFrom('matterNote')
+        .select(['id', 'onDay'])
+        .where('matterId', '=', matterId)
+        .where('kind', '=', 'reopened'),
+    )
+    .execute()
+
+export async function readAnswerHistory(db: Reader, matterId: string): Promise<AnswerHistory> {
+  const links = await linksOf(db, matterId)
+  const newestEntries = links.length > 0 ? await entriesOf(db, idsOf(links)) : []
+  const {settledOn = null, unsettledKnownOn = null, decidedOn = null} = (await disputeOf(db, matterId)) ?? {}
+  const restarts = await readRestarts(db, matterId)
+
+  function isAnsweredOn(day: Day): boolean {
+    const hasCome = (date: Day | null): date is Day => date !== null && date <= day
+    const pastRestarts = restarts.filter(({onDay}) => hasCome(onDay))
+    function findState(link: LinkTable) {
+      if (!hasCome(link.sentOn) || (link.past === 1 && pastRestarts.some(({id}) => id > link.id))) return null
+      const last = newestEntries.find(
+        ({linkId, kind, onDay}) => linkId === link.id && kind in stateAfterEntry && hasCome(onDay),
+      )
+      const state = last ? stateAfterEntry[last.kind] : 'sent'
+      return state === 'not-ours' && link.state === 'passed-on' ? link.state : state
+    }
+    const states = links.map(findState)
+    if (states.includes('answered')) return true
+    if (states.includes('sent') || states.includes('not-ours')) return false
+    if (states.includes('checked')) return true
+    const disputeEndedOn = hasCome(unsettledKnownOn) ? decidedOn : settledOn
+    return hasCome(disputeEndedOn) && !pastRestarts.some(({onDay}) => onDay && onDay >= disputeEndedOn)
+  }
+
+  const entryDays = [...newestEntries, ...restarts].map(({onDay}) => onDay)
+  const days = [...links.map(({sentOn}) => sentOn), ...entryDays, settledOn, unsettledKnownOn, decidedOn]
+  return {days: days.filter((day) => day !== null), isAnsweredOn}
+}

@@ -1,0 +1,66 @@
+// Compares a period's opening balance with the last closing balance that the centre sent, and proposes an explanation.
+import {type Reader, type Translate, translator} from '#core'
+import {countMatters} from './report.store.ts'
+import {countPending, type MatterCounts, type Period, tableOf} from './report.ts'
+import {readLastSendings} from './reporting.store.ts'
+import {
+  countsSent,
+  differencesOf,
+  type OpeningDifference,
+  parseOpeningDifference,
+  parsePeriodKey,
+  type SentReport,
+} from './sent-report.ts'
+
+/** Finds the latest sending of the last period that ended before `period`. */
+async function findLastSending(db: Reader, provinceId: string, period: Period) {
+  const {numbered, onPaper} = await readLastSendings(db, provinceId, period)
+  const sendings = [
+    ...onPaper.map((report) => ({...report, counts: null})),
+    ...numbered.map((report) => {
+      const counts = countsSent(report)
+      return {...report, counts, closingBalance: countPending(counts.total)}
+    }),
+  ].map((report) => ({...report, period: parsePeriodKey(report.period, period.from)}))
+  const rank = ({period, closingBalance, sentOn, recordedAt}: (typeof sendings)[number]) =>
+    `${period.until} ${Number(closingBalance !== null)} ${sentOn} ${recordedAt}`
+  return sendings.sort((one, other) => rank(one).localeCompare(rank(other))).at(-1)
+}
+
+/** Names only totals, because a topic would tell what a single matter is about. */
+function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t: Translate): string {
+  if (!sent) return t('centreReport.opening.onPaper')
+  const changes = differencesOf(sent, recount)
+    .filter(({column}) => ['carried', 'received', 'returned', 'closed', 'left'].includes(column))
+    .map((change) => t('centreReport.opening.change', {...change, column: t(`centreReport.column.${change.column}`)}))
+  return t('centreReport.opening.lateEntries', {changes: changes.join(' ')})
+}
+
+/**
+ * Returns null if the balances agree, or if no closing balance is known. The explanation of an `earlier` edition is
+ * proposed again while both balances are the same.
+ */
+export async function findOpeningDifference(
+  db: Reader,
+  provinceId: string,
+  {period, counts}: {period: Period; counts: MatterCounts},
+  earlier?: SentReport | null,
+): Promise<OpeningDifference | null> {
+  const last = await findLastSending(db, provinceId, period)
+  const openingBalance = counts.total.carried
+  if (!last || last.closingBalance === null || last.closingBalance === openingBalance) return null
+  const {closingBalance, letterNumber} = last
+  const balances = {openingBalance, closingBalance, letterNumber, until: last.period.until}
+  const former = parseOpeningDifference(earlier)
+  if (former?.openingBalance === openingBalance && former.closingBalance === closingBalance)
+    return {...balances, explanation: former.explanation}
+
+  const t = translator('th')
+  const recount = tableOf(await countMatters(db, {provinceId}, last.period), [])
+  const recounted = countPending(recount.total)
+  const reasons = [
+    ...(recounted === closingBalance ? [] : [describeLateEntries(last.counts, recount, t)]),
+    ...(recounted === openingBalance ? [] : [t('centreReport.opening.unsentMonths', {recounted, openingBalance})]),
+  ]
+  return {...balances, explanation: reasons.join(' และ')}
+}

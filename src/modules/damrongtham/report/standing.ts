@@ -1,0 +1,70 @@
+// A matter's timeline: how the matter stood from day to day, by the true dates of the acts.
+import {differs} from '#core'
+import type {Day} from '#thai'
+import type {Nature} from '../matter/matter.ts'
+import type {MatterTable} from '../matter/tables.ts'
+import {isPending, type Progress, progressOf} from './report.ts'
+
+/** A span lasts until the next span begins. */
+export type Span = {fromDay: Day; topic: string | null; nature: Nature; progress: Progress; closedOn: Day | null}
+
+/** A timeline covers all days, because a matter's date of receipt may be corrected. */
+const firstDay: Day = '1900-01-01'
+
+const findSpan = (spans: Span[], day: Day) => spans.findLast(({fromDay}) => fromDay <= day)
+
+/** Makes a span begin on `day`. */
+function splitSpan(spans: Span[], day: Day): Span[] {
+  const span = findSpan(spans, day)
+  return !span || span.fromDay === day ? spans : spans.toSpliced(spans.indexOf(span) + 1, 0, {...span, fromDay: day})
+}
+
+const changeSpansFrom = (spans: Span[], day: Day, changes: Partial<Span>): Span[] =>
+  splitSpan(spans, day).map((span) => (span.fromDay < day ? span : {...span, ...changes}))
+
+export const mergeEqualSpans = (spans: Span[]): Span[] =>
+  spans.filter(({fromDay: _, ...values}, index) => differs(spans[index - 1] ?? {}, values))
+
+/** Returns the day since which a value of the timeline has been unchanged. */
+export function findLastChange(spans: Span[], read: (span: Span) => unknown): Day {
+  const values = spans.map(read)
+  return spans.findLast((_, index) => values[index] !== values[index - 1])?.fromDay ?? firstDay
+}
+
+/** A closing that is dated before the matter's reopening corrects the former closing, which then no longer counts. */
+function dropCorrectedClosing(spans: Span[], closedOn: Day): Span[] {
+  const formerDay = findSpan(spans, closedOn)?.closedOn
+  if (!formerDay) return spans
+  return spans.map((span) => (span.closedOn === formerDay ? {...span, progress: 'working', closedOn: null} : span))
+}
+
+type MatterColumns = Pick<MatterTable, 'topic' | 'nature' | 'state' | 'closedOn'>
+
+/** Applies a matter's present columns to its timeline from `day` on. A closing counts from its own date. */
+export function applyMatter(spans: Span[], matter: MatterColumns, day: Day): Span[] {
+  const kind = {topic: matter.topic, nature: matter.nature}
+  const closedOn = matter.state === 'closed' ? matter.closedOn : null
+  const status = {progress: progressOf[matter.state], closedOn}
+  const last = spans.at(-1)
+  if (!last) return [{fromDay: firstDay, ...kind, ...status}]
+  // No earlier month may tell what a matter that went to HR was about.
+  if (matter.state === 'handed-over') return changeSpansFrom(spans, firstDay, {...kind, topic: null})
+  const sorted = differs(last, kind) ? changeSpansFrom(spans, day, kind) : spans
+  if (closedOn && closedOn !== last.closedOn)
+    return changeSpansFrom(dropCorrectedClosing(sorted, closedOn), closedOn, {...kind, ...status})
+  const isUnchanged = last.progress === status.progress
+  // A change between two pending states must not reach back into a time when the matter was closed or joined.
+  const fromDay = isPending(last.progress) && isPending(status.progress) && day < last.fromDay ? last.fromDay : day
+  return isUnchanged ? sorted : changeSpansFrom(sorted, fromDay, status)
+}
+
+/** Tells whether a matter had its answer on a day. The result changes only on `days`. */
+export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
+
+/** Divides the time in which a matter was pending into 'in progress' and 'reported'. */
+export const applyAnswers = (spans: Span[], {days, isAnsweredOn}: AnswerHistory): Span[] =>
+  days
+    .reduce(splitSpan, spans)
+    .map((span) =>
+      isPending(span.progress) ? {...span, progress: isAnsweredOn(span.fromDay) ? 'reported' : 'working'} : span,
+    )
