@@ -1,6 +1,6 @@
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, idsOf, invalidField, notFound} from '#lib'
-import {decisionsOf, type Ended, propose} from '#services/approvals'
+import {decisionsOf, type Ended, propose, type Routing} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {agencies} from '../../agencies.ts'
@@ -11,7 +11,7 @@ import {beginRemedies} from '../../follow-up/finding/follow-up/follow-up.actions
 import {inOfficeWording} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {atReportOf, isReportedOnPaper} from '../engagement/at-report.ts'
-import {engagementFor} from '../engagement/engagement.actions.ts'
+import {engagementFor, recordStep} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isOver} from '../engagement/engagement.ts'
 import {blocksBefore} from '../engagement/gates.ts'
@@ -105,16 +105,18 @@ export async function proposeReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  {submittedOn, ...input}: {route: string | null; note: string | null; submittedOn?: Day | null},
+  {submittedOn, ...input}: Routing & {submittedOn?: Day | null},
 ): Promise<string> {
   const {engagement, report} = await draftOf(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
   const ended = isConsulting(engagement) ? engagement.startedOn : engagement.fieldworkEndedOn
   if (ended === null || tx.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
+  const day = submittedOn ?? tx.today
+  if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
   const file = await readEngagementFile(tx.db, engagement, tx.today)
   const disclosure = disclosureOf(file)
   await answersReported(tx, engagement)
-  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, tx.today)
+  const body = await reportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
   const document = await inOfficeWording(tx.db, body, engagementId)
   await reports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // an amended report passes the same gate, but the days and facts that the rules judge stay those of the first
@@ -122,9 +124,7 @@ export async function proposeReport(
     const blocks = blocksBefore('final-report', file, tx.today)
     if (blocks.length > 0) throw blocked(blocks)
   } else {
-    const day = submittedOn ?? tx.today
     const previous = lastStepDay(engagement) ?? day
-    if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
     if (day < previous) throw invalidField('submittedOn', 'engagement.problem.beforeLastStep', {day: previous})
     await comeInto(tx, engagement, 'final-report', day, {
       reportSubmittedOn: day,
@@ -133,7 +133,13 @@ export async function proposeReport(
       ),
     })
   }
-  const decisionId = await propose(tx, deps, {matter: reportMatter, subjectId: engagementId, ...input})
+  const decisionId = await propose(tx, deps, {
+    matter: reportMatter,
+    subjectId: engagementId,
+    ...input,
+    proposedOn: day,
+    dateField: 'submittedOn',
+  })
   engagements.tell(tx, engagement, 'report-proposed', {after: {edition: report.edition, decisionId}})
   return decisionId
 }
@@ -152,11 +158,21 @@ export async function reportEnded(tx: Tx, engagementId: string, ended: Ended): P
     else await decided(tx, engagement, ended)
     await applyOrders(tx, engagementId, ended.on)
   } else {
-    if (!amended) await comeBack(tx, engagement, ended.words)
+    if (!amended) await comeBack(tx, engagement, ended.on, ended.words)
     if (state === 'recalled') await reports.update(tx, report, {...undecided, disclosure: null, document: null})
     else await nextEdition(tx, report, ended)
   }
   engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
+}
+
+/** Corrects the day of submission. An amended report keeps the day of the first report. @throws Refusal invalid at `proposedOn` */
+export async function redateSubmission(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
+  const engagement = await engagements.locked(tx, id, null)
+  if (engagement.reportDecidedOn !== null) return
+  const day = lastStepDay({...engagement, reportSubmittedOn: null})
+  if (day && reportSubmittedOn < day) throw invalidField('proposedOn', 'engagement.problem.beforeLastStep', {day})
+  await recordStep(tx, id, 'final-report', reportSubmittedOn, null)
+  await engagements.change(tx, engagement, {reportSubmittedOn}, 'corrected')
 }
 
 async function decided(tx: Tx, engagement: EngagementTable, {on}: Ended): Promise<void> {
