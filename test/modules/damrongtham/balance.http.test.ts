@@ -1,6 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {readSheets, textOf} from '#lib/sheets'
+import {linkRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
 import {addDays} from '#thai'
 import {attempt, putRight, type Typed, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
 import {consumerDispute} from '../../support/damrongtham/duties.ts'
@@ -48,6 +49,44 @@ test('a consumer’s agreement and its breach count on their true dates', async 
   await take('unsettled', {unsettledKnownOn: '2027-02-07', unsettledWhy: 'broken'})
   t.like((await head.getJson(reportPath('2027-01'))).json().counts.total, {working: 0, reported: 1})
   t.like((await head.getJson(reportPath('2027-02'))).json().counts.total, {working: 1, reported: 0})
+})
+
+test('an invitation and a further referral take their true dates', async (t) => {
+  const {deps, on, take, matter, land} = await consumerDispute(t, 'again')
+  await take('invitation', {invitedOn: '2027-01-08', plannedOn: '2027-01-20', beginsAt: '9.30', venue: 'ศูนย์'})
+  t.like(await deps.db.selectFrom('mediation').select('invitedOn').where('round', '=', 2).execute(), [
+    {invitedOn: '2027-01-08'},
+  ])
+  await matter.sent()
+  on('2027-02-10')
+  const further = await matter.proposed({agencyId: land, proposedOn: '2027-01-20'})
+  t.is((await further.row()).readyOn, '2027-01-20')
+})
+
+test('a corrected topic counts for as long as the wrong topic did', async (t) => {
+  const {receive, act, read} = await setUpCentre(t)
+  const matter = await receive()
+  await act(matter, 'sorting', {...triage, sortedOn: '2026-10-02'})
+  await act(matter, 'correction', {
+    what: 'ที่ดิน',
+    channel: 'จดหมาย',
+    nature: 'complaint',
+    receivedOn: '2026-09-01',
+    topic: 'ที่ทำกิน',
+  })
+  t.like((await read('2026-09')).counts.rows[0], {topic: 'ที่ทำกิน', all: 0})
+  t.like((await read('2026-10')).counts.rows[0], {topic: 'ที่ทำกิน', all: 1})
+})
+
+test('a reminder that Mukda issued while the answer waited to be typed is not a duty that was met', async (t) => {
+  const {deps, receive, act, night} = await setUpCentre(t)
+  const link = await (await receive()).sent()
+  await night('2027-02-14')
+  const listReminders = async () =>
+    (await linkRuleSubject.facts(deps, {ids: [link.id]}))[0]?.occurrences?.['interior/silent-agency-reminded']
+  t.like(await listReminders(), [{facts: {doneOn: '2027-02-14'}}])
+  await act(link, 'answer', {onDay: '2027-01-28', words: 'ซ่อมแล้ว'})
+  t.deepEqual(await listReminders(), [])
 })
 
 test('advice at triage closes the matter and informs the petitioner on its true date', async (t) => {

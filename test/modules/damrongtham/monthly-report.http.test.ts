@@ -29,6 +29,15 @@ test('every month since the records begin is owed, numbered here or not', async 
   t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'met', 'due'])
 })
 
+test('a report that falls due just after the records begin can be recorded from paper', async (t) => {
+  const {deps, officer} = await centreOffice(t)
+  await recordsBegin(deps, 'records.centre', '2027-01-01')
+  t.like(await storedResult(deps, officer, rule), {outcome: 'breached', mend: paper('2026-12')})
+  t.like((await officer.getJson('/damrongtham/reports?month=2026-12')).json().sending, [{href: paper('2026-12')}])
+  await send(t, officer, paper('2026-12'), {...sent, sentOn: '5/1/2570'})
+  t.deepEqual(await outcomesOn(deps, rule, '2027-01-15'), ['met', 'due'])
+})
+
 test('the centre records a sending on paper once, of a month that is over, and corrects it', async (t) => {
   const {officer, governor, matter} = await centreOffice(t)
   await matter({receivedOn: '2026-10-01'})

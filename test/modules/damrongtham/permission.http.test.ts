@@ -155,9 +155,9 @@ test('a request whose papers do not come is returned, but not before its day', a
     supplyBy: '20/1/2570',
   })
   t.is((await early.officer.postJson(`${at}/return`)).status, 409)
-  const {take, officer} = await on('2027-01-21')
-  await take(`${at}/return`, {})
-  t.regex((await officer.get(`${at}/papers/result`)).text, /ขอคืนคำขอ[\s\S]*แผนที่/)
+  const {take, officer} = await on('2027-01-28')
+  await take(`${at}/return`, {decidedOn: '21/1/2570'})
+  t.regex((await officer.get(`${at}/papers/result`)).text, /21 มกราคม[\s\S]*ขอคืนคำขอ[\s\S]*แผนที่/)
 })
 
 test('the example has requests under way and ended, and one can be withdrawn', async (t) => {

@@ -149,7 +149,12 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
   const others = await linksOf(tx.db, matterId)
   const {copies, ...letter} = await written(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
-  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
+  const place = {
+    unitId: origin.unitId,
+    matterId,
+    originId: matterId,
+    readyOn: isFirst ? origin.receivedOn : (input.proposedOn ?? tx.today),
+  }
   return submit(
     tx,
     deps,
@@ -213,9 +218,7 @@ export async function letterEnded(
   if (state !== 'approved') return links.change(tx, link, {state: 'returned'}, 'returned')
   const sent = asSent(on, await linkClock(deps, tx.db))
   const signed = {...(letter ? {letter} : await numbered(tx, link, on)), signature: JSON.stringify(signature)}
-  // A further letter is ready when it is typed, or on the earlier day on which it was signed.
-  const readyOn = on < link.readyOn ? on : link.readyOn
-  await links.change(tx, link, {...sent, ...signed, readyOn}, 'sent')
+  await links.change(tx, link, {...sent, ...signed}, 'sent')
   await restand(tx, link.matterId)
   await followAgencies(tx)
 }

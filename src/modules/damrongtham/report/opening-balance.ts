@@ -1,6 +1,7 @@
 // Compares a period's opening balance with the last closing balance that the centre sent, and proposes an explanation.
 import {type Reader, type Translate, translator} from '#core'
-import {countMatters} from './report.store.ts'
+import {addDays} from '#thai'
+import {countMatters, unrecordedIn} from './report.store.ts'
 import {countPending, type MatterCounts, type Period, tableOf} from './report.ts'
 import {readLastSendings} from './reporting.store.ts'
 import {
@@ -46,6 +47,7 @@ export async function findOpeningDifference(
   {period, counts}: {period: Period; counts: MatterCounts},
   earlier?: SentReport | null,
 ): Promise<OpeningDifference | null> {
+  if ((await unrecordedIn(db, period, addDays(period.until, 1)))?.isWhole) return null
   const last = await findLastSending(db, provinceId, period)
   const openingBalance = counts.total.carried
   if (!last || last.closingBalance === null || last.closingBalance === openingBalance) return null

@@ -4,7 +4,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {provinceUnit} from '#modules/compliance'
 import {draftCallout, duplicateNumberQuestions, originalFields, showDocument, showIssued} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {readSetting} from '#services/settings'
+import {readSetting, type Unrecorded} from '#services/settings'
 import {addMonths} from '#thai'
 import {type Ctx, callout, field, formGroup, queryOf, type Routes, sendWorkbook, show, translatorFor} from '#web'
 import {optionalText, problemAt} from '#web/fields'
@@ -177,6 +177,7 @@ type State = {
   sent: Compared | null
   onPaper: PaperReport | undefined
   isEnded: boolean
+  unrecorded: Unrecorded | null
   isToday: boolean
   openingDifference: OpeningDifference | null
 }
@@ -204,11 +205,16 @@ function sendingLines(state: State, t: Translate): string[] {
 }
 
 /** What the centre can do about it. */
-function sendingLinks(period: Period, {sent, onPaper, openingDifference, isEnded, isToday}: State, t: Translate) {
+function sendingLinks(
+  period: Period,
+  {sent, onPaper, unrecorded, openingDifference, isEnded, isToday}: State,
+  t: Translate,
+) {
   const link = (name: string, href: string) => ({label: t(`centreReport.sending.${name}`), href})
   const form = reportPath(period, '/sending')
   const paper =
     onPaper || (period.month && !sent) ? [link(onPaper ? 'mendPaper' : 'paper', reportPath(period, '/from-paper'))] : []
+  if (unrecorded?.isWhole) return isEnded ? paper : []
   if (!sent) return isEnded ? [link('first', form), ...paper] : []
   if (!sent.differs) return openingDifference ? [link('again', form), ...paper] : paper
   const page = reportPath(period)
@@ -240,7 +246,7 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const period = queryOf(ctx).month === 'owed' ? await owedPeriod(deps, ability) : periodOf(queryOf(ctx), today)
   const isEnded = hasEnded(period, today)
   const unrecorded = await unrecordedIn(db, period, today, t)
-  const sends = canSome(ability, 'edit', sentReportSubject) && !unrecorded?.isWhole
+  const sends = canSome(ability, 'edit', sentReportSubject)
   const [lists, report] = await Promise.all([listsOn(db, today), isEnded ? sentReportOf(db, ability, period) : null])
   const isToday = !report || (sends && queryOf(ctx).view === 'today')
   const counts = isToday ? tableOf(await countMatters(db, ability, period), lists.topics) : countsSent(report)

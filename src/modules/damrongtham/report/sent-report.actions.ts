@@ -15,7 +15,6 @@ import {countsSent, fingerprint, hasEnded, periodKey, sentReportSubject} from '.
 async function lockPeriod(tx: Tx, unitId: string, period: Period): Promise<void> {
   tx.require('edit', sentReportSubject, {unitId})
   if (!hasEnded(period, tx.today)) throw conflict('centreReport.problem.notEnded')
-  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
   await lockProvince(tx.db, unitId)
 }
 
@@ -28,6 +27,7 @@ type Signed = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; 
 /** Numbers the memo and the letter, and keeps them with the table. @throws Refusal forbidden, conflict, invalid */
 export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Period, input: Sending) {
   await lockPeriod(tx, unitId, period)
+  if ((await unrecordedIn(tx.db, period, tx.today))?.isWhole) throw conflict('centreReport.problem.unrecorded')
   const earlier = await sentReportOf(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
   const counts = await countProvince(tx.db, unitId, period, tx.today)
