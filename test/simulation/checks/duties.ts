@@ -2,14 +2,18 @@
 import {readSeal, sealText, sealTrail, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {isBreached, withFurtherRounds} from '../model/law.ts'
+import type {Post} from '../model/records.ts'
 import type {Office} from '../office.ts'
 import {type Compare, defineCheck, type Result, readerFor} from './check.ts'
 
 const readersOfDuties = ({model}: Office) => new Set(model.duties.map(readerFor))
 
-const dutiesByRule = ({model, today}: Office) =>
+/** One rule can judge the records of two readers, such as HR's complaints and the centre's matters. */
+const dutiesByRule = ({model, today}: Office, reader?: Post) =>
   Map.groupBy(
-    model.duties.flatMap((duty) => withFurtherRounds(duty, today)),
+    model.duties
+      .filter((duty) => !reader || readerFor(duty) === reader)
+      .flatMap((duty) => withFurtherRounds(duty, today)),
     ({rule}) => rule,
   )
 
@@ -17,8 +21,7 @@ async function forecasts(office: Office, compare: Compare<'forecasts'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
     const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
-    for (const [rule, duties] of dutiesByRule(office)) {
-      if (!duties.some((duty) => readerFor(duty) === reader)) continue
+    for (const [rule, duties] of dutiesByRule(office, reader)) {
       const coming = duties.filter(({doneOn, dueOn}) => !doneOn && today <= dueOn && dueOn < addDays(today, 90))
       const days = items.filter((item) => item.rule === rule).map(({breachedOn}) => addDays(breachedOn, -1))
       if (days.length + coming.length > 0)
@@ -30,11 +33,9 @@ async function forecasts(office: Office, compare: Compare<'forecasts'>) {
 
 async function breaches(office: Office, compare: Compare<'rules'>) {
   const {today} = office
-  const byRule = dutiesByRule(office)
   for (const reader of readersOfDuties(office)) {
     const results = await office.items<Result>(reader, '/compliance/results?outcome=breached')
-    for (const [rule, duties] of byRule) {
-      if (!duties.some((duty) => readerFor(duty) === reader)) continue
+    for (const [rule, duties] of dutiesByRule(office, reader)) {
       const days = results.filter((result) => result.rule.id === rule).map(({dueOn}) => dueOn)
       const neglected = duties.filter((duty) => isBreached(duty, today))
       compare('rules', `breaches of ${rule}`, days.sort(), neglected.map(({dueOn}) => dueOn).sort())

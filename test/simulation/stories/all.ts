@@ -2,6 +2,7 @@
 import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
+import {centre} from './centre.ts'
 import {complaint} from './complaint.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
@@ -34,6 +35,7 @@ export const stories: Record<string, Entry> = {
   'summer audit': {story: audit('06-10', '07-20', '09-01')},
   'annual report': {story: annualReport},
   agreements: {story: agreements},
+  centre: {story: centre, spansYears: true},
   complaint: {story: complaint},
   operating: {story: operating},
 }

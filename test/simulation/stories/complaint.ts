@@ -8,7 +8,7 @@ import {duties} from '../model/law.ts'
 import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
 
 /** Takes a step, and has it signed if it needs that. */
-async function take(office: Office, docket: string, kind: string, fields: Fields) {
+export async function take(office: Office, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
   if (paperForm) {

@@ -1,0 +1,41 @@
+// The Damrongtham centre's register and deadlines, worked out from the events.
+import {addDays, type Day, workingDays} from './days.ts'
+import type {Duty} from './records.ts'
+
+export type Status = 'working' | 'reported' | 'closed' | 'joined' | 'with HR'
+
+/** What happened to one matter, in the order of the true dates. The first event is its receipt. */
+export type MatterEvents = {day: Day; status: Status}[]
+
+const isOpen = (status: Status | undefined) => status === 'working' || status === 'reported'
+
+/** Counts a report's totals. A matter that is joined or handed to HR in the period of its receipt is not in the table. */
+export function countPeriod(register: MatterEvents[], from: Day, until: Day) {
+  const total = {carried: 0, received: 0, returned: 0, working: 0, reported: 0, closed: 0, left: 0}
+  for (const events of register) {
+    const before = events.findLast(({day}) => day < from)
+    const after = events.findLast(({day}) => day <= until)
+    if (!after || (after === before && !isOpen(after.status))) continue
+    const column = after.status === 'joined' || after.status === 'with HR' ? 'left' : after.status
+    if (column === 'left' && !isOpen(before?.status)) continue
+    total[isOpen(before?.status) ? 'carried' : before ? 'returned' : 'received'] += 1
+    total[column] += 1
+  }
+  return total
+}
+
+const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn, reader: 'centreHead'})
+const shortDuty = (rule: string, dueOn: Day): Duty => ({...duty(rule, dueOn), isTooShortToForecast: true})
+
+/** The numbers are the shipped settings. A letter whose receipt nobody confirms counts as received after seven days. */
+export const centreDuties = {
+  notify: (receivedOn: Day) => shortDuty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
+  refer: (receivedOn: Day) =>
+    shortDuty('interior/matter-sent-on', workingDays(addDays(receivedOn, 1), addDays(receivedOn, 20))[2] ?? receivedOn),
+  answer: (sentOn: Day) => shortDuty('interior/agency-reports-in-15-days', addDays(sentOn, 7 + 15)),
+  consumerNotices: (receivedOn: Day) => shortDuty('consumer-protection/consumer-told-four-things', receivedOn),
+  mediation: (firstMeetingOn: Day) => duty('consumer-protection/mediation-in-90-days', addDays(firstMeetingOn, 90)),
+  referDispute: (unsettledOn: Day) =>
+    duty('consumer-protection/unsettled-referred-in-30-days', addDays(unsettledOn, 30)),
+  monthlyReport: (monthEnd: Day) => duty('interior/monthly-report-sent', addDays(monthEnd, 10)),
+}

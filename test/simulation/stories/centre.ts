@@ -1,0 +1,84 @@
+// The Damrongtham centre works on several matters at a time, and reports each month and each year.
+import {centreDuties, countPeriod} from '../model/centre.ts'
+import {addDays, addMonths, type Day, dayIn, fiscalYearOf} from '../model/days.ts'
+import {firstDay, firstYear, type Steps, type Story, workDayAfter} from '../office.ts'
+import {type Centre, handOverToHr, joinTwoMatters, mediateDispute, referToAgency} from './centre-matters.ts'
+
+const reportsPath = '/damrongtham/reports'
+
+/** The courses that begin on these dates of every year. */
+const arrivals: Record<string, (centre: Centre) => Steps> = {
+  '09-10': referToAgency,
+  '09-20': joinTwoMatters,
+  '12-20': handOverToHr,
+  '02-01': referToAgency,
+  '05-10': mediateDispute,
+}
+
+const findMonthEnd = (from: Day) => addDays(addMonths(from, 1), -1)
+
+/** Sends a report, whose figures must never change afterwards. Returns its closing balance. */
+async function sendReport({office, register}: Centre, query: string, from: Day, until: Day, lastBalance: number) {
+  const total = countPeriod(register, from, until)
+  const closingBalance = total.working + total.reported
+  const differsFrom = total.carried === lastBalance ? null : lastBalance
+  await office.post('centreHead', `${reportsPath}/sending?${query}`, {sentOn: office.typedToday})
+  office.note(differsFrom === null ? 'centre report' : 'centre report with an explained difference')
+  office.figures.set(`centre report of ${query}`, {
+    async read() {
+      const {counts, openingDifference} = await office.read('centreHead', `${reportsPath}?${query}`)
+      const columns = Object.keys(total).map((name) => [name, counts.total[name]])
+      return {...Object.fromEntries(columns), differsFrom: openingDifference?.closingBalance ?? null}
+    },
+    expected: () => ({...total, differsFrom}),
+  })
+  if (differsFrom !== null || until.endsWith('09-30'))
+    await office.file('centreHead', `${reportsPath}/letter?${query}`, [
+      `มีเรื่องยกมา ${total.carried} เรื่อง รับใหม่ ${total.received} เรื่อง`,
+      `คงเหลือยกไป ${closingBalance} เรื่อง`,
+      ...(differsFrom === null ? [] : [`ต่างจากยอดคงเหลือ ${differsFrom} เรื่อง`]),
+    ])
+  return closingBalance
+}
+
+async function* sendReports(centre: Centre): Steps {
+  const {office, dice} = centre
+  const oweReport = (from: Day) => office.model.owe(centreDuties.monthlyReport(findMonthEnd(from)))
+  // The report of the month before the founding falls due after it.
+  const paper = {sentOn: office.typedToday, letterNumber: office.nextLetter(), closingBalance: '0'}
+  const monthBefore = addMonths(firstDay, -1)
+  await office.fill('centreHead', `${reportsPath}/from-paper?month=${monthBefore.slice(0, 7)}`, paper)
+  oweReport(monthBefore).doneOn = office.today
+  // The forecast looks 90 days ahead, so the model owes the coming reports too.
+  const duties = [0, 1, 2, 3].map((months) => oweReport(addMonths(firstDay, months)))
+  let monthBalance = 0
+  let yearBalance = 0
+  for (let from = firstDay; ; from = addMonths(from, 1)) {
+    const until = findMonthEnd(from)
+    yield workDayAfter(until, dice.chance(0.15) ? 3 : 2)
+    monthBalance = await sendReport(centre, `month=${from.slice(0, 7)}`, from, until, monthBalance)
+    const duty = duties.shift()
+    if (duty) duty.doneOn = office.today
+    duties.push(oweReport(addMonths(from, 4)))
+    if (!until.endsWith('09-30')) continue
+    const year = fiscalYearOf(until)
+    if (year >= firstYear) await sendReport(centre, `year=${year}`, dayIn(year, '10-01'), until, yearBalance)
+    yearBalance = monthBalance
+  }
+}
+
+export const centre: Story = async function* (office, dice) {
+  const centre: Centre = {office, dice, register: []}
+  const nextDays = new Map<Steps, Day>([[sendReports(centre), firstDay]])
+  for (;;) {
+    const course = arrivals[office.today.slice(5)]
+    if (course) nextDays.set(course(centre), office.today)
+    for (const [steps, day] of nextDays) {
+      if (day > office.today) continue
+      const next = await steps.next()
+      if (next.done) nextDays.delete(steps)
+      else nextDays.set(steps, next.value)
+    }
+    yield workDayAfter(office.today)
+  }
+}
