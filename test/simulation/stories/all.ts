@@ -2,6 +2,7 @@
 import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
+import {centre} from './centre.ts'
 import {complaint} from './complaint.ts'
 import {control} from './control.ts'
 import {decorations} from './decorations.ts'
@@ -51,6 +52,7 @@ export const stories: Record<string, Entry> = {
   agreements: {story: agreements},
   ethics: {story: ethics},
   pmqa: {story: pmqa},
+  centre: {story: centre, spansYears: true},
   complaint: {story: complaint},
   control: {story: control, spansYears: true},
   'risk plan': {story: riskPlan, spansYears: true},

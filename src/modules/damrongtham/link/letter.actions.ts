@@ -149,7 +149,12 @@ export async function proposeLetter(tx: Tx, deps: Deps, matterId: string, input:
   const others = await linksOf(tx.db, matterId)
   const {copies, ...letter} = await written(tx, deps, {origin, others}, input)
   const isFirst = others.every(({sentOn}) => sentOn === null)
-  const place = {unitId: origin.unitId, matterId, originId: matterId, readyOn: isFirst ? origin.receivedOn : tx.today}
+  const place = {
+    unitId: origin.unitId,
+    matterId,
+    originId: matterId,
+    readyOn: isFirst ? origin.receivedOn : (input.proposedOn ?? tx.today),
+  }
   return submit(
     tx,
     deps,
