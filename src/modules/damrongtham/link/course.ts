@@ -21,6 +21,13 @@ function receiptOf(name: ActName, link: Course, {onDay, onPaper}: EntryDays, clo
   return {receivedOn: name === 'receipt' ? onDay : countsFrom, countsFrom, dueOn: clock.dueAfter(countsFrom)}
 }
 
+/** A reminder from before the last news answers no round, and neither does a second reminder within one round. */
+function answersNewRound({lastNewsOn, reminders}: Course, onDay: Day, clock: LinkClock): boolean {
+  if (lastNewsOn === null) return true
+  const answeredUntil = reminders > 0 ? clock.nextReminder(lastNewsOn, reminders - 1) : null
+  return answeredUntil === null ? onDay >= lastNewsOn : onDay > answeredUntil
+}
+
 export function changesOf(name: ActName, link: Course, days: EntryDays, clock: LinkClock): Partial<LinkTable> {
   const {onDay, dueOn} = days
   // a paper of an earlier day, entered late, takes no reminder back
@@ -34,7 +41,7 @@ export function changesOf(name: ActName, link: Course, days: EntryDays, clock: L
     'not-ours': {...heard, state: 'not-ours', reportedOn},
     accepted: {state: 'checked'},
     more: {state: 'sent', dueOn, lastNewsOn: onDay, reminders: 0},
-    reminded: onDay < (link.lastNewsOn ?? '') ? {} : {reminders: link.reminders + 1},
+    reminded: answersNewRound(link, onDay, clock) ? {reminders: link.reminders + 1} : {},
     ended: {state: 'ended'},
     disclosed: {informant: 'needed'},
     revealed: {},

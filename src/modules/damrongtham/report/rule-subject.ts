@@ -32,7 +32,7 @@ export const reportingRuleSubject = calendarDuty({
   async form({startsOn, endsOn}, _fact, {deps: {db, clock}, isPast}) {
     const today = clock.today()
     const period = periodOf({month: startsOn.slice(0, 7)}, today)
-    if (today <= endsOn) return reportPath(period)
+    if (today <= endsOn) return {waitsFor: 'period'}
     const isUnrecorded = (await unrecordedIn(db, period, today))?.isWhole
     // The earliest sending counts, so the form for a report on paper also corrects a late result.
     return reportPath(period, isPast || isUnrecorded ? '/from-paper' : '/sending')
