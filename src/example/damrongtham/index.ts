@@ -132,7 +132,7 @@ export async function demo(deps: Deps): Promise<void> {
   for (const back of [3, 2, 1]) {
     const month = addMonths(today, -back).slice(0, 7)
     const [sentOn = today] = [addMonths(`${month}-08`, 1), today].sort()
-    const sent = {sentOn, letterNumber: `มห 0017.1/${119 - back}`, remove: false, version: 0}
+    const sent = {sentOn, letterNumber: `มห 0017.1/${119 - back}`, closingBalance: null, remove: false, version: 0}
     await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, periodOf({month}, today), sent))
   }
   const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const

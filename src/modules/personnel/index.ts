@@ -128,7 +128,7 @@ export {
 export {type Leaving, leavingOf, salariesWithSource} from './order/line/line.store.ts'
 export {explicitValues} from './order/line-values.ts'
 export {appoints, emptiesPost, orderPath, stateBadge as orderBadge, writtenOrder} from './order/order.ts'
-export {findIssuingForm} from './order/rule-subject/resolving-forms.ts'
+export {findIssuingForm} from './order/rule-subject/rule-subject.forms.ts'
 export {rulesOfListedPosts} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
 export {departmentsOf} from './position/department.ts'

@@ -4,7 +4,7 @@ import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
 import {appoints, type OrderAction, orderPowers, resigns} from '../order.ts'
 import {kindText} from '../reinstatement.ts'
-import {findLineForm} from './resolving-forms.ts'
+import {findLineForm} from './rule-subject.forms.ts'
 import {type LineRead, lineIdsWithin, linesToEvaluate, linesTouched, linesUndone} from './rule-subject.store.ts'
 import {appointmentFactsOf, type RuleSubjectLine, resignationFactsOf} from './rule-subject-line.ts'
 
