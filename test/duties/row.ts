@@ -29,8 +29,6 @@ export type DeadlineRow = {
   intakePath?: string
   /** No form corrects the date of the act as this row performs it, and a late result must say so. */
   isDateFinal?: true
-  /** A known gap: a late result links to a record, and the form that corrects the date is at this path below it. */
-  correctionBelowLink?: string
   /** Creates a duty that is not done yet, and leaves the clock on or before its last day. */
   arrange(t: ExecutionContext): Promise<OwedDuty>
   /** For a recurring duty, the last day of the following period if nothing is done. */

@@ -74,7 +74,7 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
       t.is(await state(), late)
       if (!isChecked) return
       if (row.isDateFinal) t.regex((await duty.owner.getJson(path)).json().ask, /ไม่มีแบบฟอร์ม/)
-      else await assertOpensForm(t, duty.owner, (await form()).href + (row.correctionBelowLink ?? ''))
+      else await assertOpensForm(t, duty.owner, (await form()).href)
       setToday(duty.deps, addDays(dayAfter, 400))
       t.is(await state({full: true}), late)
     })

@@ -5,18 +5,7 @@ import {assessmentSubject} from './assessment/assessment.ts'
 export const assessmentProgress = (db: Reader, unitId: string) =>
   db
     .selectFrom('qualityAssessment as a')
-    .select([
-      'id',
-      'unitId',
-      'kind',
-      'fiscalYear',
-      'state',
-      'onPaper',
-      'completedOn',
-      'reportedOn',
-      'decisionId',
-      'assessorNames',
-    ])
+    .selectAll('a')
     .select(({selectFrom}) => [
       selectFrom('practiceScore')
         .select('practiceScore.id')
@@ -47,25 +36,5 @@ export const assessmentProgress = (db: Reader, unitId: string) =>
 
 export type AssessmentProgress = Awaited<ReturnType<typeof assessmentProgress>>[number]
 
-/** Lists the registered assessors of an assessment's unit. `partId` is null for an assessor who is not on its team. */
-export const teamProgress = (db: Reader, assessmentId: string) =>
-  db
-    .selectFrom('qualityAssessment as a')
-    .leftJoin('assessor', 'assessor.unitId', 'a.unitId')
-    .leftJoin('assessmentAssessor as part', (join) =>
-      join
-        .onRef('part.assessorId', '=', 'assessor.id')
-        .onRef('part.assessmentId', '=', 'a.id')
-        .on('part.endedOn', 'is', null),
-    )
-    .select([
-      'a.completedOn',
-      'a.assessorNames',
-      'a.state',
-      'a.decisionId',
-      'part.declaredOn',
-      'assessor.id as assessorId',
-      'part.id as partId',
-    ])
-    .where('a.id', '=', assessmentId)
-    .execute()
+export const registeredAssessorIds = (db: Reader, unitId: string) =>
+  db.selectFrom('assessor').select('id').where('unitId', '=', unitId).execute()

@@ -2,53 +2,58 @@
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {findActFor} from '#modules/compliance'
-import {decisionPath} from '#services/approvals'
+import {findRequestForm, findSignatureCorrection} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
   externalPath,
-  isBeforeReport,
   isCompleted,
   isFromReport,
   isHeard,
   isOfPast,
-  isOpen,
   isReportedOnPaper,
   isSelf,
+  mayAmend,
   receivedReportPath,
   reportAct,
+  takesReport,
 } from './assessment/assessment.ts'
 import {assessorPath, assessorsPath, teamPath} from './assessor/assessor.ts'
+import {readTeam} from './assessor/read-team.ts'
+import {isAuthor, obstaclesOf} from './assessor/selection.ts'
 import {improvementPath} from './improvement/improvement.ts'
-import {type AssessmentProgress, assessmentProgress, teamProgress} from './resolving-forms.store.ts'
+import {type AssessmentProgress, assessmentProgress, registeredAssessorIds} from './resolving-forms.store.ts'
 
 const readProgress = ({deps, unitId}: MendContext) => assessmentProgress(deps.db, unitId ?? '')
 
 const datesPath = (id: string) => `${assessmentPath(id)}/dates`
 
-/** A received report that the governor has in Mukda is recalled or amended on the assessment's page first. */
-const reportCorrectionPath = (id: string, row: Pick<AssessmentProgress, 'state' | 'decisionId'>) =>
-  isBeforeReport(row) || isReportedOnPaper(row) ? receivedReportPath(id) : assessmentPath(id)
+/** No form changes a report while the governor has it, or a result that the assessors signed in Mukda. */
+function reportCorrectionForm(row: AssessmentProgress): ResolvingForm {
+  if (takesReport(row)) return receivedReportPath(row.id)
+  return mayAmend(row) && (isFromReport(row) || row.onPaper === 1) ? `${assessmentPath(row.id)}/revision` : null
+}
 
-/** The next step towards a conclusion. The steps that are only a button are on the assessment's page. */
+/** Finds the next step towards a conclusion, or the form that corrects a completed assessment. */
 function conclusionForm(row: AssessmentProgress, {deps, caller}: MendContext): ResolvingForm {
   const path = assessmentPath(row.id)
-  if (isFromReport(row)) return reportCorrectionPath(row.id, row)
-  if (!isOpen(row)) return path
+  if (isCompleted(row)) return reportCorrectionForm(row)
+  if (row.state === 'preparing') return `${path}/start`
+  if (row.state === 'answering') return `${path}#answers`
   const role = isSelf(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
   if (row.unscoredId && !isOfPast(row, deps.clock.today()))
     return {href: `${path}/scores`, isAllowed: can(caller.ability, 'score', assessmentSubject, row), role}
-  const href = isHeard(row) ? `${path}/conclusion` : path
-  return {href, isAllowed: can(caller.ability, 'conclude', assessmentSubject, row), role}
+  if (!isHeard(row)) return {waitsFor: 'assessor'}
+  return {href: `${path}/conclusion`, isAllowed: can(caller.ability, 'conclude', assessmentSubject, row), role}
 }
 
 function selfAssessmentStep(rows: AssessmentProgress[], year: number, context: MendContext): ResolvingForm {
   const {deps, caller, unitId} = context
   const row = rows.find((each) => isSelf(each) && each.fiscalYear === year)
   if (row) return isCompleted(row) ? datesPath(row.id) : conclusionForm(row, context)
-  if (year > fiscalYearOf(deps.clock.today())) return assessmentsPath
+  if (year > fiscalYearOf(deps.clock.today())) return {waitsFor: 'period'}
   return {
     href: `${assessmentsPath}/new?year=${year}`,
     isAllowed: can(caller.ability, 'prepare', assessmentSubject, {unitId}),
@@ -64,10 +69,15 @@ export async function qualityReportForm(year: number, context: MendContext): Pro
     rows.map((row) => ({...row, ...reportAct(row)})),
     year,
   )
-  if (reported) return reported.decisionId ? decisionPath(reported.decisionId) : datesPath(reported.id)
+  if (reported && isReportedOnPaper(reported)) return datesPath(reported.id)
+  // A signature cannot be withdrawn once the report has been sent on, or while the report is being amended.
+  if (reported)
+    return reported.sentOn || !mayAmend(reported)
+      ? null
+      : findSignatureCorrection(assessmentSubject, reported.id, context)
   const ofYear = rows.filter(({fiscalYear}) => fiscalYear === year)
   const requestId = ofYear.find((row) => row.requestId)?.requestId
-  if (requestId) return `${decisionPath(requestId)}/paper`
+  if (requestId) return findRequestForm(requestId, context)
   const concluded = ofYear.find(({state}) => state === 'concluded')
   return concluded ? `${assessmentPath(concluded.id)}/proposal` : selfAssessmentStep(rows, year, context)
 }
@@ -85,23 +95,26 @@ export async function externalCycleForm(context: MendContext): Promise<Resolving
 const teamFactNames = ['assessorsIndependent', 'assessorsQualified', 'teamHoldsCia', 'asked']
 
 export async function externalAssessmentForm(id: string, fact: string, context: MendContext): Promise<ResolvingForm> {
-  if (teamFactNames.includes(fact)) return teamForm(id, fact, context)
   const row = (await readProgress(context)).find((each) => each.id === id)
-  if (!row) return assessmentsPath
+  if (!row) return null
+  if (teamFactNames.includes(fact)) return teamForm(row, context)
   if (fact !== 'improvementPlanOn' || !isCompleted(row)) return conclusionForm(row, context)
   return row.unplannedId && !context.isPast ? `${improvementPath(row.unplannedId)}/plan` : datesPath(id)
 }
 
-/** With several assessors, the team's page shows which of them is unfit and has the forms for each. */
-async function teamForm(id: string, fact: string, {deps}: MendContext): Promise<string> {
-  const rows = await teamProgress(deps.db, id)
-  const team = rows.filter(({partId}) => partId !== null)
-  const sole = team.length === 1 ? team[0] : undefined
-  const undeclared = team.find(({declaredOn}) => declaredOn === null)
-  if (undeclared) return `${teamPath(id)}/${undeclared.partId}/declaration`
-  if (rows[0] && isFromReport(rows[0]) && team.length === 0) return reportCorrectionPath(id, rows[0])
-  if (rows[0]?.completedOn) return sole?.assessorId ? `${assessorPath(sole.assessorId)}/edit` : teamPath(id)
-  if (team.length === 0 || fact === 'teamHoldsCia' || fact === 'asked')
-    return rows.some(({assessorId, partId}) => assessorId && !partId) ? `${teamPath(id)}/new` : `${assessorsPath}/new`
-  return sole ? `${teamPath(id)}/${sole.partId}/end` : teamPath(id)
+/** Finds the form for the first unfit assessor. If nobody is unfit, the team lacks a member or a holder of the CIA. */
+async function teamForm(row: AssessmentProgress, {deps: {db, clock}}: MendContext): Promise<ResolvingForm> {
+  const path = teamPath(row.id)
+  const team = (await readTeam(db, row, clock.today())).filter(({part}) => isAuthor(part, row.completedOn))
+  const unfit = team.find(({assessor, ties}) => obstaclesOf(row.kind, assessor, ties).length > 0)
+  if (unfit?.part.declaredOn === null) return `${path}/${unfit.part.id}/declaration`
+  if (isCompleted(row) || unfit?.part.endedOn) {
+    const author = unfit ?? team[0]
+    return author ? `${assessorPath(author.assessor.id)}/edit` : reportCorrectionForm(row)
+  }
+  if (unfit) return `${path}/${unfit.part.id}/end`
+  const hasCandidate = (await registeredAssessorIds(db, row.unitId)).some(({id}) =>
+    team.every(({assessor}) => assessor.id !== id),
+  )
+  return hasCandidate ? `${path}/new` : `${assessorsPath}/new`
 }

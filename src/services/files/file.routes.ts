@@ -27,7 +27,7 @@ async function download(ctx: Ctx, deps: Deps): Promise<void> {
 async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kind: RecordKind}> {
   const file = await fileById(deps.db, String(ctx.params.id))
   const kind = file && recordKinds(deps).get(file.subject)
-  const readable = kind?.readable(deps.db, ctx.state.caller.ability)
+  const readable = (kind?.filesReadable ?? kind?.readable)?.(deps.db, ctx.state.caller.ability)
   if (!file || !kind || !readable || !(await isAmong(deps.db, file.id, readable))) throw notFound()
   if (await kind.hidesFiles?.(deps, ctx.state.caller.ability, file.subjectId, file.id)) throw notFound()
   return {file, kind}

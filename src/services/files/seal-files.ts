@@ -29,6 +29,8 @@ declare module '#core' {
   interface RecordKind {
     /** Downloads of its files are recorded in the trail. */
     confidential?: true
+    /** Selects the records whose files the reader may open, if these differ from the records with a readable history. */
+    filesReadable?: RecordKind['readable']
     /** Whether its files, or this one of them, show something that this reader may not see, even if he reads the record. */
     hidesFiles?(
       deps: {db: Reader; modules: Module[]; clock?: Deps['clock']},

@@ -102,7 +102,6 @@ export const rows: Rows = {
     },
     {
       rule: 'internal-auditors/assessment-results-reported',
-      correctionBelowLink: '/mistake',
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, governor} = await yearlyOffice(t)

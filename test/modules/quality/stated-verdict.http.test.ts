@@ -1,6 +1,7 @@
 import test from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
+import {formAt} from '../../duties/linked-form.ts'
 import {resend} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {idIn, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
@@ -9,6 +10,7 @@ import {upload} from '../../support/others.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
 import {assessedUnit, invited, selected} from '../../support/quality/assessors.ts'
 import {assessed, external, externals} from '../../support/quality/quality.ts'
+import {scan} from '../../support/services/pen-office.ts'
 import {watchWrites} from '../../support/written.ts'
 
 const assessments = '/audit/quality/assessments'
@@ -133,11 +135,12 @@ test('a declaration of independence counts for one assessment, and not years lat
 })
 
 test('an assessor reads the previous report, its scan and its improvements, but not its sample', async (t) => {
-  const {chief, outsider} = await invited(t)
+  const {chief, outsider, staff} = await invited(t)
   const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
   const {actions, files} = await read(chief, page)
   await resend(t, chief, `${actions[0].href}/follow-ups/new`, {outcome: 'done', words: 'ยกเลิกคำสั่งแล้ว'})
   t.regex(await readHtml(outsider, page), /งดเป็นเจ้าหน้าที่พัสดุ.*ยกเลิกคำสั่งแล้ว/s)
+  t.is((await (await staff('hr-head', 'ฝ่ายบุคคล')).client.get(files[0].href)).status, 404)
   const paths = [
     `${page}/print`,
     files[0].href,
@@ -192,4 +195,29 @@ test('a new letter omits the verdict that an earlier version calculated', async 
   await resend(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '15/1/2570'})
   t.regex(await readHtml(chief, `${page}/letter`), />ร้อยละ 80.0</)
   t.regex(await readHtml(chief, `${page}/print`), /ดีมาก/)
+})
+
+test('a proposal cannot predate the conclusion, and a refused date names the step that limits it', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  await resend(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '29/6/2569'}, 422)
+  const request = await send(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '30/6/2569'})
+  await formAt(t, chief.client, `${request}/paper`).send(
+    {signedOn: '1/7/2569', signer: governor.accountId, outcome: 'note'},
+    [scan],
+  )
+  const version = String((await read(chief, `${page}/dates`)).form.version)
+  const refused = await chief.client.post(`${page}/dates`, {completedOn: '2/7/2569', reason: 'พิมพ์ผิด', version})
+  t.regex(problemsOf(refused.text), /ไม่หลังวันที่รายงานผู้ว่าราชการจังหวัด/)
+})
+
+test('this year’s report can be recorded as noted on paper and corrected, even after a recalled proposal', async (t) => {
+  const {chief} = await auditOffice(t)
+  const page = await send(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  const request = await send(t, chief, `${page}/proposal`, {route: 'governor'})
+  await send(t, chief, `${request}/recall`, {reason: 'รายงานแล้ว', version: '1'})
+  await resend(t, chief, `${page}/received-report`, {reportedOn: '2/12/2569'})
+  await resend(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '4/12/2569'})
+  await resend(t, chief, `${page}/dates`, {reportedOn: '5/12/2569'}, 422)
+  await resend(t, chief, `${page}/dates`, {reportedOn: '3/12/2569'})
 })

@@ -3,8 +3,14 @@ import {type CorrectedDates, validateConclusionDates} from './assessment.fields.
 import {assessments} from './assessment.store.ts'
 import {isCompleted, isReportedOnPaper} from './assessment.ts'
 
-export const validateNotAfter = (field: string, value: string | null, day: string | null): Problem[] =>
-  value && day && value > day ? [{field, message: {key: 'assessment.dates.afterLater', values: {day}}}] : []
+const lateDateMessages = {completedOn: 'assessment.dates.afterReport', reportedOn: 'assessment.dates.afterSending'}
+
+/** Validates a date against `day`, the date of the step that follows it. */
+export const validateNotAfter = (
+  field: keyof typeof lateDateMessages,
+  value: string | null,
+  day: string | null,
+): Problem[] => (value && day && value > day ? [{field, message: {key: lateDateMessages[field], values: {day}}}] : [])
 
 /** Corrects the dates by which a completed assessment is judged. @throws Refusal conflict; invalid at the dates */
 export const datesCorrection = assessments.correction({

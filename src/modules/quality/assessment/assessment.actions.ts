@@ -1,6 +1,7 @@
 import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewRow, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
+import {withdrawReturned} from '#services/approvals'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
@@ -245,8 +246,16 @@ export async function completeAssessment(
   // If nothing is left to plan, the plan is complete with the assessment. A second conclusion keeps the plan's date.
   const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
   const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
-  const state = reportedOn === null ? 'concluded' : 'reported'
-  await assessments.change(tx, row, {...stated, state, completedOn, reportedOn, improvementPlanOn}, 'concluded', event)
+  // A report that was noted on paper replaces a proposal that was recalled or returned.
+  if (reportedOn) await withdrawReturned(tx, assessmentSubject, row.id)
+  const noted = reportedOn ? ({state: 'reported', decisionId: null} as const) : {}
+  await assessments.change(
+    tx,
+    row,
+    {...stated, ...noted, completedOn, reportedOn, improvementPlanOn},
+    'concluded',
+    event,
+  )
   // The assessors of a later assessment may now read this one.
   if (!isSelf(row)) await renewAbilities(tx)
   if (completedOn && completedOn !== row.completedOn)

@@ -36,6 +36,7 @@ export const assessmentApproval: ApprovalKind = {
     const body = assessmentBody(await reportedOf(db, row))
     return changedLines(document, await inOfficeWording(db, body, subjectId, request?.id))
   },
+  earliestDay: async (db, id) => (await assessmentById(db, id))?.completedOn,
   doubt: scaleCaveat,
   printed: assessmentSheet,
   requireAuthor: assessmentSheet.requireAuthor,

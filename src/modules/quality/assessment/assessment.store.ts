@@ -26,6 +26,12 @@ export const assessments = entity('qualityAssessment', {
     table: 'quality_assessment',
     href: assessmentPath,
     confidential: true,
+    // A later assessor reads the scan of a received report, but not its history.
+    filesReadable: (db, ability) =>
+      db
+        .selectFrom('qualityAssessment')
+        .select('qualityAssessment.id')
+        .where(visible(ability, 'read', assessmentSubject, 'qualityAssessment')),
     // these events are too many for the assessment's own page
     routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],
   },

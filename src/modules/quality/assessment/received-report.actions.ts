@@ -22,11 +22,9 @@ import {hasScoreSheet} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 export function validateReceivedReport(input: Partial<ReceivedReport>, today: Day): Problem[] {
-  const {completedOn, reportedOn, edition} = input
-  const year = input.year ?? fiscalYearOf(completedOn ?? today)
+  const {edition} = input
   return [
     ...validateConclusionDates(input, today),
-    ...(reportedOn && year >= fiscalYearOf(today) ? [problemAt('reportedOn', 'assessment.problem.toPropose')] : []),
     ...(edition && !findEdition(edition) ? [problemAt('edition', 'form.choiceUnknown')] : []),
     ...validateRecommendations(input.recommendations),
   ]

@@ -1,8 +1,7 @@
 // Score bands only suggest a verdict to the person who concludes an assessment.
+import {arabicDigits} from '#thai'
 
 type Band = {from: number; th: string; en: string}
-
-const thaiDigits = '๐๑๒๓๔๕๖๗๘๙'
 
 /** Parses lines such as '80 ดี'. Returns null unless all percentages are different and the lowest is 0. */
 export function parseBands(text: string): Band[] | null {
@@ -11,7 +10,7 @@ export function parseBands(text: string): Band[] | null {
     .filter((line) => line.trim())
     .map((line) => {
       const [, number = 'NaN', name = ''] = /^([\d๐-๙.]+)%?\s+(\S.*)$/.exec(line.trim()) ?? []
-      return {from: Number(number.replace(/[๐-๙]/g, (digit) => String(thaiDigits.indexOf(digit)))), th: name, en: name}
+      return {from: Number(arabicDigits(number)), th: name, en: name}
     })
   const limits = new Set(bands.map(({from}) => from))
   return limits.has(0) && limits.size === bands.length && bands.every(({from}) => from <= 100) ? bands : null
