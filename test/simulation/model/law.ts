@@ -65,6 +65,7 @@ export const duties = {
     duty('public-sector-development/agreement-made-yearly', addDays(dayIn(year, '10-01'), 30)),
   signing: (year: number) => duty('public-sector-development/agreement-complete', addDays(dayIn(year, '10-01'), 30)),
   factFinding: (takenUpOn: Day) => duty('civil-service/fact-finding-time', addDays(takenUpOn, 45)),
+  reportUp: (decidedOn: Day) => duty('civil-service/decision-reported-up', addDays(decidedOn, 30)),
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
 

@@ -1,5 +1,7 @@
 // What the office knows without the program. Stories write it, and checks compare the pages with it.
+import {PlanProgress} from './audit-unit.ts'
 import type {Day} from './days.ts'
+import {QualityRecords} from './quality.ts'
 
 export const units = {
   province: 'จังหวัดมุกดาหาร',
@@ -119,6 +121,8 @@ export class Model {
   /** Those who were told the result of an appraisal, by its fiscal year. */
   appraised = new Map<number, Set<Person>>()
   auditsBegun = new Set<string>()
+  plans = new PlanProgress()
+  quality = new QualityRecords()
   papers: Paper[] = []
   orders: Order[] = []
   complaints: Complaint[] = []

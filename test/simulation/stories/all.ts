@@ -2,10 +2,11 @@
 import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
+import {auditorDuties, charterAndIndependence} from './audit-unit.ts'
 import {complaint} from './complaint.ts'
+import {control} from './control.ts'
 import {decorations} from './decorations.ts'
 import {development} from './development.ts'
-import {control} from './control.ts'
 import {employees} from './employees.ts'
 import {leave, leaveStatements, sickLeave} from './leave.ts'
 import {meetings} from './meetings.ts'
@@ -13,9 +14,10 @@ import {merger} from './merger.ts'
 import {anonymousComplaints, disclosure} from './openness.ts'
 import {operating} from './operating.ts'
 import {annualReport, plan} from './plan.ts'
-import {privacy} from './privacy.ts'
-import {riskPlan} from './risk-plan.ts'
 import {postChanges} from './post-changes.ts'
+import {privacy} from './privacy.ts'
+import {quality} from './quality.ts'
+import {riskPlan} from './risk-plan.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
 
@@ -44,6 +46,10 @@ export const stories: Record<string, Entry> = {
   'winter audit': {story: audit('11-10', '12-10', '01-20')},
   'summer audit': {story: audit('06-10', '07-20', '09-01')},
   'annual report': {story: annualReport},
+  quality: {story: quality, spansYears: true},
+  charter: {story: charterAndIndependence, spansYears: true},
+  'chief auditor duties': {story: auditorDuties('chiefAuditor'), spansYears: true},
+  'auditor duties': {story: auditorDuties('auditor'), spansYears: true},
   development: {story: development},
   decorations: {story: decorations, spansYears: true},
   agreements: {story: agreements},

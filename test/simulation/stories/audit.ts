@@ -167,6 +167,7 @@ export const audit = (...dates: string[]): Story =>
     await office.fill('auditor', `${path}/meetings/new`, meeting({heldOn: office.typedToday}))
     yield* wait(office, audit, dice.between(1, 3))
     const finding = await examine(office, dice, audit)
+    model.plans.finish([next.lineageId], office.today)
     const report = model.owe(duties.report(office.today))
     const action = model.owe(duties.action(finding.dueOn))
     const firstFollowUp = model.owe(duties.followUp(office.today))

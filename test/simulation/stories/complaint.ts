@@ -60,5 +60,9 @@ export const complaint: Story = async function* (office, dice, year) {
   record.finishedOn = office.today
   factFinding.doneOn = office.today
   model.matters.delete(docket)
+  const report = model.owe(duties.reportUp(office.today))
+  yield workDayAfter(office.today, dice.pick([1, 2, 4]))
+  await take(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
+  report.doneOn = office.today
   office.note('closed case')
 }

@@ -19,7 +19,9 @@ export const topics = [
 const conclude = (office: Office, year: string) =>
   office.post('chiefAuditor', '/audit/risk/conclusion', {year, assessedOn: office.typedToday, summary: 'เสี่ยงสูงทุกเรื่อง'})
 
-async function typePlan(office: Office, year: string): Promise<string> {
+type Draft = {path: string; droppedItems: string[]}
+
+async function typePlan(office: Office, year: string): Promise<Draft> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
   const items = []
   for (const {title, agency, months} of topics) {
@@ -31,7 +33,7 @@ async function typePlan(office: Office, year: string): Promise<string> {
   await conclude(office, year)
   const plan = await office.post('auditor', '/audit/plans', {year})
   for (const fields of items) await office.post('auditor', `${plan}/items`, fields)
-  return plan
+  return {path: plan, droppedItems: []}
 }
 
 /** Opened by the schedule, and taken up by no story yet. */
@@ -46,7 +48,8 @@ export async function idleAudits({db, model}: Office) {
   return rows.filter(({id}) => !model.auditsBegun.has(id))
 }
 
-async function draftPlan(office: Office, dice: Dice, year: string): Promise<string> {
+async function draftPlan(office: Office, dice: Dice, year: string): Promise<Draft> {
+  const droppedItems = []
   const carryOver = `/audit/plans/carry-over?year=${year}`
   const fields: Fields = {reason: 'ผู้ตรวจสอบไม่พอ'}
   const {form} = await office.read('chiefAuditor', carryOver)
@@ -54,7 +57,10 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<stri
     const field = [id, lineageId].map((key) => `outcome-${key}`).find((name) => name in form.fields)
     assert(field, `the unfinished audit ${id} is not offered`)
     fields[field] = dice.pick(['carried', 'dropped'])
-    if (fields[field] === 'dropped') office.model.matters.delete(`/audit/engagements/${id}`)
+    if (fields[field] === 'dropped') {
+      office.model.matters.delete(`/audit/engagements/${id}`)
+      droppedItems.push(lineageId)
+    }
     office.note(`audit ${fields[field]}`)
   }
   await office.fill('chiefAuditor', carryOver, fields)
@@ -74,7 +80,7 @@ async function draftPlan(office: Office, dice: Dice, year: string): Promise<stri
       .where('agencyId', '=', office.unitIds.energy)
       .execute())
       await office.fill('chiefAuditor', `${plan}/items/${id}/edit`, {agencyId: office.unitIds.treasury})
-  return plan
+  return {path: plan, droppedItems}
 }
 
 /** A carried audit that was reported in its own year after all is taken out, and the plan goes up again. */
@@ -98,11 +104,23 @@ async function renewIfOvertaken(office: Office, path: string, request: string, y
   return office.propose('chiefAuditor', path)
 }
 
+async function readItemKeys({db}: Office, path: string): Promise<string[]> {
+  const rows = await db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'editionId')
+    .select('lineageId')
+    .where('planId', '=', idIn(path))
+    .execute()
+  return rows.map(({lineageId}) => lineageId)
+}
+
 export const plan: Story = async function* (office, dice, year) {
   const {model} = office
   const duty = model.owe(duties.plan(year))
   yield dayIn(year - 1, '09-10')
-  const path = await (year === firstYear ? typePlan(office, String(year)) : draftPlan(office, dice, String(year)))
+  const {path, droppedItems} = await (year === firstYear
+    ? typePlan(office, String(year))
+    : draftPlan(office, dice, String(year)))
   const authors = [model.holder('chiefAuditor'), model.holder('auditor')]
   let request = await office.propose('chiefAuditor', path)
   model.pagesOfPost.push({post: 'chiefAuditor', href: path}, {post: 'auditor', href: path})
@@ -110,6 +128,7 @@ export const plan: Story = async function* (office, dice, year) {
   request = await renewIfOvertaken(office, path, request, year)
   await office.sign('governor', request)
   duty.doneOn = office.today
+  model.owe(model.plans.approve(year, office.today, await readItemKeys(office, path), droppedItems))
   await office.file(
     'chiefAuditor',
     `${path}/print`,
@@ -159,5 +178,11 @@ export const annualReport: Story = async function* (office, dice, year) {
     printed(office.today),
     `ข้อมูล ณ วันที่ ${printed(dayIn(year - 1, '09-30'))}`,
   ])
+  office.expectText(
+    `cycle in the annual report on ${year - 1}`,
+    'chiefAuditor',
+    `${report}/print`,
+    model.quality.describeCycle(dayIn(year - 1, '09-30')),
+  )
   office.note('annual report')
 }

@@ -50,7 +50,8 @@ export async function addFile(office: Office, person: Person, fields: Fields = {
   person.officialId = idIn(await office.post(clerkFor(person), '/personnel/officials', {...form, ...fields}))
 }
 
-export async function addAccount(office: Office, person: Person): Promise<void> {
+/** Creates the person's account, and returns its name. */
+export async function addAccount(office: Office, person: Person): Promise<string> {
   const accountName = `user${office.nextNumber()}`
   const admin = await office.client('admin')
   const {status, text} = await admin.postJson('/accounts', {
@@ -60,6 +61,7 @@ export async function addAccount(office: Office, person: Person): Promise<void> 
   })
   assert.equal(status, 201, text)
   person.accountId = (await accountIdOf(office.db, accountName)) ?? ''
+  return accountName
 }
 
 export async function grantRole(office: Office, {post, accountId}: Person, from: Day): Promise<void> {

@@ -1,0 +1,44 @@
+// The audit unit's yearly duties, and the duty to carry out each plan.
+import {addMonths, type Day, dayIn, fiscalYearOf} from './days.ts'
+import type {Duty, Model} from './records.ts'
+
+export const yearEndDuty = (rule: string, year: number): Duty => ({rule, dueOn: dayIn(year, '09-30')})
+
+/** A duty is due twelve months after the last act within the previous year. Making up for a year moves no deadline. */
+export function anniversaryDuty(rule: string, year: number, previousActs: Day[]): Duty {
+  const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)
+  return lastOn ? {rule, dueOn: addMonths(lastOn, 12)} : yearEndDuty(rule, year)
+}
+
+/** Returns a function that records an act for a year. The act fulfils that year's duty and sets the next deadline. */
+export function trackYearlyDuty(model: Model, rule: string): (year: number, day: Day) => void {
+  const duties = new Map<number, Duty>()
+  const acts = new Map<number, Day[]>()
+  return (year, day) => {
+    const duty = duties.get(year)
+    if (duty) duty.doneOn ??= day
+    const days = acts.getOrInsert(year, [])
+    days.push(day)
+    model.release(duties.get(year + 1))
+    duties.set(year + 1, model.owe(anniversaryDuty(rule, year + 1, days)))
+  }
+}
+
+/** A plan is carried out once each item's fieldwork has ended, or an approved later plan has dropped the item. */
+export class PlanProgress {
+  #itemsByDuty = new Map<Duty, Set<string>>()
+  #finishedItems = new Set<string>()
+
+  /** Returns the duty of an approved plan. An item keeps its key when it is carried into another year. */
+  approve(year: number, day: Day, items: string[], droppedItems: string[]): Duty {
+    const duty = yearEndDuty('comptroller-general/annual-plan-carried-out', year)
+    this.#itemsByDuty.set(duty, new Set(items))
+    this.finish(droppedItems, day)
+    return duty
+  }
+
+  finish(items: string[], day: Day): void {
+    for (const item of items) this.#finishedItems.add(item)
+    for (const [duty, planned] of this.#itemsByDuty) if (planned.isSubsetOf(this.#finishedItems)) duty.doneOn ??= day
+  }
+}

@@ -1,0 +1,58 @@
+// The five-year cycle of external assessments, and the recommendations of all assessments.
+import {addDays, addMonths, type Day, printed} from './days.ts'
+import type {Duty} from './records.ts'
+
+export type Recommendation = {
+  href: string
+  /** Each recommendation has a different text. */
+  text: string
+  isExternal: boolean
+  madeOn: Day
+  closedOn?: Day
+  /** The date on which the head stated that the recommendation is the same as another. */
+  linkedOn?: Day
+}
+
+export const cycleDuty = (lastOn: Day): Duty => ({
+  rule: 'comptroller-general/external-assessment-every-five-years',
+  dueOn: addMonths(lastOn, 60),
+})
+
+/** The 60 days are the shipped setting. */
+export const improvementPlanDuty = (completedOn: Day): Duty => ({
+  rule: 'internal-auditors/improvement-plan-after-assessment',
+  dueOn: addDays(completedOn, 60),
+})
+
+/** Calculates the percentage of the highest possible total. A practice that does not apply is left out. */
+export function calculatePercent(scores: string[], highestScore: number): string {
+  const points = scores.filter((score) => score !== 'na').map(Number)
+  const total = points.reduce((sum, each) => sum + each, 0)
+  return (Math.round((total * 1000) / (points.length * highestScore)) / 10).toFixed(1)
+}
+
+export class QualityRecords {
+  /** The dates on which external assessments were completed, oldest first. */
+  externalDates: Day[] = []
+  recommendations: Recommendation[] = []
+  usesGlobalStandards = false
+
+  listOpenOn(day: Day): Recommendation[] {
+    return this.recommendations.filter(
+      ({madeOn, closedOn, linkedOn}) => madeOn <= day && ![closedOn, linkedOn].some((end) => end && end <= day),
+    )
+  }
+
+  /** Returns the phrases with which a document must state the cycle on a date. */
+  describeCycle(day: Day): string[] {
+    const lastOn = this.externalDates.findLast((each) => each <= day)
+    if (!lastOn) return ['ไม่มีบันทึกการประเมินจากภายนอก']
+    const open = this.listOpenOn(day)
+    const external = open.filter(({isExternal}) => isExternal).length
+    return [
+      printed(lastOn),
+      printed(cycleDuty(lastOn).dueOn),
+      `ภายนอก ${external} ข้อ และจากการประเมินตนเอง ${open.length - external} ข้อ`,
+    ]
+  }
+}

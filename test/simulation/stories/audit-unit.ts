@@ -1,0 +1,85 @@
+// The yearly duties of the audit unit and of each auditor. Some are done late, and some after their year has ended.
+import type {Dice} from '../dice.ts'
+import {anniversaryDuty, trackYearlyDuty, yearEndDuty} from '../model/audit-unit.ts'
+import {type Day, dayIn} from '../model/days.ts'
+import type {Person} from '../model/records.ts'
+import {firstYear, type Office, type Story} from '../office.ts'
+
+const trainingGoalHours = 40
+
+/** Picks a day in the summer of a year, or sometimes in the October after it. */
+export const pickYearlyDay = (dice: Dice, year: number): Day =>
+  dice.chance(0.25) ? dayIn(year + 1, '10-20') : dayIn(year, dice.pick(['06-10', '07-10', '08-10']))
+
+export const charterAndIndependence: Story = async function* (office, dice) {
+  const recordConfirmation = trackYearlyDuty(office.model, 'internal-auditors/independence-confirmed-yearly')
+  async function confirmIndependence(year: number) {
+    await office.fill('chiefAuditor', `/audit/units/${office.unitIds.audit}/confirmation`, {
+      confirmedOn: office.typedToday,
+      fiscalYear: String(year),
+    })
+    recordConfirmation(year, office.today)
+  }
+  const charter = await office.post('chiefAuditor', '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
+  await office.sign('governor', await office.propose('chiefAuditor', charter))
+  await office.fill('chiefAuditor', `${charter}/publication`, {
+    publishedOn: office.typedToday,
+    publishedLetter: office.nextLetter(),
+  })
+  await confirmIndependence(firstYear - 1)
+  for (let year = firstYear; ; year++) {
+    const review = office.model.owe(yearEndDuty('comptroller-general/charter-reviewed-yearly', year))
+    yield pickYearlyDay(dice, year)
+    await office.fill('chiefAuditor', `${charter}/review`, {
+      reviewedOn: office.typedToday,
+      fiscalYear: String(year),
+      result: 'fit',
+    })
+    review.doneOn = office.today
+    await confirmIndependence(year)
+    office.note('charter review')
+  }
+}
+
+const acknowledgeEthics = (office: Office, auditor: Person, year: number) =>
+  office.fill(auditor, `/audit/auditors/${auditor.officialId}/acknowledgement`, {
+    acknowledgedOn: office.typedToday,
+    fiscalYear: String(year),
+  })
+
+const recordTraining = (office: Office, {officialId}: Person, year: number, hours: number) =>
+  office.post('chiefAuditor', `/audit/auditors/${officialId}/trainings`, {
+    topic: 'การตรวจสอบพัสดุ',
+    heldOn: office.typedToday,
+    hours: String(hours),
+    fiscalYear: String(year),
+  })
+
+export const auditorDuties = (post: 'chiefAuditor' | 'auditor'): Story =>
+  async function* (office, dice) {
+    const {model} = office
+    const founder = model.holder(post)
+    await acknowledgeEthics(office, founder, firstYear - 1)
+    await recordTraining(office, founder, firstYear - 1, trainingGoalHours)
+    let previous = {auditor: founder, year: firstYear - 1, day: office.today}
+    for (let year = firstYear; ; year++) {
+      // Whoever holds the post after February's transfers is in the unit on both deadlines.
+      yield dayIn(year, '03-01')
+      const auditor = model.holder(post)
+      const previousActs = previous.auditor === auditor && previous.year === year - 1 ? [previous.day] : []
+      const ethics = model.owe(anniversaryDuty('comptroller-general/code-of-ethics-acknowledged', year, previousActs))
+      const training = model.owe(yearEndDuty('internal-auditors/auditor-training-hours', year))
+      const [springHours, laterHours] = [dice.pick([24, 30]), dice.pick([15.75, 16])]
+      await recordTraining(office, auditor, year, springHours)
+      yield pickYearlyDay(dice, year)
+      if (model.holder(post) !== auditor) {
+        office.note('auditor left with open duties')
+        continue
+      }
+      await acknowledgeEthics(office, auditor, year)
+      ethics.doneOn = office.today
+      previous = {auditor, year, day: office.today}
+      await recordTraining(office, auditor, year, laterHours)
+      if (springHours + laterHours >= trainingGoalHours) training.doneOn = office.today
+    }
+  }

@@ -1,0 +1,218 @@
+// The audit unit assesses itself every year, and is assessed from outside every five years.
+import assert from 'node:assert/strict'
+import {scan} from '../../support/audit/audit-paper.ts'
+import {idIn} from '../../support/audit/audit-plans.ts'
+import {assessor, assessors, selected} from '../../support/quality/assessors.ts'
+import {external, externals} from '../../support/quality/quality.ts'
+import type {Dice} from '../dice.ts'
+import {trackYearlyDuty} from '../model/audit-unit.ts'
+import {addMonths, type Day, dayIn, fiscalYearOf, printed, typed} from '../model/days.ts'
+import {calculatePercent, cycleDuty, improvementPlanDuty} from '../model/quality.ts'
+import {type Fields, firstYear, type Office, type Steps, type Story, type Who, workDayAfter} from '../office.ts'
+import {pickYearlyDay} from './audit-unit.ts'
+import {
+  followUpImprovements,
+  markAsSame,
+  planImprovement,
+  recommendationFields,
+  trackRecommendations,
+} from './improvements.ts'
+import {addAccount} from './staff.ts'
+
+const assessments = '/audit/quality/assessments'
+const verdict = 'เป็นไปตามมาตรฐานโดยทั่วไป'
+const summary = 'ควรปรับปรุงความเป็นอิสระ'
+const departmentAssessor = 'นางสุภาวดี ศรีประเสริฐ'
+const peerNames = ['วิทยา แสงอรุณ', 'อำนาจ รัตนากร']
+
+/** `phrases` must appear in the assessment's report and letter. */
+type Assessment = {path: string; phrases: string[]}
+type RecordReport = ReturnType<typeof trackYearlyDuty>
+
+/** Scores all practices in one form, and returns the percentage that the model expects. */
+async function scorePractices(office: Office, dice: Dice, who: Who, path: string): Promise<string> {
+  const highestScore = office.model.quality.usesGlobalStandards ? 3 : 5
+  const fields: Fields = {}
+  const scores = []
+  for (const {rows} of (await office.read(who, `${path}/scores`)).groups)
+    for (const row of rows) {
+      const score = dice.chance(0.05) ? 'na' : String(highestScore - dice.between(0, 1))
+      scores.push(score)
+      Object.assign(fields, {[row.seen.name]: row.seen.value, [row.score.name]: score, [row.reason.name]: 'มีหลักฐาน'})
+    }
+  await office.post(who, `${path}/scores`, fields)
+  return `ร้อยละ ${calculatePercent(scores, highestScore)}`
+}
+
+const conclude = (office: Office, who: Who, path: string, isExternal: boolean) =>
+  office.fill(who, `${path}/conclusion`, {
+    verdict,
+    summary,
+    completedOn: office.typedToday,
+    ...recommendationFields(office, isExternal),
+  })
+
+async function* reportToGovernor(office: Office, {path, phrases}: Assessment, name: string, notedOn: Day): Steps {
+  const proposedOn = office.today
+  const request = await office.propose('chiefAuditor', path)
+  yield notedOn
+  await office.sign('governor', request, 'note')
+  await office.file('chiefAuditor', `${path}/print`, phrases)
+  office.expectText(`report of the ${name}`, 'chiefAuditor', `${path}/print`, phrases)
+  office.expectText(`dates of the ${name}`, 'chiefAuditor', `${request}/print`, [proposedOn, notedOn].map(printed))
+}
+
+async function* assessYearly(office: Office, dice: Dice, recordReport: RecordReport): Steps {
+  const recordAssessment = trackYearlyDuty(office.model, 'internal-auditors/internal-assessment-yearly')
+  for (let year = firstYear - 1; ; year++) {
+    const isFounding = year < firstYear
+    if (!isFounding) yield dayIn(year, '06-01')
+    const path = await office.post('auditor', assessments, {year: String(year), startsOn: office.typedToday})
+    const percent = await scorePractices(office, dice, 'auditor', path)
+    office.model.matters.set(path, {title: String(year), list: assessments, owners: () => ['chiefAuditor']})
+    if (!isFounding) yield pickYearlyDay(dice, year)
+    const [oldest] = office.model.quality.listOpenOn(office.today)
+    await conclude(office, 'chiefAuditor', path, false)
+    recordAssessment(year, office.today)
+    office.model.matters.delete(path)
+    const recommendations = await trackRecommendations(office, false)
+    const phrases = [verdict, percent, ...office.model.quality.listOpenOn(office.today).map(({text}) => text)]
+    for (const [index, recommendation] of recommendations.entries())
+      await (index === 0 && oldest
+        ? markAsSame(office, recommendation, oldest)
+        : planImprovement(office, recommendation))
+    yield* reportToGovernor(
+      office,
+      {path, phrases},
+      `self-assessment of ${year}`,
+      isFounding ? office.today : workDayAfter(office.today, dice.between(1, 2)),
+    )
+    recordReport(year, office.today)
+    office.note('self-assessment')
+  }
+}
+
+const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) =>
+  office.fill(
+    'chiefAuditor',
+    `${externals}/received-report`,
+    {
+      assessorNames: departmentAssessor,
+      completedOn: typed(completedOn),
+      verdict,
+      coversAllStandards: 'yes',
+      assessorsConfirmed: 'yes',
+      ...fields,
+    },
+    {...scan, field: 'files'},
+  )
+
+/** The date of the report is mistyped and corrected. */
+async function* receiveReport(office: Office, completedOn: Day): Steps<Assessment> {
+  yield completedOn
+  const statedScore = '3.45 จาก 4'
+  const path = await recordReceivedReport(office, addMonths(completedOn, -2), {
+    statedScore,
+    ...recommendationFields(office, true),
+  })
+  await office.fill('chiefAuditor', `${path}/dates`, {completedOn: office.typedToday, reason: 'พิมพ์เดือนผิด'})
+  office.note('external assessment from a received report')
+  return {path, phrases: [departmentAssessor, verdict, statedScore]}
+}
+
+async function* hostAssessor(office: Office, dice: Dice, completedOn: Day, name: string): Steps<Assessment> {
+  yield addMonths(completedOn, -1)
+  const path = await office.post(
+    'chiefAuditor',
+    externals,
+    external({year: String(fiscalYearOf(completedOn)), dueOn: typed(completedOn)}),
+  )
+  const peer = {...office.model.holder('auditor'), name, officialId: ''}
+  const accountName = await addAccount(office, peer)
+  const entry = await office.post(
+    'chiefAuditor',
+    assessors,
+    assessor({name: `นาย${name}`, declaredOn: office.typedToday}),
+  )
+  await office.post(
+    'chiefAuditor',
+    `${path}/assessors`,
+    selected(idIn(entry), {accountName, fromDay: office.typedToday, toDay: typed(addMonths(completedOn, 3))}),
+  )
+  await office.fill('chiefAuditor', `${path}/start`, {startsOn: office.typedToday})
+  const percent = await scorePractices(office, dice, peer, path)
+  await office.press(peer, (await office.read(peer, path)).sendDraft)
+  yield completedOn
+  await office.post('chiefAuditor', `${path}/answers`)
+  await conclude(office, peer, path, true)
+  const [{end}] = (await office.read('chiefAuditor', `${path}/assessors`)).members
+  await office.fill('chiefAuditor', end, {endedOn: office.typedToday, reason: 'ประเมินแล้วเสร็จ'})
+  assert.equal((await (await office.client(peer)).get(path)).status, 403, 'the assessor still has access')
+  office.note('external assessment scored in Mukda')
+  return {path, phrases: [name, verdict, percent]}
+}
+
+/** Lateness and the way of recording both alternate, so that any two cycles show each case. */
+async function* assessExternally(office: Office, dice: Dice, recordReport: RecordReport): Steps {
+  const {model} = office
+  let lastOn = dayIn(firstYear - dice.between(3, 5), '05-20')
+  await recordReceivedReport(office, lastOn, {reportedOn: typed(workDayAfter(lastOn))})
+  model.quality.externalDates.push(lastOn)
+  office.figures.set('deadline of the external assessment', {
+    read: async () => (await office.read('chiefAuditor', assessments)).cycle.dueOn,
+    expected: () => cycleDuty(lastOn).dueOn,
+    isRunning: true,
+  })
+  const [lateTurn, peerTurn] = [dice.between(0, 1), dice.between(0, 1)]
+  for (let cycle = 0; ; cycle++) {
+    const duty = model.owe(cycleDuty(lastOn))
+    const isLate = cycle % 2 === lateTurn
+    const completedOn = addMonths(duty.dueOn, isLate ? 1 : -1)
+    const year = fiscalYearOf(completedOn)
+    const assessment = yield* cycle % 2 === peerTurn
+      ? hostAssessor(office, dice, completedOn, peerNames[Math.floor(cycle / 2)] ?? '')
+      : receiveReport(office, completedOn)
+    lastOn = completedOn
+    duty.doneOn = completedOn
+    model.quality.externalDates.push(completedOn)
+    office.note(isLate ? 'external assessment late' : 'external assessment on time')
+    const recommendations = await trackRecommendations(office, true)
+    const plan = model.owe(improvementPlanDuty(completedOn))
+    yield* reportToGovernor(office, assessment, `external assessment of ${year}`, workDayAfter(completedOn))
+    recordReport(year, office.today)
+    const sentLetter = office.nextLetter()
+    await office.fill('chiefAuditor', `${assessment.path}/sending`, {sentLetter, sentOn: office.typedToday})
+    await office.file('chiefAuditor', `${assessment.path}/letter`, [sentLetter])
+    office.expectText(
+      `letter on the external assessment of ${year}`,
+      'chiefAuditor',
+      `${assessment.path}/letter`,
+      assessment.phrases,
+    )
+    yield workDayAfter(completedOn, dice.pick([3, 7]))
+    for (const recommendation of recommendations) await planImprovement(office, recommendation)
+    plan.doneOn = office.today
+  }
+}
+
+async function* changeStandards(office: Office, dice: Dice): Steps {
+  yield dayIn(firstYear + dice.between(1, 4), '12-01')
+  await office.fill('chiefAuditor', '/audit/quality/editions/global-2024', {usedFrom: office.typedToday})
+  office.model.quality.usesGlobalStandards = true
+  office.note('change to the standards of 2024')
+}
+
+/** Plays the parts side by side. The part that waits for the earliest day goes on first. */
+export const quality: Story = async function* (office, dice) {
+  const recordReport = trackYearlyDuty(office.model, 'internal-auditors/assessment-results-reported')
+  const waiting = [assessExternally, assessYearly, followUpImprovements, changeStandards].map((part) => ({
+    steps: part(office, dice, recordReport),
+    day: office.today,
+  }))
+  for (let turn = waiting.shift(); turn; turn = waiting.shift()) {
+    yield turn.day
+    const next = await turn.steps.next()
+    if (!next.done) waiting.push({...turn, day: next.value})
+    waiting.sort((one, other) => one.day.localeCompare(other.day))
+  }
+}
