@@ -8,6 +8,7 @@ import type {Dice} from '../dice.ts'
 import {trackYearlyDuty} from '../model/audit-unit.ts'
 import {addMonths, type Day, dayIn, fiscalYearOf, printed, typed} from '../model/days.ts'
 import {calculatePercent, cycleDuty, improvementPlanDuty} from '../model/quality.ts'
+import type {Person} from '../model/records.ts'
 import {type Fields, firstYear, type Office, type Steps, type Story, type Who, workDayAfter} from '../office.ts'
 import {pickYearlyDay} from './audit-unit.ts'
 import {
@@ -25,8 +26,8 @@ const summary = 'ควรปรับปรุงความเป็นอิ
 const departmentAssessor = 'นางสุภาวดี ศรีประเสริฐ'
 const peerNames = ['วิทยา แสงอรุณ', 'อำนาจ รัตนากร']
 
-/** `phrases` must appear in the assessment's report and letter. */
-type Assessment = {path: string; phrases: string[]}
+/** `phrases` must appear in the assessment's report and letter. The report names its `scorers` even after they have left. */
+type Assessment = {path: string; phrases: string[]; scorers?: Person[]}
 type RecordReport = ReturnType<typeof trackYearlyDuty>
 
 /** Scores all practices in one form, and returns the percentage that the model expects. */
@@ -52,12 +53,17 @@ const conclude = (office: Office, who: Who, path: string, isExternal: boolean) =
     ...recommendationFields(office, isExternal),
   })
 
-async function* reportToGovernor(office: Office, {path, phrases}: Assessment, name: string, notedOn: Day): Steps {
+async function* reportToGovernor(
+  office: Office,
+  {path, phrases, scorers}: Assessment,
+  name: string,
+  notedOn: Day,
+): Steps {
   const proposedOn = office.today
   const request = await office.propose('chiefAuditor', path)
   yield notedOn
   await office.sign('governor', request, 'note')
-  await office.file('chiefAuditor', `${path}/print`, phrases)
+  await office.file('chiefAuditor', `${path}/print`, phrases, scorers)
   office.expectText(`report of the ${name}`, 'chiefAuditor', `${path}/print`, phrases)
   office.expectText(`dates of the ${name}`, 'chiefAuditor', `${request}/print`, [proposedOn, notedOn].map(printed))
 }
@@ -69,6 +75,7 @@ async function* assessYearly(office: Office, dice: Dice, recordReport: RecordRep
     if (!isFounding) yield dayIn(year, '06-01')
     const path = await office.post('auditor', assessments, {year: String(year), startsOn: office.typedToday})
     const percent = await scorePractices(office, dice, 'auditor', path)
+    const scorers = [office.model.holder('auditor')]
     office.model.matters.set(path, {title: String(year), list: assessments, owners: () => ['chiefAuditor']})
     if (!isFounding) yield pickYearlyDay(dice, year)
     const [oldest] = office.model.quality.listOpenOn(office.today)
@@ -83,7 +90,7 @@ async function* assessYearly(office: Office, dice: Dice, recordReport: RecordRep
         : planImprovement(office, recommendation))
     yield* reportToGovernor(
       office,
-      {path, phrases},
+      {path, phrases, scorers},
       `self-assessment of ${year}`,
       isFounding ? office.today : workDayAfter(office.today, dice.between(1, 2)),
     )
