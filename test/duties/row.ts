@@ -31,8 +31,6 @@ export type DeadlineRow = {
   isDateFinal?: true
   /** The duty lapses, but an act after the deadline can still be recorded. */
   isRecordableLate?: true
-  /** A known gap: a late result links to a record, and the form that corrects the date is at this path below it. */
-  correctionBelowLink?: string
   /** Creates a duty that is not done yet, and leaves the clock on or before its last day. */
   arrange(t: ExecutionContext): Promise<OwedDuty>
   /** For a recurring duty, the last day of the following period if nothing is done. */
