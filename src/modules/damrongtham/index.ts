@@ -31,6 +31,7 @@ import {protectPetitioners} from './petitioner/protect.job.ts'
 import {centreRecords} from './records-begin.store.ts'
 import {riskPanels} from './report/agencies.page.ts'
 import {complaintTimes} from './report/live.ts'
+import {planRecount, recountJob, recountMatters} from './report/recount.job.ts'
 import {reportingRecord, reportingSubject, sentReports} from './report/reporting.store.ts'
 import {reportingRuleSubject} from './report/rule-subject.ts'
 import {updateStandings} from './report/standing.store.ts'
@@ -143,7 +144,9 @@ export const damrongtham: Module = {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,
     'permission-request': async () => (await import('./disposal/permissions.store.ts')).disposablePermissions,
   },
+  start: planRecount,
   jobs: {
+    [recountJob]: recountMatters,
     ...link.linkJobs,
     'damrongtham.protect-petitioners': protectPetitioners,
     'damrongtham.renew-keys': renewPetitionerKeys,

@@ -1,7 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {readSheets, textOf} from '#lib/sheets'
+import {damrongtham} from '#modules/damrongtham'
 import {linkRuleSubject} from '#modules/damrongtham/link/rule-subject.ts'
+import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {attempt, putRight, type Typed, wrongFields} from '../../support/damrongtham/centre-corrections.ts'
 import {consumerDispute} from '../../support/damrongtham/duties.ts'
@@ -223,4 +225,44 @@ test('for random acts typed late, opening + in − out = closing, and closing = 
       reports.some(({counts}) => counts.movements[name] > 0),
       name,
     )
+})
+
+for (const corrected of ['month=2026-09', 'year=2569'])
+  test(`a year is compared with a year and a month with a month, after correcting only ${corrected}`, async (t) => {
+    const {head, on, receive, act, read} = await setUpCentre(t)
+    const send = (query: string, letterNumber: string) =>
+      putRight(t, head, `/damrongtham/reports/sending?${query}`, {letterNumber})
+    const [matter] = [await receive(), await receive()]
+    await send('month=2026-09', 'มห 1')
+    await send('year=2569', 'มห 2')
+    await act(matter, 'closing', {outcome: 'withdrawn', closedOn: '2026-09-27'})
+    on('2027-01-18')
+    await send(corrected, 'มห 3')
+    const reports = [await read('2026-10'), (await head.getJson('/damrongtham/reports?year=2570')).json()]
+    const isYear = corrected === 'year=2569'
+    t.deepEqual(
+      reports.map(({openingDifference}) => openingDifference?.letterNumber ?? null),
+      isYear ? ['มห 1', null] : [null, 'มห 2'],
+    )
+    const {text} = await head.get(`/damrongtham/reports/letter?${corrected}`)
+    t.regex(text, new RegExp(`แทนรายงานฉบับก่อน ตามหนังสือที่ มห ${isYear ? 2 : 1} ลงวันที่ 15 มกราคม 2570`))
+  })
+
+test('the first start after an upgrade moves answers from their day of typing to their true date', async (t) => {
+  const {deps, on, receive, act, read} = await setUpCentre(t)
+  const link = await (await receive()).sent()
+  await (await receive()).sent()
+  on('2027-02-05')
+  await act(link, 'answer', {onDay: '2027-01-28', words: 'ซ่อมแล้ว'})
+  const standings = deps.db.updateTable('matterStanding')
+  await standings.set({toDay: '2027-02-04'}).where('toDay', '=', '2027-01-27').execute()
+  await standings.set({fromDay: '2027-02-05'}).where('fromDay', '=', '2027-01-28').execute()
+  async function startAndRecount() {
+    await damrongtham.start?.(deps)
+    return (await runJobs(deps)).some(({kind}) => kind === 'damrongtham.recount')
+  }
+  t.like((await read('2027-01')).counts.total, {working: 2, reported: 0})
+  t.true(await startAndRecount())
+  t.like((await read('2027-01')).counts.total, {working: 1, reported: 1})
+  t.false(await startAndRecount())
 })

@@ -13,7 +13,10 @@ import {
   type SentReport,
 } from './sent-report.ts'
 
-/** Finds the latest sending of the last period that ended before `period`. */
+/**
+ * Finds the latest sending of the last period that ended before `period`. September and its year end together, and
+ * then a month is compared with the month and a year with the year.
+ */
 async function findLastSending(db: Reader, provinceId: string, period: Period) {
   const {numbered, onPaper} = await readLastSendings(db, provinceId, period)
   const sendings = [
@@ -23,8 +26,9 @@ async function findLastSending(db: Reader, provinceId: string, period: Period) {
       return {...report, counts, closingBalance: countPending(counts.total)}
     }),
   ].map((report) => ({...report, period: parsePeriodKey(report.period, period.from)}))
+  const isSameKind = ({month}: Period) => Boolean(month) === Boolean(period.month)
   const rank = ({period, closingBalance, sentOn, recordedAt}: (typeof sendings)[number]) =>
-    `${period.until} ${Number(closingBalance !== null)} ${sentOn} ${recordedAt}`
+    `${period.until} ${Number(closingBalance !== null)} ${Number(isSameKind(period))} ${sentOn} ${recordedAt}`
   return sendings.sort((one, other) => rank(one).localeCompare(rank(other))).at(-1)
 }
 

@@ -76,6 +76,11 @@ function periodOfDraft(id: string, today: Day): Period | null {
   return draftIdOf(period) === id ? period : null
 }
 
+function citeReport(kind: ReportDocumentKind, {memoNumber, letterNumber, sentOn}: SentReport): string {
+  const document = kind === 'memo' ? `บันทึกข้อความที่ ${memoNumber}` : `หนังสือที่ ${letterNumber}`
+  return `ตาม${document} ลงวันที่ ${formatDay(sentOn, 'th', 'long')} `
+}
+
 /** Without `sent` it is a draft, whose number is blank. */
 export async function drawReport(
   deps: Deps,
@@ -83,6 +88,7 @@ export async function drawReport(
   kind: ReportDocumentKind,
   read: ReportPageData,
   sent?: SentReport,
+  replaced?: SentReport,
 ) {
   const day = sent?.sentOn ?? deps.clock.today()
   const office = await readSetting(db, 'office.name', day)
@@ -98,7 +104,9 @@ export async function drawReport(
     shipped: isMemo ? memoText : letterText,
     required: {
       รอบรายงาน: periodName(read.period, 'th', t),
-      เหตุที่ส่งแทนฉบับก่อน: sent?.reason ? `แทนรายงานฉบับก่อน เนื่องจาก${sent.reason}` : '',
+      เหตุที่ส่งแทนฉบับก่อน: sent?.reason
+        ? `แทนรายงานฉบับก่อน ${replaced ? citeReport(kind, replaced) : ''}เนื่องจาก${sent.reason}`
+        : '',
       สรุปจำนวนเรื่อง: summaryOf(read).map(text),
     },
     optional: {จังหวัด: province},
@@ -126,7 +134,8 @@ export async function drawReport(
 export const countProvince = async (db: Reader, provinceId: string, period: Period, today: Day) =>
   tableOf(await countMatters(db, {provinceId}, period), (await listsOn(db, today)).topics)
 
-const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
+/** `replaced` is the sending that a correction overwrites, and which the corrected documents cite. */
+export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentReport): DocumentTemplate => ({
   name: `centre-report-${kind}`,
   view: 'damrongtham/report/print',
   async draw(deps, db, id) {
@@ -141,7 +150,7 @@ const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
       : await findOpeningDifference(db, provinceId, {period, counts})
     const read = {period, counts, openingDifference, unrecorded: await unrecordedIn(db, period, day)}
     if (!sent) return drawReport(deps, db, kind, read)
-    const drawn = await drawReport(deps, db, kind, read, sent)
+    const drawn = await drawReport(deps, db, kind, read, sent, replaced)
     return {...(await applyWording(db, `centre-report-${kind}`, draftIdOf(period), drawn)), wording: undefined}
   },
   async requireAuthor({clock}, db, {ability}, id) {
@@ -156,4 +165,8 @@ const formOf = (kind: ReportDocumentKind): DocumentTemplate => ({
   unkept: async () => [],
 })
 
-export const reportForms = {print: formOf('print'), memo: formOf('memo'), letter: formOf('letter')}
+export const reportForms = {
+  print: defineReportTemplate('print'),
+  memo: defineReportTemplate('memo'),
+  letter: defineReportTemplate('letter'),
+}

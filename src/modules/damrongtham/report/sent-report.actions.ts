@@ -6,7 +6,7 @@ import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {findOpeningDifference} from './opening-balance.ts'
 import {titleOf} from './report.page.ts'
-import {countProvince, reportForms} from './report.paper.ts'
+import {countProvince, defineReportTemplate, reportDocumentKinds, reportForms} from './report.paper.ts'
 import {unrecordedIn} from './report.store.ts'
 import type {Period} from './report.ts'
 import {paperReportOf, paperReports, sentReportOf, sentReports} from './reporting.store.ts'
@@ -59,8 +59,8 @@ export async function sendReport(tx: Tx, deps: Deps, unitId: string, period: Per
   }
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
-  for (const form of Object.values(reportForms))
-    await archiveIssued(tx, deps, form, id, {on: sentOn, reason: row.reason})
+  for (const kind of reportDocumentKinds)
+    await archiveIssued(tx, deps, defineReportTemplate(kind, earlier), id, {on: sentOn, reason: row.reason})
   const record = {subject: sentReportSubject, subjectId: id, unitId}
   await attachOriginal(tx, deps, {kind: reportForms.letter.name, subjectId: id, record}, input)
 }

@@ -46,8 +46,11 @@ const selectMatters = (db: Reader, ids: readonly string[]) =>
     .where('matter.id', 'in', ids)
     .where(isGenuine)
 
-/** Makes the changes that were just written to these matters count from `day`, the true date of the act. */
-export async function recordStandings({db}: Tx, ids: string[], day: Day): Promise<void> {
+/**
+ * Makes the changes that were just written to these matters count from `day`, the true date of the act.
+ * Returns whether any timeline changed.
+ */
+export async function recordStandings({db}: Tx, ids: string[], day: Day): Promise<boolean> {
   const spansByMatter = Map.groupBy(await readInBatches(ids, (some) => selectSpans(db, some)), ({matterId}) => matterId)
   const rows: Standing[] = []
   for (const matter of await readInBatches(ids, (some) => selectMatters(db, some))) {
@@ -65,6 +68,7 @@ export async function recordStandings({db}: Tx, ids: string[], day: Day): Promis
     }
   }
   await insertMany(db, 'matterStanding', rows)
+  return rows.length > 0
 }
 
 /** Makes a corrected topic or kind of work count for as long as the wrong value did. */
