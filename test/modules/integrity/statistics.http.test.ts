@@ -112,6 +112,12 @@ test('nothing changes for somebody when a docket comes that is closed to him', a
 test('internal audit gets ended years as they stood on their last day, without small numbers and names', async (t) => {
   const {auditor, came} = await year(t)
   t.deepEqual(await tablesFor(auditor, 'report=ita'), {corruption: ['รวม 4 * *']})
+  for (const path of [at, `${at}/print`]) {
+    const {text} = await auditor.get(path)
+    t.regex(text, /ไม่แสดงตาราง .*“ตามโทษ”/)
+    t.notRegex(text, />ตามโทษ</)
+  }
+  t.is((await tablesFor(auditor, '')).penalty?.at(-1), 'รวม *')
   const later = []
   for (const _ of 'abcdef') later.push(await came('2026-03-09'))
   const ita = await tablesFor(auditor, 'report=ita&edition=own')

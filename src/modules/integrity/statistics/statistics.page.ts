@@ -89,6 +89,17 @@ export function tablesOf(
   ]
 }
 
+/** Leaves out the committee's tables that have only asterisks, and names them in one sentence. */
+export function omitHiddenTables(data: StatisticsPageData, lang: Lang, t: Translate) {
+  const all = tablesOf(data, lang, t)
+  const hidden = all.filter(({rows}) => data.report === 'committee' && rows.every((row) => row.at(-1) === hiddenSign))
+  const titles = hidden.map(({title}) => `“${title}”`).join(' ')
+  return {
+    tables: all.filter((table) => !hidden.includes(table)),
+    omissions: hidden.length > 0 ? [t('tally.note.hiddenTables', {titles})] : [],
+  }
+}
+
 export const titleOf = ({report, year}: StatisticsParams, t: Translate): string => t(`tally.title.${report}`, {year})
 
 function describeCategories(t: Translate): string {
@@ -159,6 +170,7 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     href: pathOf(read, end),
     icon,
   })
+  const {tables, omissions} = omitHiddenTables(read, lang, t)
   return {
     ...pageHead(t('tally.many')),
     lead: titleOf(read, t),
@@ -176,6 +188,8 @@ export function statisticsPage(read: StatisticsPageData, {years, editions}: Choi
     ],
     figures: read.figures,
     tables: shownTables(tablesOf(read, lang, t)),
+    visibleTables: shownTables(tables),
+    omissions,
     notes: notesOf(read, t),
     unrecorded: read.unrecorded && callout('attention', null, read.unrecorded.text),
     empty: {why: t('tally.notEnded'), todo: null, action: null},

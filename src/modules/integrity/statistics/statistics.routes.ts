@@ -14,6 +14,7 @@ import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
 import {
   allNotesOf,
+  omitHiddenTables,
   pathOf,
   reports,
   type StatisticsPageData,
@@ -21,7 +22,6 @@ import {
   sheetOf,
   shownTables,
   statisticsPage,
-  tablesOf,
   titleOf,
   unrecordedIn,
 } from './statistics.page.ts'
@@ -86,14 +86,15 @@ async function endedFigures(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Promi
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await endedFigures(ctx, deps, thai)
+  const {tables, omissions} = omitHiddenTables(read, 'th', thai)
   await showDocument(ctx, deps, 'integrity/statistics/print', {
     title: titleOf(read, thai),
     crumbs: [],
     back: pathOf(read),
     secrecy: read.edition === 'own' ? 'ลับ' : null,
     office: await readSetting(deps.db, 'office.name', deps.clock.today()),
-    tables: shownTables(tablesOf(read, 'th', thai)),
-    notes: allNotesOf(read, thai),
+    tables: shownTables(tables),
+    notes: [...omissions, ...allNotesOf(read, thai)],
   })
 }
 
