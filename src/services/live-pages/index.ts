@@ -14,7 +14,16 @@ export type Block = {
 }
 
 /** `on` is today; a page about a past year shows how things stood at its end, where that is known. */
-export type LivePageRequest = {deps: Deps; db: Reader; provinceId: string; fiscalYear: number; on: Day; t: Translate}
+export type LivePageRequest = {
+  deps: Deps
+  db: Reader
+  provinceId: string
+  fiscalYear: number
+  on: Day
+  t: Translate
+  /** Reads the last published edition of the same page about a fiscal year. */
+  readPublished?: (fiscalYear: number) => Promise<Block[] | undefined>
+}
 
 /**
  * It is built without a permission check, for all who work in the province and perhaps for the public: it holds counts

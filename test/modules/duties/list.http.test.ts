@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {translator} from '#core'
 import {itemsOf} from '#modules/duties'
 import {dutyKinds, keepersOf} from '#modules/duties/duty.ts'
 import type {Answer, Client} from '../../support/app.ts'
@@ -54,6 +55,7 @@ test('a workbook that renumbers, rewords and drops items loses no evidence, and 
   for (const {address} of [structure, contact, manual]) await publishLinkOf(hr, address)
   const table = 'ข้อ,ข้อมูล\no1,ข้อมูลการติดต่อ\nO 2,ผู้บริหาร\nO8,โครงสร้าง\nO18,แผนการใช้จ่าย'
   const {said, use} = await preview(hr, duty.address, table)
+  t.true(said.split('\n')[0].includes(translator('th')('duty.change.noPage')), 'lost pages come first')
   t.regex(said, /เปลี่ยนเลขข้อ: O1 .*ข้อเดิม O3 .*ยังแสดงต่อสาธารณะ/)
   t.deepEqual(await codes(), before)
   await use()

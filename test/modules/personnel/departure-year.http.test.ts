@@ -1,6 +1,7 @@
 // Every place that assigns a departure to a fiscal year uses the year of the last day in service.
 import test from 'ava'
 import {translator} from '#core'
+import {newId} from '#lib'
 import {retiring} from '#modules/personnel/tasks.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
@@ -51,7 +52,8 @@ test('all pages, documents and exports count a retirement in the same year, also
   }
   for (const [place, count] of Object.entries(places))
     t.deepEqual([await count(2570), await count(2571)], [3, 1], place)
-  t.like(await retiring(deps, await consoleCaller(deps)), [{count: 3}], 'Today')
+  const caller = await consoleCaller(deps)
+  t.like(await retiring(deps, {...caller, actor: {...caller.actor, accountId: newId()}}), [{count: 3}], 'Today')
 })
 
 for (const kind of ['retire', 'resign', 'move-out'])
@@ -67,3 +69,38 @@ for (const kind of ['retire', 'resign', 'move-out'])
     t.deepEqual([await countInReport(desk, 2569, kind), await countInReport(desk, 2570, kind)], [1, 0])
     t.is(await countInPlan(desk, 2569), await countInReport(desk, 2569))
   })
+
+for (const kind of ['resign', 'move-out', 'end-contract', 'probation-failed', 'put-out', 'secret'] as const)
+  test(`the staff balance adds up with an imported entrant, an unrecorded retirement and a departure: ${kind}`, async (t) => {
+    const desk = await hrDesk(t)
+    const {deps, treasury} = desk
+    await recordsBegin(deps, 'records.personnel', '2025-10-01')
+    await officialIn(deps, treasury, {})
+    await officialIn(deps, treasury, {enteredOn: '2026-10-01'})
+    await officialIn(deps, treasury, {birthDate: '1967-03-01'})
+    await desk.inForce({kind: 'resign'})
+    if (kind === 'secret') await deps.db.updateTable('personnelOrder').set({secret: 1}).execute()
+    else await deps.db.updateTable('personnelOrderLine').set({action: kind}).execute()
+    const read = (label: string, year = 2570) => readCount(desk, 'hr-report', year, label)
+    const isNamed = kind === 'resign' || kind === 'move-out'
+    const labels = ['ยอดยกมา', 'เพิ่มขึ้นกรณีอื่น', 'รวมเพิ่มขึ้น', 'ลดลงกรณีอื่น', 'รวมลดลง', 'ยอดคงเหลือยกไป']
+    t.deepEqual(await Promise.all(labels.map((label) => read(label))), [3, 1, 1, isNamed ? 0 : 1, 2, 2])
+    t.is(await read('รวม'), 3, 'the retiree still serves on 30 September')
+    t.is(await read('ยอดยกมา', 2571), 2)
+    t.is(await readCount(desk, 'structure', 2571, 'รวม'), 2)
+    const october = {...deps, clock: {...deps.clock, today: () => '2027-10-01'}}
+    t.regex(String(await linesOf({...desk, deps: october}, 'hr-plan', 2571)), /จากบุคลากร 2 คน/)
+  })
+
+test('a person who moves out and back in counts as a departure and as an entry', async (t) => {
+  const desk = await hrDesk(t)
+  await recordsBegin(desk.deps, 'records.personnel', '2025-10-01')
+  const otherOffice = 'จังหวัดนครพนม'
+  await desk.inForce({kind: 'move-out'}, {otherOffice})
+  const [status] = await desk.deps.db.selectFrom('officialStatus').selectAll().orderBy('validFrom', 'desc').execute()
+  if (!status) throw new Error('The order wrote no status')
+  const back = {...status, id: newId(), validFrom: '2027-01-12', status: 'ปฏิบัติราชการ', isElsewhere: null} as const
+  await desk.deps.db.insertInto('officialStatus').values(back).execute()
+  for (const label of ['ยอดยกมา', 'รวมเพิ่มขึ้น', 'รวมลดลง', 'ยอดคงเหลือยกไป'])
+    t.is(await readCount(desk, 'hr-report', 2570, label), 1, label)
+})

@@ -5,6 +5,7 @@ import type {DocumentTemplate} from '#services/documents'
 import {type Block, blocksModel, livePagesOf} from '#services/live-pages'
 import {dutyById, evidenceById} from '../duty.store.ts'
 import {type EvidenceTable, itemPath} from '../duty.ts'
+import {readPublishedBlocks} from '../openness/disclosure.store.ts'
 
 type Which = Pick<EvidenceTable, 'page' | 'fiscalYear'>
 
@@ -12,7 +13,8 @@ type Which = Pick<EvidenceTable, 'page' | 'fiscalYear'>
 export async function drawLive(deps: Deps, db: Reader, provinceId: string, {page, fiscalYear}: Which) {
   const live = livePagesOf(deps).get(page ?? '')
   if (!live || fiscalYear === null) return null
-  return live({deps, db, provinceId, fiscalYear, on: deps.clock.today(), t: translator('th')})
+  const readPublished = (year: number) => readPublishedBlocks(db, provinceId, page ?? '', year)
+  return live({deps, db, provinceId, fiscalYear, readPublished, on: deps.clock.today(), t: translator('th')})
 }
 
 /** For the view `duties/sheet`. */

@@ -18,7 +18,7 @@ export async function describeChanges({deps, duty, t}: Reading, {added, kept, go
   const changed = kept.filter(
     ({item, listed, otherwise}) => otherwise || item.code !== listed.code || item.page !== listed.page,
   )
-  return [
+  const sentences = [
     ...added.map((listed) => say('added', listed)),
     ...changed.map(({item, listed, otherwise}) =>
       sentence(
@@ -31,4 +31,6 @@ export async function describeChanges({deps, duty, t}: Reading, {added, kept, go
     ),
     ...gone.map((item) => sentence(item, say('gone', item), item.page !== null && t('duty.change.noPage'))),
   ]
+  const losesPage = (text: string) => text.includes(t('duty.change.noPage'))
+  return [...sentences.filter(losesPage), ...sentences.filter((text) => !losesPage(text))]
 }

@@ -1,6 +1,7 @@
 import {type Reader, withEvents} from '#core'
 import {itemsOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
+import type {Part} from './disclosure.ts'
 
 const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as const
 
@@ -71,3 +72,18 @@ export const publicItems = (db: Reader, provinceId: string, year: number) =>
     .select(({fn}) => ['dutyItem.code', fn.coalesce('disclosure.title', 'dutyItem.title').as('title')])
     .orderBy('dutyItem.position')
     .execute()
+
+/** Reads the newest public copy of a live page about a fiscal year, under whichever item it was published. */
+export async function readPublishedBlocks(db: Reader, provinceId: string, page: string, year: number) {
+  const editions = await standing(db, provinceId)
+    .select('disclosure.content')
+    .where('disclosure.pages', 'like', `%"${page}"%`)
+    .where('duty.fiscalYear', '>=', year)
+    .orderBy('disclosure.id', 'desc')
+    .execute()
+  const parts = editions.flatMap(({content}): Part[] => JSON.parse(content))
+  return parts.find(({name, fiscalYear}) => name === page && fiscalYear === year)?.blocks
+}
+
+export const readPublicContents = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
+  db.selectFrom('disclosure').select(['itemId', 'content']).where(by, '=', id).where('state', '=', 'standing').execute()

@@ -4,7 +4,7 @@ import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
 import {optionalFact} from '#web'
 import {evidenceOf} from '../duty.store.ts'
-import {itemSubject} from '../duty.ts'
+import {itemPath, itemSubject} from '../duty.ts'
 import {isDoubted} from '../list/doubt.ts'
 import type {ActionLink, DutyKindHooks, Reading} from '../work-of-kind.ts'
 import {editionsOf, scoresOf, standingOf} from './disclosure.store.ts'
@@ -18,10 +18,16 @@ import {
   publicationPath,
   windowsOf,
 } from './disclosure.ts'
+import {findEmptyEditions} from './empty-editions.ts'
 import {resultFacts} from './measure/measure.page.ts'
 import {measuresOfYear, points, resultOf, resultPath} from './measure/measure.ts'
 
 const card = (id: string, title: string, facts: object[]) => ({view: 'duties/openness/card', model: {id, title, facts}})
+
+const warnOfEmptyEditions = ({t}: Reading, items: {text: string; href: string}[]) => ({
+  view: 'partials/callout',
+  model: {tone: 'attention', title: t('openness.emptyEdition.title'), text: t('openness.emptyEdition.advice'), items},
+})
 
 const actionLinks =
   ({t}: Reading) =>
@@ -61,8 +67,15 @@ export const opennessHooks: DutyKindHooks = {
     const isBorrowed = ownCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isDoubted(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))
     const producible = may.keep && waiting.some(({item}) => item.page !== null)
+    const emptyIds = may.keep ? await findEmptyEditions(reading, 'dutyId', id) : []
+    const emptyItems = all
+      .filter(({item}) => emptyIds.includes(item.id))
+      .map(({item}) => ({text: `${item.code} ${item.title}`, href: itemPath(item.id)}))
     return {
-      main: [card('published', t('openness.title'), published)],
+      main: [
+        ...(emptyItems.length > 0 ? [warnOfEmptyEditions(reading, emptyItems)] : []),
+        card('published', t('openness.title'), published),
+      ],
       aside: [
         ...(result ? [card('result', t('measure.resultOf', {year}), resultFacts(result, t))] : []),
         ...(windows.length > 0 ? [card('windows', t('openness.windows'), windows)] : []),
@@ -112,9 +125,11 @@ export const opennessHooks: DutyKindHooks = {
       optionalFact(t(`dutyItem.field.${name}`), score?.[name]?.toString() ?? null),
     )
     const withdraws = standing !== undefined && can(caller.ability, 'edit', itemSubject, item)
+    const isEmpty = withdraws && (await findEmptyEditions(reading, 'itemId', item.id)).length > 0
     return {
       leads: publishes && !standing,
       main: [
+        ...(isEmpty ? [warnOfEmptyEditions(reading, [])] : []),
         card('published', t('openness.title'), published),
         ...(score ? [card('score', t('openness.score'), scored)] : []),
       ],

@@ -6,22 +6,36 @@ import {timelines} from '../departure/departure.store.ts'
 import {isOutOn} from '../departure/departure.ts'
 import {standingOn} from '../official/moment/moment.store.ts'
 import {leftService} from '../official/official-status.ts'
-import {leaves, type OrderAction, orderActions} from '../order/order.ts'
+import type {OrderAction} from '../order/order.ts'
 import {isHeld} from '../position/position-list.store.ts'
-import {type Span, spanOf, yearOfLeaving} from '../retirement/retirement-filter.ts'
 
 const unitsOf = (db: Reader, provinceId: string) =>
   db.selectFrom('unit').select('id').where('provinceId', '=', provinceId)
 
-/** Those in service on a day, as they stood then. */
-export async function staffOn(db: Reader, provinceId: string, day: Day, today: Day) {
+/** Reads everybody's time in service. Retirement follows from age, so it counts even if no departure is recorded. */
+async function readService(db: Reader, provinceId: string) {
   const rows = await db
     .selectFrom('official')
     .select(['id', 'enteredOn', 'status', 'unitId', 'personnelType', 'positionType', 'retiresOn'])
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
-  const standing = day < today ? await standingOn(db, rows, day) : rows.filter(({enteredOn}) => enteredOn <= day)
-  return standing.filter(({status}) => status !== leftService)
+  const timelineFor = await timelines(db, idsOf(rows), 'expected')
+  return rows.flatMap((row) => {
+    const timeline = timelineFor(row.id)
+    if (timeline.statuses.length === 0 && row.status === leftService) return []
+    const days = new Set([row.enteredOn, timeline.retiresOn, ...timeline.statuses.map(({day}) => day)])
+    return {
+      ...row,
+      changeDays: [...days].filter((day) => day !== null),
+      servesOn: (day: Day) => row.enteredOn <= day && !isOutOn(timeline, day),
+    }
+  })
+}
+
+/** Those in service on a day, as they stood then. */
+export async function staffOn(db: Reader, provinceId: string, day: Day, today: Day) {
+  const staff = (await readService(db, provinceId)).filter(({servesOn}) => servesOn(day))
+  return day < today ? standingOn(db, staff, day) : staff
 }
 
 export const postsOf = (db: Reader, provinceId: string) =>
@@ -32,59 +46,70 @@ export const postsOf = (db: Reader, provinceId: string) =>
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
 
-/** Selects the lines of the orders that have taken effect and are not secret. */
-const appliedLines = (db: Reader, provinceId: string) =>
+/** Selects the lines of the orders that are not secret, with effect from a day on. */
+const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
     .where('personnelOrder.unitId', '=', provinceId)
-    .where('personnelOrder.state', '=', 'applied')
     .where('personnelOrder.secret', '=', 0)
+    .where('personnelOrder.effectiveOn', '>=', from)
+
+/** All other causes share one row, because a small number of dismissals or failed probations would identify a person. */
+export const namedEntries: OrderAction[] = ['instate', 'move-in']
+export const namedDepartures: OrderAction[] = ['retire', 'resign', 'move-out']
+
+export type Movement = {id: string; personnelType: string; action: OrderAction | null}
+export type StaffBalance = Awaited<ReturnType<typeof readStaffBalance>>
 
 /**
- * Lists the officials who retired in a fiscal year, with a last day in service up to `lastDay`. Retirement follows from
- * age and needs no order of the province, so the date in the personnel file counts unless an order states the date.
+ * Lists who entered and left from the start of a fiscal year to the end of `lastDay`. A departure counts at the end of
+ * the last day in service. The timelines decide who moved, and orders only name the cause, so the balance always adds up.
  */
-export async function listRetirees(db: Reader, provinceId: string, fiscalYear: number, lastDay: Day) {
-  const {from, until} = spanOf(fiscalYear)
-  const orders = appliedLines(db, provinceId).where('line.action', '=', 'retire').select('line.officialId')
-  const lines = await orders.select('personnelOrder.effectiveOn').orderBy('personnelOrder.effectiveOn').execute()
-  const orderedDays = new Map(lines.map(({officialId, effectiveOn}) => [officialId, effectiveOn]))
-  const candidates = await db
-    .selectFrom('official')
-    .select(['id', 'personnelType', 'status', 'enteredOn', 'retiresOn'])
-    .where('unitId', 'in', unitsOf(db, provinceId))
-    .where((where) =>
-      where.or([
-        where.and([where('retiresOn', '>=', from), where('retiresOn', '<', until)]),
-        where('id', 'in', orders.where('personnelOrder.effectiveOn', '>=', from)),
-      ]),
-    )
+export async function readStaffBalance(db: Reader, provinceId: string, fiscalYear: number, lastDay: Day) {
+  const from = fiscalYearStart(fiscalYear)
+  const people = await readService(db, provinceId)
+  const lines = await selectOrderLines(db, provinceId, from)
+    .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn'])
+    .where('personnelOrder.state', 'in', ['applied', 'in-force'])
+    .where('line.action', 'in', [...namedEntries, ...namedDepartures])
     .execute()
-  const timelineFor = await timelines(db, idsOf(candidates), 'recorded')
-  return candidates.filter(({id, status, enteredOn, retiresOn}) => {
-    const leftOn = orderedDays.get(id) ?? retiresOn
-    if (!leftOn || yearOfLeaving(leftOn) !== fiscalYear || leftOn > addDays(lastDay, 1)) return false
-    const timeline = timelineFor(id)
-    const hadLeft = timeline.statuses.length > 0 ? isOutOn(timeline, addDays(leftOn, -1)) : status === leftService
-    return orderedDays.has(id) || (enteredOn < leftOn && !hadLeft)
-  })
+  const linesByOfficial = Map.groupBy(lines, ({officialId}) => officialId)
+  const findAction = (id: string, day: Day, actions: OrderAction[]) =>
+    linesByOfficial.get(id)?.find(({action, effectiveOn}) => effectiveOn === day && actions.includes(action))?.action ??
+    null
+  const isInPeriod = (day: Day) => from <= day && day <= lastDay
+  const entries: Movement[] = []
+  const departures: Movement[] = []
+  for (const {id, personnelType, enteredOn, retiresOn, changeDays, servesOn} of people)
+    for (const day of changeDays) {
+      const dayBefore = addDays(day, -1)
+      if (isInPeriod(day) && servesOn(day) && !servesOn(dayBefore))
+        entries.push({id, personnelType, action: findAction(id, day, namedEntries)})
+      if (isInPeriod(dayBefore) && servesOn(dayBefore) && !servesOn(day)) {
+        const hasReachedAge = retiresOn && enteredOn < retiresOn && retiresOn <= day
+        departures.push({
+          id,
+          personnelType,
+          action: findAction(id, day, namedDepartures) ?? (hasReachedAge ? 'retire' : null),
+        })
+      }
+    }
+  function countStaff(day: Day) {
+    const serving = people.filter(({servesOn}) => servesOn(day))
+    const nextDay = addDays(day, 1)
+    return {day, serving: serving.length, remaining: serving.filter(({servesOn}) => servesOn(nextDay)).length}
+  }
+  return {opening: countStaff(addDays(from, -1)), entries, departures, closing: countStaff(lastDay)}
 }
 
-/** Counts the people of each kind of order in a fiscal year. A departure counts in the year of the last day in service. */
+/** Counts the people of each kind of order that has taken effect in a fiscal year. */
 export async function countOrderedPeople(db: Reader, provinceId: string, fiscalYear: number) {
-  const departures = orderActions.filter(leaves)
-  const count = (operator: 'in' | 'not in', {from, until}: Span) =>
-    appliedLines(db, provinceId)
-      .select(['line.action', ({fn}) => fn.count<number>('line.officialId').distinct().as('count')])
-      .where('line.action', operator, departures)
-      .where('personnelOrder.effectiveOn', '>=', from)
-      .where('personnelOrder.effectiveOn', '<', until)
-      .groupBy('line.action')
-      .execute()
-  const rows = [
-    ...(await count('in', spanOf(fiscalYear))),
-    ...(await count('not in', {from: fiscalYearStart(fiscalYear), until: fiscalYearStart(fiscalYear + 1)})),
-  ]
+  const rows = await selectOrderLines(db, provinceId, fiscalYearStart(fiscalYear))
+    .select(['line.action', ({fn}) => fn.count<number>('line.officialId').distinct().as('count')])
+    .where('personnelOrder.state', '=', 'applied')
+    .where('personnelOrder.effectiveOn', '<', fiscalYearStart(fiscalYear + 1))
+    .groupBy('line.action')
+    .execute()
   return new Map<OrderAction, number>(rows.map((row) => [row.action, Number(row.count)]))
 }

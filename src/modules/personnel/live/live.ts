@@ -6,7 +6,8 @@ import type {OrderAction} from '../order/order.ts'
 import {yearOfLeaving} from '../retirement/retirement-filter.ts'
 import {isGroup} from '../unit/unit.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {countOrderedPeople, listRetirees, postsOf, staffOn} from './live.store.ts'
+import {countOrderedPeople, postsOf, readStaffBalance, staffOn} from './live.store.ts'
+import {drawStaffBalance} from './staff-balance.ts'
 
 const dayOf = ({fiscalYear, on}: LivePageRequest): Day =>
   fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
@@ -88,7 +89,8 @@ export const hrPlan: LivePage = async (context) => {
     heading: t('yearTold.plan.posts', {day: on}),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
   }
-  const retirees = await listRetirees(db, provinceId, fiscalYear, day)
+  const {departures} = await readStaffBalance(db, provinceId, fiscalYear, day)
+  const retirees = departures.filter(({action}) => action === 'retire')
   const remaining = staff.filter(({id}) => !retirees.some((retiree) => retiree.id === id))
   const leaving = (year: number) => [
     ...(year === fiscalYear ? retirees : []),
@@ -118,13 +120,10 @@ const reported: OrderAction[] = [
   'relocate',
   'transfer',
   'move-in',
-  'move-out',
   'promote',
   'salary',
   'second',
   'renew',
-  'resign',
-  'retire',
 ]
 
 export const hrReport: LivePage = async (context) => {
@@ -134,7 +133,6 @@ export const hrReport: LivePage = async (context) => {
   const staff = from <= on ? await staffOn(db, provinceId, day, on) : []
   if (staff.length === 0) return null
   const moved = await countOrderedPeople(db, provinceId, fiscalYear)
-  moved.set('retire', (await listRetirees(db, provinceId, fiscalYear, day)).length)
   const types = Map.groupBy(staff, ({positionType}) => positionType || t('yearTold.report.noType'))
   return [
     {
@@ -147,6 +145,7 @@ export const hrReport: LivePage = async (context) => {
         ],
       },
     },
+    ...(await drawStaffBalance(context, day)),
     {
       heading: t('yearTold.report.moved'),
       text: t('yearTold.report.between', {from, day}),

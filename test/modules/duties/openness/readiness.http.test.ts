@@ -4,6 +4,7 @@ import type {Client} from '../../../support/app.ts'
 import {dutyOffice} from '../../../support/duties/duties.ts'
 import {publishReady} from '../../../support/duties/openness.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
 import {linesOf, recordsBegin} from '../../../support/services/live.ts'
 
 async function readPublication(hr: Client, yearPath: string) {
@@ -63,4 +64,46 @@ test('two complaints are not ready for publication, and four are published as ye
     ['รวม', '4', '2', '2'],
   )
   t.notRegex(JSON.stringify(blocks), /\*/)
+})
+
+test('an edition that an earlier release published without figures is flagged on its item and its year', async (t) => {
+  const {deps, hr, list, year} = await dutyOffice(t)
+  list('openness', 2570, [{code: 'O18', title: 'สถิติ', due: '04-30', page: 'complaint-statistics', yearsBack: 1}])
+  await recordsBegin(deps, 'records.complaints', '2025-10-01')
+  const duty = await year('openness')
+  await publishReady(hr, duty.address)
+  const paths = [duty.address, (await duty.item('O18')).address]
+  async function readFlags(block: object, fiscalYear = 2569) {
+    const content = JSON.stringify([{name: 'complaint-statistics', title: 'สถิติ', fiscalYear, blocks: [block]}])
+    await deps.db.updateTable('disclosure').set({content}).execute()
+    return Promise.all(paths.map(async (path) => (await hr.get(path)).text.includes('ไม่แสดงตัวเลข')))
+  }
+  const totals = (total: string) => ({table: {head: ['', '', ''], rows: [['รวม', total, '*']]}})
+  t.deepEqual(await readFlags(totals('4')), [false, false])
+  t.deepEqual(await readFlags(totals('*')), [true, true])
+  t.deepEqual(await readFlags(totals('ไม่มี'), 2568), [true, true])
+  t.deepEqual(await readFlags({text: 'สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'}), [true, true])
+})
+
+test('the staff balance explains an opening figure that differs from the published report', async (t) => {
+  const {deps, province, hr, list, year} = await dutyOffice(t)
+  const item = {due: '04-30', page: 'hr-report'}
+  list('openness', 2570, [
+    {...item, code: 'O1', title: 'ปีก่อน', yearsBack: 1},
+    {...item, code: 'O2', title: 'ปีนี้'},
+  ])
+  await recordsBegin(deps, 'records.personnel', '2025-10-01')
+  await officialIn(deps, province)
+  const duty = await year('openness')
+  await publishReady(hr, duty.address, ['O1'])
+  const readPreview = async () => (await hr.get(`${(await duty.item('O2')).address}/disclosure/pages`)).text
+  t.notRegex(await readPreview(), /ที่เผยแพร่ไว้ระบุ/)
+  await officialIn(deps, province)
+  t.regex(await readPreview(), /ที่เผยแพร่ไว้ระบุยอดคงเหลือยกไป 1 คน.*นับได้ 2 คน/)
+  const [part] = JSON.parse(
+    (await deps.db.selectFrom('disclosure').select('content').executeTakeFirstOrThrow()).content,
+  )
+  const withoutBalance = JSON.stringify([{...part, blocks: part.blocks.slice(0, 1)}])
+  await deps.db.updateTable('disclosure').set({content: withoutBalance}).execute()
+  t.regex(await readPreview(), /ที่เผยแพร่ไว้ระบุจำนวนบุคลากร ณ วันสิ้นปี 1 คน.*นับได้ 2 คน/)
 })

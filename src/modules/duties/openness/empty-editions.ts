@@ -1,0 +1,28 @@
+// Finds public editions that show no figure. Earlier releases published such pages as ready.
+import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
+import type {Reading} from '../work-of-kind.ts'
+import {readPublicContents} from './disclosure.store.ts'
+import type {Part} from './disclosure.ts'
+
+/** Earlier releases stored the note about missing records without `missingBecause`, so its wording identifies it. */
+const isMissingNote = ({text, missingBecause}: Block) => missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
+
+function lacksFigures(blocks: Block[]): boolean {
+  const cells = blocks.flatMap(({table}) => table?.rows.flatMap((row) => row.slice(1)) ?? [])
+  if (cells.length === 0) return blocks.every(isMissingNote)
+  return cells.includes('*') && !cells.some((cell) => /\d/.test(cell))
+}
+
+/** Returns the ids of the items whose own page, as the public sees it today, has only a note or hidden numbers. */
+export async function findEmptyEditions({deps, t}: Reading, by: 'itemId' | 'dutyId', id: string): Promise<string[]> {
+  const itemIds: string[] = []
+  for (const {itemId, content} of await readPublicContents(deps.db, by, id)) {
+    const [part]: Part[] = JSON.parse(content)
+    if (!part) continue
+    const counts = livePagesOf(deps).get(part.name)?.counts
+    const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}
+    if (lacksFigures(part.blocks) || (counts && lacksFigures(await asFarAsRecorded(request, counts, part.blocks))))
+      itemIds.push(itemId)
+  }
+  return itemIds
+}
