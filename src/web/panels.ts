@@ -12,7 +12,12 @@ export type Panel = {view: string; model: object; tab?: string}
 /**
  * Panels for one record (`subject` is its name in abilities), for this caller; none where he may see nothing of them.
  */
-export type PanelsFor = (deps: Deps, caller: Caller, of: {subject: string; id: string}, lang: Lang) => Promise<Panel[]>
+export type PanelsFor = (
+  deps: Deps,
+  caller: Caller,
+  of: {subject: string; id: string; paperAct?: string | undefined},
+  lang: Lang,
+) => Promise<Panel[]>
 
 /** The panels of all modules, in their order. */
 export const panelsOf: PanelsFor = async (deps, caller, ...args) => {

@@ -114,6 +114,8 @@ export type TableForm<F extends string = string> = {
   mostRows?: number
   /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
   people?: boolean
+  /** A person may have several rows, of which only the first has the name. */
+  carriesKeys?: boolean
   /** The rows are entries of a book, so that each with money counts, unless it sums up others. */
   entries?: boolean
 }

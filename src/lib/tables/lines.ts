@@ -65,6 +65,7 @@ const signer = /^(?:ตำแหน่ง(?!ประเภท)|หัวหน�
 const vacant =
   /^[-–( ]*(?:ตำแหน่ง|อัตรา)? ?(?:ว่าง(?:[-–() ]|เดิม|(?:ไม่)?มีเงิน|$)|(?:อยู่ระหว่าง|รอ)(?:การ)?(?:สรรหา|บรรจุ|แต่งตั้ง))/
 const subtotal = /^รวม(?:สำนัก|ที่ทำการ|กลุ่ม|ฝ่าย|หน่วย|งบ|มิติ|ด้าน|ข้าราชการ|พนักงาน|ลูกจ้าง|บุคลากร|อัตรา|ตำแหน่ง|โครงการ|ค่า)/
+export const beginsAsNote = (row: Row): boolean => note.test(lineOf(row))
 const hasLetters = (text: string) => /\p{L}/u.test(text)
 const isAmount = (text: string) => !hasLetters(text.replace(/คน|บาท|อัตรา|ราย(?:การ)?|ตำแหน่ง/g, ''))
 

@@ -5,6 +5,7 @@ import {type Asking, message, methodChoices} from './asking.ts'
 import {type Found, isSameRow} from './find-tables.ts'
 import {type Column, labelsOf, type TableForm} from './form.ts'
 import {
+  beginsAsNote,
   hasFigures,
   isWrapped,
   kindOfLine,
@@ -15,7 +16,7 @@ import {
   usualWidth,
 } from './lines.ts'
 import type {Matched} from './match-columns.ts'
-import {cleanCell, isEmpty, shown} from './texts.ts'
+import {cleanCell, isEmpty, isNothing, shown} from './texts.ts'
 
 /** Words from the lines above, by field. */
 type Carried = Readonly<Record<string, string>>
@@ -53,6 +54,7 @@ export function* eachRecord(
   let noted: string | null = null
   let above: readonly Cell[] = []
   let endsIn = -1
+  let keysAbove: readonly Cell[] = []
   function goesOn(record: TableRecord, row: Row): boolean {
     if (!found.wraps || !isWrapped(row, record.cells, found.matched[0]?.at ?? 0, layout))
       return mayContinue(row, record.cells, layout) && continues(record, row, asking)
@@ -60,7 +62,9 @@ export function* eachRecord(
     return true
   }
   for (const row of rows) {
-    const whole = merged(row)
+    const own = merged(row)
+    const isFurther = form.carriesKeys && isFurtherRecord(row, own, found, layout)
+    const whole = isFurther ? fillKeys(own, keysAbove, layout) : own
     if (last && row.row === endsIn + 1 && goesOn(last, row)) {
       if (!last.waits) leaveOut({kind: 'continued', row: row.row})
       above = last.cells
@@ -69,8 +73,11 @@ export function* eachRecord(
     }
     const kind: LineKind | 'headings' = head.some((each) => isSameRow(each, row))
       ? 'headings'
-      : kindOfLine(row, whole, layout, noted)
+      : isFurther
+        ? 'record'
+        : kindOfLine(row, whole, layout, noted)
     if (kind === 'record' || kind === 'vacant') above = withoutDitto(whole, above)
+    if (kind !== 'blank' && kind !== 'headings') keysAbove = kind === 'record' ? above : []
     if (kind === 'record') {
       if (lines.length > 0) carried = carry(carried, lines.splice(0), form.columns)
       if (last) yield last
@@ -85,6 +92,23 @@ export function* eachRecord(
   }
   if (last) yield last
 }
+
+/** Whether a row names nobody but has a record's values: a known word, or every needed cell outside a total or a note. */
+function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, layout: Layout): boolean {
+  if (!layout.keys.every((at) => isNothing(cleanCell(row.cells[at])))) return false
+  const hasKnownWord = matched.some(
+    ({column, at}) =>
+      column?.needed && !isEmpty(cells[at]) && typeof labelsOf(column)?.read(cleanCell(cells[at]), '') === 'string',
+  )
+  const isComplete = hasFigures(row) && layout.needed.every((at) => !isEmpty(cells[at]))
+  return hasKnownWord || (isComplete && !beginsAsNote(row) && kindOfLine(row, cells, layout, null) !== 'total')
+}
+
+const fillKeys = (cells: readonly Cell[], above: readonly Cell[], {keys}: Layout): Cell[] =>
+  Array.from(
+    {length: Math.max(cells.length, above.length)},
+    (_, at) => (keys.includes(at) ? above[at] : null) ?? cells[at] ?? null,
+  )
 
 function continues(record: TableRecord, row: Row, asking: Asking): boolean {
   const asks = message('ask.continued', {example: shown(lineOf(row)), row: row.row})

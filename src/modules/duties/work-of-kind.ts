@@ -21,11 +21,14 @@ export type ActionLink = {name: string; label: string; href: string; next: boole
 /** `leads`: what comes next is one of its own ways, and none of the pattern's. */
 export type Section = {main?: Panel[]; aside?: Panel[]; ways?: ActionLink[]; leads?: boolean}
 
+/** `wordDemand` returns the text that the item's page shows for a demand of the list. */
+export type ItemSection = Section & {wordDemand?(text: string): string}
+
 export type DutyKindHooks = {
   /** On the page of the year, above its items. */
   year?(reading: Reading): Promise<Section>
   /** On the page of an item, above its evidence. */
-  item?(reading: Reading, item: ItemTable): Promise<Section>
+  item?(reading: Reading, item: ItemTable): Promise<ItemSection>
   /** Whether listed items are now answered in a form of the kind's own, which marks them done with `finishItem`. */
   ownAnswer?(db: Reader, duty: DutyTable): Promise<boolean>
   /** Why the year cannot be closed yet, beside items that are open. */

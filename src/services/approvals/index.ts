@@ -41,6 +41,7 @@ export {
   heading,
   labelled,
   lines,
+  markAmendment,
   nameFreezer,
   type RouteTemplate,
   type Routing,

@@ -92,6 +92,8 @@ export type ApprovalKind = {
   label: string
   /** The record the request is about, by its subject's name in abilities. */
   subject: string
+  /** For a record with several documents: the only act whose paper marks are shown beside the request. */
+  paperAct?: string
   /** The first route is the usual one. */
   routes: [RouteTemplate, ...RouteTemplate[]]
   href(subjectId: string): string
@@ -183,6 +185,10 @@ export type ApprovalKind = {
    */
   reopen?(tx: Tx, subjectId: string): Promise<void>
 }
+
+/** Adds the number of an amendment to a document's title. The original has the number 0. */
+export const markAmendment = (title: string, number = '0'): string =>
+  number === '0' ? title : `${title} (ฉบับแก้ไข ครั้งที่ ${number})`
 
 export const heading = (text: string): DocumentBlock => ({kind: 'heading', text})
 export const text = (text: string): DocumentBlock => ({kind: 'text', text})

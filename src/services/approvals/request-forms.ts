@@ -87,7 +87,7 @@ async function panelsBeside(
   const id = decision.subjectId
   const panels = [
     ...(await comparisonPanels(deps, caller, {subject: 'Decision', id: decision.id}, lang)),
-    ...(await panelsOf(deps, caller, {subject: kind.subject, id}, lang)),
+    ...(await panelsOf(deps, caller, {subject: kind.subject, id, paperAct: kind.paperAct}, lang)),
   ]
   return doubt ? [{view: 'partials/callout', model: callout('info', null, doubt)}, ...panels] : panels
 }

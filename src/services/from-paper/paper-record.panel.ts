@@ -5,22 +5,23 @@ import {filesSeenBy} from '#services/files'
 import {readableRecords} from '#services/history'
 import type {PanelsFor} from '#web'
 import {paperEntriesOf} from './paper-record.store.ts'
-import {entryPath, paperAct, scansOf} from './paper-record.ts'
+import {actLabel, entryPath, paperAct, scansOf} from './paper-record.ts'
 import {signerNote} from './signer.page.ts'
 
 export const paperPanels: PanelsFor = async (deps, {ability}, record, lang) => {
   const {db} = deps
-  const entries = await paperEntriesOf(db, {subject: record.subject, id: record.id})
+  const all = await paperEntriesOf(db, {subject: record.subject, id: record.id})
+  const entries = all.filter(({act}) => !record.paperAct || act === record.paperAct)
   // some pages show a record in part to people who may not read its history and files
   if (entries.length === 0 || (await readableRecords(deps, ability, entries)).size === 0) return []
   const t = translator(lang)
-  const files = await filesSeenBy(deps, ability, record, t)
+  const files = await filesSeenBy(deps, ability, {subject: record.subject, id: record.id}, t)
   const acts = entries.map(async (entry) => {
     const act = await paperAct(deps.modules, entry.act)
     const mayEdit = await act.mayKeep?.(db, ability, entry)
     const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
     return {
-      label: t(act.label),
+      label: t(await actLabel(deps, entry)),
       doneOn,
       paperNumber,
       signer,

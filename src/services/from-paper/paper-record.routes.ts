@@ -11,7 +11,7 @@ import {lateList} from './late-entries.routes.ts'
 import {showMonth} from './month.paper.ts'
 import {paperFields, scanChoice, wrongScans} from './paper-record.fields.ts'
 import {entryById} from './paper-record.store.ts'
-import {entryPath, monthPath, scansOf} from './paper-record.ts'
+import {actLabel, entryPath, monthPath, scansOf} from './paper-record.ts'
 import {offerSigners} from './signer.page.ts'
 
 async function loadEntry(deps: Deps, {params, state}: Ctx) {
@@ -19,7 +19,7 @@ async function loadEntry(deps: Deps, {params, state}: Ctx) {
   const act = await editableAct(deps, deps.db, state.caller.ability, entry)
   const kind = recordKinds(deps).get(entry.subject)
   const name = (await kind?.names?.(deps.db, [entry.subjectId], state.lang))?.get(entry.subjectId)
-  return {entry, act, name, href: kind?.href?.(entry.subjectId) ?? '/'}
+  return {entry, act: {...act, label: await actLabel(deps, entry)}, name, href: kind?.href?.(entry.subjectId) ?? '/'}
 }
 
 type Loaded = Awaited<ReturnType<typeof loadEntry>>

@@ -47,3 +47,9 @@ test('the import names all wrong cells at once, and leaves out the row of its se
   const self = await as({roles: ['hr-officer'], officialId: official.id})
   t.like(await previewOf(self, importPath, table('บ.ม.,28/7/2560')), {taken: 0, rows: {skipped: [2]}})
 })
+
+test('a row without a name belongs to the person above, and a date before the appointment is noted', async (t) => {
+  const {hr} = await hrDesk(t)
+  const rows = [...table('บ.ม.,5/12/2545'), ',จ.ม.,28/7/2563', '-,ต.ม.,28/7/2566', ',รวม,3', ',ลงชื่อ,1/1/2570']
+  t.like(await previewOf(hr, importPath, rows), {taken: 3, rows: {noted: [2]}})
+})

@@ -1,11 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {plannedOn} from '#modules/development/year/year.store.ts'
+import {serviceMedal} from '#modules/personnel'
 import {fill} from '../../support/audit/audit-paper.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {course, development} from '../../support/development/development.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {awaitsComparison} from '../../support/personnel/comparison.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
 
 const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}
 
@@ -35,7 +37,10 @@ test('the plan is reworded, signed, frozen, and amended with a reason', async (t
   t.is((await setAims('พัฒนาภาษา')).status, 409)
   t.is((await sign(request)).status, 303)
   t.is((await page(path)).changes, null)
+  const livePlan = async () => (await hr.getJson(`${development}/plan/print`)).text
+  t.notRegex(await livePlan(), /ยังไม่ได้รับอนุมัติ/)
   t.is((await setAims('พัฒนาภาษา')).status, 303)
+  t.regex(await livePlan(), /ยังไม่ได้รับอนุมัติ/)
   t.regex(await print(), /พัฒนาทีม.*ให้ทุกหน่วยงานร่วมมือ.*เกรียง/s)
   t.regex(await print('&draft=1'), /พัฒนาภาษา/)
   t.regex(JSON.stringify((await page(path)).changes), /พัฒนาภาษา/)
@@ -55,6 +60,7 @@ test('an approval from paper counts from its own date, and can be corrected and 
   t.is((await fill(hr, `${path}/from-paper`, paper)).status, 303)
   t.is(await doneOn(), '2026-11-20')
   const marks = JSON.stringify((await page(path)).panels)
+  t.regex(marks, /"label":"แผนพัฒนาบุคลากร"/)
   const link = (name: string) => new RegExp(`"${name}":"([^"]+)"`).exec(marks)?.[1] ?? ''
   t.is((await fill(hr, link('correct'), {...paper, doneOn: '2/12/2569', reason: 'พิมพ์ผิด'}, [])).status, 303)
   t.is(await doneOn(), '2026-12-02')
@@ -101,4 +107,35 @@ test('after an amendment from paper is withdrawn, the previous approved text is 
   const [, withdrawal = ''] = /"withdraw":"([^"]+)"/.exec(JSON.stringify((await page(path)).panels)) ?? []
   t.is((await fill(hr, withdrawal, {reason: 'ผิดปี'}, [])).status, 303)
   t.regex(await print(), /พัฒนาทีม.*เกรียง/s)
+})
+
+test('the proposer and the signer are warned of a class that was granted already', async (t) => {
+  const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
+  const choice = {ids: `${official.id}-order`, decoration: 'ทวีติยาภรณ์ช้างเผือก (ท.ช.)', ground: 'ตามที่กรมแจ้ง'}
+  await send(t, hr, '/duties/decorations?view=reach', choice)
+  const warning = /ได้รับชั้นที่ขอ/
+  t.notRegex((await hr.get(`${path}/proposal`)).text, warning)
+  await (
+    await previewOf(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ท.ช.,28/7/2566'])
+  ).confirm()
+  const request = String((await propose()).location?.split('?')[0])
+  for (const address of ['/duties/decorations?view=proposed', `${path}/proposal`, request, `${request}/print`])
+    t.regex((await hr.getJson(address)).text, warning, address)
+})
+
+test('sending an unsigned row is asked about, and withdrawing a row leaves the following rows unchanged', async (t) => {
+  const {hr, path, page, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
+  const step = (view: string, fields = {}) =>
+    hr.post(`/duties/decorations?view=${view}`, {ids: `${official.id}-order`, ...fields})
+  await step('reach', {decoration: serviceMedal, ground: 'นับเวลาราชการทหาร'})
+  await sign(await propose())
+  await step('reach')
+  const letter = {letter: 'มห 1', sentOn: '15/1/2570', confirmed: 'no'}
+  t.regex((await step('proposed', letter)).text, /บัญชีที่ลงนามแล้วไม่มีรายการ.*name="confirmed" value="\w{16}"/s)
+  await sign(await propose('เพิ่มรายการ'))
+  t.is((await step('proposed', letter)).status, 303)
+  await step('proposed', {ids: `${official.id}-medal`, step: 'drop', whyDropped: 'ถอนชื่อ'})
+  const changes = JSON.stringify((await page(path)).changes)
+  t.regex(changes, /1 ราย รวม 2 รายการ/)
+  t.is(changes.match(/สมชาย/g)?.length, 1)
 })

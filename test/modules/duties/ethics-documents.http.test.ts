@@ -117,3 +117,48 @@ for (const kind of ['plan', 'report']) {
     t.is((await hr.get(duty.address)).status, 200)
   })
 }
+
+for (const kind of ['plan', 'report'])
+  test(`a signed ${kind} stands during its amendment, which is numbered and cannot predate it`, async (t) => {
+    const {hr, governor, duty, at, send, printed} = await ethicsOffice(t)
+    const record = async (doneOn: string) =>
+      (await sendWithScan(hr, `${at}/${kind}/from-paper`, {doneOn, signer: governor.caller.actor.name})).status
+    const withdrawals = async (path: string) =>
+      (await hr.get(path)).text.match(/\/recorded-later\/[\w-]+\/withdrawal/g) ?? []
+    await record('20/10/2569')
+    const signed = await printed(kind)
+    await send(`${kind}/amendment`, {reason: 'แก้ไข'})
+    t.is(await printed(kind), signed)
+    t.is((await withdrawals(duty.address)).length, 1)
+    t.is((await hr.post(`${at}/${kind}/proposal`, {proposedOn: '19/10/2569'})).status, 422)
+    t.deepEqual([await record('19/10/2569'), await record('21/10/2569')], [422, 303])
+    t.regex(await printed(kind), /ฉบับแก้ไข ครั้งที่ 1/)
+    const statuses = await Array.fromAsync(
+      (await withdrawals(duty.address)).toSorted(),
+      async (path) => (await hr.post(path, {reason: 'ผิดปี', version: '1'})).status,
+    )
+    t.deepEqual(statuses, [409, 303])
+    t.is(await printed(kind), signed)
+    await send(`${kind}/abandonment`)
+    t.is((await hr.post(`${at}/${kind}/abandonment`, {})).status, 409)
+    const {location} = await hr.post(`${at}/${kind === 'plan' ? 'report' : 'plan'}/proposal`, {})
+    t.regex(String(location), /decisions/)
+    t.deepEqual(await withdrawals(String(location)), [])
+  })
+
+test('giving up an amendment restores the signed activities and what was carried out', async (t) => {
+  const {hr, duty, at, send, plan, planned, plannedId, decide, printed} = await ethicsOffice(t)
+  const secondId = await plan('เสวนา')
+  await send('plan/proposal')
+  await decide()
+  await send('activity', {...activity, plannedId})
+  const [before, report] = [await panelOf(hr, duty.address), await printed('report')]
+  await send('plan/amendment', {reason: 'ปรับกิจกรรม'})
+  await send(`planned/${plannedId}`, {remove: 'yes', version: '1'})
+  await send(`planned/${secondId}`, {...planned, title: 'สัมมนา', version: '1'})
+  await plan('นิทรรศการ')
+  t.is(await printed('report'), report)
+  t.is((await hr.get(`${at}/plan/abandonment`)).status, 200)
+  await send('plan/abandonment')
+  t.deepEqual(await panelOf(hr, duty.address), before)
+})

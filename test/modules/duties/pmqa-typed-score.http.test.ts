@@ -1,4 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
+import {checkAll} from '#modules/compliance'
 import {drawLive} from '#modules/duties/evidence/live.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {panelOf, pmqaOffice, texts} from '../../support/duties/pmqa.ts'
@@ -25,6 +26,7 @@ test('check points and computed scores appear only once the office has confirmed
   )
   for (const isConfirmed of [false, true]) {
     if (isConfirmed) await confirmList()
+    t.is(/จุดตรวจ/.test((await hr.getJson(address)).json().demands[0].text), isConfirmed)
     for (const path of [...itemPages, ...yearPages]) {
       const {status, text} = await hr.get(path)
       t.is(status, 200, path)
@@ -84,6 +86,10 @@ test('a score that an earlier release computed from the shipped list says so and
   await decide('approve')
   await post(hr, `${year.address}/source`, {source: ''})
   t.like(await facts(), {overall: 10.71})
+  await step('submission', {submittedOn: '15/1/2570'})
+  await checkAll(deps, {full: true})
+  const checkTarget = () => checkAll(deps, {full: true, rule: 'public-sector-development/pmqa-first-target'})
+  t.like(await checkTarget(), {changed: 0})
   const {marks} = await deps.db.selectFrom('pmqaAssessment').select('marks').executeTakeFirstOrThrow()
   const {categories, levels, items} = JSON.parse(marks ?? '')
   await deps.db
@@ -94,6 +100,36 @@ test('a score that an earlier release computed from the shipped list says so and
   for (const text of [(await panel()).basis, await livePage(), (await hr.get(`${year.address}/pmqa/print`)).text])
     t.regex(text, /ไม่ใช่คะแนนทางการ/)
   t.like(await facts(), {overall: undefined})
+  t.like(await checkTarget(), {changed: 1})
   await step('score', {overall: '350'})
   t.like(await facts(), {overall: 350})
+  t.notRegex((await panel()).basis, /ไม่ใช่คะแนนทางการ/)
+  await step('assessor', {assessedOn: '15/1/2570', 'score-1': '280'})
+  t.is((await panel()).head.length, 2)
+  t.regex(JSON.stringify((await panel()).notice), /คะแนนรวมของผู้ตรวจ/)
+  t.like(await facts(), {overall: undefined})
+  await step('assessor', {assessedOn: '15/1/2570', overall: '308.33'})
+  t.like(await facts(), {overall: 308.33})
+})
+
+test('an overall score that is not the mean of the categories is asked about once', async (t) => {
+  const {hr, year, post} = await unconfirmedYear(t)
+  const categories = Object.fromEntries([1, 2, 3, 4, 5, 6, 7].map((number) => [`category-${number}`, '310']))
+  const send = (overall: string, confirmed = 'no') =>
+    post(hr, `${year.address}/pmqa/score`, {...categories, overall, confirmed})
+  t.is((await send('310')).status, 303)
+  const {text} = await send('412.5')
+  t.regex(text, /412\.50.*310\.00/)
+  t.is((await send('412.5', /name="confirmed" value="(\w+)"/.exec(text)?.[1])).status, 303)
+})
+
+test('the approved document bears its signature, and an amendment its number', async (t) => {
+  const {step, decide, document} = await unconfirmedYear(t)
+  for (const mark of [undefined, 'ฉบับแก้ไข ครั้งที่ 1', 'ฉบับแก้ไข ครั้งที่ 2']) {
+    if (mark) await step('amendment', {reason: 'แก้คำตอบ'})
+    await step('review')
+    await decide('approve')
+    t.is(/ฉบับแก้ไข ครั้งที่ \d/.exec(await document())?.[0], mark)
+    t.regex(await document(), /ผู้ว่าราชการจังหวัด.*"signedOn":"2027-01-15"/)
+  }
 })

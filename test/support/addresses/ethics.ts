@@ -23,8 +23,8 @@ export const ethicsAddresses: Record<string, May> = {
   ...formsAt('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
   'GET /duties/ethics/years/:id/plan': readsDuties,
   ...formsAt('/duties/ethics/years/:id', ['planned', 'planned/:planned', 'planned/:planned/outcome'], hr),
-  ...formsAt('/duties/ethics/years/:id/plan', ['proposal', 'from-paper', 'amendment'], hr),
-  ...formsAt('/duties/ethics/years/:id/report', ['proposal', 'from-paper', 'amendment'], hr),
+  ...formsAt('/duties/ethics/years/:id/plan', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
+  ...formsAt('/duties/ethics/years/:id/report', ['proposal', 'from-paper', 'amendment', 'abandonment'], hr),
   'GET /duties/ethics/years/:id/report': readsDuties,
   ...formsAt(
     '/duties/ethics/years/:id',

@@ -26,6 +26,7 @@ import {
 } from '#web'
 import {linkToDocument} from '../document/document.store.ts'
 import {listMatter} from '../document/document.ts'
+import {askAboutUnsigned} from '../document/list-warnings.ts'
 import {advance, checkStep, fieldsOfView, isOwnRow, mayActOn, stepFields} from './decoration.actions.ts'
 import {countOpenBefore, yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
@@ -129,6 +130,14 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
     view: 'development/decorations',
     model: (request, shown, ctx) => decorationsPage(ctx, deps, request, shown),
     check: (input, {year, today}) => [...checkStep(input, year, today), ...checkTicks(input)],
+    async questions({year, today, view, within}, {sentOn, all, ids}, {state: {caller}}) {
+      if (!sentOn) return []
+      const listed = await Array.fromAsync(listOf(deps.db, listedOfficials(caller.ability), year, today))
+      const rows = listed.filter(
+        (row) => row.view === view && within(row) && mayActOn(caller, row) && (all || ids.includes(row.id)),
+      )
+      return askAboutUnsigned(deps.db, {unitId: (await provinceUnit(deps.db)) ?? '', matter: listMatter, year}, rows)
+    },
     run: (tx, request, input) => advance(tx, request, ticksOf(input), input),
     redirect: (_, {address}) => address({}),
     flash: (count) => ({key: 'decoration.said', values: {count}}),

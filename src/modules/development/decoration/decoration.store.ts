@@ -43,3 +43,6 @@ export const listedProposals = (db: Reader, provinceId: string, year: number) =>
     .where((where) => where('state', '!=', 'dropped').or('sentOn', 'is not', null))
     .orderBy('id')
     .execute()
+
+export const readAppointmentDay = async (db: Reader, officialId: string) =>
+  (await db.selectFrom('official').select('enteredOn').where('id', '=', officialId).executeTakeFirstOrThrow()).enteredOn

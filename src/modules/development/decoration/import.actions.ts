@@ -1,4 +1,5 @@
 // Imports the decorations that officials received earlier. Each row of the table is one decoration.
+
 import {type Caller, can, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {type TableForm, vocabularyOf} from '#lib/tables'
@@ -15,6 +16,7 @@ import {addYears, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {problemAt} from '#web/fields'
 import {officialsOf} from '../names.store.ts'
+import {readAppointmentDay} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {usualName} from './reach.ts'
 
@@ -45,6 +47,7 @@ function listSpellings(decoration: string): string[] {
 const tableForm = (today: Day): TableForm => ({
   name: 'decorations',
   people: true,
+  carriesKeys: true,
   mostRows: maxRows,
   columns: [
     ...personColumns,
@@ -101,7 +104,10 @@ export async function decorationsIntake(
         const entry = entries.find(({details}) => usualName(String(details.decoration)) === decoration)
         if (entry) return {known: differingFields({validFrom, gazette}, {...entry, ...entry.details})}
         await addDecoration({decoration, validFrom, gazette})
-        return {data: officialId}
+        const enteredOn = await readAppointmentDay(tx.db, officialId)
+        // Service elsewhere may explain an earlier decoration, so the row is taken.
+        const note = {key: 'decoration.note.beforeService', values: {day: enteredOn}}
+        return {data: officialId, noted: validFrom < enteredOn ? note : undefined}
       })
       return {location: decorationsPath, flash: {key: 'decoration.form.import.said', values: {count: added.length}}}
     },

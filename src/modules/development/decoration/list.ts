@@ -6,7 +6,7 @@ import {type Career, careersFor} from '#modules/personnel'
 import {buddhistOffset, type Day, yearOf} from '#thai'
 import {proposalsUpTo} from './decoration.store.ts'
 import {type Family, type Proposal, states} from './decoration.ts'
-import {medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
+import {holds, medalFor, orderFor, termsOf, type Verdict} from './reach.ts'
 
 export const views = ['reach', 'not', ...states] as const
 export type View = (typeof views)[number]
@@ -48,6 +48,19 @@ const unlessAwaited = (verdict: Verdict, earlier: Proposal | undefined): Verdict
     ? {decoration: null, why: [{key: 'decoration.why.awaited', values: {name: earlier.decoration, year: earlier.year}}]}
     : verdict
 
+/** HR's reason overrides the table, but no reason allows a class that was granted in an earlier year. */
+function findObjections(
+  {state, year, decoration, ground}: Proposal,
+  career: Career,
+  verdict: Verdict | null,
+): Message[] {
+  if (state !== 'proposed' && state !== 'sent') return []
+  return [
+    ...(holds(careerUpTo(career, year - 1), decoration) ? [{key: 'decoration.why.granted'}] : []),
+    ...(verdict?.decoration === null && ground === null ? verdict.why : []),
+  ]
+}
+
 export const listedOfficials = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
 
 /** Row by row, so that a page need not hold the files of a whole province. */
@@ -73,8 +86,7 @@ export async function* listOf(
       const ofFile = terms && (family === 'order' ? orderFor : medalFor)(careerUpTo(career, year), terms)
       const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
       if (proposal) {
-        const isUnderWay = proposal.state === 'proposed' || proposal.state === 'sent'
-        const why = isUnderWay && verdict?.decoration === null && proposal.ground === null ? verdict.why : []
+        const why = findObjections(proposal, career, verdict)
         yield {id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}
       } else if (verdict && career.stands !== 'left')
         yield {id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}

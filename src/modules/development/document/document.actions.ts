@@ -80,6 +80,10 @@ async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string})
 export const documentSigned: PaperAct = {
   label: 'developmentDocument.signedAct',
   subject: documentSubject,
+  async labelOf({db}, id) {
+    const document = await findDocument(db, {id})
+    return document && `developmentDocument.matter.${document.matter}`
+  },
   async power(typing, actedOn) {
     const document = await findDocument(typing.db, {id: actedOn.subjectId})
     return approvalPower(document?.matter ?? planMatter)(typing, actedOn)

@@ -1,4 +1,6 @@
 // The development plan and the decorations list on the approval route.
+
+import {translator} from '#core'
 import {namedOfficials} from '#modules/personnel'
 import type {ApprovalKind} from '#services/approvals'
 import {isSamePerson} from '#services/from-paper'
@@ -9,6 +11,7 @@ import {buildSheet, documentTemplate, printView, readFrozenText, requireAuthor} 
 import {findDocument, readRequests} from './document.store.ts'
 import {drawDocument} from './document.text.ts'
 import {documentPath, documentSubject, documents, listMatter, type Matter, planMatter} from './document.ts'
+import {readListWarnings} from './list-warnings.ts'
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
@@ -44,6 +47,7 @@ export const documentApprovals: Record<Matter, ApprovalKind> = {
   [listMatter]: {
     ...approvalKind(listMatter),
     covers: 'ร่างบัญชีรายชื่อ',
+    warnings: (deps, id, lang) => readListWarnings(deps, id, translator(lang)),
     doubt: async (_db, _id, t) =>
       citation.certainty === 'confirmed'
         ? undefined

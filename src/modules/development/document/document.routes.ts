@@ -22,6 +22,7 @@ import {
   signedAct,
   type YearDocument,
 } from './document.ts'
+import {readListWarnings} from './list-warnings.ts'
 
 const path = documentPath(':id')
 const messages = 'developmentDocument'
@@ -66,9 +67,13 @@ const proposalRoutes: DefinePages = (router, deps) => {
   const reason = field.textarea(2000, {label: 'developmentDocument.field.reason'})
   const shared = {
     adapt: async (row: YearDocument) => ((await readRequests(deps.db, row)).approved.length > 0 ? {note: reason} : {}),
-    page: ({id, matter}: YearDocument, t: Translate) => ({
-      callout: draftCallout(t, requestDocumentName(matter), id, `${documentPath(id)}/print?draft=1`),
-    }),
+    async page({id, matter}: YearDocument, t: Translate) {
+      const links = draftCallout(t, requestDocumentName(matter), id, `${documentPath(id)}/print?draft=1`)
+      const warnings = (await readListWarnings(deps, id, t)).map((text) => ({text, href: null}))
+      return {
+        callout: warnings.length > 0 ? {...links, tone: 'attention', items: [...warnings, ...links.items]} : links,
+      }
+    },
   }
   form('proposal', {
     path: `${path}/proposal`,

@@ -1,7 +1,7 @@
 // Builds the text of the development plan and of the decorations list from the records of their year.
 import {inBatches, type Reader, translator} from '#core'
 import {directoryOn, type PostHeld, postsHeldOn} from '#modules/personnel'
-import {type ApprovalKind, nameFreezer, toDocumentBlocks} from '#services/approvals'
+import {type ApprovalKind, markAmendment, nameFreezer, toDocumentBlocks} from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {listedProposals} from '../decoration/decoration.store.ts'
@@ -49,24 +49,26 @@ async function buildList(db: Reader, {unitId, matter, year}: DocumentKey, provin
     },
   )
   const units = await directoryOn(db, day)
-  const rows = proposals.map(({officialId, decoration, ground}) => {
+  const rows = proposals.map(({officialId, family, decoration, ground}, at) => {
     const {name = '', post, agencyId = ''} = posts.get(officialId) ?? {}
     const officeId = units.get(agencyId)?.officeId ?? agencyId
     const office = freezeName(officeId, units.get(officeId)?.name ?? '')
-    return [freezeName(officialId, name), `${post ?? ''} ${office}`.trim(), decoration, ground ?? '-']
+    // The number is frozen so that a withdrawn row does not make the following rows differ from the signed list.
+    const number = freezeName(`row-${officialId}-${family}`, String(at + 1))
+    return [number, freezeName(officialId, name), `${post ?? ''} ${office}`.trim(), decoration, ground ?? '-']
   })
   const table = {
     head: ['ลำดับ', 'ชื่อ-นามสกุล', 'ตำแหน่งและสังกัด', 'ชั้นที่ขอ', 'หมายเหตุ'],
-    rows: rows.map((row, at) => [String(at + 1), ...row]),
+    rows,
   }
   return shippedBody({
     kind: matter,
     unitId,
     shipped: `
-      {จังหวัด}เสนอรายชื่อเพื่อขอพระราชทานเครื่องราชอิสริยาภรณ์ ประจำปี พ.ศ. {ปี} จำนวน {จำนวนราย} ราย ดังนี้
+      {จังหวัด}เสนอรายชื่อเพื่อขอพระราชทานเครื่องราชอิสริยาภรณ์ ประจำปี พ.ศ. {ปี} จำนวน {จำนวนราย} ราย รวม {จำนวนรายการ} รายการ ดังนี้
       {บัญชีรายชื่อ}`,
     required: {บัญชีรายชื่อ: toDocumentBlocks([{table}])},
-    optional: {จังหวัด: province, ปี: String(year), จำนวนราย: String(posts.size)},
+    optional: {จังหวัด: province, ปี: String(year), จำนวนราย: String(posts.size), จำนวนรายการ: String(rows.length)},
   })
 }
 
@@ -79,6 +81,6 @@ export const drawDocument: ApprovalKind['draw'] = async (db, id, frozenNames) =>
   const body = await (matter === planMatter ? buildPlan : buildList)(db, document, province, freezeName)
   // The number is frozen so that a request does not count its own approval.
   const amendment = freezeName('amendment', String((await readRequests(db, document)).approved.length))
-  const title = documentTitle(document) + (amendment === '0' ? '' : ` (ฉบับแก้ไข ครั้งที่ ${amendment})`)
+  const title = markAmendment(documentTitle(document), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}
 }

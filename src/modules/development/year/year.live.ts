@@ -1,9 +1,12 @@
 // The plan of a year and its report, for everybody: counts, and no person.
 
 import type {Reader, Translate} from '#core'
+import {differencesOf} from '#services/approvals'
 import type {Block, LivePage} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Day, formatBaht} from '#thai'
+import {findDocument, readRequests} from '../document/document.store.ts'
+import {planMatter} from '../document/document.ts'
 import {periodOf} from '../requested-year.ts'
 import {type Figures, figuresOf, needsOf, type Year} from './year.store.ts'
 import {reportingDay} from './year.ts'
@@ -19,9 +22,14 @@ export function budgetMeasure({plan, measures}: Figures, t: Translate): string |
 
 const headOf = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
 
-export const planPage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
+export const planPage: LivePage = async ({deps, db, provinceId: unitId, fiscalYear, on, t}) => {
   const sections = await readPlanSections(db, {unitId, fiscalYear}, on, t)
-  return sections && Object.values<Block[]>(sections).flat()
+  if (!sections) return null
+  const [signed] = (await readRequests(db, await findDocument(db, {unitId, matter: planMatter, year: fiscalYear})))
+    .approved
+  const hasChanged = signed && (await differencesOf(deps, db, signed)).length > 0
+  const notice = hasChanged ? [{text: t('development.paper.unapproved', {day: signed.closedOn ?? ''})}] : []
+  return [...notice, ...Object.values<Block[]>(sections).flat()]
 }
 
 /** Returns the sections of a year's plan in their printed order, or null if the year has no aims yet. */

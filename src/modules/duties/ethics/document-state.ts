@@ -6,14 +6,18 @@ import {dutySubject} from '../duty.ts'
 import {ethicsYearOf} from './ethics.store.ts'
 import {type DocumentKind, ethicsDocuments} from './ethics.ts'
 
-/** `request` is the open or approved request that has frozen the text. `requests` are all of them, the latest first. */
+/**
+ * `request` is the open or approved request that has frozen the text. `requests` are all of them, the latest first.
+ * `signed` is the latest of the `approvals`, and stays in force while an amendment is drafted or proposed.
+ */
 export async function readDocumentState(db: Reader, dutyId: string, kind: DocumentKind) {
   const {matter, column} = ethicsDocuments[kind]
   const approvedId = (await ethicsYearOf(db, dutyId))?.[column]
   const requests = (await decisionsOf(db, dutySubject, dutyId)).filter((each) => each.matter === matter)
   const request = requests.find(({id, state}) => id === approvedId || state === 'open')
   const unapproved = request ? 'proposed' : 'draft'
-  return {state: approvedId ? 'approved' : unapproved, request, requests} as const
+  const approvals = requests.filter(({state}) => state === 'approved')
+  return {state: approvedId ? 'approved' : unapproved, request, requests, approvals, signed: approvals[0]} as const
 }
 
 /** @throws Refusal conflict if the document is proposed or approved */

@@ -1,4 +1,5 @@
 // Proposes and amends the ethics plan and the yearly report, and corrects their approval from paper.
+
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
@@ -10,19 +11,25 @@ import {
   type Routing,
   withdrawEarlierApproval,
 } from '#services/approvals'
-import {markFromPaper, type PaperAct, withdrawMarks} from '#services/from-paper'
+import {markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutySubject} from '../duty.ts'
 import {whileOpen} from '../item/item.actions.ts'
+import {restoreSignedEdition} from './document.paper.ts'
 import {assertDraft, readDocumentState} from './document-state.ts'
 import {lockEthicsYear} from './ethics.actions.ts'
-import {ethicsYearOf, readPlannedActivities, setApprovedRequest} from './ethics.store.ts'
+import {ethicsYearOf, ethicsYears, readPlannedActivities, setApprovedRequest} from './ethics.store.ts'
 import {type DocumentKind, ethicsDocuments} from './ethics.ts'
+import {restoreSignedPlan} from './plan.actions.ts'
 
 const isTooEarly = ({fiscalYear}: DutyTable, kind: DocumentKind, day: Day) =>
   kind === 'report' && day <= fiscalYearEnd(fiscalYear)
+
+function assertNotBefore(doneOn: Day, day: Day | null | undefined): void {
+  if (day && doneOn < day) throw invalidField('doneOn', 'ethics.problem.beforeOriginal', {day})
+}
 
 /** Returns the message key that says why a draft cannot be proposed yet, or null if it can. */
 export async function findProposalObstacle(db: Reader, duty: DutyTable, kind: DocumentKind, today: Day) {
@@ -44,25 +51,37 @@ export async function proposeDocument(tx: Tx, deps: Deps, dutyId: string, kind: 
   if (obstacle) throw conflict(obstacle)
   if (input.earlier) {
     if (isTooEarly(duty, kind, input.earlier.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
+    assertNotBefore(input.earlier.doneOn, (await readDocumentState(tx.db, dutyId, kind)).signed?.closedOn)
     await markFromPaper(tx, deps, act, {subjectId: dutyId, unitId: duty.unitId}, input.earlier)
   }
   return propose(tx, deps, {...input, matter, subjectId: dutyId})
 }
 
-/** Makes an approved document a draft again. The signed text stays as an earlier edition. */
+/** Begins the draft of an amendment. The signed edition stands until the amendment is approved. */
 export async function amendDocument(tx: Tx, dutyId: string, kind: DocumentKind, reason: string): Promise<void> {
   await lockEthicsYear(tx, dutyId)
   if ((await readDocumentState(tx.db, dutyId, kind)).state !== 'approved') throw conflict('ethics.problem.notApproved')
-  await withdrawMarks(tx, {subject: dutySubject, id: dutyId, act: ethicsDocuments[kind].act}, reason)
   await setApprovedRequest(tx, dutyId, kind, null, reason)
 }
 
+/** Gives up the draft of an amendment. @throws Refusal conflict if there is no such draft */
+export async function abandonAmendment(tx: Tx, dutyId: string, kind: DocumentKind): Promise<void> {
+  const {unitId} = await lockEthicsYear(tx, dutyId)
+  const year = await ethicsYearOf(tx.db, dutyId)
+  const {state, signed} = await readDocumentState(tx.db, dutyId, kind)
+  if (!year || !signed || state !== 'draft') throw conflict('ethics.problem.noAmendment')
+  if (kind === 'plan') await restoreSignedPlan(tx, dutyId, unitId)
+  await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: signed.id}, `${kind}-restored`)
+}
+
 export function definePaperApproval(kind: DocumentKind): PaperAct {
-  async function lockApproval(tx: Tx, dutyId: string) {
-    const duty = whileOpen(await duties.locked(tx, dutyId, null))
-    const {request} = await readDocumentState(tx.db, dutyId, kind)
-    if (!request) throw conflict('ethics.problem.notApproved')
-    return {duty, decisionId: request.id}
+  async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
+    const duty = whileOpen(await duties.locked(tx, entry.subjectId, null))
+    const {state, requests, signed, approvals} = await readDocumentState(tx.db, duty.id, kind)
+    // Ids ascend, and a paper entry is written just before its request.
+    if (state === 'proposed' || !signed || signed !== requests.findLast(({id}) => id > entry.id))
+      throw conflict('decision.earlier.superseded')
+    return {duty, decisionId: signed.id, previousDay: approvals[1]?.closedOn}
   }
   return {
     label: ethicsDocuments[kind].label,
@@ -70,14 +89,16 @@ export function definePaperApproval(kind: DocumentKind): PaperAct {
     power: approvalPower(ethicsDocuments[kind].matter),
     mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
     async correct(tx, entry, facts, deps) {
-      const {duty, decisionId} = await lockApproval(tx, entry.subjectId)
+      const {duty, decisionId, previousDay} = await lockApproval(tx, entry)
+      assertNotBefore(facts.doneOn, previousDay)
       if (isTooEarly(duty, kind, facts.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
       await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
     },
-    async withdraw(tx, entry, reason) {
-      const {duty, decisionId} = await lockApproval(tx, entry.subjectId)
+    async withdraw(tx, entry, reason, deps) {
+      const {duty, decisionId} = await lockApproval(tx, entry)
       await withdrawEarlierApproval(tx, {...entry, decisionId}, reason)
       await setApprovedRequest(tx, duty.id, kind, null, reason)
+      await restoreSignedEdition(tx, deps, duty.id, kind)
     },
   }
 }

@@ -1,5 +1,5 @@
 // The ethics plan and the yearly report as documents that the governor signs.
-import {type Reader, translator} from '#core'
+import {type Deps, type Reader, type Tx, translator} from '#core'
 import {notFound} from '#lib'
 import {
   type ApprovalKind,
@@ -7,14 +7,16 @@ import {
   type DocumentBlock,
   drawRequest,
   holderName,
+  markAmendment,
   nameLine,
+  namesOf,
   officeNames,
   postOf,
   shownDocument,
   stepsOf,
   toDocumentBlocks,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
+import {archiveIssued, type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
 import type {Block} from '#services/live-pages'
 import {fiscalYearStart} from '#thai'
 import {duties, dutyById} from '../duty.store.ts'
@@ -22,9 +24,9 @@ import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {sheetOf} from '../evidence/live.ts'
 import {whileOpen} from '../item/item.actions.ts'
 import {readDocumentState} from './document-state.ts'
-import {ethicsYearOf, setApprovedRequest} from './ethics.store.ts'
+import {ethicsYearOf, readPlannedActivities, setApprovedRequest} from './ethics.store.ts'
 import {type DocumentKind, ethicsDocuments} from './ethics.ts'
-import {drawPlanTable} from './plan.ts'
+import {drawPlanTable, freezePlan} from './plan.ts'
 import {ethicsReport} from './report.ts'
 
 const thai = translator('th')
@@ -59,7 +61,8 @@ async function drawContent(
   {id, unitId, fiscalYear}: DutyTable,
   kind: DocumentKind,
 ): Promise<Record<string, DocumentBlock[]>> {
-  if (kind === 'plan') return {กิจกรรมตามแผน: toDocumentBlocks([{table: await drawPlanTable(db, id, thai)}])}
+  if (kind === 'plan')
+    return {กิจกรรมตามแผน: toDocumentBlocks([{table: drawPlanTable(await readPlannedActivities(db, id), thai)}])}
   // The report covers the whole year, and follows the office's latest statement of when its records begin.
   const blocks = await ethicsReport({db, provinceId: unitId, fiscalYear, on: '9999-12-31', t: thai})
   return {ผลการดำเนินงาน: toDocumentBlocks(blocks ?? [])}
@@ -78,16 +81,18 @@ const authorCheck =
 const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
   name: ethicsDocuments[kind].matter,
   view: 'duties/ethics/document',
-  async draw(deps, db, id) {
+  async draw(deps, db, id, issuedOn) {
     const {unitId, fiscalYear} = await dutyById(db, id)
-    const {state, request} = await readDocumentState(db, id, kind)
+    const current = await readDocumentState(db, id, kind)
+    const {state, request} = issuedOn && current.signed ? {state: 'approved', request: current.signed} : current
+    const amendment = request ? namesOf(request)?.amendment : String(current.approvals.length)
     const body = request ? contentOf(request) : (await drawRequest(db, ethicsApprovals[kind], id))?.document
     if (!body) return null
     const signed =
       request && state === 'approved'
         ? (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
         : null
-    const head = {unitId, fiscalYear, title: ethicsDocuments[kind].title, back: dutyPath(id)}
+    const head = {unitId, fiscalYear, title: markAmendment(ethicsDocuments[kind].title, amendment), back: dutyPath(id)}
     const model = {
       ...(await sheetOf(deps, db, head, toPageBlocks(body.blocks))),
       document: shownDocument(body),
@@ -107,10 +112,17 @@ const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
 
 export const ethicsTemplates = {plan: defineTemplate('plan'), report: defineTemplate('report')}
 
+/** Makes the signed text the latest edition again, after an amendment that was archived has lost its approval. */
+export async function restoreSignedEdition(tx: Tx, deps: Deps, id: string, kind: DocumentKind): Promise<void> {
+  const on = (await readDocumentState(tx.db, id, kind)).signed?.closedOn
+  const template = ethicsTemplates[kind]
+  if (on) await archiveIssued(tx, deps, {...template, draw: () => template.draw(deps, tx.db, id, on)}, id, {on})
+}
+
 const governor = {office: 'governor', kind: 'decision'} as const
 
 function defineApproval(kind: DocumentKind): ApprovalKind {
-  const {matter, title, label} = ethicsDocuments[kind]
+  const {matter, title, label, act} = ethicsDocuments[kind]
   return {
     label,
     subject: dutySubject,
@@ -123,10 +135,11 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
       {id: 'governor', label: 'ethics.route.governor', steps: [governor]},
     ],
     href: dutyPath,
+    paperAct: act,
     covers: `ร่าง${title}`,
     printed: ethicsTemplates[kind],
     requireAuthor: authorCheck(kind),
-    async draw(db, id) {
+    async draw(db, id, frozen) {
       const year = await ethicsYearOf(db, id)
       if (!year) return null
       const duty = await dutyById(db, id)
@@ -138,19 +151,25 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
         required: await drawContent(db, duty, kind),
         optional: {ปีงบประมาณ: String(fiscalYear), หน่วยงานรับผิดชอบ: year.responsible},
       })
+      const amendment = frozen
+        ? (frozen.amendment ?? '0')
+        : String((await readDocumentState(db, id, kind)).approvals.length)
       return {
         unitId,
         unitName: year.responsible,
-        title: `${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`,
+        title: markAmendment(`${title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`, amendment),
+        names: {amendment, ...(kind === 'plan' && {plan: freezePlan(await readPlannedActivities(db, id))})},
         amount: null,
         ...body,
       }
     },
     earliestDay: async (db, id) =>
-      kind === 'report' ? fiscalYearStart((await dutyById(db, id)).fiscalYear + 1) : null,
-    async ended(tx, id, {state, decisionId}) {
+      (await readDocumentState(db, id, kind)).signed?.closedOn ??
+      (kind === 'report' ? fiscalYearStart((await dutyById(db, id)).fiscalYear + 1) : null),
+    async ended(tx, id, {state, decisionId}, deps) {
       await duties.locked(tx, id, null)
       if (state === 'approved') await setApprovedRequest(tx, id, kind, decisionId)
+      else await restoreSignedEdition(tx, deps, id, kind)
     },
     async reopen(tx, id) {
       whileOpen(await duties.locked(tx, id, null))

@@ -6,7 +6,7 @@ import {offerSigners} from '#services/from-paper'
 import {type Ctx, queryOf, type Routes} from '#web'
 import {dutyForms, reasonFields} from '../forms.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
-import {amendDocument, findProposalObstacle, proposeDocument} from './document.actions.ts'
+import {abandonAmendment, amendDocument, findProposalObstacle, proposeDocument} from './document.actions.ts'
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
 import {readDocumentState} from './document-state.ts'
 import {ethicsYearOf} from './ethics.store.ts'
@@ -27,7 +27,12 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentK
     load: (ctx: Ctx) => openedYear(ctx, deps, 'edit', 'ethics'),
     async page(year: OpenedYear, t: Translate) {
       const title = t(`ethics.way.${kind}-${name}`)
-      return {title, verb: title, lead: t(`ethics.lead.${name}`), callout: await beforeSigning(year)}
+      return {
+        title,
+        verb: title,
+        lead: t(`ethics.lead.${name}`),
+        callout: name === 'abandonment' ? null : await beforeSigning(year),
+      }
     },
   })
   form('proposal', {
@@ -46,14 +51,16 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentK
     fields: reasonFields(),
     run: (tx, {duty}, {reason}) => amendDocument(tx, duty.id, kind, reason),
   })
+  form('abandonment', {...step('abandonment'), run: (tx, {duty}) => abandonAmendment(tx, duty.id, kind)})
   router.get(printPath(':id'), async (ctx) => {
     const {duty, t} = await openedYear(ctx, deps, 'read', 'ethics')
-    const {state, request} = await readDocumentState(deps.db, duty.id, kind)
-    // Until its amendment is proposed, a report that was sent is shown as it went out.
-    const showsSent = kind === 'report' && !queryOf(ctx).draft && (await ethicsYearOf(deps.db, duty.id))?.sentOn
+    const {state, signed, request = signed} = await readDocumentState(deps.db, duty.id, kind)
+    // Until its amendment is proposed, a document that was signed or sent is shown as it was issued.
+    const isSent = kind === 'report' && (await ethicsYearOf(deps.db, duty.id))?.sentOn
+    const showsIssued = !queryOf(ctx).draft && (signed || isSent)
     const hasChanged = request && !duty.closedOn && (await differencesOf(deps, deps.db, request)).length > 0
     await showIssued(ctx, deps, ethicsTemplates[kind], duty.id, {
-      drafting: state === 'proposed' || (state === 'draft' && !showsSent),
+      drafting: state === 'proposed' || (state === 'draft' && !showsIssued),
       isProposed: state === 'proposed',
       since: hasChanged ? [{text: t('ethics.changedSince'), href: null}] : [],
     })

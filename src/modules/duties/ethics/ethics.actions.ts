@@ -81,7 +81,7 @@ export async function sendReport(tx: Tx, deps: Deps, dutyId: string, input: {sen
   if (day && input.sentOn < day) throw invalidField('sentOn', 'ethics.problem.beforeApproval', {day})
   if (year.sentOn && year.sentOn < input.sentOn) ethicsYears.tell(tx, year, 'reported', {after: input})
   else await ethicsYears.change(tx, year, input, 'reported')
-  if (state === 'draft') await archiveIssued(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
+  if (state === 'draft' && !day) await archiveIssued(tx, deps, ethicsTemplates.report, dutyId, {on: input.sentOn})
 }
 
 export const ask = (tx: Tx, unitId: string, question: string): Promise<string> =>

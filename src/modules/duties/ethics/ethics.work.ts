@@ -16,13 +16,15 @@ export const reportsItself = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'f
 
 /** Describes the state of the plan or the report, with a link to its latest request if the reader may open that. */
 async function describeDocument({deps: {db}, caller, duty, t}: Reading, kind: DocumentKind) {
-  const {state, request, requests} = await readDocumentState(db, duty.id, kind)
+  const {state, signed, requests} = await readDocumentState(db, duty.id, kind)
   const latest = requests[0] && (await knownDecision(db, caller.ability, requests[0].id))
+  const isAmending = signed !== undefined && state !== 'approved'
   return {
     kind,
+    isAmending,
     state,
     name: t(ethicsDocuments[kind].label),
-    text: t(`ethics.state.${state}`, {day: request?.closedOn ?? ''}),
+    text: t(isAmending ? `ethics.amending.${state}` : `ethics.state.${state}`, {day: signed?.closedOn ?? ''}),
     href: latest ? decisionPath(latest.id) : null,
   }
 }
@@ -41,6 +43,7 @@ export const ethicsHooks: DutyKindHooks = {
       shown ? [{name, label: t(`ethics.way.${name}`), href, next}] : []
     function approvalLinks(kind: DocumentKind, isReady: boolean, isNext: boolean) {
       const names = {draft: isReady ? ['proposal', 'from-paper'] : [], proposed: [], approved: ['amendment']}
+      if (documents[kind].isAmending) names.draft.push('abandonment')
       return names[documents[kind].state].flatMap((name) =>
         link(may.keep && year !== undefined, `${kind}-${name}`, isNext && name === 'proposal', `${at}/${kind}/${name}`),
       )
@@ -72,7 +75,7 @@ export const ethicsHooks: DutyKindHooks = {
       ways: [
         ...link(may.keep, 'responsible', !year),
         ...link(mayPlan, 'planned', !over && plan.length === 0),
-        ...link(year !== undefined && plan.length > 0, 'plan'),
+        ...link(year !== undefined && (plan.length > 0 || documents.plan.isAmending), 'plan'),
         ...approvalLinks('plan', plan.length > 0, !over),
         ...link(may.keep, 'activity'),
         ...link(year !== undefined, 'report'),

@@ -1,10 +1,12 @@
 // Changes to the planned activities of a year.
+
 import type {Tx} from '#core'
 import {conflict} from '#lib'
 import {field, type Input} from '#web'
 import {assertDraft} from './document-state.ts'
 import {activityFields, lockEthicsYear} from './ethics.actions.ts'
-import {activities, activitiesOf, plannedActivities} from './ethics.store.ts'
+import {activities, activitiesOf, plannedActivities, readPlannedActivities} from './ethics.store.ts'
+import {freezePlan, readSignedPlan} from './plan.ts'
 
 export const plannedFields = {
   kind: activityFields.kind,
@@ -28,9 +30,30 @@ export async function changePlannedActivity(tx: Tx, {dutyId, id, version}: Targe
   await assertDraft(tx.db, dutyId, 'plan')
   const row = await plannedActivities.locked(tx, id, version, {dutyId})
   if (input) return plannedActivities.change(tx, row, input, 'corrected')
+  // An activity of the signed plan returns if the amendment is given up, so the references to it stay.
+  if (!(await readSignedPlan(tx.db, dutyId))?.some((each) => each.id === id)) await detachActivities(tx, row)
+  await plannedActivities.remove(tx, row, 'struck')
+}
+
+async function detachActivities(tx: Tx, {dutyId, id}: Target) {
   for (const activity of await activitiesOf(tx.db, dutyId))
     if (activity.plannedId === id) await activities.change(tx, activity, {plannedId: null}, 'corrected')
-  await plannedActivities.remove(tx, row, 'struck')
+}
+
+/** Makes the planned activities those of the signed plan again. The caller has locked the year. */
+export async function restoreSignedPlan(tx: Tx, dutyId: string, unitId: string): Promise<void> {
+  const signed = new Map((await readSignedPlan(tx.db, dutyId))?.map((row) => [row.id, row]))
+  for (const row of await readPlannedActivities(tx.db, dutyId)) {
+    const original = signed.get(row.id)
+    signed.delete(row.id)
+    if (!original) {
+      await detachActivities(tx, row)
+      await plannedActivities.remove(tx, row, 'struck')
+    } else if (freezePlan([original]) !== freezePlan([row]))
+      await plannedActivities.change(tx, row, original, 'corrected')
+  }
+  for (const {id, ...row} of signed.values())
+    await plannedActivities.add(tx, {...row, dutyId, unitId}, 'planned', {}, id)
 }
 
 /** The outcome is no part of the signed plan, so it needs no amendment. A null reason withdraws the statement. */

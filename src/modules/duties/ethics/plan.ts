@@ -1,12 +1,32 @@
 // The planned activities of a year, and what became of each.
+
 import type {Reader, Translate} from '#core'
+import {namesOf} from '#services/approvals'
 import {formatDay} from '#thai'
+import {readDocumentState} from './document-state.ts'
 import {activitiesOf, readPlannedActivities} from './ethics.store.ts'
 
+type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
+type PlanRow = Pick<Planned, 'id' | 'kind' | 'title' | 'plannedOn' | 'target' | 'notHeldReason'>
+
+/** Returns the planned activities as the JSON that a request freezes. */
+export const freezePlan = (plan: PlanRow[]): string =>
+  JSON.stringify(plan, ['id', 'kind', 'title', 'plannedOn', 'target', 'notHeldReason'])
+
+/** Returns the activities of the signed plan with their present outcomes, or null if no plan is signed. */
+export async function readSignedPlan(db: Reader, dutyId: string): Promise<PlanRow[] | null> {
+  const {signed} = await readDocumentState(db, dutyId, 'plan')
+  if (!signed) return null
+  const current = await readPlannedActivities(db, dutyId)
+  const rows: PlanRow[] = JSON.parse(namesOf(signed)?.plan ?? freezePlan(current))
+  return rows.map((row) => ({...row, notHeldReason: (current.find(({id}) => id === row.id) ?? row).notHeldReason}))
+}
+
 /** A planned activity counts as held only if a recorded activity refers to it. */
-export async function readPlanProgress(db: Reader, dutyId: string) {
+export async function readPlanProgress(db: Reader, dutyId: string, plan?: PlanRow[] | null) {
   const activities = await activitiesOf(db, dutyId)
-  return (await readPlannedActivities(db, dutyId)).map((planned) => ({
+  const rows: PlanRow[] = plan ?? (await readPlannedActivities(db, dutyId))
+  return rows.map((planned) => ({
     ...planned,
     heldOn: activities.find(({plannedId}) => plannedId === planned.id)?.heldOn ?? null,
   }))
@@ -18,10 +38,10 @@ export function describeOutcome({heldOn, notHeldReason}: Progress, t: Translate)
   return notHeldReason ? t('ethics.outcome.notHeld', {reason: notHeldReason}) : t('ethics.outcome.open')
 }
 
-export async function drawPlanTable(db: Reader, dutyId: string, t: Translate) {
+export function drawPlanTable(plan: PlanRow[], t: Translate) {
   return {
     head: ['plannedOn', 'activity', 'activityKind', 'target'].map((name) => t(`duty.field.${name}`)),
-    rows: (await readPlannedActivities(db, dutyId)).map(({plannedOn, title, kind, target}) => [
+    rows: plan.map(({plannedOn, title, kind, target}) => [
       formatDay(plannedOn, 'th', 'short'),
       title,
       t(`duty.activityKind.${kind}`),
@@ -32,7 +52,7 @@ export async function drawPlanTable(db: Reader, dutyId: string, t: Translate) {
 
 /** Returns the report's comparison with the plan, or no block for a year without a plan. */
 export async function drawPlanProgress(db: Reader, dutyId: string, t: Translate) {
-  const plan = await readPlanProgress(db, dutyId)
+  const plan = await readPlanProgress(db, dutyId, await readSignedPlan(db, dutyId))
   if (plan.length === 0) return []
   const table = {
     head: [t('duty.field.plannedOn'), t('duty.field.activity'), t('ethics.outcome.title')],

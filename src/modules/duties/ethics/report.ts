@@ -6,7 +6,7 @@ import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {dutyOfYear} from '../duty.store.ts'
 import {activitiesOf, adviceForAll, casesBetween, ethicsRecordSource, ethicsYearOf} from './ethics.store.ts'
 import {measures, questionSubject, standardsOn} from './ethics.ts'
-import {drawPlanProgress, drawPlanTable} from './plan.ts'
+import {drawPlanProgress, drawPlanTable, readSignedPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
 
@@ -37,6 +37,7 @@ export const ethicsCode: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const found = await yearOf(context)
   if (!found) return null
+  const plan = await readSignedPlan(db, found.year.dutyId)
   const end = fiscalYearEnd(fiscalYear)
   const {citation, standards} = standardsOn(on < end ? on : end)
   const advice = (await adviceForAll(db, provinceId)).filter(({answeredOn}) => String(answeredOn) <= end)
@@ -44,9 +45,7 @@ export const ethicsCode: LivePage = async (context) => {
     {heading: t('ethics.standards'), text: t('ethics.standardsOf', citation)},
     ...standards.map((standard, at) => ({text: `(${at + 1}) ${standard}`})),
     ...found.blocks(found.unrecorded?.text ?? t('ethics.none')),
-    ...(found.year.planRequestId
-      ? [{heading: t('ethics.document.plan'), table: await drawPlanTable(db, found.year.dutyId, t)}]
-      : []),
+    ...(plan ? [{heading: t('ethics.document.plan'), table: drawPlanTable(plan, t)}] : []),
     {heading: t('advice.many'), text: t('ethics.whereToAsk', {responsible: found.year.responsible})},
     ...advice.map(({forAll}) => ({text: String(forAll)})),
   ]

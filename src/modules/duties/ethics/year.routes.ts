@@ -7,6 +7,7 @@ import {daysAhead, dutyForms} from '../forms.ts'
 import {dueIn} from '../list/list.ts'
 import {type OpenedYear, openedYear} from '../year/opened.ts'
 import {ethicsDocumentRoutes} from './document.routes.ts'
+import {readDocumentState} from './document-state.ts'
 import {
   activityFields,
   addActivity,
@@ -137,7 +138,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
   form('sending', {
     ...ofYear('sending'),
     async page(year, t) {
-      const isApproved = (await ethicsYearOf(deps.db, year.duty.id))?.reportRequestId
+      const isApproved = (await readDocumentState(deps.db, year.duty.id, 'report')).signed
       const items = ['proposal', 'from-paper'].map((name) => ({
         text: t(`ethics.way.report-${name}`),
         href: `${ethicsYearPath(year.duty.id)}/report/${name}`,

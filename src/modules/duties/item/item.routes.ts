@@ -204,7 +204,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...above.slice(0, -1), {label: code, href: null}],
     lead: dutyName(duty, t),
     badge: row?.badge ?? null,
-    demands: demandsOf(item).map((text) => ({text, met: met.includes(text)})),
+    demands: demandsOf(item).map((text) => ({text: section?.wordDemand?.(text) ?? text, met: met.includes(text)})),
     doubt: doubtOf(duty, t),
     record: recordNotice(opened),
     evidence: await evidenceShown(opened, rows),

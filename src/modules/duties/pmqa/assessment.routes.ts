@@ -20,6 +20,7 @@ import {
   writeProfile,
 } from './assessment.actions.ts'
 import {
+  askAboutTotals,
   assessorFields,
   ownerRows,
   profileFields,
@@ -177,6 +178,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     adapt: totalsFields,
     values: ({assessment}) => totalsValues(assessment?.ownTotals),
     check: validateTotals,
+    questions: (_, input) => askAboutTotals(input),
     run: (tx, {duty}, input, {version}) => recordScore(tx, duty.id, version, toTypedTotals(input)),
   })
   form('assessor', {
@@ -184,6 +186,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     fields: assessorFields,
     adapt: (year) => ({...totalsFields(year), scores: scoreRows(year)}),
     check: validateTotals,
+    questions: (_, input) => askAboutTotals(input),
     values({assessment, marks}) {
       const stored = new Map(Object.entries<number>(JSON.parse(assessment?.assessorScores ?? '{}')))
       const scores = marks.items.map(({code}, at) => {

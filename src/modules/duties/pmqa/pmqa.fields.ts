@@ -1,6 +1,8 @@
 // The fields of the self-assessment's forms.
+
 import {hash} from 'node:crypto'
 import {z} from 'zod'
+import {type Message, sum} from '#lib'
 import {optionalDecimal} from '#modules/performance'
 import {field, type Input, type Option} from '#web'
 import {optionalChoice, optionalText, problemAt} from '#web/fields'
@@ -68,6 +70,18 @@ type TotalsInput = Input<ReturnType<typeof totalsFields>>
 
 export const validateTotals = ({overall, categories}: Partial<TotalsInput>) =>
   overall === null && categories?.some(({score}) => score !== null) ? [problemAt('overall', 'form.required')] : []
+
+/** In hundredths. Scores that were rounded to whole points can differ from their mean by this much. */
+const roundingTolerance = 100
+
+/** Asks about an overall score that is not the mean of the categories, if all categories were typed. */
+export function askAboutTotals({overall, categories}: TotalsInput): Message[] {
+  const scores = categories.flatMap(({score}) => score ?? [])
+  if (overall === null || scores.length === 0 || scores.length < categories.length) return []
+  const mean = Math.round(sum(scores) / scores.length)
+  if (Math.abs(overall - mean) <= roundingTolerance) return []
+  return [{key: 'pmqa.otherMean', values: {overall: formatScore(overall), mean: formatScore(mean)}}]
+}
 
 export function toTypedTotals({overall, categories}: TotalsInput): TypedTotals | null {
   const scores = categories.flatMap(({key, score}) => (score === null ? [] : [[key, score]]))

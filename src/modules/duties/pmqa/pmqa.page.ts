@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {dutySubject, type ItemTable, itemPath, itemSubject} from '../duty.ts'
 import {standingOfYear} from '../item/standing.store.ts'
 import {itemRows} from '../item/standing.ts'
-import type {ActionLink, DutyKindHooks, Reading, Section} from '../work-of-kind.ts'
+import type {ActionLink, DutyKindHooks, ItemSection, Reading, Section} from '../work-of-kind.ts'
 import {copyYear} from './answer.actions.ts'
 import {canTake, type Step, scoreRange} from './assessment.actions.ts'
 import {profileBlocks, scoreTable} from './pmqa.paper.ts'
@@ -17,7 +17,7 @@ import {answerParts, hasReached, type Profile, pmqaItemPath, pmqaYearPath, stage
 import {asIndicator, formatScore, isShut} from './score.ts'
 import {describeBasis} from './score-basis.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
-import {warningsOf} from './warnings.ts'
+import {describeScores, warningsOf} from './warnings.ts'
 
 const scoreText = (score: number | undefined) => (score === undefined ? null : formatScore(score))
 export const notice = (texts: string[]) =>
@@ -91,14 +91,15 @@ async function year(reading: Reading): Promise<Section> {
   const worths = marks.levels.map(({name, worth}) => `${name} ${worth}`).join(', ')
   const formula = {label: t('dutyList.formula'), value: worths, href: null, note: t('dutyList.formulaNote')}
   const readsAgreement = can(caller.ability, 'edit', dutySubject, duty)
+  const lacksAssessorTotal = now.assessed?.origin === 'unconfirmed'
   const model = {
     stage,
     overall: scoreText(final?.overall),
     heading: final ? t('pmqa.scoreIs', {score: formatScore(final.overall)}) : t('pmqa.noScore'),
-    basis: describeBasis(now.basis, t),
+    basis: describeScores(now, t),
     isComputed: computed !== null,
     path: pathOf(now, reading),
-    notice: notice(warningsOf(now, t)),
+    notice: notice([...warningsOf(now, t), ...(lacksAssessorTotal ? [t('pmqa.askAssessorTotal')] : [])]),
     head: head.slice(1),
     rows: rows.map(([name, ...cells]) => ({name, cells: cells.map((text, at) => ({text, label: head[at + 1]}))})),
     facts: [
@@ -143,8 +144,8 @@ async function year(reading: Reading): Promise<Section> {
     ),
     ...step('review', now.incomplete.length === 0),
     ...step('submission', stage === 'approved'),
-    ...step('score', !official && hasReached(stage, 'submitted')),
-    ...step('assessor', stage === 'submitted'),
+    ...step('score', !official && !lacksAssessorTotal && hasReached(stage, 'submitted')),
+    ...step('assessor', stage === 'submitted' || lacksAssessorTotal),
     ...(reported.possible ? step('indicator', reported.waits) : []),
     ...step('amendment', false),
     ...step('from-paper', false),
@@ -167,7 +168,7 @@ function levelsShown({levels}: Standing, {checks, counts}: Criterion, t: Transla
   }))
 }
 
-async function item(reading: Reading, row: ItemTable): Promise<Section> {
+async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
   const {deps, duty, may, t, caller} = reading
   const [now, last] = await twoYears(deps.db, duty.unitId, duty.fiscalYear)
   const criterion = now?.asked.find(({item}) => item.id === row.id)
@@ -209,7 +210,9 @@ async function item(reading: Reading, row: ItemTable): Promise<Section> {
     ...link(may.keep, 'gap', 'gap'),
     ...link(true, 'print', 'printItem'),
   ]
-  return {main: [{view: 'duties/pmqa/item', model}], ways: links}
+  // The shipped list mentions the check points, which a year with a typed score does not show.
+  const wordDemand = (text: string) => (now.computed ? text : text.replace('หลักฐานของจุดตรวจที่ผ่าน', 'หลักฐาน'))
+  return {main: [{view: 'duties/pmqa/item', model}], ways: links, wordDemand}
 }
 
 export const pmqaHooks: DutyKindHooks = {

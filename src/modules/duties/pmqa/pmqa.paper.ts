@@ -8,9 +8,14 @@ import {
   cell,
   decisionsOf,
   figure,
+  holderName,
+  markAmendment,
   nameFreezer,
+  nameLine,
   namesOf,
   officeNames,
+  postOf,
+  stepsOf,
   text,
 } from '#services/approvals'
 import {type DocumentTemplate, shippedBody} from '#services/documents'
@@ -31,7 +36,7 @@ import {
 import {bandOf, formatScore} from './score.ts'
 import {describeBasis, parseTypedTotals, type Totals} from './score-basis.ts'
 import type {Criterion, Standing} from './standing.ts'
-import {documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
+import {describeScores, documentNotes, evidenceWarnings, warningsOf} from './warnings.ts'
 
 const thai = translator('th')
 
@@ -70,10 +75,7 @@ export function scoreTable(now: Standing, last: Standing | undefined, t: Transla
 export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await twoYears(db, provinceId, fiscalYear)
   if (!now?.final || !hasReached(now.stage, 'approved')) return null
-  return [
-    {table: scoreTable(now, last, t)},
-    ...(now.final.origin === 'typed' ? [] : [{text: describeBasis(now.basis, t)}]),
-  ]
+  return [{table: scoreTable(now, last, t)}, ...(now.final.origin === 'typed' ? [] : [{text: describeScores(now, t)}])]
 }
 
 export function profileBlocks(row: AssessmentTable | undefined, t: Translate): Block[] {
@@ -137,17 +139,36 @@ function reviewedScoreBlocks(now: Standing): Block[] {
   ]
 }
 
+const findApprovingStep = async (db: Reader, requestId: string) =>
+  (await stepsOf(db, requestId)).findLast(({outcome}) => outcome === 'approve')
+
+/** Counts the signed editions by their signatures, because an amendment withdraws the approved request. */
+async function countApprovals(db: Reader, dutyId: string): Promise<string> {
+  const steps = await Array.fromAsync(await decisionsOf(db, dutySubject, dutyId), ({id}) => findApprovingStep(db, id))
+  return String(steps.filter(Boolean).length)
+}
+
 async function drawDocument(deps: Deps, db: Reader, id: string) {
   const now = await standingById(db, id)
   const {unitId} = now.duty
-  const {unit: province} = await officeNames(deps, db, unitId)
+  const names = await officeNames(deps, db, unitId)
+  const province = names.unit
   const [request] = hasReached(now.stage, 'reviewed') ? await decisionsOf(db, dutySubject, id) : []
   const frozen = request && namesOf(request)
+  const signed = request && (await findApprovingStep(db, request.id))
+  const signature: string[] = signed?.signature
+    ? JSON.parse(signed.signature)
+    : [nameLine(await holderName(deps, db, 'governor', unitId)), postOf('governor', names)]
   const model = {
-    title: titleOf(now),
+    title: markAmendment(titleOf(now), request ? frozen?.amendment : await countApprovals(db, id)),
     crumbs: [],
     back: dutyPath(id),
-    front: {province, blocks: blocksModel([...reviewedScoreBlocks(now), ...profileBlocks(now.assessment, thai)])},
+    front: {
+      province,
+      signature,
+      signedOn: signed?.signedOn ?? null,
+      blocks: blocksModel([...reviewedScoreBlocks(now), ...profileBlocks(now.assessment, thai)]),
+    },
     items: now.asked.map((criterion) => itemSheet(now, criterion, frozen?.[criterion.item.id])),
   }
   return {model, named: [{kind: 'Unit', id: unitId, name: province}]}
@@ -228,7 +249,8 @@ export const pmqaApproval: ApprovalKind = {
     const cells = (row: string[]) => row.map((each, at) => (at === 0 ? cell(each) : figure(each)))
     const lacks = now.incomplete.length > 0 ? [text(thai('pmqa.incomplete', {codes: now.incomplete.join(', ')}))] : []
     const unitName = say(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
-    const request = {unitId, unitName, title: titleOf(now), amount: null, names: usedNames}
+    const title = markAmendment(titleOf(now), say('amendment', frozen ? '0' : await countApprovals(db, id)))
+    const request = {unitId, unitName, title, amount: null, names: usedNames}
     if (!now.own) {
       const facts = {required: {ข้อที่ยังไม่ครบถ้วน: lacks}, optional: {ปีงบประมาณ: String(fiscalYear)}}
       return {...request, ...shippedBody({kind: 'pmqa-without-score', unitId, shipped: requestWithoutScore, ...facts})}

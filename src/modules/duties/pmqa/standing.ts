@@ -77,10 +77,10 @@ function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: Asse
   const computed = origin === 'typed' ? null : {...scoresOf(marks), origin}
   const recomputed = computed && assessment?.assessorScores ? {...scoresOf(marks, assessorScores), origin} : null
   const typed = parseTypedTotals(assessment?.ownTotals)
-  const isRescored = origin === 'confirmed' && Object.keys(assessorScores).length > 0
+  const keepsAssessor = origin === 'unconfirmed' || Object.keys(assessorScores).length > 0
   const own: Totals | null = typed ?? computed
   const assessed: Totals | null =
-    parseTypedTotals(assessment?.assessorTotals) ?? (typed && !isRescored ? null : recomputed)
+    parseTypedTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
   const final = assessed ?? own
   return {
     /** What the check points give. It is null in a year that does not use them. */

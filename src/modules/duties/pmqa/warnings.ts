@@ -30,3 +30,9 @@ export function documentNotes({duty, basis, assessment, marks, own}: Standing, t
     notes.push({text: t('pmqa.scoredSince', {score: formatScore(own.overall)}), href: null})
   return notes
 }
+
+/** Says what the scores in a year's table rest on. Typed scores replace those from unconfirmed check points. */
+export function describeScores({basis, own, assessed}: Standing, t: Translate): string {
+  if (basis.kind !== 'unconfirmed' || own?.origin !== 'typed') return describeBasis(basis, t)
+  return t(assessed?.origin === 'unconfirmed' ? 'pmqa.basis.assessorUnconfirmed' : 'pmqa.basis.typed')
+}
