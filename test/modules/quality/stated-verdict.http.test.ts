@@ -108,7 +108,7 @@ test('an assessor signs the verdict, stays its author without access, and can be
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
   const [{end, renew}] = (await read(chief, `${page}/assessors`)).members
   await resend(t, chief, end)
-  t.regex(await readHtml(chief, `${page}/print`), /หัวหน้าคณะผู้ประเมิน.*พิมพ์ใจ.*10 ม.ค. 2570.*ผู้ลงนามสรุปผลในระบบ/s)
+  t.regex(await readHtml(chief, `${page}/print`), /หัวหน้าคณะผู้ประเมิน.*พิมพ์ใจ.*10 ม.ค. 2570.*ผู้สรุปผลการประเมิน/s)
   t.is((await outsider.client.get(page)).status, 403)
   await resend(t, chief, renew, {toDay: '31/1/2570'})
   await send(t, outsider, `${page}/reopening`)

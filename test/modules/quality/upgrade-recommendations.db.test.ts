@@ -1,10 +1,46 @@
 import test from 'ava'
 import {migrate} from '#core'
+import {newId} from '#lib'
 import {releasedDatabase} from '../../support/released.ts'
 import {formatsBefore} from '../../support/released-formats.ts'
 
+const departures = [
+  {verbs: ['assessor-ended', 'concluded'], hasConcluded: true, staysAuthor: 1},
+  {verbs: ['concluded', 'assessor-ended'], hasConcluded: false, staysAuthor: 1},
+  {verbs: ['assessor-ended', 'concluded'], hasConcluded: false, staysAuthor: null},
+]
+
+/** Gives each case an assessment with an assessor who has left, and appends its events to the trail. */
+async function addDepartures(db: Awaited<ReturnType<typeof releasedDatabase>>) {
+  const part = await db.selectFrom('assessmentAssessor').selectAll().executeTakeFirstOrThrow()
+  const {id: accountId} = await db.selectFrom('account').select('id').executeTakeFirstOrThrow()
+  const assessment = await db.selectFrom('qualityAssessment').selectAll().executeTakeFirstOrThrow()
+  const last = await db.selectFrom('event').selectAll().orderBy('id', 'desc').limit(1).executeTakeFirstOrThrow()
+  for (const [index, {verbs, hasConcluded}] of departures.entries()) {
+    const assessmentId = newId()
+    await db
+      .insertInto('qualityAssessment')
+      .values({...assessment, id: assessmentId, fiscalYear: 2550 + index})
+      .execute()
+    await db
+      .insertInto('assessmentAssessor')
+      .values({...part, id: newId(), assessmentId, accountId, endedOn: part.toDay})
+      .execute()
+    const event = {
+      ...last,
+      subject: 'QualityAssessment',
+      subjectId: assessmentId,
+      accountId: hasConcluded ? accountId : null,
+    }
+    await db
+      .insertInto('event')
+      .values(verbs.map((verb) => ({...event, id: newId(), type: `quality.assessment.${verb}`})))
+      .execute()
+  }
+}
+
 for (const format of formatsBefore('0181'))
-  test(`format ${format}: overwritten recommendations and declarations are recovered`, async (t) => {
+  test(`format ${format}: overwritten recommendations, authors and declarations are recovered`, async (t) => {
     const db = await releasedDatabase(t, format)
     const before = await db
       .selectFrom('improvementAction')
@@ -28,6 +64,7 @@ for (const format of formatsBefore('0181'))
       .execute()
     const {declaredOn} = await db.selectFrom('assessor').select('declaredOn').executeTakeFirstOrThrow()
     await db.updateTable('assessor').set({declaredOn: '2032-01-01'}).execute()
+    await addDepartures(db)
 
     await migrate(db)
 
@@ -47,5 +84,14 @@ for (const format of formatsBefore('0181'))
     })
     t.is(find(copy.id)?.assessmentId, find(copy.carriedFromId)?.assessmentId)
     t.is(after.filter(({state}) => state === 'open').length, 3)
-    t.like(await db.selectFrom('assessmentAssessor').select('declaredOn').execute(), [{declaredOn}])
+    t.like(await db.selectFrom('assessmentAssessor').select('declaredOn').distinct().execute(), [{declaredOn}])
+    t.deepEqual(
+      await db
+        .selectFrom('assessmentAssessor')
+        .select('staysAuthor')
+        .where('endedOn', 'is not', null)
+        .orderBy('id')
+        .execute(),
+      departures.map(({staysAuthor}) => ({staysAuthor})),
+    )
   })

@@ -3,7 +3,7 @@
 import {type Deps, type Translate, translator} from '#core'
 import {conflict} from '#lib'
 import {auditProposal, recordNotes} from '#modules/audit'
-import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
+import {draftCallout, duplicateNumberQuestions, originalFields, showIssued, signerNote} from '#services/documents'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {problemAt} from '#web/fields'
 import {actionsOfAssessment} from '../improvement/improvement.store.ts'
@@ -49,13 +49,14 @@ import {
 } from './assessment.ts'
 import {datesCorrection} from './assessment-dates.actions.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
-import {assessmentLetter} from './assessment-letter.paper.ts'
+import {assessmentLetter, readPlanWarnings} from './assessment-letter.paper.ts'
 import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {lacksOf} from './practice-rows.page.ts'
 import {returnAnswers, sendDraft} from './practice-score.actions.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
+import {findPreviousLetter} from './previous-letter.ts'
 import {scaleCaveat} from './scale-caveat.ts'
 
 const one = assessmentPath(':id')
@@ -243,7 +244,16 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
   const row = await assessmentOf(ctx, deps)
   const drafting = kind === 'letter' ? row.sentOn === null : isBeingAmended(row)
   const text = await scaleCaveat(deps.db, row.id, translator('th'))
-  const warnings = drafting || row.state !== 'reported' ? await recordNotes(ctx, deps, assessmentSubject, row.id) : []
-  const since = [...(text ? [{text, href: null, forSigner: text}] : []), ...warnings]
+  const t = translatorFor(ctx)
+  const isUnsigned = drafting || (kind === 'print' && row.state !== 'reported')
+  const planWarnings = isUnsigned ? await readPlanWarnings(deps.db, row.id) : []
+  const previous = kind === 'letter' && drafting ? await findPreviousLetter(deps.db, row) : null
+  const warnings = isUnsigned ? await recordNotes(ctx, deps, assessmentSubject, row.id) : []
+  const since = [
+    ...(text ? [{text, href: null, forSigner: text}] : []),
+    ...warnings,
+    ...planWarnings.map((message) => signerNote(t, message)),
+    ...(previous ? [{text: t('assessment.report.previousLetter'), href: previous.href}] : []),
+  ]
   await showIssued(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentSheet, row.id, {drafting, since})
 }

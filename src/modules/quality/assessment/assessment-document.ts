@@ -4,11 +4,11 @@ import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {linesOf} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'
-import type {ImprovementActionTable} from '../improvement/tables.ts'
+import type {EarlierAction, ImprovementActionTable} from '../improvement/tables.ts'
 import type {Edition} from '../standard/standard.ts'
 import {assessmentMatter, isBeingAmended, isFromReport, isSelf} from './assessment.ts'
 import {externalKind} from './external-kind.ts'
-import {concluded, practicesOf, standingsOf} from './practice-score.ts'
+import {concluded, highestOf, practicesOf, standingsOf} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
@@ -18,7 +18,7 @@ export type Reported = {
   scores: readonly PracticeScoreTable[]
   actions: readonly ImprovementActionTable[]
   /** Improvements of earlier assessments that were open when this one was completed. */
-  earlier: readonly ImprovementActionTable[]
+  earlier: readonly EarlierAction[]
   /** Those from outside who stayed to the end. */
   team: readonly Assessor[]
 }
@@ -35,9 +35,29 @@ const day = (input: string | null): string => (input ? formatDay(input, 'th', 's
 
 const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
 const periodLabel = 'ช่วงเวลาประเมิน'
+const scoreHeading = 'คะแนนรายมาตรฐาน'
 const planHeading = 'แผนปรับปรุง'
 const earlierHeading = 'ข้อเสนอแนะจากการประเมินครั้งก่อนที่ยังไม่ยุติ'
 const resultLabel = 'ผลการประเมิน'
+const planColumns = ['สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ']
+const oldSignerLabel = 'ผู้ลงนามสรุปผลในระบบ'
+const oldScoreLabel = 'คะแนน'
+
+/** Whether a report was frozen by a version that printed neither the highest score nor the sources of recommendations. */
+const hasOldLayout = ({blocks}: DocumentBody): boolean =>
+  blocks.some((block, index) => {
+    if (block.kind === 'facts') return block.rows.some(({label}) => label === oldSignerLabel)
+    const title = blocks[index - 1]
+    if (block.kind !== 'table' || title?.kind !== 'heading') return false
+    if (title.text === earlierHeading) return block.head[1]?.text === planColumns[0]
+    return title.text === scoreHeading && block.head.at(-1)?.text === oldScoreLabel
+  })
+
+/** Counts the improvements that a report prints without an owner or without a due date. */
+export const countUnplannedRows = ({blocks}: DocumentBody): number =>
+  blocks
+    .flatMap((block) => (block.kind === 'table' && block.head.at(-1)?.text === planColumns.at(-1) ? block.rows : []))
+    .filter((row) => row.slice(-2).some(({text}) => text === '-')).length
 
 /** Earlier versions printed a calculated verdict before the percentage. This leaves only the percentage. */
 export function removeUnstatedVerdict(
@@ -70,7 +90,9 @@ const shipped = `
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-export function assessmentBody(reported: Reported) {
+/** Builds the report. For a comparison with a `frozen` report it uses that report's layout, so that only facts differ. */
+export function assessmentBody(reported: Reported, frozen?: DocumentBody) {
+  const isOldLayout = frozen !== undefined && hasOldLayout(frozen)
   const {row, by, scores, actions} = reported
   return shippedBody({
     kind: assessmentMatter,
@@ -79,25 +101,29 @@ export function assessmentBody(reported: Reported) {
     required: {
       ผลการประเมิน: [
         ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
-        {kind: 'facts', rows: factsOf(reported)},
+        {kind: 'facts', rows: factsOf(reported, isOldLayout)},
         ...lines(row.summary),
-        ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores) : []),
+        ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores, isOldLayout) : []),
         ...gapsOf(by, scores),
         ...listedRecommendations(actions),
         ...planOf(
           planHeading,
           actions.filter(({sameAsId}) => sameAsId === null),
         ),
-        ...planOf(earlierHeading, reported.earlier),
+        ...(isOldLayout ? planOf(earlierHeading, reported.earlier) : listEarlierRecommendations(reported.earlier)),
       ],
     },
     optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
   })
 }
 
-const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[]): DocumentBlock[] => [
-  heading('คะแนนรายมาตรฐาน'),
-  {kind: 'table', head: [cell('รหัส'), cell('มาตรฐาน'), figure('คะแนน')], rows: standardRows(by, scores)},
+const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[], isOldLayout: boolean): DocumentBlock[] => [
+  heading(scoreHeading),
+  {
+    kind: 'table',
+    head: [cell('รหัส'), cell('มาตรฐาน'), figure(isOldLayout ? oldScoreLabel : `คะแนน (เต็ม ${highestOf(by.scale)})`)],
+    rows: standardRows(by, scores),
+  },
 ]
 
 /** Only the last day is known of an assessment that was entered afterwards: its first is that of the typing, or its due day. */
@@ -120,7 +146,7 @@ function assessorsOf({row, scores, team}: Reported) {
     }))
 }
 
-function factsOf(reported: Reported) {
+function factsOf(reported: Reported, isOldLayout: boolean) {
   const {row, by, scores} = reported
   const result = concluded(scores, by.scale)
   const verdict = statedVerdict(row, scores)
@@ -130,7 +156,7 @@ function factsOf(reported: Reported) {
     ...assessorsOf(reported),
     {label: periodLabel, value: isFromReport(row) ? day(row.completedOn) : periodOf(row)},
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
-    ...(row.verdictByName ? [{label: 'ผู้ลงนามสรุปผลในระบบ', value: row.verdictByName}] : []),
+    ...(row.verdictByName ? [{label: isOldLayout ? oldSignerLabel : 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]
 }
 
@@ -176,7 +202,7 @@ const planOf = (title: string, actions: readonly ImprovementActionTable[]): Docu
         heading(title),
         {
           kind: 'table',
-          head: [cell('รหัส'), cell('สิ่งที่จะทำ'), cell('ผู้รับผิดชอบ'), cell('กำหนดเสร็จ')],
+          head: ['รหัส', ...planColumns].map(cell),
           rows: actions.map(({practice, remedy, ownerName, dueOn}) => [
             cell(practice || '-'),
             cell(remedy),
@@ -185,3 +211,17 @@ const planOf = (title: string, actions: readonly ImprovementActionTable[]): Docu
           ]),
         },
       ]
+
+function listEarlierRecommendations(actions: readonly EarlierAction[]): DocumentBlock[] {
+  const rows = actions.map(({kind, fiscalYear, practice, recommendation, remedy, ownerName, dueOn}) =>
+    [
+      `${assessorText({kind})} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
+      `${practice} ${recommendation ?? remedy}`.trim(),
+      remedy === recommendation ? 'ดำเนินการตามข้อเสนอแนะ' : remedy,
+      ownerName ?? '-',
+      day(dueOn),
+    ].map(cell),
+  )
+  const head = ['ที่มา', 'ข้อเสนอแนะ', ...planColumns].map(cell)
+  return rows.length === 0 ? [] : [heading(earlierHeading), {kind: 'table', head, rows}]
+}

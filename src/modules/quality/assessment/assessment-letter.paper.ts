@@ -1,10 +1,19 @@
 // The content of an assessment's report, and the letter that sends it to the Department.
+
 import type {Reader} from '#core'
+import type {Message} from '#lib'
 import {type DocumentBody, holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
-import {assessmentBody, assessmentTitle, assessorText, removeUnstatedVerdict} from './assessment-document.ts'
+import {
+  assessmentBody,
+  assessmentTitle,
+  assessorText,
+  countUnplannedRows,
+  removeUnstatedVerdict,
+} from './assessment-document.ts'
+import {letterKind, readReference} from './previous-letter.ts'
 import {reportedOf} from './read-report.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -18,8 +27,8 @@ const shipped = `
 
 /** The letter that sends the results to the Department after the governor has seen them. */
 export const assessmentLetter: DocumentTemplate = {
-  name: 'quality-assessment-letter',
-  view: 'audit/letter',
+  name: letterKind,
+  view: 'quality/assessment/letter',
   async draw(deps, db, id) {
     const row = await assessmentById(db, id)
     const content = row?.state === 'reported' ? await contentNow(db, row) : null
@@ -30,7 +39,7 @@ export const assessmentLetter: DocumentTemplate = {
     const results = content.document.blocks.filter((block) => block.kind !== 'text' || !block.text.startsWith('จึงเรียน'))
     const wasSentByEarlierVersion = row.sentOn !== null && row.conclusion !== null
     const {document, wording} = shippedBody({
-      kind: 'quality-assessment-letter',
+      kind: letterKind,
       unitId: row.unitId,
       shipped,
       required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeUnstatedVerdict(results, row)},
@@ -42,6 +51,7 @@ export const assessmentLetter: DocumentTemplate = {
     const model = {
       ...sheet,
       date: row.sentOn && sheet.date,
+      refers: await readReference(db, row, names.office),
       signerName,
       signer: postOf('governor', names),
       responsibleUnit: names.unit,
@@ -54,7 +64,7 @@ export const assessmentLetter: DocumentTemplate = {
     const record = {subject: assessmentSubject, subjectId: id, unitId}
     return {record, href: `${assessmentPath(id)}/letter`, stage: sentOn === null ? 'draft' : 'frozen'}
   },
-  unkept: unarchivedIn('quality-assessment-letter', 'qualityAssessment', 'sentOn'),
+  unkept: unarchivedIn(letterKind, 'qualityAssessment', 'sentOn'),
 }
 
 /** The report as it was proposed, or else as it would be proposed today; null until it is completed. */
@@ -63,4 +73,11 @@ export async function contentNow(db: Reader, row: QualityAssessmentTable | undef
   const proposed = row.document ? (JSON.parse(row.document) as DocumentBody) : null
   const body = proposed ? {document: proposed} : assessmentBody(await reportedOf(db, row))
   return {unitId: row.unitId, title: assessmentTitle(row), ...body}
+}
+
+/** Warns a signer of gaps in the plan as it is printed. Planning after the proposal does not change the printed plan. */
+export async function readPlanWarnings(db: Reader, id: string): Promise<Message[]> {
+  const content = await contentNow(db, await assessmentById(db, id))
+  const count = content ? countUnplannedRows(content.document) : 0
+  return count === 0 ? [] : [{key: 'assessment.report.unplanned', values: {count}}]
 }

@@ -73,7 +73,7 @@ export const amendmentWithdrawal = assessments.withdrawal({
     const noted = (await decisionsOf(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isBeforeReport(row)) throw conflict('assessment.problem.state')
     const reported = await reportedOf(tx.db, row)
-    const document = await inOfficeWording(tx.db, assessmentBody(reported), row.id, noted.id)
+    const document = await inOfficeWording(tx.db, assessmentBody(reported, contentOf(noted)), row.id, noted.id)
     if (!isDeepStrictEqual(findingsIn(document, row), findingsIn(contentOf(noted), row)))
       throw conflict('assessment.problem.differsFromNoted')
     await withdrawReturned(tx, assessmentSubject, row.id)

@@ -36,6 +36,7 @@ import {
 import {aboveAssessments, assessmentBadge, assessmentName} from './assessment-text.page.ts'
 import {lacksOf, practiceGroups, remarksOf} from './practice-rows.page.ts'
 import {concluded, lackForDraft} from './practice-score.ts'
+import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
 
@@ -72,6 +73,7 @@ export type AssessmentRead = {
   followUps: readonly ImprovementFollowUpTable[] | null
   /** The edition by which the unit is assessed today. */
   inUse: Edition
+  previousLetter: PreviousLetter | null
   files: ShownFile[]
   /** Improvements that earlier plans left open. */
   earlier: readonly ImprovementActionTable[]
@@ -98,7 +100,7 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
     lacks: may('score') && (!isCompleted(row) || isBeingAmended(row)) ? lacksOf(read, t) : null,
     remarks: remarksOf(read, may('answer'), t),
     result: resultOf(read, reader),
-    facts: factsOf(row, by, scores, reader),
+    facts: factsOf(read, reader),
     groups: practiceGroups({row, by, scores}, {lang, t}),
     steps:
       steps &&
@@ -241,12 +243,7 @@ function resultOf({row, by, scores, isScaleChecked}: AssessmentRead, {t}: PageRe
   }
 }
 
-function factsOf(
-  row: QualityAssessmentTable,
-  by: Edition,
-  scores: readonly PracticeScoreTable[],
-  {lang, t}: PageReader,
-) {
+function factsOf({row, by, scores, previousLetter: previous}: AssessmentRead, {lang, t}: PageReader) {
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return [
     fact(t('assessment.fact.edition'), by.name[lang]),
@@ -271,6 +268,9 @@ function factsOf(
           fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),
           fact(t('assessment.fact.reportedOn'), day(row.reportedOn)),
         ]
+      : []),
+    ...(previous
+      ? [fact(t('assessment.report.previousLetter'), day(previous.day), {note: previous.number, href: previous.href})]
       : []),
     ...(row.sentOn ? [fact(t('assessment.fact.sentOn'), day(row.sentOn), {note: row.sentLetter})] : []),
   ]

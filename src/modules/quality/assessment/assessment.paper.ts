@@ -1,12 +1,12 @@
 // The report of an assessment on its way to the governor.
 
-import type {Reader} from '#core'
+import {type Reader, translator} from '#core'
 import {auditUnitNames, inOfficeWording, memorandum, throughDeputy, toGovernor} from '#modules/audit'
 import {type ApprovalKind, type ApprovalRequest, changedLines, decisionsOf} from '#services/approvals'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentMatter, assessmentPath, assessmentSubject} from './assessment.ts'
 import {assessmentBody} from './assessment-document.ts'
-import {contentNow} from './assessment-letter.paper.ts'
+import {contentNow, readPlanWarnings} from './assessment-letter.paper.ts'
 import {assessmentEnded, proposeAssessment, reopenReport} from './assessment-report.actions.ts'
 import {reportedOf} from './read-report.ts'
 import {scaleCaveat} from './scale-caveat.ts'
@@ -33,10 +33,12 @@ export const assessmentApproval: ApprovalKind = {
     const row = await assessmentById(db, subjectId)
     if (!row) return []
     const [request] = await decisionsOf(db, assessmentSubject, subjectId)
-    const body = assessmentBody(await reportedOf(db, row))
+    const body = assessmentBody(await reportedOf(db, row), document)
     return changedLines(document, await inOfficeWording(db, body, subjectId, request?.id))
   },
   earliestDay: async (db, id) => (await assessmentById(db, id))?.completedOn,
+  warnings: async ({db}, id, lang) =>
+    (await readPlanWarnings(db, id)).map(({key, values}) => translator(lang)(key, values)),
   doubt: scaleCaveat,
   printed: assessmentSheet,
   requireAuthor: assessmentSheet.requireAuthor,

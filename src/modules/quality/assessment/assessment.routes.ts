@@ -41,6 +41,7 @@ import {type Comparison, compared, comparisonPage, comparisons} from './comparis
 import {externalKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {concluded} from './practice-score.ts'
+import {findPreviousLetter} from './previous-letter.ts'
 import {isScaleChecked} from './scale-caveat.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {statedVerdict} from './verdict.ts'
@@ -188,9 +189,11 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const actions = isCompleted(row) ? await actionsOfAssessment(db, id) : null
   const today = deps.clock.today()
   const prepared = unitSide && !isSelf(row)
+  const inUse = await readEditionInUse(db, unitId, today)
   const details = {
     row,
-    by: edition(row.edition),
+    // The edition is only fixed when the assessors begin.
+    by: row.state === 'preparing' ? inUse : edition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
     isScaleChecked: await isScaleChecked(db),
     steps: prepared ? await stepsOfAssessment(db, id) : null,
@@ -200,7 +203,8 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     earlier: unitSide
       ? await withoutLeavers(db, await readEarlierActions(db, row, row.completedOn ?? today), today)
       : [],
-    inUse: await readEditionInUse(db, unitId, today),
+    inUse,
+    previousLetter: prepared ? await findPreviousLetter(db, row) : null,
     files: isFromReport(row) ? await filesFor(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
     papers: unitSide ? await approvalRefs(db, 'QualityAssessment', id) : [],
     panels: await panelsOf(deps, caller, {subject: 'QualityAssessment', id}, lang),

@@ -55,6 +55,8 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
     const theirs = edition(row.edition)
     return {row, theirs, standings: standingsOf(own), result: concluded(own, theirs.scale)}
   })
+  const haveSameScale = (one: number, other: number) =>
+    isDeepStrictEqual(columns[one]?.theirs.scale.levels, columns[other]?.theirs.scale.levels)
   return {
     ...pageHead(t('assessment.comparison.title'), ...aboveAssessments(t)),
     lead: t('assessment.comparison.lead'),
@@ -81,9 +83,10 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
         cells: averages.map((average, at) => ({
           column: columns[at] ? assessmentName(columns[at].row, lang, t) : '',
           text: average?.toFixed(1) ?? null,
-          change: isDeepStrictEqual(columns[at]?.theirs.scale.levels, columns[at - 1]?.theirs.scale.levels)
-            ? changeOf(averages, at)
-            : null,
+          change: formatChange(
+            averages.findLast((earlier, index) => index < at && earlier !== null && haveSameScale(index, at)) ?? null,
+            average,
+          ),
         })),
       }
     }),
@@ -91,12 +94,10 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
   }
 }
 
-/** The change since the assessment before, as a sign that is readable without colour. */
-function changeOf(averages: readonly (number | null)[], at: number): string | null {
-  const before = at > 0 ? averages[at - 1] : null
-  const now = averages[at]
-  if (before === null || before === undefined || now === null || now === undefined) return null
-  const by = now - before
-  if (Math.abs(by) < 0.05) return null
+/** Formats the difference between two averages as they are shown, with a sign that is readable without colour. */
+function formatChange(before: number | null, now: number | null): string | null {
+  if (before === null || now === null) return null
+  const by = Number(now.toFixed(1)) - Number(before.toFixed(1))
+  if (by === 0) return null
   return `${by > 0 ? '▲' : '▼'} ${Math.abs(by).toFixed(1)}`
 }

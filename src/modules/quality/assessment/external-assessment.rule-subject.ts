@@ -2,7 +2,7 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject, Term} from '#core/rules'
 import {assessorsById, tieRecords} from '../assessor/assessor.store.ts'
 import {selectionsOf} from '../assessor/selection.store.ts'
-import {type Chosen, isAuthor, teamFacts} from '../assessor/selection.ts'
+import {type Chosen, listAuthors, teamFacts} from '../assessor/selection.ts'
 import {tiesOf} from '../assessor/tie.ts'
 import {externalAssessmentForm} from '../resolving-forms.ts'
 import {edition} from '../standard/standard.ts'
@@ -57,10 +57,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
     const ids = rows.map(({id}) => id)
     const rated = await standardsRated(db, ids)
     const completed = new Map(rows.map(({id, completedOn}) => [id, completedOn]))
-    // Ending an assessor's part after the completion does not change who made the assessment.
-    const selections = (await selectionsOf(db, ids)).filter((part) =>
-      isAuthor(part, completed.get(part.assessmentId) ?? null),
-    )
+    const selections = await selectionsOf(db, ids)
     const assessors = await assessorsById(db, [...new Set(selections.map(({assessorId}) => assessorId))])
     const teams = new Map<string, Chosen[]>()
     for (const [unitId, own] of Map.groupBy(assessors, (each) => each.unitId)) {
@@ -85,7 +82,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       facts: {
         completedOn: row.completedOn,
         ...(row.assessorsConfirmed ? {assessorsIndependent: true, assessorsQualified: true} : {}),
-        ...teamFacts(row.kind, teams.get(row.id) ?? []),
+        ...teamFacts(row.kind, listAuthors(row, teams.get(row.id) ?? [])),
         standardsInForce: edition(row.edition).standards.length,
         ...resultFacts(row, rated.get(row.id)),
       },

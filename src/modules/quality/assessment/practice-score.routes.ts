@@ -5,7 +5,7 @@ import {filesForMany} from '#services/files'
 import type {Day} from '#thai'
 import {type Ctx, field, formGroup, panelsOf, type Routes, readerOf, rowField, show, translatorFor} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {standingActions} from '../improvement/improvement.store.ts'
+import {readEarlierActions} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
 import {addedTo, shownEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Standard} from '../standard/standard.ts'
@@ -186,7 +186,7 @@ async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticeRead> {
   const unitSide = isOfUnit(ctx, row)
   const others = await assessmentsBefore(ctx, deps, row)
   const scores = await scoresOfAssessments(db, idsOf(others.slice(0, mostBefore)))
-  const earlier = unitSide && !isCompleted(row) ? await standingActions(db, row.unitId) : []
+  const earlier = unitSide && !isCompleted(row) ? await readEarlierActions(db, row, deps.clock.today()) : []
   return {
     row,
     by,
@@ -196,7 +196,7 @@ async function readPractice(ctx: Ctx, deps: Deps): Promise<PracticeRead> {
       const theirs = scores.find(({assessmentId, practice}) => assessmentId === each.id && practice === code)
       return theirs ? [{row: each, score: theirs}] : []
     }),
-    earlier: earlier.filter(({practice, assessmentId}) => practice === code && assessmentId !== row.id),
+    earlier: earlier.filter(({practice}) => practice === code),
     shown: await readShown(deps, row, standard, translatorFor(ctx)),
     panels: await panelsOf(deps, ctx.state.caller, {subject: practiceSubject, id: score.id}, ctx.state.lang),
   }

@@ -91,6 +91,7 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
         ...row,
         ...recommendationValues(actions),
         assessorNames: row.assessorNames ?? authors.join('\n'),
+        edition: row.state === 'preparing' ? null : row.edition,
         year: row.completedOn && fiscalYearOf(row.completedOn) === row.fiscalYear ? null : row.fiscalYear,
         improvementPlanOn: hasOwnPlanDate ? row.improvementPlanOn : null,
       }

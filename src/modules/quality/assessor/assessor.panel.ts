@@ -6,10 +6,10 @@ import {assessmentSubject, isFromReport, selfKind} from '../assessment/assessmen
 import {noteSubject, notesPath} from '../note/assessor-note.ts'
 import {sampledFor} from '../sample/engagement-sample.store.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
-import {assessorSubject, teamPath} from './assessor.ts'
+import {assessorSubject, linesOf, teamPath} from './assessor.ts'
 import {seesFieldwork} from './reach.ts'
 import {readTeam} from './read-team.ts'
-import {isAuthor} from './selection.ts'
+import {listAuthors} from './selection.ts'
 
 export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {subject, id}, lang) => {
   if (subject !== assessmentSubject) return []
@@ -19,14 +19,13 @@ export const assessorPanels: PanelsFor = async ({db, clock}, {ability, actor}, {
   const t = translator(lang)
   const today = clock.today()
   const knowsTeam = canSome(ability, 'read', assessorSubject)
-  const team = knowsTeam
-    ? (await readTeam(db, assessment, today)).filter(({part}) => isAuthor(part, assessment.completedOn))
-    : []
+  const team = knowsTeam ? listAuthors(assessment, await readTeam(db, assessment, today)) : []
+  const count = isFromReport(assessment) ? linesOf(assessment.assessorNames).length : team.length
   const sampled = (await sampledFor(db, [id])).get(id)?.length ?? 0
   const linkFact = (key: string, href: string, note: string | null) =>
     fact(t(`assessor.panel.${key}`), note ?? t('assessor.panel.open'), {href})
   const facts = [
-    ...(knowsTeam ? [linkFact('team', teamPath(id), t('assessor.panel.teamNote', {count: team.length}))] : []),
+    ...(knowsTeam ? [linkFact('team', teamPath(id), t('assessor.panel.teamNote', {count}))] : []),
     linkFact('sample', samplePath(id), t('assessor.panel.sampleNote', {count: sampled})),
     ...(can(ability, 'write', noteSubject, {assessmentId: id, accountId: actor.accountId})
       ? [linkFact('notes', notesPath(id), null)]

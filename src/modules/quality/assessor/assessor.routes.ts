@@ -33,6 +33,7 @@ import {assessors, tiesOn, visibleAssessors} from './assessor.store.ts'
 import {assessorPath, assessorSubject, assessorsPath, qualificationsOf, stateOf, teamPath} from './assessor.ts'
 import {aboveAssessors, qualificationLabels, selectionBadge, standingBadge, tieItems} from './assessor-text.page.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
+import {isOmittedFromReport} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
 
@@ -108,7 +109,7 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
       return {
         href: teamPath(part.assessmentId),
         assessment: assessmentName(assessment, lang, t),
-        role: t(`assessor.role.${part.role}`),
+        role: t(isOmittedFromReport(assessment, row) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
         fromDay: part.fromDay,
         toDay: part.toDay,
         badge: selectionBadge(stateOf(part, today), t),

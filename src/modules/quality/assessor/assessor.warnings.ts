@@ -4,7 +4,7 @@ import {assessmentById} from '../assessment/assessment.store.ts'
 import {assessmentSubject, selfKind} from '../assessment/assessment.ts'
 import {assessorSubject} from './assessor.ts'
 import {readTeam} from './read-team.ts'
-import {isAuthor} from './selection.ts'
+import {listAuthors} from './selection.ts'
 
 /** Warns the signer of a report that an assessor is not independent. The warning names neither the assessor nor the tie. */
 export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
@@ -20,6 +20,6 @@ export const assessorWarnings: NonNullable<Module['recordWarnings']> = async (
   if (!readsRequest && !canSome(ability, 'read', assessorSubject)) return []
   const today = clock.today()
   const team = await readTeam(db, assessment, today)
-  const isTied = team.some(({part, ties}) => ties.length > 0 && isAuthor(part, assessment.completedOn))
+  const isTied = listAuthors(assessment, team).some(({ties}) => ties.length > 0)
   return isTied ? [{text: translator(lang)('assessor.panel.tied'), isSecret: false}] : []
 }

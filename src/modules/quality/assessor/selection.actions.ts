@@ -14,7 +14,7 @@ import type {Selection} from './assessor.actions.ts'
 import {assessors, assessorsById, tiesOn} from './assessor.store.ts'
 import {mostMonths, stateOf} from './assessor.ts'
 import {accountOfAssessor, deleteSelections, selections, selectionsOf, selectionsOfAssessor} from './selection.store.ts'
-import {isAuthor, obstaclesOf} from './selection.ts'
+import {isAuthor, isOmittedFromReport, obstaclesOf} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 /** The role that lets an account see one assessment. */
@@ -36,7 +36,12 @@ async function assessmentToStaff(tx: Tx, id: string): Promise<QualityAssessmentT
  * sample between two days. @throws Refusal invalid at the fields concerned: he has ties to the office, lacks a
  * qualification or is chosen already, or there is no such account
  */
-export async function selectAssessor(tx: Tx, id: string, input: Selection): Promise<void> {
+export async function selectAssessor(
+  tx: Tx,
+  id: string,
+  input: Selection,
+  {mayReuseDeclaration = false} = {},
+): Promise<void> {
   const assessment = await assessmentToStaff(tx, id)
   if (isCompleted(assessment)) throw conflict('assessor.problem.completed')
   const assessor = await assessors.one(tx.db, tx.ability, input.assessorId)
@@ -45,7 +50,7 @@ export async function selectAssessor(tx: Tx, id: string, input: Selection): Prom
   const declaredOn = input.declaredOn ?? assessor.declaredOn
   const problems = [
     ...(await problemsWith(tx, assessment, {...assessor, declaredOn}, input)),
-    ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn})),
+    ...(await validateDeclaration(tx, {...input, assessmentId: id, declaredOn}, mayReuseDeclaration)),
     ...account.problems,
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -132,13 +137,14 @@ async function validateDeclaration(
     fromDay,
     declaredOn,
   }: Pick<AssessmentAssessorTable, 'assessmentId' | 'assessorId' | 'fromDay' | 'declaredOn'>,
+  mayReuse = false,
 ): Promise<Problem[]> {
   if (declaredOn === null) return []
   if (declaredOn > tx.today) return [problemAt('declaredOn', 'assessor.problem.notYet')]
   const isUsed = (await selectionsOfAssessor(tx.db, assessorId)).some(
     (part) => part.assessmentId !== assessmentId && part.declaredOn === declaredOn,
   )
-  return isUsed || declaredOn < addYears(fromDay, -1)
+  return (isUsed && !mayReuse) || declaredOn < addYears(fromDay, -1)
     ? [problemAt('declaredOn', 'assessor.problem.oldDeclaration', {day: declaredOn})]
     : []
 }
@@ -178,11 +184,12 @@ export const accessRenewal = selections.correction({
 export const selectionWithdrawal = selections.withdrawal({
   parent: assessmentToStaff,
   async apply(tx, part, {reason}: Reasoned, {parent: assessment}) {
-    if (!isBeforeReport(assessment) && isAuthor(part, assessment.completedOn))
+    const [assessor] = await assessorsById(tx.db, [part.assessorId])
+    const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
+    if (!isBeforeReport(assessment) && !isOmitted && isAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
     // once this part is over, the account may be open for a later one
     if (['on', 'to-come'].includes(stateOf(part, tx.today))) await closeAccount(tx, part, reason)
-    const [assessor] = await assessorsById(tx.db, [part.assessorId])
     const before = {assessor: assessor?.name, office: assessor?.office}
     await selections.remove(tx, part, 'assessor-withdrawn', {before, reason})
   },

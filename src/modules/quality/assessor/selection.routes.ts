@@ -20,7 +20,7 @@ import {aboveAssessment} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {selectionFields} from './assessor.actions.ts'
 import {tiesOn, visibleAssessors} from './assessor.store.ts'
-import {assessorPath, assessorSubject, assessorsPath, stateOf, teamPath} from './assessor.ts'
+import {assessorPath, assessorSubject, assessorsPath, linesOf, stateOf, teamPath} from './assessor.ts'
 import {qualificationLabels, selectionBadge, standingBadge} from './assessor-text.page.ts'
 import {viewSubject} from './assessor-viewing.ts'
 import {externalAssessmentOf, requireUncompleted} from './external-assessment-of.ts'
@@ -32,7 +32,7 @@ import {
   selectAssessor,
   selectionWithdrawal,
 } from './selection.actions.ts'
-import {type Chosen, isAuthor, obstaclesOf} from './selection.ts'
+import {type Chosen, isAuthor, isOmittedFromReport, listAuthors, obstaclesOf} from './selection.ts'
 
 type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly Chosen[]}
 
@@ -46,6 +46,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
     add: canEdit && !isCompleted(assessment) ? `${path}/new` : null,
     notices: tiedInMidCourse({assessment, chosen}, canEdit, reader),
+    namesInReport: linesOf(assessment.assessorNames),
     members: chosen.map(({part, assessor, ties}) => {
       const state = stateOf(part, today)
       return {
@@ -53,7 +54,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
         href: assessorPath(assessor.id),
         name: assessor.name,
         office: assessor.office,
-        role: t(`assessor.role.${part.role}`),
+        role: t(isOmittedFromReport(assessment, assessor) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
         qualifications: qualificationLabels(assessor, t),
         reason: part.reason,
         fromDay: part.fromDay,
@@ -78,7 +79,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
 
 /** What was found about assessors who turned out to have ties after they were chosen, and what to do about it. */
 function tiedInMidCourse({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
-  return chosen
+  return listAuthors(assessment, chosen)
     .filter(({part, ties}) => ties.length > 0 && stateOf(part, today) !== 'ended')
     .map(({part, assessor, ties}) => ({
       tone: 'attention',
@@ -130,7 +131,9 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
-    run: (tx, {id}, input) => selectAssessor(tx, id, input),
+    // A program that does not know the field cannot state a second declaration.
+    run: (tx, {id}, input, {ctx}) =>
+      selectAssessor(tx, id, input, {mayReuseDeclaration: ctx.state.body.declaredOn === undefined}),
     flash: 'assessor.said.selected',
   })
   async function loadPart(ctx: Ctx) {

@@ -1,6 +1,8 @@
 // Whether those chosen for an assessment may assess: they need the qualifications and no ties to the office.
+
 import type {Message} from '#lib'
 import {externalKind} from '../assessment/external-kind.ts'
+import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type Qualification, qualificationsOf} from './assessor.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 import type {Tie} from './tie.ts'
@@ -25,6 +27,20 @@ export type Chosen = {part: AssessmentAssessorTable; assessor: AssessorTable; ti
 /** Whether the report names an assessor. Only one who left before the conclusion is no author. */
 export const isAuthor = ({endedOn, staysAuthor}: AssessmentAssessorTable, completedOn: string | null): boolean =>
   endedOn === null || staysAuthor === 1 || (completedOn !== null && endedOn > completedOn)
+
+/** Whether a received report completed the assessment without naming this assessor. Titles and spaces are ignored. */
+export function isOmittedFromReport(
+  {assessorNames}: QualityAssessmentTable,
+  {name}: Pick<AssessorTable, 'name'>,
+): boolean {
+  const bareName = name.replace(/\s/g, '').replace(/^(นางสาว|นาง|นาย|([^.]{1,4}\.)+)/, '')
+  return assessorNames !== null && !assessorNames.replace(/\s/g, '').includes(bareName)
+}
+
+export const listAuthors = (assessment: QualityAssessmentTable, team: readonly Chosen[]): Chosen[] =>
+  team.filter(
+    ({part, assessor}) => isAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
+  )
 
 /** The facts for the rules of law; none until somebody has been chosen. */
 export function teamFacts(kind: string, team: readonly Chosen[]) {

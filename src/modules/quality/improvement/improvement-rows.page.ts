@@ -1,7 +1,8 @@
 import {formatDay} from '#thai'
 import type {PageReader} from '#web'
+import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {improvementPath, isLate, isPlanned} from './improvement.ts'
-import type {ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
+import type {EarlierAction, ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
 
@@ -17,7 +18,7 @@ export const actionBadge = (row: ImprovementActionTable, {today, t}: Pick<PageRe
 
 /** `followUps` are shown in the rows for an external assessor, who cannot open the page of an improvement. */
 export const actionRows = (
-  rows: readonly ImprovementActionTable[],
+  rows: readonly (ImprovementActionTable | EarlierAction)[],
   reader: Pick<PageReader, 'lang' | 'today' | 't'>,
   followUps: readonly ImprovementFollowUpTable[] | null = null,
 ) =>
@@ -34,6 +35,8 @@ export const actionRows = (
     practice: row.practice,
     gap: row.gap,
     remedy: row.remedy,
+    recommendation: row.recommendation === row.remedy ? null : row.recommendation,
+    source: 'kind' in row ? assessmentName(row, reader.lang, reader.t) : null,
     owner: row.ownerName,
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, reader.lang, 'short'),
     badge: actionBadge(row, reader),

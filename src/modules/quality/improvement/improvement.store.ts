@@ -134,7 +134,7 @@ export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
     .selectFrom('improvementAction as item')
     .innerJoin('qualityAssessment as origin', 'origin.id', 'item.assessmentId')
     .selectAll('item')
-    .select('origin.fiscalYear')
+    .select(['origin.kind', 'origin.fiscalYear'])
     .where('item.unitId', '=', unitId)
     .where('origin.completedOn', '<=', day)
     .where((eb) =>

@@ -48,3 +48,6 @@ export type ImprovementFollowUpTable = Recorded & {
   onDay: string
   words: string
 }
+
+/** An improvement with the kind and year of the assessment that recommended it. */
+export type EarlierAction = ImprovementActionTable & {kind: string; fiscalYear: number}

@@ -1,0 +1,36 @@
+// The letter that sent a report to the Department before the report was amended.
+import type {Reader} from '#core'
+import {editionOf, editionsOf, lastModel, originalOf} from '#services/documents'
+import {formatDay} from '#thai'
+import {assessmentPath} from './assessment.ts'
+import type {QualityAssessmentTable} from './tables.ts'
+
+export const letterKind = 'quality-assessment-letter'
+
+export type PreviousLetter = {number: string | null; day: string; href: string; isLatest: boolean}
+
+/** Finds the last letter that was archived before the current report was proposed. Ids sort by their creation. */
+export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable): Promise<PreviousLetter | null> {
+  const {id, decisionId, state, sentOn} = row
+  if (decisionId === null || (state !== 'reported' && sentOn !== null)) return null
+  const editions = await editionsOf(db, letterKind, id)
+  const previous = editions.findLast((each) => each.id < decisionId)
+  if (!previous) return null
+  const {model} = await editionOf(db, letterKind, id, previous.edition)
+  const original = await originalOf(db, previous.id)
+  return {
+    number: original?.letter ?? (JSON.parse(model) as {letter: string | null}).letter,
+    day: original?.signedOn ?? previous.issuedOn,
+    href: `${assessmentPath(id)}/letter?edition=${previous.edition}`,
+    isLatest: previous === editions.at(-1),
+  }
+}
+
+/** Returns the text after อ้างถึง. A letter that has been sent keeps its reference, or its lack of a reference. */
+export async function readReference(db: Reader, row: QualityAssessmentTable, office: string): Promise<string | null> {
+  const previous = await findPreviousLetter(db, row)
+  if (!previous) return null
+  if (!previous.isLatest) return (await lastModel<{refers?: string | null}>(db, letterKind, row.id))?.refers ?? null
+  const number = previous.number ? ` ที่ ${previous.number}` : ''
+  return `หนังสือ${office}${number} ลงวันที่ ${formatDay(previous.day, 'th', 'long')}`
+}

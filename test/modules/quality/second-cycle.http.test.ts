@@ -1,0 +1,187 @@
+import test, {type ExecutionContext} from 'ava'
+import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.ts'
+import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
+import {cell, contentOf, figure, namesOf} from '#services/approvals'
+import {resend} from '../../support/audit/audit-corrections.ts'
+import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {idIn, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {upload} from '../../support/others.ts'
+import {conclude, score} from '../../support/quality/assessments.ts'
+import {assessedUnit, invited, selected} from '../../support/quality/assessors.ts'
+import {assessed, external, externals} from '../../support/quality/quality.ts'
+
+const assessments = '/audit/quality/assessments'
+const newReport = `${externals}/received-report`
+const report = {
+  kind: 'comptroller-general',
+  form: 'full',
+  assessorNames: 'นางสุภาวดี ศรีประเสริฐ',
+  completedOn: '30/6/2569',
+  verdict: 'เป็นไปตามมาตรฐาน',
+  'recommendation-1': 'งดเป็นเจ้าหน้าที่พัสดุ',
+}
+const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
+const propose = (t: ExecutionContext, chief: Staff, page: string) =>
+  send(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+
+async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
+  const plan = {remedy: 'ขอแก้คำสั่ง', ownerId: chief.caller.actor.officialId ?? '', dueOn: '30/6/2570'}
+  await resend(t, chief, `${(await read(chief, page)).actions[0].href}/plan`, plan)
+}
+
+test('the letter of an amended report refers to the sent letter, and a corrected number does not', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  const sendLetter = (sentLetter: string) => resend(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
+  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  await sendLetter('มห 0017/8')
+  await sendLetter('มห 0017/88')
+  t.notRegex(await readHtml(chief, `${page}/letter`), /อ้างถึง/)
+  await resend(t, chief, `${page}/revision`)
+  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  for (const path of [page, `${page}/letter`]) t.regex(await readHtml(chief, path), /letter\?edition(=|&#x3D;)2/)
+  for (const number of [null, 'มห 0017/9', 'มห 0017/99']) {
+    if (number) await sendLetter(number)
+    t.regex(await readHtml(chief, `${page}/letter`), /อ้างถึง.*หนังสือสำนักงานจังหวัด ที่ มห 0017\/88 ลงวันที่ 15 มกราคม 2570/)
+  }
+})
+
+test('a report names sources and the highest score, and its earlier layout is no difference', async (t) => {
+  const {chief, governor, assessor, assessment: page, deps} = await assessed(t)
+  const previous = await send(t, chief, newReport, report)
+  await planRemedy(t, chief, previous)
+  t.regex(await readHtml(assessor, previous), /ขอแก้คำสั่ง.*งดเป็นเจ้าหน้าที่พัสดุ/s)
+  t.regex((await read(chief, page)).earlier[0].source, /กรมบัญชีกลาง.*2569/)
+  await score(t, assessor, page, '4')
+  await send(t, assessor, `${page}/draft`, {version: '2'})
+  await send(t, chief, `${page}/answers`)
+  await conclude(t, assessor, page)
+  const path = await propose(t, chief, page)
+  t.regex(await readHtml(chief, `${page}/print`), /เต็ม 5.*ยังไม่ยุติ.*กรมบัญชีกลาง.*2569.*งดเป็นเจ้าหน้าที่พัสดุ.*ขอแก้คำสั่ง/s)
+
+  const request = await deps.db
+    .selectFrom('decision')
+    .selectAll()
+    .where('id', '=', idIn(path))
+    .executeTakeFirstOrThrow()
+  const document = contentOf({...request, content: request.content.replace('ผู้สรุปผลการประเมิน', 'ผู้ลงนามสรุปผลในระบบ')})
+  const [scores, earlier] = document.blocks.filter((block) => block.kind === 'table')
+  if (!scores || !earlier) return t.fail('the report has two tables')
+  scores.head[2] = figure('คะแนน')
+  earlier.head = ['รหัส', 'สิ่งที่จะทำ', 'ผู้รับผิดชอบ', 'กำหนดเสร็จ'].map(cell)
+  earlier.rows = earlier.rows.map((row) => [cell('-'), ...row.slice(2)])
+  const content = JSON.stringify(document)
+  const compare = () =>
+    assessmentApproval.drifted?.(deps, deps.db, {...request, document, names: namesOf(request)}, deps.clock.today())
+  t.deepEqual(await compare(), [])
+  scores.rows.pop()
+  t.is((await compare())?.length, 1)
+  await send(t, governor, `${path}/signature`, takenNote)
+  await resend(t, chief, `${page}/revision`)
+  await deps.db.updateTable('decision').set({content}).where('id', '=', request.id).execute()
+  await resend(t, chief, `${page}/revision/removal`)
+})
+
+test('signers are warned while the printed plan lacks an owner or a date', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const warning = /ยังไม่ระบุผู้รับผิดชอบหรือกำหนดเสร็จ 1 ข้อ/
+  const page = await send(t, chief, newReport, report)
+  const request = await propose(t, chief, page)
+  for (const path of [`${page}/print`, request, `${request}/print`]) t.regex(await readHtml(governor, path), warning)
+  await send(t, governor, `${request}/signature`, takenNote)
+  await planRemedy(t, chief, page)
+  t.regex(await readHtml(chief, `${page}/letter`), warning)
+  await resend(t, chief, `${page}/revision`)
+  t.notRegex(await readHtml(governor, await propose(t, chief, page)), warning)
+})
+
+test('a change is the difference of the shown figures, also across a received report', async (t) => {
+  const {chief} = await auditOffice(t)
+  await send(t, chief, newReport, report)
+  for (const year of ['2568', '2570']) {
+    const page = await send(t, chief, assessments, {year})
+    await score(t, chief, page, '5', {'1000.1': year === '2568' ? '3' : '4'})
+    await conclude(t, chief, page)
+  }
+  t.like((await read(chief, `${assessments}/comparison`)).items[0].cells, [
+    {text: '4.3', change: null},
+    {text: null, change: null},
+    {text: '4.7', change: '▲ 0.4'},
+  ])
+})
+
+test('a selected assessor counts for a received report only if the report names the assessor', async (t) => {
+  const {chief, assessment: page, deps} = await invited(t)
+  const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
+  const readRole = async () => (await read(chief, `${page}/assessors`)).members[0].role
+  const lead = await readRole()
+  await resend(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
+  t.regex(await readHtml(chief, `${page}/assessors`), /สุภาวดี/)
+  t.is(await readRole(), 'ไม่มีชื่อในรายงานที่ได้รับ')
+  t.like(await readFacts(), {assessorsIndependent: undefined})
+  await resend(t, chief, `${page}/received-report`, {assessorNames: 'น.ส. พิมพ์ใจ  รัตนากร นครพนม'})
+  t.is(await readRole(), lead)
+  t.like(await readFacts(), {assessorsIndependent: true})
+})
+
+test('an assessment in preparation follows the standards that the unit adopts', async (t) => {
+  const {chief} = await auditOffice(t)
+  const page = await send(t, chief, externals, external())
+  const readEdition = async () => (await read(chief, page)).facts[0]
+  const before = await readEdition()
+  await resend(t, chief, '/audit/quality/editions/global-2024', {usedFrom: '1/10/2569'})
+  const adopted = await readEdition()
+  t.notDeepEqual(adopted, before)
+  await resend(t, chief, `${page}/received-report`, {...report, completedOn: '15/1/2570'})
+  t.deepEqual(await readEdition(), adopted)
+})
+
+test('each correction of a report takes fifteen more recommendations, as the form says', async (t) => {
+  const {chief} = await auditOffice(t)
+  const rows = Object.fromEntries(Array.from({length: 15}, (_, index) => [`recommendation-${index + 1}`, 'ปรับปรุง']))
+  t.regex(await readHtml(chief, newReport), /15 ข้อ.*แก้ไขรายงานที่ได้รับ/)
+  const page = await send(t, chief, newReport, {...report, ...rows})
+  await resend(t, chief, `${page}/received-report`, rows)
+  t.is((await read(chief, page)).actions.length, 30)
+})
+
+test('a program that omits declaredOn is refused only for a stale declaration', async (t) => {
+  const {chief, register} = await assessedUnit(t)
+  const [recent, stale] = [await register(), await register({name: 'นายวิทยา แสงอรุณ', declaredOn: '5/1/2565'})]
+  for (const kind of ['ministry', 'comptroller-general']) {
+    const team = `${await send(t, chief, externals, external({kind}))}/assessors`
+    t.is((await chief.client.post(team, selected(stale))).status, 422)
+    t.is((await chief.client.post(team, selected(recent))).status, 303)
+  }
+})
+
+test('a later assessor opens the received report, but no working file or note of that assessment', async (t) => {
+  const {chief, outsider, assessment: page, sampled, staff, register, accountNameOf, deps} = await invited(t)
+  await send(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
+  const [note] = (await read(outsider, `${page}/notes`)).items
+  await upload(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
+  const {actions, files} = await read(chief, page)
+  const {action, form} = await read(chief, `${actions[0].href}/follow-ups/new`)
+  const progress = {outcome: 'progress', words: 'ร่างแล้ว', onDay: '15/1/2570', version: String(form.version)}
+  await upload(chief, action, progress, 'ร่าง.txt')
+  const working = await deps.db
+    .selectFrom('file')
+    .select('id')
+    .where('subjectId', '=', actions[0].id)
+    .executeTakeFirstOrThrow()
+  const name = 'นายวิทยา แสงอรุณ'
+  const later = await staff(null, name)
+  const next = await send(t, chief, externals, external({year: '2571'}))
+  await send(t, chief, `${next}/assessors`, selected(await register({name}), {accountName: await accountNameOf(later)}))
+  t.is((await later.client.get(files[0].href)).status, 200)
+  t.notRegex(await readHtml(later, page), /ข้อสงสัยส่วนตัว|ร่าง\.txt/)
+  const closed: [Staff, string][] = [
+    [chief, `/files/${working.id}`],
+    [outsider, `${page}/notes`],
+    [outsider, note.edit],
+    [outsider, `${page}/sample`],
+    [outsider, `/audit/engagements/${sampled[0]}`],
+  ]
+  for (const [owner, path] of closed)
+    t.deepEqual([(await owner.client.get(path)).status, (await later.client.get(path)).status], [200, 404], path)
+})
