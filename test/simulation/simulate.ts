@@ -10,7 +10,7 @@ import {sameFigures} from './checks/same-figures.ts'
 import {isBreached} from './model/law.ts'
 import {firstDay} from './office.ts'
 import {Play, type Script} from './play.ts'
-import {stories} from './stories/all.ts'
+import {playsAllStories} from './stories/all.ts'
 
 const allChecks = [papers, openMatters, formerPosts, amounts, sameFigures, duties, modelFigures, cachedAnswers]
 
@@ -20,7 +20,7 @@ const checksOfWholeOffice = [amounts, sameFigures]
 export async function simulate(options: Script & {everyNight: boolean; keepsGoing: boolean}): Promise<Play> {
   const play = new Play(options)
   const {office} = play
-  office.playsAllStories = Object.keys(stories).every((name) => options.storyNames.includes(name))
+  office.playsAllStories = playsAllStories(options.storyNames)
   const checks = allChecks
     .filter((check) => office.playsAllStories || !checksOfWholeOffice.includes(check))
     .map(({name, compares, begin}) => ({name, run: begin(office, play.addCheck(name, compares))}))

@@ -21,6 +21,12 @@ slow(onceOf(test))('an office lives through a year and its October, with and wit
     t.true(output.includes(event), event)
 })
 
+slow(onceOf(test))('a year that is typed weeks late has the same results and figures', async (t) => {
+  const {code, output} = await simulate('--seed', '4', '--years', '1', '--typed-late')
+  t.is(code, 0, output)
+  t.regex(output, /typing date: rules [1-9]\d*, figures [1-9]/)
+})
+
 onceOf(test)('a wrong use of the simulation ends with 2 and says how it is used', async (t) => {
   for (const wrong of ['--seed=3-1', '--years=0', '--quick']) {
     const {code, output} = await simulate(wrong)

@@ -4,7 +4,7 @@ import {diceFor} from './dice.ts'
 import {addDays, type Day} from './model/days.ts'
 import {firstDay, type Office} from './office.ts'
 import {Play, type Script} from './play.ts'
-import {stories} from './stories/all.ts'
+import {playsAllStories, stories} from './stories/all.ts'
 
 const minDelayDays = 14
 const maxDelayDays = 45
@@ -51,8 +51,12 @@ async function playOnPaper(script: Script, typingDayFor: (eventDay: Day) => Day)
   const figures = new Map<string, unknown>()
   if (play.failures.length === 0) {
     await advanceClock(addDays(play.days.at(-1) ?? firstDay, maxDelayDays + 1))
-    for (const [name, {read}] of office.figures)
-      await play.attempt(name, async () => void figures.set(name, await read()))
+    const compare = play.addCheck('model figures', [])
+    for (const [name, {read, expected}] of office.figures)
+      await play.attempt(name, async () => {
+        figures.set(name, await read())
+        compare('figures', name, figures.get(name), expected())
+      })
   }
   const results = await readResults(office)
   for (const error of office.program.errors) play.fail(error)
@@ -72,7 +76,7 @@ export async function compareTypingDates({seed, years, storyNames}: Script): Pro
   if (prompt.play.failures.length > 0) return prompt.play
 
   late.play.office.story = 'typing date'
-  const compare = late.play.addCheck('typing date', ['rules', 'figures'])
+  const compare = late.play.addCheck('typing date', playsAllStories(storyNames) ? ['rules', 'figures'] : ['rules'])
   for (const rule of new Set([...late.results.keys(), ...prompt.results.keys()])) {
     const [found, expected] = [late.results.get(rule), prompt.results.get(rule)]
     compare('rules', `${rule} typed late`, unmatchedLines(found, expected), unmatchedLines(expected, found))

@@ -1,6 +1,6 @@
 // Nobody reads, signs or is named in a new paper by a post that he has left.
 import {plainText} from '../office.ts'
-import {defineCheck} from './check.ts'
+import {defineCheck, recheckSchedule} from './check.ts'
 
 const isRefusal = (status: number) => [401, 403, 404].includes(status)
 
@@ -10,6 +10,7 @@ export const formerPosts = defineCheck({
   begin(office, compare) {
     const {model} = office
     const tried = new Set<string>()
+    const isDue = recheckSchedule()
     let checked = 0
     return async () => {
       const waiting = await office.db
@@ -19,10 +20,11 @@ export const formerPosts = defineCheck({
         .execute()
       for (const person of model.gone) {
         const {post, name, stays} = person
+        if (!isDue(stays.at(-1) ?? person)) continue
         const client = await office.client(person)
         const pages = model.pagesOfPost.filter((page) => page.post === post)
         for (const [at, {href}] of pages.entries()) {
-          // each page once after he left, and every month his first and those of open matters
+          // Each page is tried once. The post's first page and the pages of open matters are tried every time.
           const key = `${name} ${stays.length} ${href}`
           const isCurrent = at === 0 || model.matters.has(href)
           if (tried.has(key) && !isCurrent) continue

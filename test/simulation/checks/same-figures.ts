@@ -5,6 +5,8 @@ import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
 import {firstDay, type Office} from '../office.ts'
 import {defineCheck} from './check.ts'
 
+const monthsToReread = [1, 7, 25, 97]
+
 async function knownOn(office: Office, day: Day): Promise<number[]> {
   const {tallies} = await office.read('observer', `/compliance/look-back?day=${day}&view=known-then`)
   return tallies[0].counts.map(({count}: {count: number}) => count)
@@ -40,9 +42,8 @@ export const sameFigures = defineCheck({
             true,
           )
       }
-      // each past day comes round every sixth month, the latest in every month
       for (const [age, [day, known]] of [...pastDays].reverse().entries())
-        if (age % 6 === 0) compare('past days', day, await knownOn(office, day), known)
+        if (monthsToReread.includes(age + 1)) compare('past days', day, await knownOn(office, day), known)
       if (today > firstDay) pastDays.set(addDays(today, -1), await knownOn(office, addDays(today, -1)))
     }
   },

@@ -1,5 +1,6 @@
 // The figures of staff development and the classes of royal decorations, worked out from the stories' events.
 import {addDays, addMonths, type Day, dayIn} from './days.ts'
+import {isEmployedOn} from './employees.ts'
 import {salaryOn} from './law.ts'
 import {isHereOn, type Model, type Person, posts} from './records.ts'
 
@@ -15,7 +16,7 @@ export type DevelopmentYear = {
 }
 
 /** A year's report counts the staff of 30 September, which includes those who are gone from 1 October. */
-export function calculateReport({people}: Model, {year, courses, plans}: DevelopmentYear) {
+export function calculateReport({people, employees}: Model, {year, courses, plans}: DevelopmentYear) {
   const staff = people.filter((person) => isHereOn(person, dayIn(year, '09-30')))
   const totals = staff.map((person) =>
     [
@@ -24,7 +25,7 @@ export function calculateReport({people}: Model, {year, courses, plans}: Develop
     ].reduce((sum, {hours = 0}) => sum + hours, 0),
   )
   return {
-    staff: staff.length,
+    staff: staff.length + employees.filter((employee) => isEmployedOn(employee, dayIn(year, '09-30'))).length,
     developed: totals.filter((hours) => hours > 0).length,
     reached: totals.filter((hours) => hours >= targetHours).length,
     begun: plans.length,

@@ -80,6 +80,7 @@ export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leave
   rates: number[]
 }
 
+/** An order about an official. The contracts of government employees are in `Employee`. */
 export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: Day; href: string}
 
 /** A complaint against an official. Every story that opens one records it here, because the office publishes their number. */

@@ -60,3 +60,5 @@ export const stories: Record<string, Entry> = {
   employees: {story: employees},
   operating: {story: operating},
 }
+
+export const playsAllStories = (names: string[]): boolean => Object.keys(stories).every((name) => names.includes(name))

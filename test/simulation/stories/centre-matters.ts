@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import type {Dice} from '../dice.ts'
 import {centreDuties, type MatterEvents, type Status} from '../model/centre.ts'
 import {addDays, printed, typed} from '../model/days.ts'
+import type {Complaint} from '../model/records.ts'
 import {type Fields, type Office, type Steps, workDayAfter} from '../office.ts'
 import {take as takeDocketStep} from './complaint.ts'
 
@@ -121,16 +122,19 @@ export async function* joinTwoMatters(centre: Centre): Steps {
 /** HR gets the matter, finds that it is about a service, and sends it back. */
 export async function* handOverToHr(centre: Centre): Steps {
   const {office, dice} = centre
+  const complaint: Complaint = {category: 'duty', receivedOn: office.today}
   const matter = await receiveMatter(centre, 'เงินสงเคราะห์ล่าช้า', 'สวัสดิการ')
   await matter.notify('progress')
   yield workDayAfter(office.today, dice.between(1, 3))
   await matter.fill('handover', {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ', handedOn: office.typedToday})
   matter.enterStatus('with HR')
+  office.model.complaints.push(complaint)
   office.note('matter handed to HR')
   const docket = `/integrity/dockets/${await findNewestId(office, 'docket')}`
   yield workDayAfter(office.today, 3)
   await takeDocketStep(office, docket, 'screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
   await takeDocketStep(office, docket, 'sent-on', {to: 'ศูนย์ดำรงธรรม', words: 'โปรดช่วยเร่งรัด'})
+  complaint.finishedOn = office.today
   matter.enterStatus('working')
   await matter.triage()
   yield workDayAfter(office.today, dice.between(1, 4))

@@ -131,14 +131,15 @@ export const privacy: Story = async function* (office, dice, year) {
   const breaches: Breach[] = []
   yield dayIn(year, '11-20')
   await recordActivity(office, year)
-  office.figures.set(`privacy report of ${year}`, {
+  const report = {
     async read() {
       const [byKind = [], ofBreaches = []] = await readLiveTables(office, 'privacy-report', year)
       return [...byKind.map((cells) => cells.slice(1)), ...ofBreaches].map((cells) => cells.map(Number))
     },
     expected: () => [...countRequests(requests, office.today), Object.values(countBreaches(breaches))],
     isRunning: true,
-  })
+  }
+  office.figures.set(`privacy report of ${year}`, report)
   yield* answerRequest(office, dice, requests)
   for (const date of ['03-20', '07-20']) {
     yield dayIn(year, date)
@@ -150,6 +151,7 @@ export const privacy: Story = async function* (office, dice, year) {
   office.model.matters.set(hold, {title: reason, list: holdsPath, owners: () => ['secretary']})
   yield dayIn(year, '09-20')
   yield* answerRequest(office, dice, requests)
+  office.figures.set(`privacy report of ${year}`, {...report, isRunning: false})
   const releaseReason = 'สอบข้อเท็จจริงเสร็จแล้ว'
   await office.fill('secretary', `${hold}/release`, {releaseReason})
   office.model.matters.delete(hold)

@@ -7,7 +7,7 @@ import {filledForm} from '../../support/personnel/official-form.ts'
 import type {Dice} from '../dice.ts'
 import {type Day, dayIn, fiscalYearOf, typed} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {furtherRoles, type Person, type Post, posts} from '../model/records.ts'
+import {type Employee, furtherRoles, type Person, type Post, posts} from '../model/records.ts'
 import type {Fields, Office} from '../office.ts'
 
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
@@ -84,7 +84,7 @@ export async function confirmRoles(office: Office, second: Post): Promise<void> 
 /** Records an order of his department, and puts it in force. @returns its address */
 export async function recordOrder(
   office: Office,
-  person: Pick<Person, 'officialId'>,
+  person: Person | Employee,
   kind: string,
   from: Day,
   line: Fields = {},
@@ -98,7 +98,7 @@ export async function recordOrder(
   await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
   await office.post('officer', `${order}/enforcement`, {version: '1'})
   await office.program.jobs()
-  office.model.orders.push({person, kind, orderedOn, effectiveOn: from, href: order})
+  if ('post' in person) office.model.orders.push({person, kind, orderedOn, effectiveOn: from, href: order})
   return order
 }
 
