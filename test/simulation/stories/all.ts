@@ -3,6 +3,7 @@ import type {Story} from '../office.ts'
 import {agreements} from './agreements.ts'
 import {audit} from './audit.ts'
 import {centre} from './centre.ts'
+import {auditorDuties, charterAndIndependence} from './audit-unit.ts'
 import {complaint} from './complaint.ts'
 import {control} from './control.ts'
 import {decorations} from './decorations.ts'
@@ -18,6 +19,7 @@ import {annualReport, plan} from './plan.ts'
 import {pmqa} from './pmqa.ts'
 import {postChanges} from './post-changes.ts'
 import {privacy} from './privacy.ts'
+import {quality} from './quality.ts'
 import {riskPlan} from './risk-plan.ts'
 import {round} from './salary.ts'
 import {transfers} from './transfers.ts'
@@ -47,6 +49,10 @@ export const stories: Record<string, Entry> = {
   'winter audit': {story: audit('11-10', '12-10', '01-20')},
   'summer audit': {story: audit('06-10', '07-20', '09-01')},
   'annual report': {story: annualReport},
+  quality: {story: quality, spansYears: true},
+  charter: {story: charterAndIndependence, spansYears: true},
+  'chief auditor duties': {story: auditorDuties('chiefAuditor'), spansYears: true},
+  'auditor duties': {story: auditorDuties('auditor'), spansYears: true},
   development: {story: development},
   decorations: {story: decorations, spansYears: true},
   agreements: {story: agreements},
