@@ -51,6 +51,7 @@ quick(test)(
     await send(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
     t.is((await read(hr, path)).rows[1].unit, treasury, 'where he worked then')
     t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
+    t.regex((await read(hr, `${path}/results`)).lead, /ทีมงานที่ดี/, 'Today links straight to this form')
     const [mana = '', wira = ''] = await fields()
     const results = {cost: '18,500', [wira]: 'passed', [mana]: 'absent'}
     await sendNow(t, hr, `${path}/results`, results)

@@ -133,6 +133,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
         ...people.map(({id, certificate}) => [`certificate-${id}`, certificate]),
       ]),
     version: ({version}) => version,
+    lead: ({title}) => ({title}),
     page: (_, t) => ({verb: t('course.form.results.title')}),
     check: (input, {people}) => act.checkResults(input, people),
     run: (tx, {id}, input, {version}) => act.recordResults(tx, id, {...input, version}),
