@@ -9,6 +9,7 @@ import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {prepare} from '#app/prepare.ts'
 import {allRecorded, type Deps, openDatabase, readConfig} from '#core'
+import {saveCheckState} from '#modules/compliance/check.store.ts'
 import {makeBackup, restoreBackup} from '#services/backup'
 import {planNightNow, runJobs} from '#services/jobs'
 import {compareAnswers} from '../support/cached-answers.ts'
@@ -79,10 +80,20 @@ export class Installation {
     await runJobs(this.deps)
   }
 
+  async #cancelJob(kind: string): Promise<void> {
+    await this.deps.db.deleteFrom('job').where('kind', '=', kind).where('state', '<>', 'failed').execute()
+  }
+
   /** The forecast takes longer than all other jobs together, and only the monthly checks read it. */
   async night({withForecast = true} = {}): Promise<void> {
     await planNightNow(this.deps)
-    if (!withForecast) await this.deps.db.deleteFrom('job').where('kind', '=', 'compliance.forecast').execute()
+    // This job verifies the whole trail, so running it every night would cost the square of the years.
+    if (!this.deps.clock.today().endsWith('10-01')) await this.#cancelJob('trail.mail-seal')
+    if (!withForecast) {
+      await this.#cancelJob('compliance.forecast')
+      // A stored forecast would be renewed after every change, and then be replaced before any check has read it.
+      await saveCheckState(this.deps.db, {forecastOn: null, forecastUntil: null})
+    }
     await this.jobs()
   }
 }

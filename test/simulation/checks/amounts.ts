@@ -41,13 +41,16 @@ async function money(office: Office, compare: Compare<'sums owed'>) {
 }
 
 async function deadlines(office: Office, compare: Compare<'deadlines'>) {
-  const near = office.model.duties.filter(({doneOn, dueOn}) => !doneOn && dueOn <= addDays(office.today, 60))
+  const near = office.model.duties.filter(
+    ({doneOn, dueOn, startsOn = office.today}) =>
+      !doneOn && startsOn <= office.today && dueOn <= addDays(office.today, 60),
+  )
   for (const [reader, ofReader] of Map.groupBy(near, readerFor))
-  for (const [rule, duties] of Map.groupBy(ofReader, ({rule}) => rule)) {
-    const results = await office.items<Result>(reader, `/compliance/results?rule=${rule}`)
-    const days = results.map(({dueOn, nextOn}) => dueOn ?? nextOn)
-    for (const {dueOn} of duties) compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
-  }
+    for (const [rule, duties] of Map.groupBy(ofReader, ({rule}) => rule)) {
+      const results = await office.items<Result>(reader, `/compliance/results?rule=${rule}`)
+      const days = results.map(({dueOn, nextOn}) => dueOn ?? nextOn)
+      for (const {dueOn} of duties) compare('deadlines', rule, days.includes(dueOn) ? dueOn : days, dueOn)
+    }
 }
 
 export const amounts = defineCheck({

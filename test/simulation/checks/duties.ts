@@ -73,11 +73,11 @@ export const duties = defineCheck({
       await breaches(office, compare)
       if (office.playsAllStories) await otherBreaches(office, compare)
       // Damage to the trail stays, and every run ends on a 1 December, so one verification a year finds all damage.
-if (office.today.endsWith('12-01')) {
-      const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
-      compare('trails', 'against last year’s seal', {ok, problems}, {ok: true, problems: []})
-      lastSeal = readSeal(sealText(await sealTrail(deps)))
-}
+      if (office.today.endsWith('12-01')) {
+        const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
+        compare('trails', 'against last year’s seal', {ok, problems}, {ok: true, problems: []})
+        lastSeal = readSeal(sealText(await sealTrail(deps)))
+      }
       const failedJobs = await deps.db
         .selectFrom('job')
         .select(['kind', 'error'])

@@ -32,7 +32,10 @@ export const centreDuties = {
   notify: (receivedOn: Day) => shortDuty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
   refer: (receivedOn: Day) =>
     shortDuty('interior/matter-sent-on', workingDays(addDays(receivedOn, 1), addDays(receivedOn, 20))[2] ?? receivedOn),
-  answer: (sentOn: Day) => shortDuty('interior/agency-reports-in-15-days', addDays(sentOn, 7 + 15)),
+  answer: (sentOn: Day) => ({
+    ...shortDuty('interior/agency-reports-in-15-days', addDays(sentOn, 7 + 15)),
+    startsOn: addDays(sentOn, 7),
+  }),
   consumerNotices: (receivedOn: Day) => shortDuty('consumer-protection/consumer-told-four-things', receivedOn),
   mediation: (firstMeetingOn: Day) => duty('consumer-protection/mediation-in-90-days', addDays(firstMeetingOn, 90)),
   referDispute: (unsettledOn: Day) =>

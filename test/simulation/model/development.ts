@@ -39,7 +39,8 @@ export function calculateReport({people, employees}: Model, {year, courses, plan
 export function countPlanBasis({appraised}: Model, year: number): number {
   const lastYear = appraised.get(year - 1)
   if (!lastYear) return appraised.get(year)?.size ?? 0
-  return [...lastYear].filter((person) => isHereOn(person, dayIn(year, '10-01'))).length
+  const day = dayIn(year, '10-01')
+  return [...lastYear].filter((person) => ('post' in person ? isHereOn(person, day) : isEmployedOn(person, day))).length
 }
 
 /** From the lowest class to the highest. */

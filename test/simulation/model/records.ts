@@ -104,6 +104,8 @@ export type Matter = {title: string; list?: string; owners(): Post[]}
 export type Duty = {
   rule: string
   dueOn: Day
+  /** The first day of the period, if the duty is known earlier. Until then the duty is only in the forecast. */
+  startsOn?: Day
   doneOn?: Day
   /** The rule has a limit besides `dueOn`, such as an hour or an earlier step, and that limit was missed. */
   hasMissedOtherLimit?: boolean
@@ -120,7 +122,7 @@ export class Model {
   holders = new Map<Post, Person>()
   isMerged = false
   /** Those who were told the result of an appraisal, by its fiscal year. */
-  appraised = new Map<number, Set<Person>>()
+  appraised = new Map<number, Set<Person | Employee>>()
   auditsBegun = new Set<string>()
   plans = new PlanProgress()
   quality = new QualityRecords()

@@ -158,6 +158,7 @@ async function* raiseWages(office: Office, dice: Dice, staff: Employee[], year: 
   const scores = staff.map((employee) => ({employee, first: dice.between(60, 99), second: dice.between(60, 99)}))
   const rows = scores.map(({employee, first, second}) => `${employee.name},${first},${second}`)
   await office.post('hr', `${round}/scores`, {doneOn: office.typedToday}, tableFile(['ชื่อ-สกุล,ครั้งที่ 1,ครั้งที่ 2', ...rows]))
+  for (const employee of staff) model.appraised.getOrInsert(year, new Set()).add(employee)
 
   yield workDayAfter(office.today, dice.chance(0.2) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
