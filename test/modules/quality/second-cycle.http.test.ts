@@ -185,3 +185,11 @@ test('a later assessor opens the received report, but no working file or note of
   for (const [owner, path] of closed)
     t.deepEqual([(await owner.client.get(path)).status, (await later.client.get(path)).status], [200, 404], path)
 })
+
+test('the print of a report that was noted on paper says that it is not the signed report', async (t) => {
+  const {chief} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  t.notRegex(await readHtml(chief, `${page}/print`), /ไม่ใช่ฉบับที่ลงนาม/)
+  await resend(t, chief, `${page}/received-report`, {reportedOn: '10/7/2569'})
+  t.regex(await readHtml(chief, `${page}/print`), /10 กรกฎาคม.*2569.*ไม่ใช่ฉบับที่ลงนาม/)
+})

@@ -87,6 +87,7 @@ export const hrPlan: LivePage = async (context) => {
   })
   const ofPosts: Block = {
     heading: t('yearTold.plan.posts', {day: on}),
+    text: t('yearTold.plan.postsBasis'),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
   }
   const {departures} = await readStaffBalance(db, provinceId, fiscalYear, day)

@@ -249,7 +249,11 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
   const planWarnings = isUnsigned ? await readPlanWarnings(deps.db, row.id) : []
   const previous = kind === 'letter' && drafting ? await findPreviousLetter(deps.db, row) : null
   const warnings = isUnsigned ? await recordNotes(ctx, deps, assessmentSubject, row.id) : []
+  const notedOn = kind === 'print' && isReportedOnPaper(row) && row.reportedOn
   const since = [
+    ...(notedOn
+      ? [signerNote(t, {key: 'assessment.report.notedOnPaper', values: {day: notedOn}}, assessmentPath(row.id))]
+      : []),
     ...(text ? [{text, href: null, forSigner: text}] : []),
     ...warnings,
     ...planWarnings.map((message) => signerNote(t, message)),
