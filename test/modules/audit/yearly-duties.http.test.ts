@@ -124,7 +124,7 @@ test('an assessment is judged as of its completion: neither late typing nor remo
   await send(t, chief, `${assessment}/start`)
   await score(t, chief, assessment, '5')
   setToday(deps, '2027-05-15')
-  await formAt(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn: '2027-01-15'})
+  await formAt(t, owner, `${assessment}/conclusion`).send({verdict: 'ผ่าน', summary: 'ดี', completedOn: '2027-01-15'})
   t.deepEqual(await statesOf(deps, 'internal-auditors/improvement-plan-after-assessment'), ['met'])
   const part = await deps.db.selectFrom('assessmentAssessor').select('id').executeTakeFirstOrThrow()
   await formAt(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})

@@ -120,9 +120,10 @@ function which(now: Now, objections: Objection[]) {
     const by = now.accused.length > 1 ? ` (${now.accused.find(({id}) => id === step.accusedId)?.name})` : ''
     return {value: step.id, label: `${member?.name}${by}`}
   })
+  const likely = objections.length > 1 ? objections.filter(({state}) => state !== 'lapsed') : objections
   return ask.one(choices, {
     label: 'inquiry.objection.member',
-    first: choices.length === 1 ? (choices[0]?.value ?? '') : '',
+    first: likely.length === 1 ? (likely[0]?.step.id ?? '') : '',
   })
 }
 
