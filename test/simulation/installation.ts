@@ -92,7 +92,7 @@ export class Installation {
     if (!withForecast) {
       await this.#cancelJob('compliance.forecast')
       // A stored forecast would be renewed after every change, and then be replaced before any check has read it.
-      await saveCheckState(this.deps.db, {forecastOn: null, forecastUntil: null})
+      await this.deps.db.transaction().execute((db) => saveCheckState(db, {forecastOn: null, forecastUntil: null}))
     }
     await this.jobs()
   }

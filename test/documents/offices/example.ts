@@ -15,7 +15,27 @@ export async function exampleOffice(t: ExecutionContext): Promise<Office> {
   const nobody = await serve(t, deps)
   const clients = new Map<string, Client>()
   for (const {account} of demoPeople) clients.set(account, await signedIn(deps, nobody, account))
-  return {deps, clientFor: (reader) => clients.get(reader) ?? nobody, extras: await formsWithCodes(deps)}
+  return {
+    deps,
+    clientFor: (reader) => clients.get(reader) ?? nobody,
+    extras: [...(await formsWithCodes(deps)), ...(await decorationLists(deps))],
+  }
+}
+
+/** The decorations list shares its address with the development plan, which is that address's sample. */
+async function decorationLists({db}: Deps): Promise<Candidate[]> {
+  const lists = await db
+    .selectFrom('developmentDocument')
+    .select('id')
+    .where('matter', '=', 'decoration-list')
+    .execute()
+  const pattern = '/duties/development/documents/:id/print'
+  return lists.map(({id}) => ({
+    name: 'decoration-list',
+    pattern,
+    address: pattern.replace(':id', id),
+    reader: 'hr-head',
+  }))
 }
 
 /** Receipts and slips bear a code that is shown only once. */

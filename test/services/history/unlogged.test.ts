@@ -42,7 +42,6 @@ const untold: Reasons = {
   'is what the finding held before the step': 'followUp.wasReturned',
   'is logged as probationEvaluationNumber': 'probationEvaluation.number',
   'is told by their numbers': 'reportOrder.findingIds',
-  'is logged in the history of the recommendation that it names': 'improvementAction.sameAsId',
   'is told by his name': 'dutyItem.ownerId',
   'is told as those who attended': 'ethicsActivity.staff',
   'is told by its title': 'dutyEvidence.page ethicsActivity.plannedId',

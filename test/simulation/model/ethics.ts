@@ -1,4 +1,4 @@
-// The deadline and the figures of the yearly report on ethics (facts EC-02 and EC-03).
+// The deadline and the figures of the yearly report on ethics (fact EC-03).
 import {dayIn} from './days.ts'
 import type {Duty} from './records.ts'
 
