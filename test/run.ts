@@ -155,6 +155,7 @@ const mysqlPart = [
     (name) => `core/db/${name}`,
   ),
   'core/transaction',
+  'approvals/proposal-day',
   'backup/backup',
   'personnel/import-moves',
   'released-data',

@@ -15,6 +15,7 @@ export {batchRows, changeMany, insertMany, overwriteMany} from './db/cached-inse
 export {cachedQuery, cachedRows} from './db/cached-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
+  asciiParameter,
   byIndex,
   contains,
   isDatabaseUnavailable,

@@ -176,3 +176,6 @@ export const joinedInOrder = <Q extends {modifyFront(modifier: Expression<unknow
   db: Pick<Reader, 'getExecutor'>,
   query: Q,
 ): Q => (isServer(db) ? query.modifyFront(sql`straight_join`) : query)
+
+/** Returns the placeholder for a value in a union with an ASCII column, where MySQL refuses another character set. */
+export const asciiParameter = (db: Reader): string => (isServer(db) ? 'convert(? using ascii)' : '?')

@@ -1,5 +1,5 @@
 import {type Kysely, sql} from 'kysely'
-import {type Database, type Reader, rawQuery, type SqlCondition} from '#core'
+import {asciiParameter, type Database, type Reader, rawQuery, type SqlCondition} from '#core'
 import {idsOf} from '#lib'
 import type {Found} from './result.ts'
 import type {OfRecords} from './result-list.store.ts'
@@ -20,11 +20,12 @@ export async function visibleAmong<Result extends Pick<Found, 'subject' | 'subje
   results: Result[],
 ): Promise<Result[]> {
   const places = new Set<number>()
+  const key = asciiParameter(db)
   for (let from = 0; from < results.length; from += maxTerms) {
     const batch = results.slice(from, from + maxTerms)
     // The empty first term gives the columns the types and collations of the table.
     const query = `select place from (select 0 as place, subject, subject_id, rule_id from rule_result where 1 = 0
-      ${batch.map((_, at) => `union all select ${from + at}, ?, ?, ?`).join(' ')}) as rule_result where ${visible.text}`
+      ${batch.map((_, at) => `union all select ${from + at}, ${key}, ${key}, ${key}`).join(' ')}) as rule_result where ${visible.text}`
     const keys = batch.flatMap(({subject, subjectId, ruleId}) => [subject, subjectId, ruleId])
     for (const {place} of await rawQuery<{place: number}>(db, query, [...keys, ...visible.values]))
       places.add(Number(place))

@@ -5,6 +5,7 @@ import {formAt} from '../../duties/linked-form.ts'
 import {resend} from '../../support/audit/audit-corrections.ts'
 import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
 import {idIn, problemsOf, read, send, takenNote} from '../../support/audit/audit-plans.ts'
+import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {upload} from '../../support/others.ts'
 import {conclude, score} from '../../support/quality/assessments.ts'
@@ -30,33 +31,36 @@ const report = {
 }
 const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
 
-test('one form records a received report, which sets the cycle and can be corrected and withdrawn', async (t) => {
-  const {chief, deps} = await auditOffice(t)
-  t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
-  const writes = await watchWrites(deps)
-  const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
-  await send(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
-  const readDueOn = async () => (await read(chief, assessments)).cycle.dueOn
-  const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
-  t.is(await readDueOn(), '2031-06-30')
-  t.like(await readFacts(), {standardsRated: undefined, assessorsIndependent: undefined, improvementPlanOn: null})
-  t.regex(await readHtml(chief, `${page}/print`), /สุภาวดี.*เป็นไปตามมาตรฐาน \(คะแนน 3.45 จาก 4\).*เพิ่มอัตรากำลัง/s)
-  t.deepEqual(await htmlProblems(await readHtml(chief, page)), [])
-  const {actions, files} = await read(chief, page)
-  t.is((await chief.client.get(files[0].href)).status, 200)
-  await resend(t, chief, `${page}/received-report`, {
-    completedOn: '29/6/2569',
-    coversAllStandards: 'yes',
-    assessorsConfirmed: 'yes',
-    [`recommendation-${actions[2].id}`]: '',
-  })
-  t.deepEqual((await read(chief, page)).actions, actions.slice(0, 2))
-  t.like(await readFacts(), {completedOn: '2026-06-29', standardsRated: 50, assessorsIndependent: true})
-  await resend(t, chief, `${page}/received-report/withdrawal`)
-  t.is(await readDueOn(), '2026-07-01')
-  t.is((await chief.client.get(page)).status, 404)
-  t.deepEqual(writes().unread, [])
-})
+onceOf(test)(
+  'one form records a received report, which sets the cycle and can be corrected and withdrawn',
+  async (t) => {
+    const {chief, deps} = await auditOffice(t)
+    t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
+    const writes = await watchWrites(deps)
+    const page = (await upload(chief, newReport, report, 'รายงาน.txt')).location ?? ''
+    await send(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
+    const readDueOn = async () => (await read(chief, assessments)).cycle.dueOn
+    const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idIn(page)]}))[0]?.facts
+    t.is(await readDueOn(), '2031-06-30')
+    t.like(await readFacts(), {standardsRated: undefined, assessorsIndependent: undefined, improvementPlanOn: null})
+    t.regex(await readHtml(chief, `${page}/print`), /สุภาวดี.*เป็นไปตามมาตรฐาน \(คะแนน 3.45 จาก 4\).*เพิ่มอัตรากำลัง/s)
+    t.deepEqual(await htmlProblems(await readHtml(chief, page)), [])
+    const {actions, files} = await read(chief, page)
+    t.is((await chief.client.get(files[0].href)).status, 200)
+    await resend(t, chief, `${page}/received-report`, {
+      completedOn: '29/6/2569',
+      coversAllStandards: 'yes',
+      assessorsConfirmed: 'yes',
+      [`recommendation-${actions[2].id}`]: '',
+    })
+    t.deepEqual((await read(chief, page)).actions, actions.slice(0, 2))
+    t.like(await readFacts(), {completedOn: '2026-06-29', standardsRated: 50, assessorsIndependent: true})
+    await resend(t, chief, `${page}/received-report/withdrawal`)
+    t.is(await readDueOn(), '2026-07-01')
+    t.is((await chief.client.get(page)).status, 404)
+    t.deepEqual(writes().unread, [])
+  },
+)
 
 test('a wrong report gets all its errors, and a recommendation with progress is not deleted', async (t) => {
   const {chief} = await auditOffice(t)
