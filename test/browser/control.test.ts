@@ -89,7 +89,7 @@ test.serial('the report goes from three agencies through the auditors to the sig
   await press(chief, 'บันทึก ปค.6')
   t.deepEqual(await axe(chief), [])
   await go(chief, 'ลงนาม ปค.6')
-  await press(chief, 'ลงนาม')
+  await chief.getByRole('button', {name: 'ลงนาม', exact: true}).click()
 
   await secretary.goto(report)
   await go(secretary, 'เสนอลงนาม ปค.1')

@@ -68,6 +68,26 @@ test('the seat of a secretary who has moved is vacant until it is handed over', 
   t.deepEqual([await of(from), await isVacant()], [[], false])
 })
 
+test('a member who was seated again after a return hands over only the later seat', async (t) => {
+  const {deps, committeeId, from, to, keeper, seat, kind} = await officeWithLeaver(t)
+  await seat('secretary')
+  const {officialId, name} = from
+  const id = await memberOf(deps, committeeId, {
+    capacity: 'secretary',
+    officialId,
+    name,
+    fromDay: '2027-01-05',
+    toDay: null,
+  })
+  const {of, pass} = await kind('committee', 'seat', keeper)
+  t.deepEqual(
+    (await of(from)).map((item) => item.id),
+    [id],
+  )
+  await pass(id, from, to)
+  t.deepEqual(await of(from), [])
+})
+
 test('a seat lapses from a coming day', async (t) => {
   const {from, keeper, seat, kind, members} = await officeWithLeaver(t)
   const {of, pass} = await kind('committee', 'seat', keeper)

@@ -156,6 +156,20 @@ export const seatsToPass = (db: Reader, holder: Holder, day: Day) =>
       is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
     )
     .where('successor.id', 'is', null)
+    // An official who left, returned and was seated again has only the later seat to hand over.
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('committeeMember as later')
+            .select('later.id')
+            .whereRef('later.committeeId', '=', 'seat.committeeId')
+            .whereRef('later.officialId', '=', 'seat.officialId')
+            .whereRef('later.fromDay', '>', 'seat.fromDay')
+            .where('later.fromDay', '<=', day)
+            .where((is) => is('later.endedOn', 'is', null).or('later.endedOn', '>', is.ref('later.fromDay'))),
+        ),
+      ),
+    )
     .where('committee.closedOn', 'is', null)
     .orderBy('seat.id')
     .execute()
