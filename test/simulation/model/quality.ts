@@ -36,6 +36,8 @@ export class QualityRecords {
   externalDates: Day[] = []
   recommendations: Recommendation[] = []
   usesGlobalStandards = false
+  /** How many plans were made for the recommendations of external assessments. */
+  plansMade = 0
 
   listOpenOn(day: Day): Recommendation[] {
     return this.recommendations.filter(

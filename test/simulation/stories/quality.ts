@@ -59,9 +59,17 @@ async function* reportToGovernor(
   name: string,
   notedOn: Day,
 ): Steps {
-  const proposedOn = office.today
-  const request = await office.propose('chiefAuditor', path)
+  let proposedOn = office.today
+  let request = await office.propose('chiefAuditor', path)
+  const plansWhenProposed = office.model.quality.plansMade
   yield notedOn
+  // A self-assessment lists the plans for earlier recommendations. If one changed, the screen demands a new request.
+  if (scorers && !office.worksOnPaper && office.model.quality.plansMade > plansWhenProposed) {
+    office.model.matters.delete(request)
+    request = await office.post('chiefAuditor', `${request}/update`)
+    proposedOn = office.today
+    office.note('report proposed again after a change')
+  }
   await office.sign('governor', request, 'note')
   await office.file('chiefAuditor', `${path}/print`, phrases, scorers)
   office.expectText(`report of the ${name}`, 'chiefAuditor', `${path}/print`, phrases)
@@ -198,6 +206,7 @@ async function* assessExternally(office: Office, dice: Dice, recordReport: Recor
     )
     yield workDayAfter(completedOn, dice.pick([3, 7]))
     for (const recommendation of recommendations) await planImprovement(office, recommendation)
+    model.quality.plansMade += 1
     plan.doneOn = office.today
   }
 }
