@@ -162,3 +162,27 @@ test('giving up an amendment restores the signed activities and what was carried
   await send('plan/abandonment')
   t.deepEqual(await panelOf(hr, duty.address), before)
 })
+
+for (const kind of ['plan', 'report']) {
+  test(`the printed request is followed by the ${kind} that the governor signs`, async (t) => {
+    const {hr, governor, at} = await ethicsOffice(t)
+    const request = (await hr.post(`${at}/${kind}/proposal`, {})).location?.split('?')[0]
+    const {text} = await hr.get(`${request}/print?part=document`)
+    t.regex(text, new RegExp(`อบรมตามแผน.*${governor.caller.actor.name}`, 's'))
+    t.notRegex(text, /ใบสั่งการ/)
+    t.regex((await hr.get(`${request}/print`)).text, /ใบสั่งการ.*อบรมตามแผน/s)
+    t.true((await hr.get(`${request}/print?as=word`)).text.startsWith('PK'))
+  })
+
+  test(`the reason for amending the ${kind} is offered as the note to the signer`, async (t) => {
+    const {hr, at, send, decide} = await ethicsOffice(t)
+    const note = async (name: string) => (await formOf(hr, `${at}/${name}/proposal`)).fields.note.value
+    for (const reason of ['งบประมาณถูกปรับลด', 'เลื่อนกำหนดจัด']) {
+      await send(`${kind}/proposal`)
+      await decide()
+      await send(`${kind}/amendment`, {reason})
+      t.is(await note(kind), reason)
+    }
+    t.falsy(await note(kind === 'plan' ? 'report' : 'plan'))
+  })
+}

@@ -139,6 +139,11 @@ function defineApproval(kind: DocumentKind): ApprovalKind {
     covers: `ร่าง${title}`,
     printed: ethicsTemplates[kind],
     requireAuthor: authorCheck(kind),
+    async toSign(db, id, signature, _caller, deps) {
+      const {view, draw} = ethicsTemplates[kind]
+      const drawn = await draw(deps, db, id)
+      return drawn && {view, model: {...drawn.model, signature}}
+    },
     async draw(db, id, frozen) {
       const year = await ethicsYearOf(db, id)
       if (!year) return null

@@ -9,7 +9,7 @@ import {type OpenedYear, openedYear} from '../year/opened.ts'
 import {abandonAmendment, amendDocument, findProposalObstacle, proposeDocument} from './document.actions.ts'
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
 import {readDocumentState} from './document-state.ts'
-import {ethicsYearOf} from './ethics.store.ts'
+import {ethicsYearOf, readReopeningReason} from './ethics.store.ts'
 import {type DocumentKind, ethicsDocuments, ethicsYearPath} from './ethics.ts'
 
 export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentKind): void {
@@ -38,6 +38,10 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: DocumentK
   form('proposal', {
     ...step('proposal'),
     ...proposalFor(ethicsApprovals[kind].routes, 'ethics.field'),
+    async suggest({duty}) {
+      const {signed} = await readDocumentState(deps.db, duty.id, kind)
+      return signed && {note: await readReopeningReason(deps.db, duty.id, kind)}
+    },
     run: (tx, {duty}, input) => proposeDocument(tx, deps, duty.id, kind, input),
   })
   form('from-paper', {

@@ -96,6 +96,19 @@ export async function setApprovedRequest(
     await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: requestId}, verb, reason ? {reason} : {})
 }
 
+/** Returns the reason with which a document was last reopened. Only the audit trail has that reason. */
+export async function readReopeningReason(db: Reader, dutyId: string, kind: DocumentKind): Promise<string | undefined> {
+  const latest = await db
+    .selectFrom('event')
+    .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select('body')
+    .where((where) => where.and({subject: dutySubject, subjectId: dutyId, type: `${ofYear.event}.${kind}-reopened`}))
+    .orderBy('event.id', 'desc')
+    .limit(1)
+    .executeTakeFirst()
+  return latest?.body ? JSON.parse(latest.body).reason : undefined
+}
+
 export const readPlannedActivities = (db: Reader, dutyId: string) =>
   db
     .selectFrom('ethicsPlannedActivity')
