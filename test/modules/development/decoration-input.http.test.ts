@@ -53,3 +53,8 @@ test('a row without a name belongs to the person above, and a date before the ap
   const rows = [...table('บ.ม.,5/12/2545'), ',จ.ม.,28/7/2563', '-,ต.ม.,28/7/2566', ',รวม,3', ',ลงชื่อ,1/1/2570']
   t.like(await previewOf(hr, importPath, rows), {taken: 3, rows: {noted: [2]}})
 })
+
+test('a roster may list people who have no decoration', async (t) => {
+  const {hr} = await hrDesk(t)
+  t.like(await previewOf(hr, importPath, table('-,-', ',', 'บ.ม.,5/12/2560')), {taken: 1, rows: {skipped: [2, 3]}})
+})

@@ -139,3 +139,44 @@ test('sending an unsigned row is asked about, and withdrawing a row leaves the f
   t.regex(changes, /1 ราย รวม 2 รายการ/)
   t.is(changes.match(/สมชาย/g)?.length, 1)
 })
+
+test('the proposer and the signer are warned when the courses exceed the budget', async (t) => {
+  const {hr, path, propose, setAims} = await officeWithDocument(t)
+  await setAims('พัฒนาทีม')
+  await send(t, hr, `${development}/courses/new`, course({budget: '50000'}))
+  t.notRegex((await hr.get(`${path}/proposal`)).text, /เกินงบประมาณ/)
+  await send(t, hr, `${development}/courses/new`, course({title: 'การบริการ', budget: '1200'}))
+  const request = String((await propose()).location?.split('?')[0])
+  for (const address of [`${path}/proposal`, request, `${request}/print`])
+    t.regex((await hr.getJson(address)).text, /เกินงบประมาณของปี 1,200/, address)
+})
+
+for (const [decoration, expected] of [
+  ['ประถมาภรณ์มงกุฎไทย (ป.ม.)', /เสนอขอต่างจากเกณฑ์ ซึ่งให้ขอ \S+ภรณ์/],
+  [serviceMedal, /เสนอขอโดยยังไม่ถึงเกณฑ์/],
+] as const)
+  test(`the signer is told that HR's choice of ${decoration} differs from the table`, async (t) => {
+    const {hr, path, official, propose} = await officeWithDocument(t, 'decoration-list')
+    const ids = `${official.id}-order`
+    await send(t, hr, '/duties/decorations?view=reach', {ids})
+    t.notRegex((await hr.getJson(`${path}/proposal`)).text, expected)
+    await send(t, hr, '/duties/decorations?view=proposed', {ids, step: 'change', decoration, ground: 'ผลงานดีเด่น'})
+    const request = String((await propose()).location?.split('?')[0])
+    for (const address of [`${path}/proposal`, request, `${request}/print`])
+      t.regex((await hr.getJson(address)).text, expected, address)
+  })
+
+test('sending a signed row is asked about once the file shows that its class was granted', async (t) => {
+  const {hr, official, propose, sign} = await officeWithDocument(t, 'decoration-list')
+  const ids = `${official.id}-order`
+  await send(t, hr, '/duties/decorations?view=reach', {ids})
+  await sign(await propose())
+  await (
+    await previewOf(hr, '/duties/decorations/import', ['ชื่อ-สกุล,ชั้นตรา,วันที่ได้รับ', 'นายสมชาย ใจดี,ป.ม.,28/7/2566'])
+  ).confirm()
+  const post = (confirmed = 'no') =>
+    hr.post('/duties/decorations?view=proposed', {ids, letter: 'มห 1', sentOn: '15/1/2570', confirmed})
+  const {text} = await post()
+  t.regex(text, /โปรดตรวจว่าต้องถอนชื่อ/)
+  t.is((await post(/name="confirmed" value="(\w{16})"/.exec(text)?.[1])).status, 303)
+})

@@ -26,7 +26,7 @@ import {
 } from '#web'
 import {linkToDocument} from '../document/document.store.ts'
 import {listMatter} from '../document/document.ts'
-import {askAboutUnsigned} from '../document/list-warnings.ts'
+import {askAboutObjections, askAboutUnsigned} from '../document/warnings.ts'
 import {advance, checkStep, fieldsOfView, isOwnRow, mayActOn, stepFields} from './decoration.actions.ts'
 import {countOpenBefore, yearsProposed} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
@@ -136,7 +136,11 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       const rows = listed.filter(
         (row) => row.view === view && within(row) && mayActOn(caller, row) && (all || ids.includes(row.id)),
       )
-      return askAboutUnsigned(deps.db, {unitId: (await provinceUnit(deps.db)) ?? '', matter: listMatter, year}, rows)
+      const unitId = (await provinceUnit(deps.db)) ?? ''
+      return [
+        ...askAboutObjections(rows),
+        ...(await askAboutUnsigned(deps.db, {unitId, matter: listMatter, year}, rows)),
+      ]
     },
     run: (tx, request, input) => advance(tx, request, ticksOf(input), input),
     redirect: (_, {address}) => address({}),

@@ -96,6 +96,8 @@ export async function decorationsIntake(
         unknown: 'decoration.problem.unknown',
       })
       const added = await wholeTable(table, form.columns, async (values) => {
+        if (!values.decoration && !values.validFrom && !values.gazette)
+          return {skipped: problemAt('decoration', 'decoration.problem.none')}
         const {decoration, validFrom, gazette} = parseFields(rowFields, values)
         const officialId = await findOfficial(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}

@@ -20,6 +20,8 @@ export type Listed = {
   decoration: string | null
   why: Message[]
   proposal: Proposal | null
+  /** What the table says, if HR chose a class for a pending proposal that the table does not give. */
+  overridden?: Verdict | undefined
 }
 
 export const thisYear = (today: Day): number => yearOf(today) + buddhistOffset
@@ -61,6 +63,12 @@ function findObjections(
   ]
 }
 
+function findOverriddenVerdict({state, decoration, ground}: Proposal, verdict: Verdict | null): Verdict | undefined {
+  if ((state !== 'proposed' && state !== 'sent') || ground === null || verdict?.decoration === decoration) return
+  // The table has no verdict on the medal until its years of service are full.
+  return verdict ?? {decoration: null, why: []}
+}
+
 export const listedOfficials = (ability: Ability) => visible(ability, 'export', 'Official', 'official')
 
 /** Row by row, so that a page need not hold the files of a whole province. */
@@ -87,7 +95,8 @@ export async function* listOf(
       const verdict = ofFile && unlessAwaited(ofFile, awaited.get(id))
       if (proposal) {
         const why = findObjections(proposal, career, verdict)
-        yield {id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal}
+        const overridden = terms ? findOverriddenVerdict(proposal, verdict) : undefined
+        yield {id, view: proposal.state, career, family, decoration: proposal.decoration, why, proposal, overridden}
       } else if (verdict && career.stands !== 'left')
         yield {id, view: verdict.decoration ? 'reach' : 'not', career, family, ...verdict, proposal}
     }

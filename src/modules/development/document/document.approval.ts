@@ -11,7 +11,7 @@ import {buildSheet, documentTemplate, printView, readFrozenText, requireAuthor} 
 import {findDocument, readRequests} from './document.store.ts'
 import {drawDocument} from './document.text.ts'
 import {documentPath, documentSubject, documents, listMatter, type Matter, planMatter} from './document.ts'
-import {readListWarnings} from './list-warnings.ts'
+import {readDocumentWarnings} from './warnings.ts'
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
@@ -31,6 +31,7 @@ const approvalKind = (matter: Matter): ApprovalKind => ({
   propose: proposeDocument,
   requireAuthor,
   printed: documentTemplate(matter),
+  warnings: (deps, id, lang) => readDocumentWarnings(deps, id, translator(lang)),
   async toSign(db, id, signature) {
     const {open} = await readRequests(db, {id})
     return open ? {view: printView, model: buildSheet(id, readFrozenText(open), signature)} : null
@@ -47,7 +48,6 @@ export const documentApprovals: Record<Matter, ApprovalKind> = {
   [listMatter]: {
     ...approvalKind(listMatter),
     covers: 'ร่างบัญชีรายชื่อ',
-    warnings: (deps, id, lang) => readListWarnings(deps, id, translator(lang)),
     doubt: async (_db, _id, t) =>
       citation.certainty === 'confirmed'
         ? undefined

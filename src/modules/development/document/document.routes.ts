@@ -22,7 +22,7 @@ import {
   signedAct,
   type YearDocument,
 } from './document.ts'
-import {readListWarnings} from './list-warnings.ts'
+import {readDocumentWarnings} from './warnings.ts'
 
 const path = documentPath(':id')
 const messages = 'developmentDocument'
@@ -69,7 +69,7 @@ const proposalRoutes: DefinePages = (router, deps) => {
     adapt: async (row: YearDocument) => ((await readRequests(deps.db, row)).approved.length > 0 ? {note: reason} : {}),
     async page({id, matter}: YearDocument, t: Translate) {
       const links = draftCallout(t, requestDocumentName(matter), id, `${documentPath(id)}/print?draft=1`)
-      const warnings = (await readListWarnings(deps, id, t)).map((text) => ({text, href: null}))
+      const warnings = (await readDocumentWarnings(deps, id, t)).map((text) => ({text, href: null}))
       return {
         callout: warnings.length > 0 ? {...links, tone: 'attention', items: [...warnings, ...links.items]} : links,
       }

@@ -1,0 +1,62 @@
+// Warnings for the people who propose, sign and send the development plan and the decorations list.
+import {always, type Deps, type Reader, type Translate} from '#core'
+import type {Message} from '#lib'
+import {contentOf, namesOf} from '#services/approvals'
+import {listedProposals} from '../decoration/decoration.store.ts'
+import {type Listed, listOf} from '../decoration/list.ts'
+import {figuresOf} from '../year/year.store.ts'
+import {findDocument, readRequests} from './document.store.ts'
+import {type DocumentKey, planMatter} from './document.ts'
+
+/** A routing slip passes through many hands, so it does not spell out pay or discipline. */
+const privateReasons = /^decoration\.why\.(penalty|suspended|salary|paid)/
+
+function describeProposal({proposal, career, why, overridden}: Listed, t: Translate): string[] {
+  const describe = (lead: string, reasons: Message[]) => {
+    const texts = reasons.map(({key, values}) =>
+      privateReasons.test(key) ? t('decoration.note.private') : t(key, values),
+    )
+    return [[`${career.name} ${proposal?.decoration}`, lead, ...new Set(texts)].join(' · ')]
+  }
+  if (proposal && why.length > 0) return describe(t('decoration.note.against'), why)
+  if (overridden?.decoration) return describe(t('decoration.note.otherClass', {name: overridden.decoration}), [])
+  return overridden ? describe(t('decoration.note.notReached'), overridden.why) : []
+}
+
+/** Warns of a plan whose courses exceed its budget, and of each proposal that the table of conditions does not support. */
+export async function readDocumentWarnings({db, clock}: Deps, id: string, t: Translate): Promise<string[]> {
+  const document = await findDocument(db, {id})
+  if (!document) return []
+  const {unitId, matter, year} = document
+  if (matter === planMatter) {
+    const {plan, allotted} = await figuresOf(db, {unitId, fiscalYear: year}, clock.today())
+    return plan && allotted > plan.budget ? [t('development.coursesOver', {by: allotted - plan.budget})] : []
+  }
+  const ids = (await listedProposals(db, unitId, year)).map(({officialId}) => officialId)
+  const rows = await Array.fromAsync(listOf(db, always, year, clock.today(), ids))
+  return rows.flatMap((row) => describeProposal(row, t))
+}
+
+/** Returns a question for each row that HR's list warns of. */
+export const askAboutObjections = (rows: Listed[]): Message[] =>
+  rows
+    .filter(({why}) => why.length > 0)
+    .map(({career: {name}, decoration}) => ({
+      key: 'decoration.note.objected',
+      values: {name, decoration: decoration ?? ''},
+    }))
+
+/** Returns a question for each row whose person and class are not on the signed list, if a list was signed. */
+export async function askAboutUnsigned(db: Reader, key: DocumentKey, rows: Listed[]): Promise<Message[]> {
+  const [signed] = (await readRequests(db, await findDocument(db, key))).approved
+  if (!signed) return []
+  const names = namesOf(signed) ?? {}
+  const signedRows = contentOf(signed).blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
+  const entries = new Set(signedRows.map(([, name, , decoration]) => `${name?.text} ${decoration?.text}`))
+  return rows
+    .filter(({career, decoration}) => !entries.has(`${names[career.id]} ${decoration}`))
+    .map(({career: {name}, decoration}) => ({
+      key: 'decoration.note.unsigned',
+      values: {name, decoration: decoration ?? ''},
+    }))
+}
