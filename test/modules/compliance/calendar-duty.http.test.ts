@@ -7,7 +7,7 @@ import {up} from '../../../migrations/0156-calendar-duties.ts'
 import type {Client} from '../../support/app.ts'
 import {approval, idIn, item, planned, send} from '../../support/audit/audit-plans.ts'
 import {newOffice} from '../../support/new-office.ts'
-import {energy, salaryOffice} from '../../support/salary/salary.ts'
+import {energy, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 
@@ -64,6 +64,17 @@ test('each idle period is a breach of its own, and leads its keeper to where the
   t.is((await breachedOn(deps, 'monthly-report-sent')).length, 24)
   t.regex((await (await as('centre-officer')).get('/')).text, /ส่งรายงานประจำเดือน.*เดือนธันวาคม 2571/s)
   t.like(await resultsOf(deps, 'charter-reviewed-yearly'), [{outcome: 'undecided'}], 'it may be on paper')
+})
+
+test('the link of a salary round that nobody began selects that round', async (t) => {
+  const {deps, as} = await idleOffice(t)
+  await dawns(deps, '2027-10-20')
+  const hr = await as('hr-head')
+  await typeOver(hr, `${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'})
+  const result = (await resultsOf(deps, 'pay-rise-ordered')).find(({dueOn}) => dueOn === '2027-06-30')
+  const {mend} = (await hr.getJson(`/compliance/results/${result?.id}`)).json()
+  t.regex((await hr.get(mend.href)).text, /<input[^>]*value="2027-04-01-officials"[^>]* checked/)
+  t.notRegex((await hr.get(`${roundsPath}/new`)).text, /<input[^>]*name="round"[^>]* checked/)
 })
 
 test('a plan that nobody began is foreseen and stands on Today, and a draft changes nothing of it', async (t) => {

@@ -12,6 +12,7 @@ import {
   formGroup,
   loadById,
   panelsOf,
+  queryOf,
   type Routes,
   readerOf,
   show,
@@ -41,8 +42,8 @@ import {roundPage} from './round.page.ts'
 import {ownProvince, rounds} from './round.store.ts'
 import {
   isOfEmployees,
-  type RoundKey,
   roundBadge,
+  roundChoiceOf,
   roundCrumbs,
   roundName,
   roundPath,
@@ -53,7 +54,6 @@ import {
 } from './round.ts'
 
 const one = roundPath(':id')
-const keyOf = (round: RoundKey) => `${round.effectiveOn}-${isOfEmployees(round) ? 'employees' : 'officials'}`
 
 export function roundListRoutes(router: Routes, deps: Deps): void {
   const keeps = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
@@ -79,17 +79,21 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
         ? null
         : {location: `${tablesPath}/new`, flash: {key: 'salaryTable.first'}},
     fields: {round: field.text(40, {kind: 'radios'})},
+    values: (_, ctx) => ({round: queryOf(ctx).round}),
     widgets: (_, t) => ({
       round: {
-        options: roundsThatCanBegin(deps.clock.today()).map((it) => ({value: keyOf(it), label: roundName(it, t)})),
+        options: roundsThatCanBegin(deps.clock.today()).map((it) => ({
+          value: roundChoiceOf(it),
+          label: roundName(it, t),
+        })),
       },
     }),
     async questions({id}, {round}) {
-      const key = roundsThatCanBegin(deps.clock.today()).find((each) => keyOf(each) === round)
+      const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundChoiceOf(each) === round)
       return key && isOfEmployees(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
     },
     async run(tx, {id}, {round}) {
-      const key = roundsThatCanBegin(tx.today).find((each) => keyOf(each) === round)
+      const key = roundsThatCanBegin(tx.today).find((each) => roundChoiceOf(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')
       return beginRound(tx, deps, id, key)
     },

@@ -19,6 +19,10 @@ export type RoundKey = Pick<SalaryRoundTable, 'staffKind' | 'effectiveOn'>
 
 export const isOfEmployees = ({staffKind}: RoundKey): boolean => staffKind === employees
 
+/** The value that stands for a round in the form that begins one. */
+export const roundChoiceOf = (round: RoundKey): string =>
+  `${round.effectiveOn}-${isOfEmployees(round) ? 'employees' : 'officials'}`
+
 /** `from` and `to`: the time that is judged. `frozenOn`: the day of the payroll from which the budget is worked out. */
 export const daysOf = (round: RoundKey) => ({
   from: addMonths(round.effectiveOn, isOfEmployees(round) ? -12 : -6),

@@ -7,7 +7,7 @@ import {findIssuingForm, orderPath} from '#modules/personnel'
 import {lawOf} from '../law.ts'
 import {poolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
-import {daysOf, linePath, poolPath, type RoundKey, roundPath, tablesPath} from '../round/round.ts'
+import {daysOf, linePath, poolPath, type RoundKey, roundChoiceOf, roundPath, tablesPath} from '../round/round.ts'
 import {tableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
@@ -96,7 +96,8 @@ export async function orderingForm({staffKind, effectiveOn}: RoundKey, context: 
     .orderBy('personnelOrder.id')
     .execute()
   const [round] = rows
-  if (!round) return (await tableOn(deps.db, unitId ?? '', effectiveOn)) ? roundPath('new') : `${tablesPath}/new`
+  const beginning = `${roundPath('new')}?round=${roundChoiceOf({staffKind, effectiveOn})}`
+  if (!round) return (await tableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${tablesPath}/new`
   for (const state of orderStates) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
     if (orderId) return findIssuingForm(orderId, context)
