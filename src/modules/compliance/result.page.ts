@@ -16,7 +16,7 @@ import {evaluationOf, outcomeOf, type Reading, resultItem, seesValues} from './r
 import {needsAction} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import type {RuleResultPastTable} from './tables.ts'
-import {parameterLabel, reasonDemand} from './text.ts'
+import {describeReference, parameterLabel, reasonDemand} from './text.ts'
 
 /** One result with everything that led to it, as far as this reader may see the values. */
 export function resultPage(deps: LawDeps, reading: Reading, row: ResultRow, past: readonly RuleResultPastTable[]) {
@@ -68,7 +68,8 @@ function reasonsOf(rule: Rule, evaluation: Evaluation, reading: Reading) {
     const part = partOf(rule, evaluation, place)
     const heading = part === before ? null : reading.t(`compliance.result.part.${part}`)
     before = part
-    return {part, heading, ...reasonOf(rule, reason, part, reading)}
+    const label = reasonLabel(rule, evaluation, place, reading)
+    return {part, heading, label, ...reasonOf(rule, reason, part, reading)}
   })
 }
 
@@ -84,6 +85,17 @@ export function partOf(rule: Rule, {version: from}: Evaluation, place: number): 
   return !version || place < applies + leavesOf(version.requires).length ? 'requires' : 'deadline'
 }
 
+/** Names the fact of a comparison. A computed value is described as it is on the rule's page. */
+function reasonLabel(rule: Rule, evaluation: Evaluation, place: number, {lang, t}: Reading): string {
+  const fact = evaluation.reasons[place]?.fact ?? ''
+  const declared = factOf(rule.subject, fact)
+  if (declared) return declared.label[lang]
+  const version = rule.versions.find(({from}) => from === evaluation.version)
+  const leaf = [version?.applies, version?.requires].flatMap((part) => (part ? leavesOf(part) : []))[place]
+  if (leaf?.fact !== fact) return t('compliance.term.value')
+  return describeReference(leaf, {rule, parameters: evaluation.parameters, lang})
+}
+
 function reasonOf(rule: Rule, reason: Reason, part: Part, {lang, t}: Reading) {
   const {holds} = reason
   const fact = factOf(rule.subject, reason.fact)
@@ -91,7 +103,6 @@ function reasonOf(rule: Rule, reason: Reason, part: Part, {lang, t}: Reading) {
   const plain = holds === false && part !== 'requires'
   return {
     fact: reason.fact,
-    label: fact?.label[lang] ?? t('compliance.term.value'),
     mustBe: reasonDemand(reason, fact, lang),
     is: hidden ? t('compliance.result.confidential') : isOf(reason, fact, {lang, t}),
     holds,

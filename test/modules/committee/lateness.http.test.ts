@@ -52,6 +52,13 @@ test('a reason for absence that is added late makes the minutes late, until an e
   await expectState('met')
 })
 
+test('the reasons of a result name the fact from which a value is computed', async (t) => {
+  const office = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
+  const [result] = await checkedResults(office, 'prime-minister/minutes-form-11', {full: true})
+  const {reasons} = await office.read(`/compliance/results/${result?.id}`)
+  t.regex(reasons.find(({fact}: {fact: string}) => fact === 'countOf').label, /^จำนวน.*ขาด/)
+})
+
 test('minutes without the times of the meeting are incomplete', async (t) => {
   const {expectState} = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
   await (await expectState('open')).send({opened: '09:30', ended: '11:00', reason: 'บันทึกภายหลัง'})
