@@ -1,11 +1,11 @@
 // What an agency says of a finding by letter, and the ways back for what an auditor typed about it.
 
 import {can, type Deps, type Reasoned, type Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {headPower} from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
-import {bangkokDay} from '#thai'
+import {bangkokDay, type Day} from '#thai'
 import {field, type Versioned} from '#web'
 import {isHeaded} from '../follow-up/auditee/notice.store.ts'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
@@ -13,8 +13,8 @@ import {currentOf} from '../follow-up/auditee/response.ts'
 import {answerFiles} from '../follow-up/finding/answer/answer.ts'
 import {findingById, findings} from '../follow-up/finding/finding.store.ts'
 import {assertFollowedUp, findingToFollow, saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
-import {answers, responsesOf, standingSteps} from '../follow-up/finding/follow-up/follow-up.store.ts'
-import {completionIn, isOrderStep} from '../follow-up/finding/follow-up/follow-up.ts'
+import {answers, followUpsOf, responsesOf, standingSteps} from '../follow-up/finding/follow-up/follow-up.store.ts'
+import {completionIn, isOrderStep, liftsDelay, restartsWork} from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
 const letter = {...paperFields, scans: requiredScans}
@@ -61,18 +61,34 @@ export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versio
   await markFromPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
 }
 
-/** @throws Refusal conflict: not answered yet, or verified already; invalid at `doneOn` */
+/** A verified finding takes only the letter that first reported its completion, up to the date of the verification. */
+function assertPrecedesVerification({verifiedOn, doneReportedOn}: FindingTable, onDay: Day, percent: number): void {
+  if (verifiedOn === null) return
+  if (doneReportedOn !== null) throw conflict('auditee.problem.verifiedAlready')
+  if (percent < 100 || onDay > verifiedOn)
+    throw new Refusal('conflict', {key: 'auditPaper.problem.afterVerification', values: {day: verifiedOn}})
+}
+
+/**
+ * Records an agency's letter on its progress. A letter that reports 100 percent dates the completion.
+ * @throws Refusal conflict: not answered yet, or verified already; invalid at `doneOn`
+ */
 export async function recordProgress(tx: Tx, deps: Deps, id: string, input: Versioned<typeof progressFields>) {
   const finding = await findingOfLetter(tx, id, input)
   if (finding.state === 'issued') throw conflict('auditPaper.problem.answerFirst')
-  if (finding.verifiedOn !== null) throw conflict('auditee.problem.verifiedAlready')
   const {doneOn: onDay, words, percent} = input
+  assertPrecedesVerification(finding, onDay, percent)
+  const day = (await followUpsOf(tx.db, id)).findLast(restartsWork)?.onDay ?? ''
+  if (percent === 100 && onDay < day) throw invalidField('doneOn', 'followUp.problem.beforeRestart', {day})
   const done = {
     percent,
     doneReportedOn: percent === 100 ? (finding.doneReportedOn ?? onDay) : null,
     doneAwaitsHeadOn: null,
   }
-  const partId = await saveFollowUp(tx, finding, 'progress', {onDay, words, percent}, {state: 'in-progress', ...done})
+  const alert = {key: 'auditPaper.alert.completedEarlier', values: {day: onDay}}
+  const event = finding.verifiedOn !== null && liftsDelay(finding, onDay, tx.today) ? {alert} : {}
+  const step = {onDay, words, percent}
+  const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
   await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
 }
 

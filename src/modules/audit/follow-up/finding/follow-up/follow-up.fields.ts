@@ -40,7 +40,7 @@ export const verificationFields = {
   outcome: field.radios(['verified', 'not-verified'], 'followUp.outcome', {
     label: 'followUp.form.verification.outcome',
   }),
-  onDay,
+  onDay: field.actDay({label: 'followUp.form.onDay', help: 'followUp.form.verification.onDayHelp'}),
   words: followUpTextField('verification', 8000),
   returned,
   files: field.files({

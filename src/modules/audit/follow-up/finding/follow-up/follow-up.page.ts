@@ -81,7 +81,11 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open || owesAfterClosure(finding)),
       answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),
-      progressLetter: linkTo('follow-up', 'progress-letter', isUnderWay(finding) && finding.verifiedOn === null),
+      progressLetter: linkTo(
+        'follow-up',
+        'progress-letter',
+        isUnderWay(finding) && !(finding.verifiedOn && finding.doneReportedOn),
+      ),
       mistake: linkTo('issue', 'mistake', open && finding.engagementId === null),
       extension: linkTo('extend', 'extension', open && finding.extensionAskedOn !== null),
       verification: linkTo('verify', 'verification', open && waiting === null),

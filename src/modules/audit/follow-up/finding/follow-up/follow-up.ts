@@ -51,7 +51,7 @@ export const notDone = 'done_reported_on is null and verified_on is null'
 
 export const earliest = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
-/** A verification of this day would put a late finding in time. A demand has a second, later limit in its rule. */
+/** A completion on this day would put a late finding in time. A demand has a second, later limit in its rule. */
 export function liftsDelay({dueOn, doneReportedOn, verifiedOn, source}: FindingTable, day: Day, today: Day): boolean {
   const was = earliest(doneReportedOn, verifiedOn) ?? today
   return dueOn !== null && dueOn < was && (source === 'auditor-general' ? day < was : day <= dueOn)
