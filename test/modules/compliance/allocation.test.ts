@@ -125,3 +125,10 @@ test('an act without a stated year counts for its own year, and only a surplus a
   t.deepEqual(yearsOf('2028-01-10', '2029-01-10'), [2571, 2572])
   t.deepEqual(yearsOf('2029-01-10', '2029-02-10'), [2572, 2570])
 })
+
+test('a year after a skipped year counts from the end of that year, unless the act may have been done on paper', (t) => {
+  const countsFrom = (acts: YearlyAct[]) =>
+    yearlyDates({acts, recordsBeginOn: '2026-10-16', today: '2027-10-20'}, [2570, 2571])(2571).countsFrom
+  t.is(countsFrom([{day: '2026-09-21', forYear: 2569}]), '2027-09-30')
+  t.is(countsFrom([]), '2026-10-15')
+})

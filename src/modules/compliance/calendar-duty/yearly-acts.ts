@@ -38,13 +38,16 @@ export type YearlyRecords = {acts: readonly YearlyAct[]; recordsBeginOn: Day | n
 export function mayBeOnPaper({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
   const startsOn = fiscalYearStart(year)
   if (recordsBeginOn === null || recordsBeginOn <= startsOn || today <= fiscalYearEnd(year)) return false
-  return !acts.some(({day}) => day < startsOn)
+  return !hasActBefore(acts, year)
 }
+
+const hasActBefore = (acts: readonly YearlyAct[], year: number): boolean =>
+  acts.some(({day}) => day < fiscalYearStart(year))
 
 /**
  * Returns the dates of each year for a duty that is one act. A year counts from the last act that was done for and within
- * the previous year, or else from the eve of the records in that year, or else from that year's end. An act that makes up
- * for a past year therefore moves no deadline.
+ * the previous year, or else from that year's end. If the previous year's act may have been done on paper, the eve of the
+ * records takes its place. An act that makes up for a past year therefore moves no deadline.
  */
 export function yearlyDates(records: YearlyRecords, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records
@@ -54,7 +57,8 @@ export function yearlyDates(records: YearlyRecords, owedYears: readonly number[]
   )
   const eve = recordsBeginOn === null ? [] : [addDays(recordsBeginOn, -1)]
   return (year: number): {countsFrom: Day; doneOn?: Day | null} => {
-    const previous = [...eve, ...(byYear.get(year - 1) ?? []).map(({day}) => day)]
+    const onPaper = hasActBefore(acts, year - 1) ? [] : eve
+    const previous = [...onPaper, ...(byYear.get(year - 1) ?? []).map(({day}) => day)]
     const countsFrom = previous.findLast((day) => fiscalYearOf(day) === year - 1) ?? fiscalYearEnd(year - 1)
     const doneOn = byYear.get(year)?.[0]?.day ?? null
     return doneOn === null && mayBeOnPaper(records, year) ? {countsFrom} : {countsFrom, doneOn}
