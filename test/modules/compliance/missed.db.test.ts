@@ -104,8 +104,8 @@ quick(test)('citations say what their sources say', (t) => {
   const citation = (id: string) => rules.get(id)?.citation
   for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
   t.is(citation('comptroller-general/internal-control-forms-complete')?.clause, 'ข้อ 8')
-  t.is(citation('comptroller-general/annual-plan-from-risk-assessment')?.certainty, 'confirmed-sister')
-  t.is(citation('prime-minister/electronic-meeting-controls')?.certainty, 'confirmed-sister')
+  t.is(citation('comptroller-general/annual-plan-from-risk-assessment')?.certainty, 'recalled')
+  t.is(citation('prime-minister/electronic-meeting-controls')?.certainty, 'recalled')
   t.is(rules.get('civil-service/ethics-report-in-october')?.versions[0]?.from, '2023-02-13')
   t.regex(rules.get('internal-auditors/assessors-independent-and-qualified')?.sentences.met.en ?? '', /departs/)
 })

@@ -1,0 +1,48 @@
+import test from 'ava'
+import {modules} from '#app/modules.ts'
+import type {Certainty} from '#core/rules'
+import {shippedCatalogue} from '#modules/compliance/catalogue.ts'
+import {type LegalFact, shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
+
+/** The certainties of facts that support a rule which is shown without a warning. */
+const supportedBy: Partial<Record<Certainty, LegalFact['certainty'][]>> = {
+  confirmed: ['confirmed'],
+  'confirmed-sister': ['confirmed', 'confirmed-sister'],
+}
+
+/** Rules that use only the checked part of a less certain fact, or that report the unchecked part as missed. */
+const explained: Record<string, string> = {
+  'civil-service/employee-leave-paid LV-13': 'The paid days were read in the guidance of other agencies.',
+  'civil-service/employee-vacation-days LV-13': 'The vacation days were read in the guidance of other agencies.',
+  'civil-service/grievance-in-30-days DP-33': 'The rule uses the 30 days, and not the unchecked route.',
+  'civil-service/suspension-over-a-year DP-28': 'The rule uses the year in the Act, and not the grounds.',
+  'comptroller-general/external-assessment-every-five-years IA-13': 'Only the number of the standard is unchecked.',
+  'comptroller-general/finding-followed-up IA-11': 'A follow-up after the doubtful 60 days is reported as missed.',
+  'prime-minister/minutes-form-11 SB-04': 'Minutes that were completed after the next meeting are reported as missed.',
+  'prime-minister/sick-leave-certificate LV-13': 'The doubts concern maternity and ordination leave.',
+  'prime-minister/vacation-after-six-months LV-13': 'The doubts concern maternity and ordination leave.',
+}
+
+test('no rule claims more certainty than a fact that it cites, unless the difference is explained', (t) => {
+  const weakerFacts = [...shippedCatalogue({modules}).rules.values()].flatMap(({id, citation}) =>
+    [citation.fact]
+      .flat()
+      .filter((code) => supportedBy[citation.certainty]?.includes(shippedLegalFacts().get(code)!.certainty) === false)
+      .map((code) => `${id} ${code}`),
+  )
+  t.deepEqual(weakerFacts.sort(), Object.keys(explained).sort())
+})
+
+test('a rule that is confirmed in the text of the law cites at least one wholly confirmed fact', (t) => {
+  const confirmed = [...shippedCatalogue({modules}).rules.values()].filter(
+    ({citation}) => citation.certainty === 'confirmed',
+  )
+  t.true(confirmed.length > 10)
+  const unsupported = confirmed.filter(
+    ({citation}) => ![citation.fact].flat().some((code) => shippedLegalFacts().get(code)?.certainty === 'confirmed'),
+  )
+  t.deepEqual(
+    unsupported.map(({id}) => id),
+    [],
+  )
+})
