@@ -25,7 +25,10 @@ export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable
 }
 
 /** A later paper of the same kind about the same record takes the place of these. */
-export async function supersedeEarlier(tx: Tx, {id, matter, subjectId}: DecisionTable): Promise<void> {
+export async function supersedeEarlier(
+  tx: Tx,
+  {id, matter, subjectId}: Pick<DecisionTable, 'id' | 'matter' | 'subjectId'>,
+): Promise<void> {
   const earlier = requestsToAmend(tx.db).where(({and}) => and({matter, subjectId}))
   for (const decision of await earlier.selectAll().where('id', '<>', id).execute()) {
     await updateDecision(tx.db, decision, {toAmendSince: null})

@@ -12,7 +12,7 @@ import {isSecretRequest} from './secret-paper.ts'
 import {signedScans} from './signed-original.ts'
 
 export {proposerActions} from './abilities.ts'
-export {acceptAsSigned} from './amendment.actions.ts'
+export {acceptAsSigned, supersedeEarlier} from './amendment.actions.ts'
 export {
   approvalFields,
   correctEarlierApproval,

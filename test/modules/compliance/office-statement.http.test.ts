@@ -168,6 +168,35 @@ test('a signature on paper gives the statement its own date, and can be withdraw
   t.regex(await printed(typist, `${edition}/print`), /19 มกราคม/)
 })
 
+test('the year’s page prints and exports the edition that it names, also while an earlier edition is in force', async (t) => {
+  const {head, save, propose, decide} = await office(t)
+  const buttons = async () => (await head.get(year)).text.match(/id="statement".*?download>/s)?.[0] ?? ''
+  t.true((await buttons()).includes(`"${year}/statement/print"`))
+  await decide(await propose(await save(begin)))
+  const second = await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'})
+  t.regex(await buttons(), new RegExp(`ฉบับที่ 2.*"${second}/print".*"${second}/export.xlsx"`, 's'))
+})
+
+test('signing a new edition closes the task to amend an edition that was signed on paper with outdated figures', async (t) => {
+  const {deps, head, governor, save, propose, decide, colleague} = await office(t)
+  const october = onDay(deps, '2027-10-05')
+  await checkAll(october)
+  const client = await serve(t, october)
+  const staff = client.as(head.cookie)
+  const request = await propose(await save(begin, {}, staff), staff)
+  const letter = {kind: 'see', from: 'public', applicant: 'ก', contact: 'ข', identifiedBy: 'บัตร', words: 'ขอดู'}
+  const privacyOfficer = client.as((await colleague('คุ้มครอง ข้อมูล', ['privacy-officer'])).cookie)
+  await save('/duties/privacy/requests/new', {...letter, receivedOn: '2/8/2570'}, privacyOfficer)
+  await checkAll(october)
+  const signer = (await read(staff, `${request}/paper`)).form.fields.signer.options[0].value
+  await fill(staff, `${request}/paper`, {outcome: 'approve', signer, signedOn: '5/10/2570'}, [{...scan, field: 'scan'}])
+  const hasTask = async () => (await staff.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้วแต่ไม่ตรงกับข้อมูล')
+  const second = await propose(await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'}, staff), staff)
+  t.true(await hasTask())
+  t.is(await decide(second, 'approve', client.as(governor.cookie)), 303)
+  t.false(await hasTask())
+})
+
 test('a closed year’s statement that omits a breach found since its proposal is not signed on screen', async (t) => {
   const {deps, head, colleague, governor, save, propose, decide} = await office(t)
   const october = onDay(deps, '2027-10-05')

@@ -1,6 +1,6 @@
 import {type Deps, insertMany, insertOrRefuse, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, newId, orNotFound} from '#lib'
-import {type Ended, officeNames, propose, type Routing, withdrawReturned} from '#services/approvals'
+import {type Ended, officeNames, propose, type Routing, supersedeEarlier, withdrawReturned} from '#services/approvals'
 import {takeTurn} from '../check.store.ts'
 import {provinceUnit} from '../office-parameter.store.ts'
 import {deleteSecretResults, editionsOfYear, statementEditions} from './edition.store.ts'
@@ -77,9 +77,14 @@ export async function proposeEdition(tx: Tx, deps: Deps, id: string, routing: Ro
 }
 
 /** Marks an approved edition as signed. An edition that is returned, rejected or recalled becomes a draft again. */
-export async function applyDecision(tx: Tx, id: string, {state, on}: Ended): Promise<void> {
+export async function applyDecision(tx: Tx, id: string, {decisionId, state, on}: Ended): Promise<void> {
   const row = await statementEditions.locked(tx, id, null)
-  if (state === 'approved') return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
+  if (state === 'approved') {
+    // Each edition is a record of its own, so approvals cannot tell that this edition amends the earlier ones.
+    for (const {id: subjectId, edition} of await editionsOfYear(tx.db, row.fiscalYear))
+      if (edition < row.edition) await supersedeEarlier(tx, {id: decisionId, matter: statementMatter, subjectId})
+    return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
+  }
   await deleteSecretResults(tx.db, id)
   await statementEditions.change(tx, row, {state: 'draft', figures: null, document: null}, 'returned')
 }

@@ -30,17 +30,28 @@ export const ruleTables = (report: RuleReport, t: Translate) =>
       })),
     }))
 
-/** The state of a year's statement and the next step, or null for a reader who may not read it. */
+/** The state of a year's latest edition, its files and the next step, or null for a reader who may not read it. */
 export async function statementOfYear({db}: Deps, {ability, t}: PageReader, year: number) {
   const province = {unitId: await provinceUnit(db)}
   if (!can(ability, 'read', statementSubject, province)) return null
   const [latest] = await editionsOfYear(db, year)
   if (latest) {
     const status = `${t('statement.edition', {edition: latest.edition})} · ${describeState(latest, t)}`
-    return {status, next: {label: t('statement.open'), href: editionPath(latest.id)}}
+    const path = editionPath(latest.id)
+    return {
+      status,
+      next: {label: t('statement.open'), href: path},
+      print: `${path}/print`,
+      workbook: `${path}/export.xlsx`,
+    }
   }
   const begin = {label: t('statement.form.begin.title'), href: newEditionPath(year)}
-  return {status: t('statement.notBegun'), next: can(ability, 'propose', statementSubject, province) ? begin : null}
+  return {
+    status: t('statement.notBegun'),
+    next: can(ability, 'propose', statementSubject, province) ? begin : null,
+    print: `${paths.year(year)}/statement/print`,
+    workbook: `${paths.year(year)}/statement.xlsx`,
+  }
 }
 
 export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, row: Edition) {
