@@ -147,7 +147,8 @@ test('an opening balance that differs from the last one sent is explained, in wo
   await send('2026-09')
   await act(closed, 'closing', {outcome: 'withdrawn', closedOn: '2026-09-28'})
   await act(mistaken, 'mistake')
-  const proposal = /ยอดยกมา 1 เรื่อง ต่างจากยอดคงเหลือ 3 เรื่อง.*รับใหม่ จาก 3 เป็น 2 เรื่อง ยุติเรื่อง จาก 0 เป็น 1 เรื่อง/
+  const proposal =
+    /ยอดยกมา 1 เรื่อง ต่างจากยอดคงเหลือ 3 เรื่อง.*ตัวเลขของงวดนั้นเปลี่ยนไป คือ รับใหม่ จาก 3 เป็น 2 เรื่อง ยุติเรื่อง จาก 0 เป็น 1 เรื่อง/
   for (const path of [reportPath('2026-10'), reportPath('2026-10', '/letter'), '/damrongtham/reports?year=2570'])
     t.regex((await head.get(path)).text, proposal)
   t.regex((await head.get(reportPath('2026-10', '/sending'))).text, /รับใหม่ จาก 3 เป็น 2/)

@@ -7,6 +7,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
+import {positionInput} from '../../support/personnel/positions.ts'
 import {linesOf, recordsBegin} from '../../support/services/live.ts'
 
 type Desk = Awaited<ReturnType<typeof hrDesk>>
@@ -103,4 +104,19 @@ test('a person who moves out and back in counts as a departure and as an entry',
   await desk.deps.db.insertInto('officialStatus').values(back).execute()
   for (const label of ['ยอดยกมา', 'รวมเพิ่มขึ้น', 'รวมลดลง', 'ยอดคงเหลือยกไป'])
     t.is(await readCount(desk, 'hr-report', 2570, label), 1, label)
+})
+
+test('the HR plan counts the post of a retiree as vacant from the retirement date, also without an order', async (t) => {
+  const desk = await hrDesk(t)
+  const {deps, hr, treasury} = desk
+  for (const [positionNumber, birthDate] of Object.entries({901: '1967-03-01', 902: '1988-03-05'})) {
+    await hr.postJson('/personnel/positions', positionInput(treasury, {number: positionNumber}))
+    const post = await deps.db.selectFrom('position').select('id').where('number', '=', positionNumber).execute()
+    const id = await officialIn(deps, treasury, {birthDate, positionNumber})
+    await deps.db.updateTable('official').set({positionId: post[0]?.id}).where('id', '=', id).execute()
+  }
+  const readPlanOn = (day: string) =>
+    linesOf({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
+  t.true((await readPlanOn('2027-09-30'))?.includes('ข้าราชการ | 2 | 2 | 0'))
+  t.true((await readPlanOn('2027-10-01'))?.includes('ข้าราชการ | 2 | 1 | 1'))
 })

@@ -7,7 +7,6 @@ import {isOutOn} from '../departure/departure.ts'
 import {standingOn} from '../official/moment/moment.store.ts'
 import {leftService} from '../official/official-status.ts'
 import type {OrderAction} from '../order/order.ts'
-import {isHeld} from '../position/position-list.store.ts'
 
 const unitsOf = (db: Reader, provinceId: string) =>
   db.selectFrom('unit').select('id').where('provinceId', '=', provinceId)
@@ -16,7 +15,7 @@ const unitsOf = (db: Reader, provinceId: string) =>
 async function readService(db: Reader, provinceId: string) {
   const rows = await db
     .selectFrom('official')
-    .select(['id', 'enteredOn', 'status', 'unitId', 'personnelType', 'positionType', 'retiresOn'])
+    .select(['id', 'enteredOn', 'status', 'unitId', 'personnelType', 'positionType', 'positionId', 'retiresOn'])
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
   const timelineFor = await timelines(db, idsOf(rows), 'expected')
@@ -38,13 +37,18 @@ export async function staffOn(db: Reader, provinceId: string, day: Day, today: D
   return day < today ? standingOn(db, staff, day) : staff
 }
 
-export const postsOf = (db: Reader, provinceId: string) =>
-  db
+/** Reads today's posts. A post is held only by a member of staff, so a retiree's post is vacant even without an order. */
+export async function readPosts(db: Reader, provinceId: string, today: Day) {
+  const staff = await staffOn(db, provinceId, today, today)
+  const heldIds = new Set(staff.map(({positionId}) => positionId))
+  const posts = await db
     .selectFrom('position')
-    .select(['kind', (where) => where.case().when(isHeld(where)).then(1).else(0).end().as('held')])
+    .select(['id', 'kind'])
     .where('abolishedOn', 'is', null)
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
+  return posts.map(({id, kind}) => ({kind, isHeld: heldIds.has(id)}))
+}
 
 /** Selects the lines of the orders that are not secret, with effect from a day on. */
 const selectOrderLines = (db: Reader, provinceId: string, from: Day) =>

@@ -6,7 +6,7 @@ import type {OrderAction} from '../order/order.ts'
 import {yearOfLeaving} from '../retirement/retirement-filter.ts'
 import {isGroup} from '../unit/unit.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
-import {countOrderedPeople, postsOf, readStaffBalance, staffOn} from './live.store.ts'
+import {countOrderedPeople, readPosts, readStaffBalance, staffOn} from './live.store.ts'
 import {drawStaffBalance} from './staff-balance.ts'
 
 const dayOf = ({fiscalYear, on}: LivePageRequest): Day =>
@@ -81,8 +81,8 @@ export const hrPlan: LivePage = async (context) => {
   const day = dayOf(context)
   const staff = await staffOn(db, provinceId, day, on)
   if (staff.length === 0) return null
-  const posts = [...Map.groupBy(await postsOf(db, provinceId), ({kind}) => kind)].map(([kind, all]) => {
-    const filled = all.filter((post) => Number(post.held) === 1).length
+  const posts = [...Map.groupBy(await readPosts(db, provinceId, on), ({kind}) => kind)].map(([kind, all]) => {
+    const filled = all.filter(({isHeld}) => isHeld).length
     return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
   })
   const ofPosts: Block = {

@@ -82,3 +82,15 @@ test('the balance of a signed copy can be corrected, and a request without its f
   await form(`${copies}/1`).send({withdraw: 'on', reason: 'ยังไม่ได้ลงนาม'})
   t.notRegex(await pageText(client, nextPeriod), /ต่างจากยอดคงเหลือ/)
 })
+
+test('a follow-up report is compared with the annual report if no signed copy has a later balance', async (t) => {
+  const {client, copies, form, add} = await reportedYear(t)
+  await add('เงินยืม', {issuedOn: '30/9/2570'})
+  const fromAnnualReport = /ยอดยกมา 3 ข้อ ต่างจากยอดคงเหลือ 2 ข้อ ณ วันที่ 30 กันยายน/
+  await form(`${copies}/1`).send({closingOn: '31/3/2570', closingCount: '7', reason: 'รายงานครึ่งปี'})
+  t.regex(await pageText(client, nextPeriod), fromAnnualReport)
+  const secondHalf = '/audit/findings/report?from=1/4/2570&to=30/9/2570'
+  t.regex(await pageText(client, secondHalf), /ต่างจากยอดคงเหลือ 7 ข้อ ณ วันที่ 31 มีนาคม/)
+  await form(`${copies}/1`).send({withdraw: 'on', reason: 'ยังไม่ได้ลงนาม'})
+  t.regex(await pageText(client, nextPeriod), fromAnnualReport)
+})

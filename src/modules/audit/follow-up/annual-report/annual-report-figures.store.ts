@@ -3,7 +3,7 @@ import {idsOf} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {postedOn} from '#modules/personnel'
 import {readUnitStatus} from '#services/handover'
-import {type Day, daysBetween, fiscalYearEnd, fiscalYearOf, fiscalYearStart, fullName} from '#thai'
+import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {agencyColumnsOn, withAgency} from '../../agency.store.ts'
 import {hasGap} from '../../disposal/gap.store.ts'
 import {isConsulting, planLineageOf} from '../../fieldwork/engagement/engagement.ts'
@@ -13,9 +13,9 @@ import {fatesIn} from '../../planning/plan/carry-over.store.ts'
 import {itemsOf} from '../../planning/plan/plan-item.store.ts'
 import {unreturnedOf} from '../finding/balance.ts'
 import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.store.ts'
-import type {SentBalance} from '../finding/opening-balance.ts'
 import {severitiesOn} from '../finding/severity.ts'
 import {tortTotals} from '../tort/tort-totals.store.ts'
+import {findLastAnnualClosing} from './annual-report.store.ts'
 import {type AuditOutcome, ageOf, ages, type Counted, type Figures, type Span} from './annual-report.ts'
 
 /** What became of each audit that a year owed. Every count of audits in the annual report is taken from this list. */
@@ -143,21 +143,6 @@ export async function figuresOf(deps: Deps, db: Reader, unitId: string, year: nu
   }
 }
 
-/** Finds the closing balance of the last annual report that went to the governor before this year. */
-async function findLastClosing(db: Reader, {unitId, from}: Span): Promise<SentBalance | undefined> {
-  const report = await db
-    .selectFrom('annualAuditReport')
-    .select('figures')
-    .where('unitId', '=', unitId)
-    .where('fiscalYear', '<', fiscalYearOf(from))
-    .where('figures', 'is not', null)
-    .orderBy('fiscalYear', 'desc')
-    .executeTakeFirst()
-  if (!report?.figures) return undefined
-  const {asOf, open, unreturned}: Figures = JSON.parse(report.figures)
-  return {until: asOf, count: open, amount: unreturned?.reduce((sum, {amount}) => sum + amount, 0) ?? null}
-}
-
 async function findings(db: Reader, span: Span) {
   const {from, asOf} = span
   const all = await readFindingsOn(db, span.unitId, asOf)
@@ -170,7 +155,7 @@ async function findings(db: Reader, span: Span) {
     issued: issued.length,
     implemented: issued.filter(({verifiedOn, closureVerified}) => verifiedOn || closureVerified).length,
     open: open.length,
-    balances: await readPeriodBalances(db, span, await findLastClosing(db, span)),
+    balances: await readPeriodBalances(db, span, await findLastAnnualClosing(db, span.unitId, from)),
     openOfOthers: open.filter(({source}) => source !== 'own').length,
     openVerified: open.filter(({verifiedOn}) => verifiedOn).length,
     unreturned: unreturnedOf(all),

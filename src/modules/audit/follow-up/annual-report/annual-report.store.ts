@@ -1,6 +1,8 @@
 import {type Ability, entity, type Reader, rowById} from '#core'
+import {type Day, fiscalYearOf} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {annualReportPath} from './annual-report.ts'
+import type {SentBalance} from '../finding/opening-balance.ts'
+import {annualReportPath, type Figures} from './annual-report.ts'
 
 export const annualReports = entity('annualAuditReport', {
   subject: 'AnnualAuditReport',
@@ -25,3 +27,18 @@ export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
     .where('unitId', '=', unitId)
     .where('fiscalYear', '=', year)
     .executeTakeFirst()
+
+/** Finds the closing balance of the last annual report that went to the governor for a fiscal year before that of `from`. */
+export async function findLastAnnualClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
+  const report = await db
+    .selectFrom('annualAuditReport')
+    .select('figures')
+    .where('unitId', '=', unitId)
+    .where('fiscalYear', '<', fiscalYearOf(from))
+    .where('figures', 'is not', null)
+    .orderBy('fiscalYear', 'desc')
+    .executeTakeFirst()
+  if (!report?.figures) return undefined
+  const {asOf, open, unreturned}: Figures = JSON.parse(report.figures)
+  return {until: asOf, count: open, amount: unreturned?.reduce((sum, {amount}) => sum + amount, 0) ?? null}
+}

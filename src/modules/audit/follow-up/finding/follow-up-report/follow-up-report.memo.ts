@@ -12,6 +12,7 @@ import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
 import {memoToGovernor} from '../../../memorandum.ts'
 import {ownAuditUnits} from '../../../own-unit.ts'
 import {auditUnitNames} from '../../../planning/auditor/auditor.store.ts'
+import {findLastAnnualClosing} from '../../annual-report/annual-report.store.ts'
 import {tortTotals} from '../../tort/tort-totals.store.ts'
 import {findingsPath} from '../finding.ts'
 import {readBalance, readPeriodBalances} from '../opening-balance.store.ts'
@@ -45,13 +46,17 @@ export const engagementFollowUpMemo: DocumentTemplate = {
 
 const periodReportName = 'follow-up-period-report'
 
-/** Finds the latest closing balance before a period. Of two copies for one date, the one that was signed later counts. */
+/**
+ * Finds the latest closing balance before a period, in a signed copy or an annual report. For the same date a copy
+ * counts before the annual report, and of two copies the one that was signed later counts.
+ */
 async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<SentBalance | undefined> {
-  return (await signedCopiesOf(db, periodReportName, unitId))
-    .flatMap(({closingOn: until, closingCount: count, closingAmount: amount}) =>
+  const ofCopies = (await signedCopiesOf(db, periodReportName, unitId)).flatMap(
+    ({closingOn: until, closingCount: count, closingAmount: amount}) =>
       until !== null && count !== null && until < from ? {until, count, amount} : [],
-    )
-    .sort((one, other) => other.until.localeCompare(one.until))[0]
+  )
+  const annual = await findLastAnnualClosing(db, unitId, from)
+  return [...ofCopies, ...(annual ? [annual] : [])].sort((one, other) => other.until.localeCompare(one.until))[0]
 }
 
 /**
