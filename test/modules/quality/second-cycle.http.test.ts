@@ -193,3 +193,70 @@ test('the print of a report that was noted on paper says that it is not the sign
   await resend(t, chief, `${page}/received-report`, {reportedOn: '10/7/2569'})
   t.regex(await readHtml(chief, `${page}/print`), /10 กรกฎาคม.*2569.*ไม่ใช่ฉบับที่ลงนาม/)
 })
+
+test('an external recommendation counts as external while it is followed up under a self-assessment', async (t) => {
+  const {chief} = await auditOffice(t)
+  const [external] = (await read(chief, await send(t, chief, newReport, report))).actions
+  const self = await send(t, chief, assessments, {year: '2570'})
+  await score(t, chief, self, '5')
+  const recommendations = {'recommendation-1': 'แยกงานพัสดุ', 'recommendation-2': 'แก้คำสั่งพัสดุ'}
+  await resend(t, chief, `${self}/conclusion`, {summary: 'ควรปรับปรุง', ...recommendations})
+  const [first, second] = (await read(chief, self)).actions
+  const link = (from: {href: string}, to: {href: string}) =>
+    resend(t, chief, `${from.href}/sameness`, {sameAsId: idIn(to.href), words: 'เรื่องเดียวกัน'})
+  const readStatus = () => readHtml(chief, `/personnel/officials/${chief.caller.actor.officialId}/handover/print`)
+  t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 2 ข้อ/)
+  await link(external, first)
+  t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 1 ข้อ/)
+  await link(first, second)
+  t.regex(await readStatus(), /ภายนอก 1 ข้อ และจากการประเมินตนเอง 0 ข้อ/)
+})
+
+test('a report prints a single date as the completion date, and the earlier label is no difference', async (t) => {
+  const {chief, deps} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  const path = await propose(t, chief, page)
+  const html = await readHtml(chief, `${page}/print`)
+  t.regex(html, /วันที่ประเมินแล้วเสร็จ.{0,200}30 มิ\.ย\. 2569/s)
+  t.notRegex(html, /ช่วงเวลาประเมิน/)
+  const request = await deps.db
+    .selectFrom('decision')
+    .selectAll()
+    .where('id', '=', idIn(path))
+    .executeTakeFirstOrThrow()
+  const compare = (content: string) =>
+    assessmentApproval.drifted?.(
+      deps,
+      deps.db,
+      {...request, document: contentOf({...request, content}), names: namesOf(request)},
+      deps.clock.today(),
+    )
+  const earlier = request.content.replace('วันที่ประเมินแล้วเสร็จ', 'ช่วงเวลาประเมิน')
+  t.deepEqual([await compare(request.content), await compare(earlier)], [[], []])
+  t.is((await compare(earlier.replace('30 มิ.ย.', '29 มิ.ย.')))?.length, 2, 'the frozen date and the current one')
+})
+
+test('the page of an assessment says that it shows a draft amendment until the governor notes it', async (t) => {
+  const {chief, governor} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  const isDraft = async () => /ร่างฉบับแก้ไข/.test((await read(chief, page)).lead)
+  t.false(await isDraft())
+  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  await resend(t, chief, `${page}/revision`)
+  t.true(await isDraft())
+  await send(t, governor, `${await propose(t, chief, page)}/signature`, takenNote)
+  t.false(await isDraft())
+})
+
+test('a correction warns at a planned recommendation, and the assessment’s history keeps a deleted plan', async (t) => {
+  const {chief} = await auditOffice(t)
+  const page = await send(t, chief, newReport, report)
+  const warning = /แผนปรับปรุงของข้อนี้จะถูกลบด้วย/
+  t.notRegex(await readHtml(chief, `${page}/received-report`), warning)
+  await planRemedy(t, chief, page)
+  t.regex(await readHtml(chief, `${page}/received-report`), warning)
+  const id = idIn((await read(chief, page)).actions[0].href)
+  await resend(t, chief, `${page}/received-report`, {[`recommendation-${id}`]: ''})
+  t.deepEqual((await read(chief, page)).actions, [])
+  t.regex(await readHtml(chief, page), /ลบข้อเสนอแนะ.*งดเป็นเจ้าหน้าที่พัสดุ.*ขอแก้คำสั่ง/s)
+})

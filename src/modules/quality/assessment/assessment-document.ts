@@ -35,6 +35,7 @@ const day = (input: string | null): string => (input ? formatDay(input, 'th', 's
 
 const amendsLine = 'ฉบับแก้ไขของรายงานที่ผู้ว่าราชการจังหวัดรับทราบเมื่อวันที่'
 const periodLabel = 'ช่วงเวลาประเมิน'
+const completionLabel = 'วันที่ประเมินแล้วเสร็จ'
 const scoreHeading = 'คะแนนรายมาตรฐาน'
 const planHeading = 'แผนปรับปรุง'
 const earlierHeading = 'ข้อเสนอแนะจากการประเมินครั้งก่อนที่ยังไม่ยุติ'
@@ -78,7 +79,8 @@ export function findingsIn({blocks}: DocumentBody, row: QualityAssessmentTable):
   const plan = blocks.findIndex(
     (block) => block.kind === 'heading' && [planHeading, earlierHeading].includes(block.text),
   )
-  const isCompared = ({label}: {label: string}) => label === resultLabel || (!isSelf(row) && label !== periodLabel)
+  const isCompared = ({label}: {label: string}) =>
+    label === resultLabel || (!isSelf(row) && ![periodLabel, completionLabel].includes(label))
   return removeUnstatedVerdict(blocks, row)
     .slice(0, plan < 0 ? undefined : plan)
     .filter((block) => block.kind !== 'text' || !block.text.startsWith(amendsLine))
@@ -101,7 +103,7 @@ export function assessmentBody(reported: Reported, frozen?: DocumentBody) {
     required: {
       ผลการประเมิน: [
         ...lines(isBeingAmended(row) ? `${amendsLine} ${day(row.reportedOn)}` : null),
-        {kind: 'facts', rows: factsOf(reported, isOldLayout)},
+        {kind: 'facts', rows: factsOf(reported, isOldLayout, frozen)},
         ...lines(row.summary),
         ...(scores.some(({score}) => score !== null) ? scoreTable(by, scores, isOldLayout) : []),
         ...gapsOf(by, scores),
@@ -126,10 +128,19 @@ const scoreTable = (by: Edition, scores: readonly PracticeScoreTable[], isOldLay
   },
 ]
 
-/** Only the last day is known of an assessment that was entered afterwards: its first is that of the typing, or its due day. */
-function periodOf({startsOn, completedOn, dueOn, onPaper}: QualityAssessmentTable): string {
-  const isKnown = startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
-  return isKnown ? `${day(startsOn)} ถึง ${day(completedOn)}` : day(completedOn)
+/**
+ * States the period of an assessment, or only its completion date if nobody stated the first day. The first day of an
+ * assessment that was entered afterwards is that of the typing, or its due date.
+ */
+function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
+  const {startsOn, completedOn, dueOn, onPaper} = row
+  const isKnown = !isFromReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
+  if (isKnown) return {label: periodLabel, value: `${day(startsOn)} ถึง ${day(completedOn)}`}
+  // Earlier versions also called a single date a period.
+  const hasPeriod = frozen?.blocks.some(
+    (block) => block.kind === 'facts' && block.rows.some(({label}) => label === periodLabel),
+  )
+  return {label: hasPeriod ? periodLabel : completionLabel, value: day(completedOn)}
 }
 
 /** The unit's own assessors are those who scored. Where nobody from outside was registered, their body is named. */
@@ -146,7 +157,7 @@ function assessorsOf({row, scores, team}: Reported) {
     }))
 }
 
-function factsOf(reported: Reported, isOldLayout: boolean) {
+function factsOf(reported: Reported, isOldLayout: boolean, frozen?: DocumentBody) {
   const {row, by, scores} = reported
   const result = concluded(scores, by.scale)
   const verdict = statedVerdict(row, scores)
@@ -154,7 +165,7 @@ function factsOf(reported: Reported, isOldLayout: boolean) {
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
     ...assessorsOf(reported),
-    {label: periodLabel, value: isFromReport(row) ? day(row.completedOn) : periodOf(row)},
+    describeDates(row, frozen),
     {label: resultLabel, value: verdict && score ? `${verdict} (${score})` : (verdict ?? score ?? '-')},
     ...(row.verdictByName ? [{label: isOldLayout ? oldSignerLabel : 'ผู้สรุปผลการประเมิน', value: row.verdictByName}] : []),
   ]

@@ -89,10 +89,11 @@ export function assessmentPage(read: AssessmentRead, reader: PageReader) {
   const path = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const name = assessmentName(row, lang, t)
+  const lead = t(`assessment.lead.${leadOf(read, reader)}`)
   return {
     ...pageHead(name, ...aboveAssessments(t)),
     badge: assessmentBadge(row, t),
-    lead: t(`assessment.lead.${leadOf(read, reader)}`),
+    lead: isBeingAmended(row) ? `${t('assessment.lead.amendment')} ${lead}` : lead,
     guide: guideOf(read, reader),
     ...deeds(read, reader),
     replaced: replaced(read, reader),

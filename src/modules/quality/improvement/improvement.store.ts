@@ -123,6 +123,15 @@ export const followUpsOf = (db: Reader, actionId: string) => readFollowUps(db, [
 export const readDuplicates = (db: Reader, id: string) =>
   db.selectFrom('improvementAction').selectAll().where('sameAsId', '=', id).orderBy('id').execute()
 
+/** Lists a unit's improvements that are followed up under another one. */
+export const readLinkedActions = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('improvementAction')
+    .select(['id', 'assessmentId', 'sameAsId'])
+    .where('unitId', '=', unitId)
+    .where('sameAsId', 'is not', null)
+    .execute()
+
 /** Lists a unit's improvements that were open at the end of a day, by the dates of the events. */
 export function readActionsOpenOn(db: Reader, unitId: string, day: Day) {
   const linkedLater = db

@@ -3,6 +3,7 @@ import {differs, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
 import {rowField} from '#web'
+import {assessments} from '../assessment/assessment.store.ts'
 import {practicesOf} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
 import {edition} from '../standard/standard.ts'
@@ -44,6 +45,12 @@ export async function removeRecommendations(tx: Tx, rows: readonly ImprovementAc
     if (await isFollowedUp(tx, row)) throw conflict('improvement.problem.followedUp')
     for (const file of await filesOfRecord(tx.db, improvementSubject, id)) await removeFile(tx, file.id, reason)
     await improvements.remove(tx, row, 'withdrawn', reason ? {reason} : {})
+    // The history of a deleted improvement cannot be opened, so the assessment's history keeps its text and plan.
+    const {recommendation, remedy, ownerName, dueOn, practice, gap} = row
+    assessments.tell(tx, await assessments.locked(tx, row.assessmentId, null), 'recommendation-withdrawn', {
+      before: {recommendation, remedy, ownerName, dueOn, practice, gap},
+      ...(reason && {reason}),
+    })
   }
 }
 

@@ -7,10 +7,11 @@ const parts = ['recommendation', 'gap', 'practice'] as const
 const rowsPerGroup = 3
 const emptyRowKeys = Array.from({length: 15}, (_, index) => String(index + 1))
 
-const rowFields = (number: number) => ({
+const rowFields = (number: number, hasPlan: boolean) => ({
   recommendation: field.textarea(8000, {
     label: 'improvement.listed.recommendation',
     values: {number},
+    ...(hasPlan && {help: 'improvement.listed.hasPlan'}),
     optional: true,
     rows: 2,
   }),
@@ -24,7 +25,8 @@ export function recommendationRows(actions: readonly ImprovementActionTable[], c
   const isPresent = (id: string) =>
     ctx?.method !== 'POST' || ctx.state.body[rowField('recommendation', id)] !== undefined
   const keys = [...actions.filter(({id, isListed}) => isListed && isPresent(id)).map(({id}) => id), ...emptyRowKeys]
-  return field.rows({keys, fieldsOf: (key) => rowFields(keys.indexOf(key) + 1)})
+  const hasPlan = (key: string) => actions.some(({id, ownerId}) => id === key && ownerId !== null)
+  return field.rows({keys, fieldsOf: (key) => rowFields(keys.indexOf(key) + 1, hasPlan(key))})
 }
 
 export const recommendationValues = (actions: readonly ImprovementActionTable[]) =>
