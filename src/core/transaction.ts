@@ -158,6 +158,8 @@ export const housekeeping = new Set([
   'file_rendition',
   // the page numbers of a meeting's pack; what changed its pages is in the trail
   'pack_section',
+  // what a secretary has typed about a meeting but not recorded yet
+  'proceedings_draft',
   // a document as it was issued; the event that sent it is in the trail
   'issued_paper',
   'submission',

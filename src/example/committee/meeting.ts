@@ -126,7 +126,7 @@ export async function holdMeeting(
     await onDay(house, addDays(heldOn, -3), '03:00', (tx) =>
       replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: 'ติดราชการที่กรุงเทพมหานคร', substitute: null}),
     )
-  for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => arrive(tx, id, seat.id, null))
+  for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => arrive(tx, id, seat.id))
   await onDay(house, heldOn, '02:30', (tx) => openMeeting(tx, id))
   const items = await house.deps.db
     .selectFrom('agendaItem')

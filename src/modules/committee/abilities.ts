@@ -1,12 +1,13 @@
 import type {DefineAbilities} from '#core'
-import {barredItems, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
+import {barredItems, barredOrigins, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
     AgendaItem: 'read' | 'hear' | 'edit'
     Committee: 'read' | 'edit' | 'propose'
     Meeting: 'read' | 'edit' | 'answer'
-    Resolution: 'read' | 'edit'
+    /** `follow` is needed, beside `read`, for a resolution's tasks and their answers. */
+    Resolution: 'read' | 'edit' | 'follow'
     Minutes: 'read' | 'edit' | 'comment'
     OversightProject: 'read' | 'edit'
     OversightVisit: 'read' | 'edit'
@@ -63,8 +64,11 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
     allow(['read', 'edit'], 'Resolution', {itemId: {$in: entrusted}})
   }
+  if (has('committee-secretary', 'committee-member')) allow('follow', 'Resolution')
   const barred = tied(barredItems)
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
+  // A follow-up reports the answers to the tasks of an earlier resolution, which itself stays readable.
+  forbid('follow', 'Resolution', {itemId: {$in: tied(barredOrigins)}})
 }

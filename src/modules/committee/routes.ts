@@ -17,6 +17,7 @@ import {letterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
 import {remarkRoutes} from './oversight/remark.routes.ts'
 import {packRoutes} from './pack/pack.routes.ts'
+import {proceedingsRoutes} from './proceedings/proceedings.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
 import {registerRoutes} from './register/register.routes.ts'
@@ -44,6 +45,7 @@ export const routes: DefinePages = (router, deps) => {
   declarationRoutes(router, deps)
   proposalRoutes(router, deps)
   roomRoutes(router, deps)
+  proceedingsRoutes(router, deps)
   correctionRoutes(router, deps)
   registerRoutes(router, deps)
   assignmentRoutes(router, deps)

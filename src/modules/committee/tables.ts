@@ -78,6 +78,8 @@ export type MeetingTable = Recorded & {
   place: string | null
   electronic: number
   electronicControls: string | null
+  /** The address at which members join an electronic meeting. It may hold a passcode, so no document prints it. */
+  link?: string | null
   state: MeetingState
   noticeSentOn: string | null
   noticeLetter: string | null
@@ -124,7 +126,17 @@ export type AgendaItemTable = Recorded & {
   state: ItemState
   openedAt: string | null
   closedAt: string | null
-  /** The meeting's `presiderId` when the item was closed. */
+  /**
+   * The item's place in the order in which the meeting took the items, as the secretary stated it. `openedAt` and
+   * `closedAt` then say only that the item was taken up. Null if the order follows from `openedAt`.
+   */
+  orderTaken?: number | null
+  /**
+   * JSON: the members who attended the meeting but were out of the room for this item, as the secretary stated them.
+   * Null if they follow from the times of arrival and departure.
+   */
+  absentees?: string | null
+  /** The member who was chosen to preside over this item if neither chair nor vice-chair took part. */
   presiderId: string | null
   discussion: string | null
   resolution: string | null
@@ -167,6 +179,8 @@ export type AttendanceTable = {
   arrivedAt: string
   leftAt: string | null
   substitute: string | null
+  /** 1 if the member took part through electronic media, else null. */
+  online?: 1 | null
   version: number
 }
 

@@ -8,6 +8,7 @@ import {meetingTasks} from './meeting/meeting.tasks.ts'
 import {minutesToRead, remarksToAnswer} from './minutes/minutes.tasks.ts'
 import {offerTasks, proposalTasks} from './offer/offer.panel.ts'
 import {oversightTasks} from './oversight/oversight.tasks.ts'
+import {proceedingsTasks} from './proceedings/proceedings.tasks.ts'
 import {questionTasks} from './question/question.tasks.ts'
 import {registerTasks} from './register/register.tasks.ts'
 import {letterTasks} from './resolution/resolution-letter.panel.ts'
@@ -15,6 +16,7 @@ import {letterTasks} from './resolution/resolution-letter.panel.ts'
 export const taskSources: TaskSource[] = [
   tasksFor(whoCan('read', 'Meeting'), meetingTasks),
   tasksFor(({actor}) => hasRole(actor, 'committee-member'), changeTasks),
+  tasksFor(whoCan('edit', 'Minutes'), proceedingsTasks),
   tasksFor(whoCan('edit', 'Minutes'), remarksToAnswer),
   tasksFor(whoCan('comment', 'Minutes'), minutesToRead),
   tasksFor(whoCan('edit', 'Resolution'), letterTasks),

@@ -94,6 +94,14 @@ export async function withFollowUps(db: Reader, ids: readonly string[]): Promise
   return [...all]
 }
 
+const followedUpBy = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db.selectFrom('agendaItem').select('sourceId').where('id', 'in', ids).where('sourceSubject', '=', 'AgendaItem'),
+)
+
+/** The decided items whose tasks these items follow up. */
+export const itemsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
+  ids.length === 0 ? [] : (await followedUpBy(db, {ids})).flatMap(({sourceId}) => sourceId ?? [])
+
 const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
 )

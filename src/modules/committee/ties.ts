@@ -3,11 +3,19 @@
 
 import {hasRole, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
-import {itemsBarred, itemsEntrusted, seatsOfActor, secretCopiesOf, withFollowUps} from './ties.store.ts'
+import {
+  itemsBarred,
+  itemsEntrusted,
+  itemsFollowedUpBy,
+  seatsOfActor,
+  secretCopiesOf,
+  withFollowUps,
+} from './ties.store.ts'
 
 declare module '#core' {
   interface TieLists {
     'committee.barred-items': string[]
+    'committee.barred-origins': string[]
     'committee.entrusted-items': string[]
     'committee.entrusted-meetings': string[]
     'committee.secret-copies': string[]
@@ -15,6 +23,7 @@ declare module '#core' {
 }
 
 export const barredItems = 'committee.barred-items'
+export const barredOrigins = 'committee.barred-origins'
 export const entrustedItems = 'committee.entrusted-items'
 export const entrustedMeetings = 'committee.entrusted-meetings'
 export const secretCopies = 'committee.secret-copies'
@@ -33,6 +42,7 @@ export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   ])
   return {
     [barredItems]: await withFollowUps(db, barred),
+    [barredOrigins]: await itemsFollowedUpBy(db, barred),
     [secretCopies]: await withFollowUps(db, idsOf(secret)),
     [entrustedItems]: idsOf(entrusted),
     [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],

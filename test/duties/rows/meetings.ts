@@ -2,6 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {electronicControls} from '#modules/committee/meeting/meeting.ts'
 import {confirmWithCorrections, room} from '../../support/committee/meeting-room.ts'
 import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
+import {away, row} from '../../support/committee/proceedings.ts'
 import type {Rows} from '../row.ts'
 import {checkedResults, setToday} from '../scenarios.ts'
 
@@ -81,7 +82,7 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await decided(t)
         await office.correctItem({parties: interested})
-        return {...office, resolve: (form) => form.send({recusedId: office.members[2]!.id, ground: 'party', reason})}
+        return {...office, resolve: (form) => form.send(away(office.items[0], office.members[2], 'party'))}
       },
     },
     {
@@ -89,7 +90,8 @@ export const rows: Rows = {
       async arrange(t) {
         const office = await decided(t, {there: 3})
         await office.correctItem({recusedId: office.members[2]!.id, ground: 'kin'})
-        return {...office, resolve: (form) => form.send({came: office.members.map(({id}) => id), reason})}
+        const everybodyCame = Object.assign({}, ...office.members.map(({id}) => row(id, {attendance: 'room'})))
+        return {...office, resolve: (form) => form.send(everybodyCame)}
       },
     },
     {

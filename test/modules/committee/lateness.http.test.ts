@@ -61,7 +61,7 @@ test('the reasons of a result name the fact from which a value is computed', asy
 
 test('minutes without the times of the meeting are incomplete', async (t) => {
   const {expectState} = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
-  await (await expectState('open')).send({opened: '09:30', ended: '11:00', reason: 'บันทึกภายหลัง'})
+  await (await expectState('open')).send({opened: '09:30', ended: '11:00'})
   await expectState('late')
 })
 

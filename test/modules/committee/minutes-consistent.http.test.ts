@@ -45,7 +45,7 @@ test('a vote that no longer fits the attendance is named, and corrected before t
   t.regex((await secretary.post(path, {...record, confirmed: 'none'})).text, /ไม่ตรงกับผู้มาประชุม.*4\.1/)
   await post(path, record)
   t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับผู้มาประชุม/)
-  t.true((await html(`${meeting}/minutes`)).includes(`${item}/vote`))
+  t.true((await html(`${meeting}/minutes`)).includes(`${meeting}/proceedings#item-${item?.slice(-26)}`))
   t.regex(await printedText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับผู้มาประชุม/)
   await edit(`${item}/vote`, vote)
   t.notRegex(await printedText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับผู้มาประชุม/)

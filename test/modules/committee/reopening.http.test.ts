@@ -120,7 +120,7 @@ test('a cancellation is taken back and members are asked again, unless a later m
   await reopen(next)
   await begin(next)
   await post(`${next}/ending`)
-  t.regex(await refusal(meeting), /ถอนการเลิกประชุมครั้งนั้นก่อน/)
+  t.regex(await refusal(meeting), /โปรดบันทึกผลในการประชุมครั้งนั้น/)
   await reopen(next)
   await post(`${await firstItem(next)}/opening`)
   t.regex(await refusal(meeting), /ขึ้นพิจารณาแล้ว/)

@@ -24,6 +24,13 @@ export const pictures: Pictures = {
     },
     mark: '.room-people button',
   },
+  proceedings: {
+    as: 'secretary',
+    path: record('/meetings/:id/proceedings', ({db}) =>
+      db.selectFrom('minutes').select('meetingId as id').where('state', '=', 'sent'),
+    ),
+    mark: '.proceedings-item:has([value="resolved"]:checked) .choices',
+  },
   minutes: {
     as: 'secretary',
     path: record('/meetings/:id/minutes', ({db}) =>

@@ -6,7 +6,7 @@ export const committeeCorrections: Record<string, CorrectedBy> = {
   agenda_change: {derived: 'It tells the members of a change of an item; a further change adds a row.'},
   agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`, `${item}/reopening`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal', '/committees/:id/proposals/:offer/withdrawal'],
-  attendance: ['/meetings/:id/record'],
+  attendance: ['/meetings/:id/proceedings', '/meetings/:id/record'],
   ballot: [`${item}/vote`, `${item}/dissents/:ballot/removal`],
   committee: ['/committees/:id/change', '/committees/:id/reopening'],
   committee_member: [

@@ -78,9 +78,12 @@ function assertSecret({kind, secrecy}: ItemInput): void {
   if (wrong.length > 0) throw invalid(wrong.map((field) => ({field, message: {key: 'agenda.problem.staysSecret'}})))
 }
 
-/** Puts a matter last in its part of the agenda. @returns its id */
-export async function addItem(tx: Tx, meetingId: string, input: ItemInput): Promise<string> {
-  const meeting = await agendaOf(tx, meetingId)
+/** Puts a matter last in its part of the agenda. @returns its id @throws Refusal conflict: the meeting is over */
+export const addItem = async (tx: Tx, meetingId: string, input: ItemInput): Promise<string> =>
+  addItemTo(tx, await agendaOf(tx, meetingId), input)
+
+/** Puts a matter last in its part of the agenda. The caller has locked the meeting and checked its state. */
+export async function addItemTo(tx: Tx, meeting: MeetingTable, input: ItemInput): Promise<string> {
   const committee = await committeeOf(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
   const {parties, part, ...labels} = input

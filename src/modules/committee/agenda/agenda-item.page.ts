@@ -7,6 +7,8 @@ import type {Sitting} from '../meeting/meeting-file.ts'
 import {mayEdit, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {itemBadge} from '../meeting/now.page.ts'
 import {packPath} from '../pack/pack.ts'
+import {hasProceedings, itemInProceedings} from '../proceedings/proceedings.ts'
+import {takesTaskWhenNoted} from '../resolution/decided.ts'
 import {type DecisionRead, decisionOf} from '../resolution/resolution.page.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import type {ChangesNotice} from './agenda-change.page.ts'
@@ -65,7 +67,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
   const canEdit = mayEdit(row, reader)
   const prepares = canEdit && !isOver(row) && item.state === 'waiting'
   const corrects = canEdit && wasDealtWith(item) && !read.confirmed
-  const reopens = corrects && wasClosedWithoutVote(item)
+  const isRunning = row.state === 'open' && row.heldOn === reader.today
   const path = itemPath(item)
   const editsPapers = canEdit && !isOver(row)
   const removalOf = ({id, name}: {id: string; name: string}) =>
@@ -93,19 +95,23 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
           label: t(from.openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number: from.number, year: from.year}),
         }
       : null,
+    task: canEdit && takesTaskWhenNoted(item) ? `${path}/tasks` : null,
     edit: prepares ? `${path}/edit` : null,
     menu: [
       ...(prepares ? [{label: t('agenda.withdrawal.title'), href: `${path}/withdrawal`, icon: 'close'}] : []),
       ...(corrects ? [{label: t('correction.item.title'), href: `${path}/correction`, icon: 'pencil'}] : []),
-      ...(corrects && item.state === 'decided'
+      ...(corrects && isRunning && item.state === 'decided'
         ? [{label: t('correction.voteWithdrawal.title'), href: `${path}/vote/withdrawal`, icon: 'history'}]
         : []),
-      ...(reopens
+      ...(corrects && isRunning && wasClosedWithoutVote(item)
+        ? [{label: t('correction.itemReopening.title'), href: `${path}/reopening`, icon: 'history'}]
+        : []),
+      ...(canEdit && !read.confirmed && !isRunning && hasProceedings(row, reader.today) && item.state !== 'withdrawn'
         ? [
             {
-              label: t('correction.itemReopening.title'),
-              href: `${row.state === 'open' ? path : meetingPath(row.id)}/reopening`,
-              icon: 'history',
+              label: t(isOver(row) ? 'proceedings.correct' : 'proceedings.title'),
+              href: itemInProceedings(item),
+              icon: 'pencil',
             },
           ]
         : []),

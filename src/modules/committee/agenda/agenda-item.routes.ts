@@ -1,4 +1,4 @@
-import type {Deps, Translate} from '#core'
+import {can, type Deps, type Translate} from '#core'
 import {conflict} from '#lib'
 import {timelineFor} from '#services/history'
 import {type Ctx, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
@@ -6,17 +6,19 @@ import {choice} from '#web/fields'
 import {actingAmong, requireActing} from '../committee/acting-member.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {meetingPath, roomPath} from '../meeting/meeting.ts'
+import {isOver, meetingPath, roomPath} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {editableMeetingOf, meetingCrumbs, meetingOf} from '../meeting/meeting-reading.ts'
 import {nowOf} from '../meeting/now.page.ts'
 import {grounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {pageLabelsOf} from '../pack/pack.store.ts'
+import {lockProceedings} from '../proceedings/proceedings.actions.ts'
+import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {ballotsOf, tasksOf} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {changesNotice} from './agenda-change.page.ts'
-import {addItem, changeItem, moveItem, withdrawItem} from './agenda-item.actions.ts'
+import {addItem, addItemTo, changeItem, moveItem, withdrawItem} from './agenda-item.actions.ts'
 import {itemFields} from './agenda-item.fields.ts'
 import {itemPage} from './agenda-item.page.ts'
 import {carriedFrom, partiesOf} from './agenda-item.store.ts'
@@ -48,6 +50,13 @@ function kindWidget({committeeKind, heldOn}: MeetingRow, t: Translate) {
   return {kind: itemKinds.length > 0 ? {options: optionsOf(itemKinds, 'agenda.kind', t)} : null}
 }
 
+/** The page from which an item is added, and to which the form leads back. */
+function originOf({state, query}: Ctx, meetingId: string) {
+  const name = state.body.from ?? query.from
+  if (name === 'room') return {name, location: roomPath(meetingId)}
+  return name === 'proceedings' ? {name, location: proceedingsPath(meetingId)} : null
+}
+
 export function agendaRoutes(router: Routes, deps: Deps): void {
   const meetingForm = formGroup(router, deps, {
     messages: 'agenda',
@@ -60,12 +69,18 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     postTo: items,
     fields: {...itemFields, ...titledFileFields, files: field.files({help: 'agenda.field.filesHelp'})},
     check: titleProblems,
-    widgets: kindWidget,
+    widgets: (row, t) => ({...kindWidget(row, t), ...(isOver(row) && {files: null, fileTitles: null})}),
     values: (_, {query}) => ({part: parts.find((part) => part === query.part) ?? '4', secrecy: 'open'}),
-    page: ({id}, _, {state, query}) =>
-      (state.body.from ?? query.from) === 'room' ? {back: roomPath(id), hidden: [{name: 'from', value: 'room'}]} : {},
-    async run(tx, {id: meetingId}, {files, fileTitles, ...input}) {
-      const id = await addItem(tx, meetingId, input)
+    page({id}, _, ctx) {
+      const origin = originOf(ctx, id)
+      return origin ? {back: origin.location, hidden: [{name: 'from', value: origin.name}]} : {}
+    },
+    async run(tx, {id: meetingId}, {files, fileTitles, ...input}, {ctx}) {
+      // The proceedings can still get a forgotten item after the meeting has ended.
+      const id =
+        originOf(ctx, meetingId)?.name === 'proceedings'
+          ? await addItemTo(tx, (await lockProceedings(tx, meetingId)).row, input)
+          : await addItem(tx, meetingId, input)
       if (files.length === 0) return {id, meetingId, fileIds: []}
       return {
         id,
@@ -76,8 +91,8 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     redirect: itemPath,
     async respond(item, {id}, ctx) {
       const flash = (await notJoined(deps, ctx.state.caller, item, item.fileIds)) ?? {key: 'agenda.said.added'}
-      const toRoom = ctx.state.body.from === 'room' && {location: roomPath(id)}
-      return leadToSavedItem(ctx, deps, item, {flash, created: true, ...toRoom})
+      const origin = originOf(ctx, id)
+      return leadToSavedItem(ctx, deps, item, {flash, created: true, ...(origin && {location: origin.location})})
     },
   })
   router.get(itemRoute, (ctx) => showItem(ctx, deps))
@@ -144,7 +159,10 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     from: before ? {...before, href: itemPath(before)} : null,
     ballots: resolution ? await ballotsOf(deps.db, resolution.id) : [],
     confirmed: (await visibleMinutes(deps.db, caller.ability, row.id))?.state === 'confirmed',
-    tasks: resolution ? await tasksOf(deps.db, resolution.id) : [],
+    tasks:
+      resolution && can(caller.ability, 'follow', resolutionSubject, resolution)
+        ? await tasksOf(deps.db, resolution.id)
+        : [],
     brought: await panelsOf(deps, caller, {subject: itemSubject, id: item.id}, lang),
     panels: resolution ? await panelsOf(deps, caller, {subject: resolutionSubject, id: resolution.id}, lang) : [],
     history: await timelineFor(deps, caller, itemSubject, item.id, lang),

@@ -32,6 +32,8 @@ export const items = entity('agendaItem', {
     'toldOn',
     // told by the meeting's event
     'presiderId',
+    // told by name
+    'absentees',
     // where it came from does not change, and its place is only meant for the agenda
     'meetingId',
     'committeeId',

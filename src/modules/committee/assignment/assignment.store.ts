@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
 import {isOutOfService} from '#modules/personnel'
 import {draftNumber} from '../oversight/letter.ts'
+import {followedBy} from '../resolution/resolution.store.ts'
 import {assignedLetterPath, assignedTaskPath, letterSubject, taskSubject} from './assignment.ts'
 
 export const tasksOfOfficial = cachedQuery((db: Reader, {officialId, day}: {officialId: string; day: string}) =>
@@ -151,9 +152,7 @@ export const assignmentRecords: Record<string, RecordKind> = {
         .selectFrom('resolutionTask as task')
         .innerJoin('resolution', 'resolution.id', 'task.resolutionId')
         .select('task.id')
-        .where((where) =>
-          where.or([visible(ability, 'read', 'Resolution', 'resolution'), where('task.id', 'in', owned)]),
-        )
+        .where((where) => where.or([followedBy(ability), where('task.id', 'in', owned)]))
     },
   },
   [letterSubject]: {

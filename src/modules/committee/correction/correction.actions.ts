@@ -10,18 +10,20 @@ import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {agenda} from '../meeting/agenda.paper.ts'
 import {invitation} from '../meeting/invitation.paper.ts'
 import {type MeetingRow, meetingNumbered, meetings} from '../meeting/meeting.store.ts'
-import {isFromPaper, isRealTime, meetingPath} from '../meeting/meeting.ts'
+import {isFromPaper, isRealTime} from '../meeting/meeting.ts'
 import {readSitting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import {noteAddedPart} from '../minutes/completion.actions.ts'
+import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {shelveResolution} from '../register/search.store.ts'
 import {checkedWording} from '../resolution/decided.ts'
+import {letStay} from '../resolution/resolution.actions.ts'
 import {ballotsOf, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {choicesIn, tallyOf} from '../resolution/vote.ts'
 import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
-import {quorumIn, tookPart} from '../room/sitting.ts'
+import {quorumIn, statedAbsentees, tookPart} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
 import type {ControlsInput, NumberInput, RecordInput, VoteCorrection} from './correction.fields.ts'
 import {confirmedMinutesOf, isCitedInOrder, replaceBallots, replaceStays} from './correction.store.ts'
@@ -88,11 +90,13 @@ export const recordCorrection = meetings.correction({
     for (const item of all) {
       const {openedAt, closedAt} = item
       const chosen = item.presiderId === row.presiderId && {presiderId}
+      const absentees = statedAbsentees(item)?.filter((memberId) => !stayed.includes(memberId))
       if (openedAt ?? closedAt)
         await items.update(tx, item, {
           openedAt: openedAt && moved(openedAt),
           closedAt: closedAt && moved(closedAt),
           ...chosen,
+          ...(absentees && {absentees: JSON.stringify(absentees)}),
         })
     }
     const names = (ids: readonly string[]) =>
@@ -131,8 +135,10 @@ const stayOf = ({id}: MeetingRow, memberId: string, {from, to}: {from: string; t
   version: 1,
 })
 
+type CorrectedVote = Omit<VoteCorrection, 'reason'> & {reason: string | undefined}
+
 /** Corrects how an item was decided. @throws Refusal conflict; invalid: the votes do not add up */
-export async function correctVote(tx: Tx, id: string, itemId: string, input: VoteCorrection): Promise<void> {
+export async function correctVote(tx: Tx, id: string, itemId: string, input: CorrectedVote): Promise<void> {
   const room = await readSitting(tx, (await roomOf(tx, id)).row, tx)
   await assertUnconfirmed(tx, id)
   const item = await editableItem(tx, id, itemId, input.version)
@@ -154,10 +160,14 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Vot
     votesAgainst: tally.against,
     abstained: tally.abstained,
     casting: tally.casting,
+    ...letStay(recusals, present),
     ...checkedWording({text: input.text, instead: input.instead, carried: tally.carried ? 1 : 0}, item),
   }
-  await resolutions.change(tx, resolution, vote, 'corrected', {reason: input.reason})
-  const named = (await ballotsOf(tx.db, resolution.id)).filter(({memberId}) => present.includes(memberId))
+  await resolutions.change(tx, resolution, vote, 'corrected', input.reason ? {reason: input.reason} : {})
+  // Only a vote by name records how members voted. After another kind of vote, only dissenters are named.
+  const named = (await ballotsOf(tx.db, resolution.id)).filter(
+    ({memberId, reason}) => present.includes(memberId) && reason !== null && input.way !== 'assent',
+  )
   const choices = input.way === 'by-name' ? choicesIn(input) : new Map(named.map((it) => [it.memberId, it.choice]))
   await replaceBallots(tx.db, resolution.id, choices)
   await items.update(tx, item, {resolution: input.text})
@@ -196,14 +206,20 @@ export const controlsCorrection = meetings.correction({
 type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}
 
 /** @throws Refusal conflict: another record rests on the resolution, or the item could not be dealt with again */
-export async function requireWithdrawable(db: Reader, {row, item, resolution}: Decided): Promise<void> {
+export async function requireWithdrawable(db: Reader, decided: Decided): Promise<void> {
+  await requireUnused(db, decided)
+  const {row} = decided
+  const remedy = {label: 'proceedings.correct', href: proceedingsPath(row.id)}
+  if (row.state !== 'open') throw conflict('correction.problem.meetingFirst', {remedy})
+}
+
+/** @throws Refusal conflict: another record rests on the resolution */
+export async function requireUnused(db: Reader, {item, resolution}: Omit<Decided, 'row'>): Promise<void> {
   if (resolution.way === 'minutes') throw conflict('pastMeeting.problem.onPaper')
   // a docket has copied the resolution into a step, which follows only a correction
   if (item.sourceSubject === 'DocketStep' || (item.sourceId && (await confirmedMinutesOf(db, item.sourceId))))
     throw conflict('correction.problem.tookEffect')
   if (await isCitedInOrder(db, resolution.id)) throw conflict('correction.problem.cited')
-  const remedy = {label: 'correction.reopening.title', href: `${meetingPath(row.id)}/reopening`}
-  if (row.state !== 'open') throw conflict('correction.problem.meetingFirst', {remedy})
 }
 
 /** The item waits again, so that the right one can be opened. @throws Refusal not-found; conflict */

@@ -40,6 +40,11 @@ async function recuseLate(tx: Tx, room: Room, item: AgendaItemTable, {memberId, 
     reason,
   })
   await countWithout(tx, room, item, seat, reason)
+  await recuseFromLaterItems(tx, item)
+}
+
+/** Copies an item's recusals to the items that it was carried over to, unless their meetings have dealt with them. */
+export async function recuseFromLaterItems(tx: Tx, item: AgendaItemTable): Promise<void> {
   for (const later of await laterItems(tx.db, item.id)) {
     if (later.state !== 'waiting' && later.state !== 'open') continue
     const {committeeId, heldOn} = await meetings.locked(tx, later.meetingId, null)
@@ -72,14 +77,14 @@ async function countWithout(tx: Tx, room: Room, item: AgendaItemTable, {id, name
 }
 
 /** Recounts the voters with a conflict of interest, after the parties, recusals or attendance were corrected. */
-export async function recountConflicts(tx: Tx, room: Room, item: AgendaItemTable, reason: string): Promise<void> {
+export async function recountConflicts(tx: Tx, room: Room, item: AgendaItemTable, reason?: string): Promise<void> {
   const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
   if (!resolution) return
   const all = await recusalsOf(tx.db, [item.id])
   const conflicts = await conflictsFound(tx, tookPart(room, item, all), await partiesOf(tx.db, [item.id]))
   const conflicted = conflicts.filter(({memberId}) => !all.some((each) => each.memberId === memberId)).length
   if (conflicted !== resolution.conflicted)
-    await resolutions.change(tx, resolution, {conflicted}, 'corrected', {reason})
+    await resolutions.change(tx, resolution, {conflicted}, 'corrected', reason ? {reason} : {})
 }
 
 /** @throws Refusal conflict; invalid at `parties`, or at `recusalIds`: the item is about that member */

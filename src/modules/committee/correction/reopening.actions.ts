@@ -12,7 +12,7 @@ import {callAgain} from '../meeting/notice.actions.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {allMinutes, visibleMinutes} from '../minutes/minutes.store.ts'
 import {stays} from '../room/attendance.store.ts'
-import {assertUnconfirmed} from '../room/item-in-room.actions.ts'
+import {assertUnconfirmed, whoIsInRoom} from '../room/item-in-room.actions.ts'
 import {refused, roomOf} from '../room/room.actions.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {carriedOnFrom, recallOf} from './correction.store.ts'
@@ -38,7 +38,7 @@ export async function reopenItem(tx: Tx, meetingId: string, id: string, {reason,
   await assertUnconfirmed(tx, meetingId)
   requireItemReopenable({row, item})
   if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
-  await items.change(tx, item, {state: 'open', closedAt: null}, 'reopened', {reason})
+  await items.change(tx, item, {state: 'open', closedAt: null, ...whoIsInRoom}, 'reopened', {reason})
   await carryBack(tx, item, room.seats, reason)
 }
 
@@ -81,7 +81,7 @@ async function assertMayMeet({db}: Tx, row: MeetingTable): Promise<void> {
  * Undoes `carryOver`. The later item is withdrawn and unlinked, not deleted, because members know their agenda by its
  * numbers. @throws Refusal conflict: a later meeting has taken the item up, or has ended
  */
-async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason: string): Promise<void> {
+export async function carryBack(tx: Tx, item: AgendaItemTable, seats: readonly Seat[], reason?: string) {
   for (const {id, meetingId} of await carriedOnFrom(tx.db, item.id)) {
     const {state, number, year} = await meetings.locked(tx, meetingId, null)
     const later = await items.locked(tx, id, null)

@@ -11,7 +11,7 @@ import {followUp} from './follow-up.actions.ts'
 import {committeesOf, itemsWithIds, tasksOfItems} from './follow-up.store.ts'
 import {isFollowUp, isLessSecret} from './follow-up.ts'
 
-const ofMeeting = /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened)$/
+const ofMeeting = /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened|record-corrected)$/
 const ofResolution = /^committee\.resolution\.(task-\w+|progress-reported|carried-out|corrected|copy-corrected)$/
 const ofProject = /^committee\.oversight\.(advised|notified|letter-\w+|answered|answer-withdrawn|project-changed)$/
 const ofOriginal = /^documents\.original\.(recorded|corrected)$/

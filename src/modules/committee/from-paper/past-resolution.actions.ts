@@ -54,7 +54,7 @@ export async function copyResolution(tx: Tx, meeting: MeetingTable, {title, text
 }
 
 /** @throws Refusal conflict: a letter has told of it */
-export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+export async function removeWithTasks(tx: Tx, resolution: ResolutionTable, reason = ''): Promise<void> {
   const {id} = resolution
   if ((await lettersOf(tx.db, id)).length > 0) throw conflict('pastMeeting.problem.told')
   await withdrawMarks(tx, {subject: resolutionSubject, id}, reason)

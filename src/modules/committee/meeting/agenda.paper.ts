@@ -15,10 +15,16 @@ import {meetingPath} from './meeting.ts'
 const thai = translator('th')
 
 /** The heading that names a meeting on its papers. */
-export const documentHead = (row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place'>) => ({
+/** Where a meeting is held, as its documents say it. The link is never printed. */
+export const placeOfMeeting = ({place, electronic}: Pick<MeetingRow, 'place' | 'electronic'>): string =>
+  [place && `ณ ${place}`, electronic === 1 && thai('meeting.online')].filter(Boolean).join(' และ')
+
+export const documentHead = (
+  row: Pick<MeetingRow, 'number' | 'year' | 'heldOn' | 'startsAt' | 'place' | 'electronic'>,
+) => ({
   nth: `ครั้งที่ ${row.number}/${row.year}`,
   when: `วันที่ ${formatDay(row.heldOn, 'th', 'long')} เวลา ${row.startsAt.replace(':', '.')} น.`,
-  where: row.place ? `ณ ${row.place}` : thai('meeting.online'),
+  where: placeOfMeeting(row),
 })
 
 /** The mark of the most secret item on the paper (SB-08); null if all items are open. */

@@ -6,7 +6,7 @@ import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
 /** The meeting of the address, if the reader may see it. */
-export async function meetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
+export async function meetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
   return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
@@ -14,7 +14,7 @@ export const mayEdit = (row: MeetingRow, {ability}: Pick<PersonalReader, 'abilit
   can(ability, 'edit', meetingSubject, row)
 
 /** The same, but only for whoever keeps the meeting. */
-export async function editableMeetingOf(ctx: Ctx, deps: Deps): Promise<MeetingRow> {
+export async function editableMeetingOf(ctx: Ctx, deps: Pick<Deps, 'db'>): Promise<MeetingRow> {
   const row = await meetingOf(ctx, deps)
   if (!mayEdit(row, ctx.state.caller)) throw forbidden()
   return row

@@ -8,12 +8,26 @@ import type {MeetingInput, NewMeetingInput} from './meeting.fields.ts'
 import {lastNumber, lockedCommittee, meetingNumbered, meetings} from './meeting.store.ts'
 import {isOver, meetingYearOf} from './meeting.ts'
 
-const placed = ({heldOn, startsAt, place, electronic, controls}: MeetingInput) => ({
-  heldOn,
-  startsAt,
-  place,
+/** The columns that say whether and how a meeting is held through electronic media. */
+export const electronicColumns = ({
+  electronic,
+  controls,
+  link,
+}: Pick<MeetingInput, 'electronic' | 'controls' | 'link'>) => ({
   electronic: electronic ? 1 : 0,
   electronicControls: electronic ? JSON.stringify(controls) : null,
+  link: electronic ? (link ?? null) : null,
+})
+
+/** A link means that the meeting is electronic. Without this check, the link would be dropped unnoticed. */
+export const linkProblems = ({electronic, link}: Pick<MeetingInput, 'electronic' | 'link'>): Problem[] =>
+  link && !electronic ? [{field: 'link', message: {key: 'meeting.problem.linkNotElectronic'}}] : []
+
+const placed = (input: MeetingInput) => ({
+  heldOn: input.heldOn,
+  startsAt: input.startsAt,
+  place: input.place,
+  ...electronicColumns(input),
 })
 
 export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 'electronic'>): Problem[] =>
@@ -31,7 +45,7 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
   if (committee.closedOn !== null && committee.closedOn <= input.heldOn)
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
   const failed = input.recallOf === null ? null : await failedMeeting(tx, input.recallOf, committee.id)
-  const problems = placeProblems(input)
+  const problems = [...placeProblems(input), ...linkProblems(input)]
   if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.heldAlready'}})
   else if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
@@ -66,7 +80,7 @@ async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
 export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {version: number}): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
-  const problems = placeProblems(input)
+  const problems = [...placeProblems(input), ...linkProblems(input)]
   if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number

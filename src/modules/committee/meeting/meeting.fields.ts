@@ -1,4 +1,5 @@
 // The fields of a meeting's forms.
+import {z} from 'zod'
 import {field, type Input, type Versioned} from '#web'
 import {optionalText} from '#web/fields'
 import {answers, electronicControls, hour} from './meeting.ts'
@@ -10,6 +11,13 @@ const hourAndPlace = {
 
 const urgentReason = field.textarea(2000, {help: 'meeting.field.urgentReasonHelp', optional: true})
 
+const isWebAddress = (text: string) => /^https?:$/.test(URL.parse(text)?.protocol ?? '')
+
+const link = field.parsedBy(
+  field.text(2000, {help: 'meeting.field.linkHelp', optional: true}),
+  optionalText(2000).refine((text) => text === null || isWebAddress(text), 'meeting.problem.link'),
+)
+
 export const meetingFields = {
   number: field.integer(1, 999, {help: 'meeting.field.numberHelp', optional: true}),
   heldOn: field.actDay(),
@@ -19,15 +27,16 @@ export const meetingFields = {
     help: 'meeting.field.controlsHelp',
     optional: true,
   }),
+  link,
 }
-export type MeetingInput = Input<typeof meetingFields>
+export type MeetingInput = Omit<Input<typeof meetingFields>, 'link'> & {link?: string | null}
 
 export const newMeetingFields = {
   committeeId: field.custom({kind: 'select', label: 'meeting.field.committee'}, optionalText(26)),
   recallOf: field.hidden(optionalText(26)),
   ...meetingFields,
 }
-export type NewMeetingInput = Input<typeof newMeetingFields>
+export type NewMeetingInput = MeetingInput & Pick<Input<typeof newMeetingFields>, 'committeeId' | 'recallOf'>
 
 export const noticeFields = {
   letter: field.text(120, {help: 'meeting.field.letterHelp'}),
@@ -62,6 +71,10 @@ export type ReplyInput = Input<typeof replyFields>
 export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
+  /** A program that leaves this out changes neither the manner of meeting, nor its controls or link. */
+  manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
+  controls: field.parsedBy(meetingFields.controls, z.preprocess((sent) => sent || null, meetingFields.controls.schema)),
+  link,
   letter: field.text(120, {optional: true}),
   sentOn: field.actDay({optional: true}),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),

@@ -12,6 +12,7 @@ import {goToPageForm} from '../agenda/pack-page.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
+import {hasProceedings, isTypedLater, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
 import {isFromPaper, isOver, lastNoticeDay, lastRecallDay, meetingPath, meetingsPath, roomPath} from './meeting.ts'
 import type {MeetingFile} from './meeting-file.ts'
@@ -96,10 +97,10 @@ export function meetingPage(
     main: minutes
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : canEdit
-        ? mainAction(row, path, t)
+        ? mainAction(row, path, reader)
         : null,
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
-    menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', t),
+    menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', reader),
     now: row.state === 'open' ? nowOf(file, reader) : null,
     reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
     changes: changes.map((change) => {
@@ -125,6 +126,7 @@ function factsOf({row}: MeetingFile, {t}: PersonalReader) {
       t(row.startsAt ? 'meeting.atHour' : 'meeting.onDay', {day: row.heldOn, hour: row.startsAt}),
     ),
     fact(t('meeting.field.place'), row.place, {note: row.electronic === 1 ? t('meeting.online') : null}),
+    ...(row.link && !isOver(row) ? [fact(t('meeting.field.link'), t('meeting.join'), {href: row.link})] : []),
     ...(isFromPaper(row) ? [] : [fact(t('meeting.field.sentOn'), day(row.noticeSentOn), {note: row.noticeLetter})]),
     ...(row.urgentReason ? [fact(t('meeting.field.urgentReason'), row.urgentReason)] : []),
   ]
@@ -160,11 +162,12 @@ function noticesOf({row}: MeetingFile, canEdit: boolean, {today, t}: PersonalRea
 }
 
 /** The secretary's next step. */
-function mainAction(row: MeetingFile['row'], path: string, t: PersonalReader['t']) {
+function mainAction(row: MeetingFile['row'], path: string, {today, t}: PersonalReader) {
   const {id, state} = row
   if (isFromPaper(row))
     return {href: `${path}/resolutions/new`, label: t('pastMeeting.form.resolution.title'), icon: 'plus'}
   if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
+  if (isTypedLater(row, today)) return {href: proceedingsPath(id), label: t('proceedings.title'), icon: 'pencil'}
   if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
     return {href: `${meetingsPath}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
@@ -181,12 +184,13 @@ const pastMenu = (path: string, canEdit: boolean, t: PersonalReader['t']) =>
     : []
 
 function menuOf(
-  {state, heldOn, electronic}: MeetingFile['row'],
+  row: MeetingFile['row'],
   path: string,
   canEdit: boolean,
   corrects: boolean,
-  t: PersonalReader['t'],
+  {today, t}: PersonalReader,
 ) {
+  const {id, state, heldOn, electronic} = row
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
   return [
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printInvitation', `${path}/invitation`, 'printer')] : []),
@@ -196,12 +200,14 @@ function menuOf(
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
-    ...(canEdit && corrects && state === 'ended' ? [entry('correction.record.title', `${path}/record`, 'pencil')] : []),
+    ...(canEdit && corrects && hasProceedings(row, today) && !isTypedLater(row, today)
+      ? [entry(state === 'ended' ? 'proceedings.correct' : 'proceedings.title', proceedingsPath(id), 'pencil')]
+      : []),
     ...(canEdit && corrects && state !== 'draft' ? [entry('correction.number.title', `${path}/number`, 'pencil')] : []),
-    ...(canEdit && electronic === 1 && state === 'ended'
+    ...(canEdit && !corrects && electronic === 1
       ? [entry('correction.controls.title', `${path}/controls`, 'pencil')]
       : []),
-    ...(canEdit && corrects && isOver({state})
+    ...(canEdit && (state === 'failed' || state === 'cancelled')
       ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
       : []),
     ...(canEdit && state === 'called' ? [entry('notice.line.other', linePath('meeting', path, heldOn), 'link')] : []),

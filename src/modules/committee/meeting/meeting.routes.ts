@@ -125,7 +125,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     questions: ({id}, {letter, sentOn}) =>
       duplicateNumberQuestions(deps.db, letter, sentOn, {kind: invitation.name, subjectId: id}),
     widgets: (row) => (row.recallOf === null || lawOf(row).decidesDisputes ? {recallStated: null} : {}),
-    values: () => ({sentOn: deps.clock.today()}),
+    values: ({heldOn}) => (heldOn < deps.clock.today() ? {} : {sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: lawOf(row).noticeDays, last: lastNoticeDay(row.heldOn, lawOf(row))}),
     async page({id}, t, {state}) {
@@ -178,9 +178,15 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/correction`,
     ...correctionForm(deps, noticeCorrection),
     fields: noticeCorrectionFields,
-    // only programs leave these two out
-    widgets: () => ({letter: {optional: false}, sentOn: {optional: false}}),
-    values: (row) => ({...row, letter: row.noticeLetter, sentOn: row.noticeSentOn}),
+    // only programs leave these out
+    widgets: () => ({letter: {optional: false}, sentOn: {optional: false}, manner: {optional: false}}),
+    values: (row) => ({
+      ...row,
+      letter: row.noticeLetter,
+      sentOn: row.noticeSentOn,
+      manner: row.electronic === 1 ? 'electronic' : 'room',
+      controls: JSON.parse(row.electronicControls ?? '[]'),
+    }),
     flash: (isMoved) => ({key: isMoved ? 'meeting.correction.said' : 'meeting.correction.letterOnly'}),
   })
   form('cancel', {

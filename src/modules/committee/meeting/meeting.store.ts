@@ -66,6 +66,8 @@ export const meetings = entity('meeting', {
     'recallOf',
     'presiderId',
     'hours',
+    // it may hold a passcode
+    'link',
     'members',
     'present',
   ],
@@ -220,14 +222,18 @@ export const meetingBefore = (db: Reader, committeeId: string, day: string): Pro
     .limit(sql.lit(1))
     .executeTakeFirst()
 
-/** The committee's next meeting that has not begun. */
-export const meetingAfter = (db: Reader, {committeeId, id}: MeetingTable): Promise<MeetingTable | undefined> =>
+/** The committee's next meeting that has not begun. An earlier meeting that is not typed yet follows no held meeting. */
+export const meetingAfter = (
+  db: Reader,
+  {committeeId, id, heldOn, openedAt}: MeetingTable,
+): Promise<MeetingTable | undefined> =>
   db
     .selectFrom('meeting')
     .selectAll()
     .where('committeeId', '=', committeeId)
     .where('id', '<>', id)
     .where('state', 'in', ['draft', 'called'])
+    .$if(openedAt !== null, (query) => query.where('heldOn', '>=', heldOn))
     .orderBy('heldOn')
     .orderBy('id')
     .limit(sql.lit(1))

@@ -49,6 +49,17 @@ export const hour = z
     return z.NEVER
   })
 
+export const optionalHour = z.union(
+  [
+    z
+      .literal('')
+      .nullish()
+      .transform(() => null),
+    hour,
+  ],
+  {error: 'meeting.problem.hour'},
+)
+
 export const answers = ['attends', 'cannot', 'substitute'] as const
 
 /** Meetings are numbered within the calendar year, here in the Buddhist Era. */

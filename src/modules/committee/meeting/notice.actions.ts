@@ -11,7 +11,7 @@ import {dropStays, staysOf} from '../room/attendance.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {agenda} from './agenda.paper.ts'
 import {invitation} from './invitation.paper.ts'
-import {placeProblems} from './meeting.actions.ts'
+import {electronicColumns, linkProblems, placeProblems} from './meeting.actions.ts'
 import type {NoticeCorrection, NoticeInput, PostponementInput, ReplyInput} from './meeting.fields.ts'
 import {committeeOf, dropReplies, lastNumber, meetings, replies, repliesOf, visibleMeeting} from './meeting.store.ts'
 import {isOver, lastNoticeDay, meetingRecord, meetingSubject, meetingYearOf} from './meeting.ts'
@@ -25,7 +25,8 @@ export async function sendNotice(tx: Tx, deps: Deps, id: string, input: NoticeIn
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = await noticeProblems(tx, row, input)
-  if (row.heldOn < tx.today) problems.push({field: 'sentOn', message: {key: 'meeting.problem.past'}})
+  if (row.heldOn < tx.today && input.sentOn > row.heldOn)
+    problems.unshift({field: 'sentOn', message: {key: 'meeting.problem.sentAfter'}})
   if (problems.length > 0) throw invalid(problems)
   const sent = {
     state: 'called',
@@ -81,7 +82,8 @@ export async function postponeMeeting(
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
   if (row.state !== 'called') throw conflict(isOver(row) ? 'meeting.problem.over' : 'meeting.problem.goingOn')
   const {heldOn, startsAt, place, letter, sentOn, urgentReason, reason} = input
-  if (heldOn < tx.today) throw invalidField('heldOn', 'meeting.problem.past')
+  // A postponement can be typed after its new date, but its letter cannot have gone out after that date.
+  if (heldOn < tx.today && heldOn < sentOn) throw invalidField('heldOn', 'meeting.problem.past')
   const problems = [
     ...placeProblems({place, electronic: row.electronic === 1}),
     ...(await noticeProblems(tx, {...row, heldOn}, {sentOn, urgentReason, announcedBefore: false})),
@@ -120,7 +122,7 @@ export async function callAgain(
 }
 
 /**
- * Corrects a mistyped day, hour or place of a called meeting, or the number or day of its notice, which must still be in
+ * Changes the day, hour, place, manner or link of a called meeting, or the number or day of its notice, which must still be in
  * time.
  * @returns whether the meeting has moved. Then the members are asked to answer again, which is how they are told.
  * @throws Refusal conflict: not called, or nothing differs; invalid
@@ -133,12 +135,16 @@ export const noticeCorrection = meetings.correction({
   async apply(tx, row, input: NoticeCorrection, {deps}) {
     const {heldOn, startsAt, place, urgentReason, reason} = input
     const letter = {noticeLetter: input.letter ?? row.noticeLetter, noticeSentOn: input.sentOn ?? row.noticeSentOn!}
-    const isMoved = differs(row, {heldOn, startsAt, place})
-    if (!isMoved && !differs(row, {...letter, urgentReason: urgentReason ?? row.urgentReason}))
+    const electronic = input.manner === null ? row.electronic === 1 : input.manner === 'electronic'
+    const online = input.manner === null ? {} : electronicColumns({...input, electronic})
+    const aboutLink = input.link === row.link ? [] : linkProblems({link: input.link, electronic})
+    const isMoved = differs(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
+    if (!isMoved && aboutLink.length === 0 && !differs(row, {...letter, ...online, urgentReason: urgentReason ?? row.urgentReason}))
       throw conflict('meeting.problem.unchanged')
     const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
     const problems = [
-      ...placeProblems({place, electronic: row.electronic === 1}),
+      ...placeProblems({place, electronic}),
+      ...aboutLink,
       ...(await noticeProblems(tx, {...row, heldOn}, notice)),
     ]
     const {closedOn} = await committeeOf(tx.db, row.committeeId)
@@ -151,11 +157,18 @@ export const noticeCorrection = meetings.correction({
     if (problems.length > 0) throw invalid(problems)
     const year = meetingYearOf(heldOn)
     const number = year === row.year ? row.number : (await lastNumber(tx.db, row.committeeId, year)) + 1
-    await meetings.change(tx, row, {heldOn, startsAt, place, urgentReason, number, year, ...letter}, 'changed', {
-      reason,
-    })
+    await meetings.change(
+      tx,
+      row,
+      {heldOn, startsAt, place, urgentReason, number, year, ...letter, ...online},
+      'changed',
+      {
+        reason,
+      },
+    )
     if (isMoved) await callAgain(tx, deps, {...row, heldOn}, {on: tx.today, reason})
-    else await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason, isSamePaper: true})
+    else if (differs(row, letter))
+      await archiveIssued(tx, deps, invitation, row.id, {on: tx.today, reason, isSamePaper: true})
     return isMoved
   },
 })

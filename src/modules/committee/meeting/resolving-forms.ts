@@ -1,9 +1,9 @@
 // Finds the form that resolves a result about a meeting or its minutes.
 import {can, type Reader} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
-import {recordPath} from '../correction/correction.ts'
 import {laterMeetings} from '../minutes/minutes.store.ts'
 import {completionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
+import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {isFromPaper, isRealTime, meetingPath} from './meeting.ts'
 import {accountedFor, type HeldMeeting, heldMeetings} from './meeting-facts.store.ts'
 import {seatsOn} from './seat.store.ts'
@@ -14,13 +14,13 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
   const {id, minutesState} = meeting
   if (fact === 'minutesCompletedOn') return completionPath(id)
   if (minutesState === 'confirmed') return null
-  if (!isRealTime(meeting, meeting.endedAt)) return recordPath(id)
+  if (!isRealTime(meeting, meeting.endedAt)) return proceedingsPath(id)
   if (minutesState === null) return completionPath(id)
   const accounted = (await accountedFor(db, [id])).get(id)
   const absent = (await seatsOn(db, meeting.committeeId, meeting.heldOn)).find(
     (seat) => seat.counts && !accounted?.has(seat.id),
   )
-  return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : recordPath(id)
+  return absent ? `${meetingPath(id)}/members/${absent.id}/reply` : proceedingsPath(id)
 }
 
 /** The page of the minutes has the button that sends a draft. */
@@ -49,7 +49,7 @@ export async function meetingResolvingForm(
     case 'prime-minister/electronic-meeting-controls':
       return `${meetingPath(id)}/controls`
     case 'administrative-procedure/quorum-half':
-      return meeting.minutesState === 'confirmed' ? null : recordPath(id)
+      return meeting.minutesState === 'confirmed' ? null : proceedingsPath(id)
     default:
       return null
   }

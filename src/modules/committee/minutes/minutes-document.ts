@@ -8,13 +8,24 @@ import {isOut} from '../agenda/recusal.ts'
 import {withheldIn} from '../agenda/withheld-item.ts'
 import {groupedTasks} from '../assignment/assignment.ts'
 import {afterWord} from '../committee/committee.ts'
+import {placeOfMeeting} from '../meeting/agenda.paper.ts'
 import {isRealTime} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {countIn, decidedLines, minorityOf} from '../resolution/decided.ts'
+import {countIn, decidedLines, minorityOf, notedWording} from '../resolution/decided.ts'
 import type {BallotTable} from '../resolution/tables.ts'
-import {presiderOf, quorumIn, type Room, roomAt, takingPart} from '../room/sitting.ts'
+import {
+  attendanceOf,
+  inOrderTaken,
+  openingPresider,
+  presiderDuring,
+  quorumIn,
+  type Room,
+  roomAt,
+  roomDuring,
+  takingPart,
+} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 
 // What the minutes say of the sitting as a whole: who was there and when, who presided, and the order of the items.
@@ -36,26 +47,22 @@ function sitterOf({stays}: Room, {id, name}: Seat): string {
 const quorumText = (quorum: ReturnType<typeof quorumIn>): string =>
   thai(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', quorumValues(quorum))
 
-const inOrderTaken = ({items}: MeetingFile) =>
-  items.filter(({openedAt}) => openedAt).sort((a, b) => String(a.openedAt).localeCompare(String(b.openedAt)))
-
 function firstPresider(file: MeetingFile): string | null {
-  const room = roomAt(file, file.row.openedAt ?? '')
-  // the meeting itself knows only who was chosen last
-  const seat = presiderOf(takingPart(room, []), inOrderTaken(file).find(({presiderId}) => presiderId) ?? file.row)
-  return seat && sitterOf(room, seat)
+  const seat = openingPresider(file)
+  return seat && sitterOf(roomAt(file, file.row.openedAt ?? ''), seat)
 }
 
-function movementsOf({row: {openedAt, endedAt, hours}, stays}: MeetingFile, {id}: Seat): string {
-  const from = openedAt ?? ''
-  const when = (at: string) => (at <= from ? 'ก่อนเริ่มประชุม' : hours ? 'ระหว่างการประชุม' : `เวลา ${hourOf(at)}`)
-  const own = stays.filter(({memberId}) => memberId === id)
-  return own
-    .filter(({leftAt}, at) => leftAt === null || leftAt > from || at === own.length - 1)
-    .flatMap(({arrivedAt, leftAt}) => [
-      ...(arrivedAt > from ? [`เข้าห้องประชุม${when(arrivedAt)}`] : []),
-      ...(leftAt && leftAt !== endedAt ? [`ออกจากห้องประชุม${when(leftAt)}`] : []),
-    ])
+/** Says that a member attended online, came late or left early. An absence in between is stated at its item. */
+function attendanceNote({row, stays}: MeetingFile, {id}: Seat): string {
+  const when = (at: string) =>
+    at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${hourOf(at)}`
+  const {isOnline, cameLateAt, leftEarlyAt} = attendanceOf(stays, id, row)
+  return [
+    isOnline && thai('meeting.online'),
+    cameLateAt && `เข้าห้องประชุม${when(cameLateAt)}`,
+    leftEarlyAt && `ออกจากห้องประชุม${when(leftEarlyAt)}`,
+  ]
+    .filter(Boolean)
     .join(' ')
 }
 
@@ -63,14 +70,16 @@ function courseOf(file: MeetingFile, guests: string | null) {
   const {row, items, numbers, seats, stays, replies} = file
   const came = ({id}: Seat) => stays.some(({memberId}) => memberId === id)
   const line = (seat: Seat) => {
-    const note = came(seat) ? movementsOf(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
+    const note = came(seat) ? attendanceNote(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
     const post = seat.post !== seat.name && seat.post
     const who = [sitterOf(file, seat), post, thai(`committee.capacity.${seat.capacity}`)].filter(Boolean).join(' – ')
     return note ? `${who} (${note})` : who
   }
   const hour = (at: string | null) => (at && isRealTime(row, at) ? hourOf(at) : unrecorded)
-  const taken = inOrderTaken(file)
-  const isReordered = items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
+  const taken = inOrderTaken(items)
+  // The order in which items were typed on a later day is not the order in which they were taken.
+  const isReordered =
+    row.hours !== 'typed-later' && items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
   return {
     present: seats.filter((seat) => seat.counts && came(seat)).map(line),
     absent: seats.filter((seat) => seat.counts && !came(seat)).map(line),
@@ -116,7 +125,7 @@ export function drawMinutes(recorded: Recorded): MinutesDocument {
     title: `รายงานการประชุม${afterWord(row.committeeName)}`,
     number: `ครั้งที่ ${row.number}/${row.year}`,
     when: `เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}`,
-    where: [row.place && `ณ ${row.place}`, row.electronic === 1 && thai('meeting.online')].filter(Boolean).join(' และ'),
+    where: placeOfMeeting(row),
     ...courseOf(file, minutes.guests),
     ...headOfMinutes(minutes),
     parts: parts.map((part) => ({
@@ -145,14 +154,13 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
   const number = file.numbers.get(itemId)
   // its title may be what should never have stood on the agenda
   if (state === 'withdrawn') return {itemId, title: `${number} (ถอนเรื่อง)`, paragraphs: [], resolution: []}
-  const at = closedAt ?? endedAt
-  const room = at ? roomAt(file, at) : file
+  const room = roomDuring(file, {...item, closedAt: closedAt ?? endedAt})
   const recusals = file.recusals.filter((each) => openedAt !== null && each.itemId === itemId && each.liftedAt === null)
   const quorum = quorumIn(room, recusals)
   const vote = file.resolutions.find((each) => each.itemId === itemId)
   // the end of the meeting, or the loss of its quorum, defers an item without any resolution
   const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
-  const withoutVote = state === 'noted' ? ['ที่ประชุมรับทราบ'] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
+  const withoutVote = state === 'noted' ? [notedWording] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
   const resolution = vote ? resolutionOf(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
@@ -160,7 +168,8 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
     ...(openedAt ? peopleAt(item, room, recusals, file) : []),
     item.discussion,
     !quorum.holds && `${openedAt ? '' : 'เมื่อเลิกประชุม '}${quorumText(quorum)}`,
-    resolution.length === 0 && (openedAt ? 'ที่ประชุมไม่ได้มีมติในเรื่องนี้' : 'เรื่องนี้ไม่ได้นำขึ้นพิจารณาในการประชุมครั้งนี้'),
+    resolution.length === 0 &&
+      (openedAt || item.discussion ? 'ที่ประชุมไม่ได้มีมติในเรื่องนี้' : 'เรื่องนี้ไม่ได้นำขึ้นพิจารณาในการประชุมครั้งนี้'),
   ]
   return {itemId, title: `${number} ${item.title}`, paragraphs: paragraphs.flatMap((each) => each || []), resolution}
 }
@@ -168,8 +177,7 @@ function itemOf(item: AgendaItemTable, recorded: Recorded): MinutesItem {
 /** Who of those that came took no part in an item, and who presided if that was somebody else. */
 function peopleAt(item: AgendaItemTable, room: Room, recusals: RecusalTable[], file: MeetingFile) {
   const there = takingPart(room, recusals)
-  const isCutOff = item.closedAt === null || item.closedAt === file.row.endedAt
-  const seat = presiderOf(there, isCutOff || (!item.presiderId && item.state === 'decided') ? file.row : item)
+  const seat = presiderDuring(there, item, file.row)
   const presider = seat && sitterOf(room, seat)
   const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
   const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
@@ -201,7 +209,7 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
   // a corrected count can turn a dissenter into one of the majority
   const says = ({choice}: BallotTable) => (choice === minorityOf(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
-    ...decidedLines(vote, count, thai),
+    ...decidedLines(vote, vote.way === 'assent' && vote.text === notedWording ? [] : count, thai),
     ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
     ...groupedTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)

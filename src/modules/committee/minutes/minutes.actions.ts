@@ -11,6 +11,7 @@ import {meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {isFromPaper} from '../meeting/meeting.ts'
 import {readMeeting} from '../meeting/meeting-file.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
+import {deleteDrafts} from '../proceedings/draft.store.ts'
 import {resolutionOfItem} from '../resolution/resolution.store.ts'
 import {refused} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
@@ -228,6 +229,7 @@ export async function confirmMinutes(
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
   await allMinutes.change(tx, row, confirmed, 'confirmed')
   await confirmNoMore(tx, meeting)
+  await deleteDrafts(tx.db, {meetingId})
   // a chair who kept items of this meeting in place of the secretary keeps them no longer
   await renewAbilities(tx)
 }

@@ -2,11 +2,11 @@ import {can} from '#core'
 import {type History, historyModel} from '#services/history'
 import {formatDay} from '#thai'
 import {callout, confirmButton, fact, type PersonalReader, pageHead} from '#web'
-import {votePath} from '../correction/correction.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {mayEdit, meetingCrumbs, meetingName} from '../meeting/meeting-reading.ts'
 import {press} from '../meeting/press.ts'
+import {itemInProceedings} from '../proceedings/proceedings.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {Comment} from './minutes.store.ts'
 import {completionPath, minutesPath, minutesSubject, minutesTones, nothingToCorrect, wordingsToMend} from './minutes.ts'
@@ -52,7 +52,7 @@ export function minutesPage(read: MinutesRead, reader: PersonalReader) {
       : mayEdit(meeting, reader)
         ? [callout('info', null, t('minutes.problem.confirmed'))]
         : [],
-    document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? path : null, t))},
+    document: {...document, parts: document.parts.map((part) => partOf(part, canEdit ? meeting.id : null, t))},
     remarks: comments.map((comment) => ({
       by: comment.memberName,
       about: itemsOf(document).find(({itemId}) => itemId === comment.itemId)?.title ?? null,
@@ -87,14 +87,17 @@ export const itemsOf = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMa
 
 function partOf(
   {heading, items, withheld, withheldAfter}: MinutesCopy['parts'][number],
-  edits: string | null,
+  editedMeetingId: string | null,
   t: PersonalReader['t'],
 ) {
   return {
     heading,
     withheldAfter,
     none: withheld ?? (items.length === 0 ? t('layout.none') : null),
-    items: items.map((item) => ({...item, edit: edits ? `${edits}/items/${item.itemId}` : null})),
+    items: items.map((item) => ({
+      ...item,
+      edit: editedMeetingId && itemInProceedings({id: item.itemId, meetingId: editedMeetingId}),
+    })),
   }
 }
 
@@ -102,7 +105,7 @@ function voteNotices({mismatched, document, meeting}: MinutesRead, t: PersonalRe
   if (!mismatched?.numbers) return []
   const items = itemsOf(document)
     .filter(({itemId}) => mismatched.ids.includes(itemId))
-    .map(({itemId, title}) => ({text: title, href: votePath({id: itemId, meetingId: meeting.id})}))
+    .map(({itemId, title}) => ({text: title, href: itemInProceedings({id: itemId, meetingId: meeting.id})}))
   return [{tone: 'attention', title: null, text: t('minutes.problem.mismatched', {numbers: mismatched.numbers}), items}]
 }
 

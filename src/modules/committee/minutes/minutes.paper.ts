@@ -13,6 +13,12 @@ export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
   return confirmation ? sealImprint(deps, confirmation.id) : null
 }
 
+/** Says in printed minutes whether a meeting has confirmed them. */
+export const confirmationSentence = ({confirmedOn}: MinutesTable): string =>
+  confirmedOn
+    ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(confirmedOn, 'th', 'long')}`
+    : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้'
+
 // รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
 
 const thai = translator('th')
@@ -37,8 +43,6 @@ export function extractSheet({item, minutes, document}: Extracted) {
     where: document.where,
     heading: part.heading,
     item: payload,
-    standing: minutes.confirmedOn
-      ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(minutes.confirmedOn, 'th', 'long')}`
-      : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้',
+    standing: confirmationSentence(minutes),
   }
 }

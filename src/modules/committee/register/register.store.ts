@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, joinedInOrder, matches, type Reader, type SqlCondition, visible} from '#core'
 import {isOutOfService} from '#modules/personnel'
+import {followedBy} from '../resolution/resolution.store.ts'
 import {daysWith} from './search.store.ts'
 
 /** The number of resolutions on a page. One more is read to find out whether there is another page. */
@@ -101,7 +102,7 @@ const tasks = (db: Reader, ability: Ability) =>
     .innerJoin('committee', 'committee.id', 'resolutionTask.committeeId')
     .selectAll('resolutionTask')
     .select(['agendaItem.title', 'agendaItem.meetingId', 'committee.name as committeeName'])
-    .where(visible(ability, 'read', 'Resolution', 'resolution'))
+    .where(followedBy(ability))
 
 /** Tasks not done yet, the next due first and those without a day last. */
 export const openTasks = (db: Reader, ability: Ability, most: number) =>

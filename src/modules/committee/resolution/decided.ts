@@ -6,6 +6,15 @@ import {decidesPenalty, noPenalty, type PenaltyChoice, penaltiesIn} from './pena
 
 export type Wording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
 
+export const notedWording = 'ที่ประชุมรับทราบ'
+
+/**
+ * Whether a noted item can be given a task, for which its noting is stored as a resolution. A case, an order and
+ * earlier minutes would take such a resolution for an approval.
+ */
+export const takesTaskWhenNoted = ({state, sourceSubject}: AgendaItemTable): boolean =>
+  state === 'noted' && !['DocketStep', 'Order', 'Meeting'].includes(sourceSubject ?? '')
+
 /** The model resolutions begin by saying that the meeting resolved them. */
 const resolvedThat = /^ที่ประชุม\S*\s*มีมติ(?:ว่า)?\s*/
 

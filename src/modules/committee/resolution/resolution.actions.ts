@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound, type Problem} from '#lib'
+import {conflict, idsOf, invalid, invalidField, newId, notFound, orNotFound} from '#lib'
 import {problemAt} from '#web/fields'
 import {editableItem} from '../agenda/agenda-item.actions.ts'
 import {items, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -10,17 +10,16 @@ import type {SharedTask} from '../assignment/assignment.fields.ts'
 import {hasOwner} from '../assignment/assignment.ts'
 import {ownersFinder, type TaskOwner} from '../assignment/owner.ts'
 import {shelveResolution} from '../register/search.store.ts'
-import {assertQuorum, assertUnconfirmed, openItemOf} from '../room/item-in-room.actions.ts'
+import {assertQuorum, assertUnconfirmed, chosenPresider, openItemOf} from '../room/item-in-room.actions.ts'
 import {roomOf} from '../room/room.actions.ts'
-import {presiderOf, quorumIn, takingPart, tookPart} from '../room/sitting.ts'
-import type {RecusalTable, ResolutionTable} from '../tables.ts'
-import {checkedWording, minorityOf} from './decided.ts'
-import {decidesPenalty, penaltyProblems, withPenalty} from './penalty.ts'
+import {presiderOver, quorumIn, type Room, roomDuring, takingPart, tookPart} from '../room/sitting.ts'
+import type {AgendaItemTable, MeetingTable, RecusalTable, ResolutionTable} from '../tables.ts'
+import {minorityOf, notedWording, takesTaskWhenNoted} from './decided.ts'
+import {checkedDecision, type Decision} from './decision.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
 import {ballots, ballotsOf, insertBallots, resolutionOfItem, resolutions, tasksOf} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {redraftLetters} from './resolution-letter.actions.ts'
-import {choicesIn, tallyOf} from './vote.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
@@ -29,30 +28,35 @@ import {choicesIn, tallyOf} from './vote.ts'
 export async function resolve(tx: Tx, meetingId: string, itemId: string, input: VoteInput): Promise<string> {
   const {row, room, item, recusals} = await openItemOf(tx, meetingId, itemId)
   assertQuorum(room, recusals)
+  const there = takingPart(room, recusals)
+  const decision = checkedDecision(item, input, idsOf(there))
+  if (!presiderOver(there, item, row)) throw conflict('room.problem.noPresider')
+  const id = await addResolution(tx, {row, room, item, recusals}, decision)
+  const presiderId = chosenPresider(there, item, row)
+  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: decision.wording.text, presiderId})
+  return id
+}
+
+type Deliberation = {row: MeetingTable; room: Room; item: AgendaItemTable; recusals: readonly RecusalTable[]}
+
+/** Stores a resolution with its votes. `room` is the room during the item. The caller closes the item. */
+export async function addResolution(
+  tx: Tx,
+  {row, room, item, recusals}: Deliberation,
+  {way, tally, wording, choices}: Decision,
+): Promise<string> {
   const quorum = quorumIn(room, recusals)
   const there = takingPart(room, recusals)
   const present = idsOf(there)
-  const counted = tallyOf({...input, choices: choicesIn(input)}, present)
-  const wrong = 'problems' in counted ? counted.problems : []
-  const problems: Problem[] = wrong.map(({field, key, values = {}}) => ({field, message: {key, values}}))
-  const carried = 'tally' in counted && !counted.tally.carried ? 0 : 1
-  const hasPenalty = carried === 1 && decidesPenalty(item)
-  if (input.text === null) problems.push({field: 'text', message: {key: 'form.required', values: {}}})
-  else if (hasPenalty) problems.push(...penaltyProblems(input.text, input.penalty))
-  if ('problems' in counted || input.text === null || problems.length > 0) throw invalid(problems)
-  const text = hasPenalty ? withPenalty(input.text, input.penalty) : input.text
-  const wording = checkedWording({text, carried, instead: input.instead}, item, input.penalty)
-  if (!presiderOf(there, row)) throw conflict('room.problem.noPresider')
-  const {tally} = counted
-  const parties = await partiesOf(tx.db, [itemId])
+  const parties = await partiesOf(tx.db, [item.id])
   const conflicts = await conflictsFound(tx, there, parties)
   const resolution = {
     ...wording,
-    itemId,
-    meetingId,
+    itemId: item.id,
+    meetingId: row.id,
     committeeId: row.committeeId,
     unitId: row.unitId,
-    way: input.way,
+    way,
     members: room.seats.filter(({counts}) => counts).length,
     entitled: quorum.entitled,
     present: quorum.present,
@@ -65,15 +69,19 @@ export async function resolve(tx: Tx, meetingId: string, itemId: string, input: 
     resolvedOn: row.heldOn,
   }
   const id = await resolutions.add(tx, 'edit', resolution, 'taken')
-  await shelveResolution(tx.db, row.heldOn, [text, input.instead ?? '', item.title, ...parties.map(({name}) => name)])
-  if (input.way === 'by-name')
+  await shelveResolution(tx.db, row.heldOn, [
+    wording.text,
+    wording.instead ?? '',
+    item.title,
+    ...parties.map(({name}) => name),
+  ])
+  if (way === 'by-name')
     await insertBallots(
       tx.db,
-      [...choicesIn(input)].flatMap(([memberId, choice]) =>
+      [...choices].flatMap(([memberId, choice]) =>
         choice && present.includes(memberId) ? [{id: newId(), resolutionId: id, memberId, choice, reason: null}] : [],
       ),
     )
-  await items.update(tx, item, {state: 'decided', closedAt: tx.now, resolution: text, presiderId: row.presiderId})
   return id
 }
 
@@ -156,8 +164,32 @@ export async function checkedOwners(
   return owners
 }
 
+/** Tasks belong to a resolution, so a noted item gets one that says that the meeting took note. */
+async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string): Promise<void> {
+  const {row, room} = await roomOf(tx, meetingId)
+  const item = await editableItem(tx, meetingId, itemId, null)
+  if (!takesTaskWhenNoted(item)) return
+  const noting = {
+    way: 'assent',
+    choices: [],
+    for: null,
+    against: null,
+    casting: null,
+    instead: null,
+    penalty: null,
+  } satisfies Partial<VoteInput>
+  const decision = checkedDecision(item, {...noting, text: notedWording}, [])
+  await addResolution(
+    tx,
+    {row, room: roomDuring(room, item), item, recusals: await recusalsOf(tx.db, [itemId])},
+    decision,
+  )
+  await items.update(tx, item, {state: 'decided', resolution: notedWording})
+}
+
 /** Records who is to do what by when. @returns whether each is a known unit or official */
 export async function addTask(tx: Tx, meetingId: string, itemId: string, input: SharedTask) {
+  await storeNotingAsResolution(tx, meetingId, itemId)
   const {resolution} = await editableResolution(tx, meetingId, itemId)
   const owners = await checkedOwners(tx, resolution, input)
   const before = await tasksOf(tx.db, resolution.id)

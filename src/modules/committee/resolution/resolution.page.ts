@@ -7,8 +7,9 @@ import {meetingSubject} from '../meeting/meeting.ts'
 import type {Sitting} from '../meeting/meeting-file.ts'
 import {outcomeOf, quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
+import {itemInProceedings} from '../proceedings/proceedings.ts'
 import {sharedCorrectionPath, taskPath} from '../register/register.ts'
-import {presiderOf, type quorumIn} from '../room/sitting.ts'
+import {presiderOver, type quorumIn} from '../room/sitting.ts'
 import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 import {countIn, decidedIn, decidedLines, hasBlank, minorityOf} from './decided.ts'
 import {decidesPenalty, withPenalty} from './penalty.ts'
@@ -48,7 +49,7 @@ type Voting = {
 
 /** Above the form of a vote: the ways of voting, and what speaks against a decision now. */
 export function voteHead({row, item, way, voters, quorum}: Voting, t: Translate) {
-  const presider = presiderOf(voters, row)
+  const presider = presiderOver(voters, item, row)
   return {
     ways: voteMethods.map((each) => ({
       label: t(`resolution.way.${each}`),
@@ -134,7 +135,7 @@ export function decisionOf(
       }
     }),
     ...taskLists(tasks, canEdit, reader),
-    correct: names && sitting.row.state === 'ended' ? `${path}/vote` : null,
+    correct: names && sitting.row.state === 'ended' ? itemInProceedings(item) : null,
     reword: canEdit && isCopy ? `${path}/wording` : null,
     dissent: names && minorityOf(resolution).count > 0 ? `${path}/dissents` : null,
     task: canEdit ? `${path}/tasks` : null,

@@ -3,7 +3,7 @@ import {conflict, orNotFound} from '#lib'
 import {noteLateEntry} from '#services/from-paper'
 import {type Ctx, done, field, type Routes, translatorFor} from '#web'
 import {itemPath} from '../agenda/agenda-item.ts'
-import {itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
+import {editableItemOf, itemForms, itemInRoom, itemRoute, titleAsLead} from '../agenda/item-reading.ts'
 import {checkOwners, sharedTaskFields} from '../assignment/assignment.fields.ts'
 import {ownerWidget} from '../assignment/owner.ts'
 import {roomPath} from '../meeting/meeting.ts'
@@ -12,7 +12,7 @@ import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {minutesToConfirm, remarksToAnswer} from '../minutes/minutes.store.ts'
 import {quorumIn, takingPart, tookPart} from '../room/sitting.ts'
 import {restrictedItems} from '../ties.store.ts'
-import {minorityOf} from './decided.ts'
+import {minorityOf, takesTaskWhenNoted} from './decided.ts'
 import {decidesPenalty} from './penalty.ts'
 import {addTask, recordDissent, removeDissent, resolve} from './resolution.actions.ts'
 import {answerRows, choiceRows, countWidgets, dissentFields, voteFields} from './resolution.fields.ts'
@@ -82,7 +82,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
   })
   form('task', {
     path: `${itemRoute}/tasks`,
-    load: (ctx) => decidedItem(ctx, deps),
+    async load(ctx) {
+      const noted = await editableItemOf(ctx, deps)
+      return takesTaskWhenNoted(noted.item) ? noted : decidedItem(ctx, deps)
+    },
     fields: sharedTaskFields,
     check: checkOwners,
     widgets: ({row}) => ownerWidget(deps.db, row.unitId),

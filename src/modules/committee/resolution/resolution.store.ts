@@ -1,15 +1,41 @@
-import {type Ability, type Batch, entity, type Reader, readBatch, readInBatches, type Writer, withEvents} from '#core'
+import {sql} from 'kysely'
+import {
+  type Ability,
+  type Batch,
+  canSome,
+  entity,
+  type Reader,
+  readBatch,
+  readInBatches,
+  visible,
+  type Writer,
+  withEvents,
+} from '#core'
 import type {ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import type {BallotTable} from './tables.ts'
 
 const event = 'committee.resolution'
 
+/** The condition on `resolution` under which a reader sees its tasks with their answers. */
+export const followedBy = (ability: Ability) =>
+  sql<boolean>`(${visible(ability, 'read', resolutionSubject, 'resolution')} and ${visible(ability, 'follow', resolutionSubject, 'resolution')})`
+
 export const resolutions = entity('resolution', {
   subject: resolutionSubject,
   event,
   name: resolutionNames,
-  page: {label: 'resolution.one', messages: 'resolution', table: 'resolution', href: resolutionPath},
+  page: {
+    label: 'resolution.one',
+    messages: 'resolution',
+    table: 'resolution',
+    href: resolutionPath,
+    // The history and the files hold the answers.
+    readable: (db, ability) =>
+      canSome(ability, 'read', resolutionSubject)
+        ? db.selectFrom('resolution').select('id').where(followedBy(ability))
+        : null,
+  },
   own: ['recordedAt', 'recordedByName'],
   as: {text: 'what'},
   unlogged: [

@@ -2,13 +2,14 @@
 import {can} from '#core'
 import type {MendContext, ResolvingForm} from '#core/rules'
 import {itemPath} from '../agenda/agenda-item.ts'
-import {recordPath, votePath} from '../correction/correction.ts'
+import {votePath} from '../correction/correction.ts'
+import {itemInProceedings} from '../proceedings/proceedings.ts'
 import {resolutionWithStates} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 
 export async function resolutionResolvingForm(
   id: string,
-  fact: string,
+  _fact: string,
   {deps, caller, ruleId}: MendContext,
 ): Promise<ResolvingForm> {
   const row = await resolutionWithStates(deps.db, id)
@@ -17,7 +18,7 @@ export async function resolutionResolvingForm(
   const item = {id: row.itemId, meetingId: row.meetingId}
   if (row.way === 'minutes' || row.minutesState === 'confirmed') return null
   if (ruleId === 'administrative-procedure/dissent-with-reasons') return form(`${itemPath(item)}/dissents`)
-  if (ruleId === 'administrative-procedure/recusal') return form(`${itemPath(item)}/correction`)
-  if (row.meetingState !== 'ended') return form(`${votePath(item)}/withdrawal`)
-  return form(fact === 'present' ? recordPath(row.meetingId) : votePath(item))
+  if (row.meetingState === 'ended') return form(itemInProceedings(item))
+  const isAboutRecusal = ruleId === 'administrative-procedure/recusal'
+  return form(isAboutRecusal ? `${itemPath(item)}/correction` : `${votePath(item)}/withdrawal`)
 }

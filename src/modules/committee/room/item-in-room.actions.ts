@@ -10,8 +10,9 @@ import {isOut, personOf} from '../agenda/recusal.ts'
 import {findRecusals} from '../agenda/recusal-finding.ts'
 import {meetingAfter, meetings} from '../meeting/meeting.store.ts'
 import {staysAfterChallenge} from '../meeting/procedure.ts'
+import type {Seat} from '../meeting/seat.store.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
-import type {RecusalTable} from '../tables.ts'
+import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
 import {restrictedItems} from '../ties.store.ts'
 import type {RecusalInput} from './room.actions.ts'
 import {refused, roomOf} from './room.actions.ts'
@@ -39,6 +40,13 @@ export function assertQuorum(room: Room, recusals: readonly RecusalTable[]): voi
   if (!holds) throw refused('room.problem.quorumLost', {present, needed})
 }
 
+/** While an item is open, the room decides who takes part and who presides, whatever was stated before. */
+export const whoIsInRoom = {absentees: null, presiderId: null}
+
+/** The member who was chosen to preside, as it is stored with an item that is being closed. */
+export const chosenPresider = (there: readonly Seat[], item: AgendaItemTable, row: MeetingTable): string | null =>
+  there.some(({id}) => id === item.presiderId) ? item.presiderId : row.presiderId
+
 /** Opens an item. @throws Refusal conflict: another item is open, or this one was dealt with */
 export async function openItem(tx: Tx, meetingId: string, id: string): Promise<void> {
   const {row, room} = await roomOf(tx, meetingId)
@@ -48,7 +56,7 @@ export async function openItem(tx: Tx, meetingId: string, id: string): Promise<v
   if ((await allItems(tx.db, meetingId)).some(({state}) => state === 'open')) throw conflict('room.problem.anotherOpen')
   // the members, or their relatives, may have changed since the agenda was made
   await findRecusals(tx, item, room.seats)
-  await items.change(tx, item, {state: 'open', openedAt: tx.now}, 'opened')
+  await items.change(tx, item, {state: 'open', openedAt: tx.now, orderTaken: null, ...whoIsInRoom}, 'opened')
 }
 
 /** Lets an item that was opened by mistake wait again. One that has notes was discussed. */
@@ -105,9 +113,8 @@ export async function closeItem(tx: Tx, meetingId: string, id: string, as: 'note
   const {row, room, item, recusals} = await openItemOf(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
-  await items.change(tx, item, {state: as, closedAt: tx.now, presiderId: row.presiderId}, verb, {
-    after: {title: item.title},
-  })
+  const presiderId = chosenPresider(takingPart(room, recusals), item, row)
+  await items.change(tx, item, {state: as, closedAt: tx.now, presiderId}, verb, {after: {title: item.title}})
   const next = as === 'deferred' ? await meetingAfter(tx.db, row) : undefined
   if (next) await carryOver(tx, next, [item])
 }

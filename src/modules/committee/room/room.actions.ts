@@ -5,6 +5,7 @@ import {field, type Input} from '#web'
 import {allItems, items} from '../agenda/agenda-item.store.ts'
 import {carryOver} from '../agenda/carry-over.ts'
 import {confirmLater} from '../agenda/confirmation-item.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
 import {recusalMethods} from '../agenda/recusal.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import {type MeetingRow, meetingAfter, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
@@ -12,7 +13,7 @@ import {grounds} from '../meeting/procedure.ts'
 import {seatsOn} from '../meeting/seat.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {endStays, stays, staysOf} from './attendance.store.ts'
-import {absentFrom, isThere, isUndecided, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
+import {absentFrom, isThere, isUndecided, presiderOf, quorumIn, type Room, recalledOf, takingPart} from './sitting.ts'
 
 export const recusalFields = {
   memberId: field.reference({label: 'room.recuse.member'}),
@@ -44,11 +45,13 @@ export function assertHeld({state, heldOn}: MeetingRow, today: string): void {
   if (heldOn > today) throw refused('meeting.problem.notToday', {day: heldOn})
 }
 
+type Arrival = {substitute?: string | null; online?: boolean}
+
 /**
  * Records that a member or his substitute came.
  * @throws Refusal conflict: he is there already, a substitute sits for him, or the committee allows no substitutes
  */
-export async function arrive(tx: Tx, id: string, memberId: string, substitute: string | null): Promise<void> {
+export async function arrive(tx: Tx, id: string, memberId: string, {substitute = null, online = false}: Arrival = {}) {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)
   const seat = orNotFound(room.seats.find((each) => each.id === memberId))
@@ -58,8 +61,10 @@ export async function arrive(tx: Tx, id: string, memberId: string, substitute: s
   if (there) throw refused('room.problem.thereAlready', {name: seat.name, at: there.arrivedAt})
   if (substitute !== null && !kindOn(row.committeeKind, row.heldOn).substitutes)
     throw conflict('meeting.problem.noSubstitutes')
+  if (online && row.electronic !== 1) throw conflict('correction.problem.notElectronic')
   const payload = {unitId: row.unitId, after: {name: substitute ?? seat.name}}
-  await stays.add(tx, {meetingId: id, memberId, arrivedAt: tx.now, substitute}, 'arrived', payload)
+  const stay = {meetingId: id, memberId, arrivedAt: tx.now, substitute, online: online ? 1 : null} as const
+  await stays.add(tx, stay, 'arrived', payload)
 }
 
 /** Records that these members came. Whom a colleague has recorded meanwhile is passed over. */
@@ -67,7 +72,7 @@ export async function arriveAll(tx: Tx, id: string, memberIds: readonly string[]
   const {room} = await roomOf(tx, id)
   if (!memberIds.every((memberId) => room.seats.some((seat) => seat.id === memberId)))
     throw invalidField('memberIds', 'form.choiceRequired')
-  for (const seat of absentFrom(room)) if (memberIds.includes(seat.id)) await arrive(tx, id, seat.id, null)
+  for (const seat of absentFrom(room)) if (memberIds.includes(seat.id)) await arrive(tx, id, seat.id)
 }
 
 /** @throws Refusal conflict: not in the room */
@@ -92,24 +97,33 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
   await meetings.change(tx, row, {state: 'open', openedAt: tx.now, hours, members, present}, 'opened')
 }
 
-/** Records whom the members chose to preside because neither the chair nor the vice-chair is there. */
+/**
+ * Records whom the members chose to preside because neither the chair nor the vice-chair takes part. If the presider
+ * is only recused from the open item, the choice holds for that item alone.
+ */
 export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
   const {row, room} = await roomOf(tx, id)
   assertHeld(row, tx.today)
-  const there = takingPart(room, [])
+  const open = (await allItems(tx.db, id)).find(({state}) => state === 'open')
+  const there = takingPart(room, open ? await recusalsOf(tx.db, [open.id]) : [])
   if (there.some(({capacity}) => capacity === 'chair' || capacity === 'vice-chair'))
     throw conflict('room.problem.chairThere')
   const seat = there.find((each) => each.id === memberId)
   if (!seat) throw invalidField('memberId', 'room.problem.chooseThere')
-  await meetings.change(tx, row, {presiderId: memberId}, 'presider-chosen', {after: {name: seat.name}})
+  const named = {after: {name: seat.name}}
+  const presider = presiderOf(takingPart(room, []), row)
+  if (open && presider && !there.includes(presider)) {
+    await items.update(tx, open, {presiderId: memberId})
+    meetings.tell(tx, row, 'presider-chosen', named)
+  } else await meetings.change(tx, row, {presiderId: memberId}, 'presider-chosen', named)
 }
 
 /** Defers the items left undecided. They go on the next agenda as soon as there is one. @returns how many there are */
-export async function putOffRest(tx: Tx, row: MeetingTable): Promise<number> {
+export async function putOffRest(tx: Tx, row: MeetingTable, endedAt = tx.now): Promise<number> {
   const isUnheard = ({part, state}: AgendaItemTable) => row.openedAt === null && part === 1 && state === 'waiting'
   const left = (await allItems(tx.db, row.id)).filter((item) => isUndecided(item) || isUnheard(item))
   for (const item of left)
-    await items.change(tx, item, {state: 'deferred', closedAt: tx.now}, 'deferred', {before: {title: item.title}})
+    await items.change(tx, item, {state: 'deferred', closedAt: endedAt}, 'deferred', {before: {title: item.title}})
   const next = await meetingAfter(tx.db, row)
   if (next) await carryOver(tx, next, left)
   return left.length

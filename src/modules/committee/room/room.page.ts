@@ -14,8 +14,9 @@ import {meetingBadge} from '../meeting/meetings.page.ts'
 import {confirmationOf, itemBadge, outcomeOf, quorumValues} from '../meeting/now.page.ts'
 import {press} from '../meeting/press.ts'
 import type {Seat} from '../meeting/seat.store.ts'
+import {isTypedLater, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
-import {absentFrom, isThere, isUndecided, presiderOf, quorumIn, roomThen, takingPart} from './sitting.ts'
+import {absentFrom, isThere, isUndecided, presiderOver, quorumIn, roomThen, takingPart} from './sitting.ts'
 
 /** `unconfirmed`: earlier minutes that items of this meeting were to confirm. */
 type RoomPageData = {
@@ -37,7 +38,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
   const then = roomThen(sitting, row)
   const quorum = quorumIn(then?.room ?? sitting, ownRecusals)
   const there = takingPart(then?.room ?? sitting, ownRecusals)
-  const presider = presiderOf(there, row)
+  const presider = presiderOver(there, open, row)
   const running = row.state === 'called' || row.state === 'open'
   const isEarly = row.state === 'called' && row.heldOn > reader.today
   const current = itemAtHand(sitting, restricted)
@@ -59,6 +60,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
     choose: running && !presider && there.length > 0 ? there.map((seat) => chooseOf(row.id, seat, t)) : [],
     members: sitting.seats.map((seat) => memberOf(sitting, replies, seat, open, running && !isEarly, reader)),
     early: isEarly ? callout('info', t('memberActs.early', {day: row.heldOn})) : null,
+    proceedings: isTypedLater(row, reader.today) ? proceedingsNotice(row.id, t) : null,
     begin: row.state === 'called' && !isEarly ? beginOf(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
     projector: running ? `${meetingPath(row.id)}/projector` : null,
@@ -81,6 +83,11 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
     end: row.state === 'open' ? endOf(sitting, t) : null,
   }
 }
+
+const proceedingsNotice = (id: string, t: PersonalReader['t']) => ({
+  ...callout('info', t('proceedings.insteadOfRoom')),
+  items: [{text: t('proceedings.title'), href: proceedingsPath(id)}],
+})
 
 /** A chair who stands in for the secretary keeps only the item that concerns the secretary. */
 const mayEditItem = (item: AgendaItemTable, {ability}: PersonalReader) => can(ability, 'edit', itemSubject, item)
@@ -160,6 +167,10 @@ function memberOf(
         : t('room.fromTo', {from: hourOf(arrivedAt), to: hourOf(leftAt)}),
     ),
     arrive: running && !now ? press({action: `${path}/arrivals`, label: t('room.arrive'), hidden}, t) : null,
+    joinOnline:
+      running && !now && row.electronic === 1
+        ? press({action: `${path}/arrivals`, label: t('room.joinOnline'), hidden: {...hidden, online: 'yes'}}, t)
+        : null,
     depart: running && now ? press({action: `${path}/departures`, label: t('room.depart'), hidden}, t) : null,
     substitutes:
       running && !now && kindOn(row.committeeKind, row.heldOn).substitutes

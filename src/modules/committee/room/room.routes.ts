@@ -48,15 +48,20 @@ export function roomRoutes(router: Routes, deps: Deps): void {
     above: meetingCrumbs,
     back: roomUnlessOver,
   })
+  form('arrivals', {
+    postTo: `${one}/arrivals`,
+    fields: {memberId: field.reference(), online: field.checkbox()},
+    run: (tx, {id}, {memberId, online}) => arrive(tx, id, memberId, {online}),
+    flash: null,
+  })
   for (const [name, act] of [
-    ['arrivals', arrive],
     ['departures', depart],
     ['presider', choosePresider],
   ] as const)
     form(name, {
       postTo: `${one}/${name}`,
       fields: {memberId: field.reference()},
-      run: (tx, {id}, {memberId}) => act(tx, id, memberId, null),
+      run: (tx, {id}, {memberId}) => act(tx, id, memberId),
       flash: null,
     })
   form('rollCall', {
@@ -81,7 +86,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
     },
     values: (_, {query}) => ({memberId: String(query.member ?? '')}),
     page: ({id}) => ({back: roomPath(id)}),
-    run: (tx, {id}, {memberId, substitute}) => arrive(tx, id, memberId, substitute),
+    run: (tx, {id}, {memberId, substitute}) => arrive(tx, id, memberId, {substitute}),
     flash: null,
   })
   form('opened', {postTo: `${one}/opening`, run: (tx, {id}) => openMeeting(tx, id)})

@@ -10,6 +10,8 @@ import type {AgendaItemTable, AttendanceTable, MeetingTable, RecusalTable} from 
 
 export type Room = {seats: readonly Seat[]; stays: readonly AttendanceTable[]; recalled: boolean}
 
+type Exclusion = Pick<RecusalTable, 'memberId' | 'kept' | 'liftedAt'>
+
 export const isThere = ({leftAt}: Pick<AttendanceTable, 'leftAt'>): boolean => leftAt === null
 
 export const absentFrom = ({seats, stays}: Room): Seat[] =>
@@ -39,8 +41,26 @@ export function roomThen<R extends Room>(
   return {at, room: roomAt(room, at)}
 }
 
+/** How a member attended: his first arrival if the meeting had begun, and his last departure if it had not ended. */
+export function attendanceOf(
+  stays: readonly AttendanceTable[],
+  memberId: string,
+  {openedAt, endedAt}: Pick<MeetingTable, 'openedAt' | 'endedAt'>,
+) {
+  const own = stays.filter((stay) => stay.memberId === memberId)
+  const first = own.find(({leftAt}) => leftAt === null || leftAt > (openedAt ?? ''))
+  const leftAt = own.at(-1)?.leftAt ?? null
+  return {
+    came: own.length > 0,
+    isOnline: own.length > 0 && own.every(({online}) => online === 1),
+    substitute: own.find(({substitute}) => substitute !== null)?.substitute ?? null,
+    cameLateAt: first && openedAt !== null && first.arrivedAt > openedAt ? first.arrivedAt : null,
+    leftEarlyAt: leftAt === endedAt ? null : leftAt,
+  }
+}
+
 /** The quorum for an item with these recusals, or without any for the meeting as a whole. */
-export function quorumIn({seats, stays, recalled}: Room, recusals: readonly RecusalTable[] = []) {
+export function quorumIn({seats, stays, recalled}: Room, recusals: readonly Exclusion[] = []) {
   return quorumNow({
     members: seats.filter(({counts}) => counts).map(({id}) => id),
     present: new Set(stays.filter(isThere).map(({memberId}) => memberId)),
@@ -50,29 +70,78 @@ export function quorumIn({seats, stays, recalled}: Room, recusals: readonly Recu
 }
 
 /** Members who are in the room and not recused. */
-export function takingPart({seats, stays}: Room, recusals: readonly RecusalTable[]): Seat[] {
+export function takingPart({seats, stays}: Room, recusals: readonly Exclusion[]): Seat[] {
   const present = new Set(stays.filter(isThere).map(({memberId}) => memberId))
   const out = new Set(recusals.filter(isOut).map(({memberId}) => memberId))
   return seats.filter(({id, counts}) => counts && present.has(id) && !out.has(id))
 }
 
+type ClosedItem = Pick<AgendaItemTable, 'id' | 'closedAt' | 'absentees'>
+
+export const statedAbsentees = ({absentees}: Pick<AgendaItemTable, 'absentees'>): string[] | null =>
+  absentees ? (JSON.parse(absentees) as string[]) : null
+
+/** The room during an item: as the secretary stated it, or else as it was when the item was closed. */
+export function roomDuring<R extends Room>(room: R, item: ClosedItem): R {
+  const absentees = statedAbsentees(item)
+  if (absentees === null) return item.closedAt === null ? room : roomAt(room, item.closedAt)
+  const stays = room.stays.filter(({memberId}) => !absentees.includes(memberId))
+  return {...room, stays: stays.map((stay) => ({...stay, leftAt: null}))}
+}
+
 /** Members who took part in an item until it was closed. */
-export const tookPart = (
-  room: Room,
-  {id, closedAt}: Pick<AgendaItemTable, 'id' | 'closedAt'>,
-  recusals: readonly RecusalTable[],
-): Seat[] =>
-  closedAt === null
+export const tookPart = (room: Room, item: ClosedItem, recusals: readonly RecusalTable[]): Seat[] =>
+  item.closedAt === null
     ? []
     : takingPart(
-        roomAt(room, closedAt),
-        recusals.filter(({itemId}) => itemId === id),
+        roomDuring(room, item),
+        recusals.filter(({itemId}) => itemId === item.id),
       )
+
+/** The items that the meeting took up, in the order in which it took them. */
+export function inOrderTaken<Item extends Pick<AgendaItemTable, 'openedAt' | 'orderTaken'>>(items: readonly Item[]) {
+  const place = ({orderTaken}: Item) => orderTaken ?? Number.MAX_SAFE_INTEGER
+  return items
+    .filter(({openedAt}) => openedAt !== null)
+    .sort((a, b) => place(a) - place(b) || String(a.openedAt).localeCompare(String(b.openedAt)))
+}
 
 /** The chair, else the vice-chair, else the member chosen by the others (s.81). Null if they still have to choose. */
 export function presiderOf(there: readonly Seat[], {presiderId}: Pick<MeetingTable, 'presiderId'>): Seat | null {
   const of = (capacity: string) => there.find((seat) => seat.capacity === capacity)
   return of('chair') ?? of('vice-chair') ?? there.find(({id}) => id === presiderId) ?? null
+}
+
+type Choice = Pick<MeetingTable, 'presiderId'>
+
+/** Who presides over an open item. A member who was chosen for this item alone comes before the meeting's choice. */
+export const presiderOver = (there: readonly Seat[], item: Choice | null, meeting: Choice): Seat | null =>
+  (item && presiderOf(there, item)) ?? presiderOf(there, meeting)
+
+type Held = Room & {
+  row: Pick<MeetingTable, 'presiderId' | 'openedAt' | 'endedAt'>
+  items: readonly AgendaItemTable[]
+  recusals: readonly RecusalTable[]
+}
+
+/** Who presided when the meeting began. */
+export function openingPresider(held: Held): Seat | null {
+  const there = takingPart(roomAt(held, held.row.openedAt ?? ''), [])
+  const hasRecusal = (id: string) => held.recusals.some((each) => each.itemId === id && isOut(each))
+  // A meeting that was recorded in the room stores only the last choice, so its first item tells the first choice.
+  const first = inOrderTaken(held.items).find(
+    ({id, presiderId, absentees}) => presiderId && !absentees && !hasRecusal(id),
+  )
+  return presiderOf(there, first ?? held.row)
+}
+
+/** Who presided over an item that the meeting took up. `there` are the members who took part in the item. */
+export function presiderDuring(there: readonly Seat[], item: AgendaItemTable, row: Held['row']): Seat | null {
+  if (item.absentees) return presiderOf(there, item)
+  const isCutOff = item.closedAt === null || item.closedAt === row.endedAt
+  return isCutOff || (!item.presiderId && item.state === 'decided')
+    ? presiderOver(there, item, row)
+    : presiderOf(there, item)
 }
 
 /**

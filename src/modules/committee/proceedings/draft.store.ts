@@ -1,0 +1,55 @@
+// The draft of a meeting's proceedings, which is saved while somebody types. Each person has a draft of their own. It is
+// encrypted, because it can hold the discussion of a secret item.
+import {z} from 'zod'
+import type {Reader, Writer} from '#core'
+import {type Keys, newId, seal, unseal} from '#lib'
+
+declare module '#core' {
+  interface Database {
+    proceedingsDraft: {id: string; meetingId: string; accountId: string; valuesSealed: string}
+  }
+}
+
+/** `values` are the form's fields as they were typed. `version` is that of the record from which the typing began. */
+const draftSchema = z.object({
+  version: z.number(),
+  values: z.record(z.string(), z.union([z.string(), z.array(z.string())])),
+})
+export type Draft = z.infer<typeof draftSchema>
+
+type Owner = {meetingId: string; accountId: string}
+type FieldKey = Pick<Keys, 'field'>
+
+const purpose = 'proceedings_draft.values'
+
+/** Null if there is no draft, or if its key was lost, as after a restore without keys. */
+export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promise<Draft | null> {
+  const row = await db
+    .selectFrom('proceedingsDraft')
+    .select('valuesSealed')
+    .where((where) => where.and(owner))
+    .executeTakeFirst()
+  if (!row) return null
+  try {
+    return draftSchema.parse(JSON.parse(unseal(keys, purpose, row.valuesSealed)))
+  } catch {
+    return null
+  }
+}
+
+/** The caller has locked the meeting. */
+export async function saveDraft(db: Writer, keys: FieldKey, owner: Owner, draft: Draft): Promise<void> {
+  await deleteDrafts(db, owner)
+  const valuesSealed = seal(keys, purpose, JSON.stringify(draft))
+  await db
+    .insertInto('proceedingsDraft')
+    .values({id: newId(), ...owner, valuesSealed})
+    .execute()
+}
+
+/** Deletes one person's draft, or all drafts of a meeting. */
+export const deleteDrafts = (db: Writer, owner: Owner | Pick<Owner, 'meetingId'>) =>
+  db
+    .deleteFrom('proceedingsDraft')
+    .where((where) => where.and(owner))
+    .execute()

@@ -1,0 +1,157 @@
+// Records the proceedings of a meeting in one transaction, and drafts its minutes.
+import {type Deps, differs, type Tx} from '#core'
+import {conflict, invalid, orNotFound, type Problem} from '#lib'
+import {allItems, items} from '../agenda/agenda-item.store.ts'
+import {confirmLater} from '../agenda/confirmation-item.ts'
+import {recusalsOf} from '../agenda/recusal.store.ts'
+import {replaceStays} from '../correction/correction.store.ts'
+import {electronicColumns} from '../meeting/meeting.actions.ts'
+import {meetings, replies, visibleMeeting} from '../meeting/meeting.store.ts'
+import {isRealTime} from '../meeting/meeting.ts'
+import {replyToNotice} from '../meeting/notice.actions.ts'
+import {noteAddedPart} from '../minutes/completion.actions.ts'
+import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
+import {minutesOfMeeting} from '../minutes/minutes.store.ts'
+import {putOffRest, refused} from '../room/room.actions.ts'
+import type {AttendanceTable} from '../tables.ts'
+import {deleteDrafts} from './draft.store.ts'
+import {recordItem} from './item-outcome.actions.ts'
+import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
+import {type Proceedings, readProceedings} from './proceedings.store.ts'
+import {hasProceedings} from './proceedings.ts'
+import {orderNumbers, proceedingsVersion, recordedRoom} from './recorded-values.ts'
+import {type StatedMeeting, statedMeeting} from './stated-meeting.ts'
+import {problemsOfItem} from './validation.ts'
+
+/** @throws Refusal conflict: the meeting was not called or not held, or its minutes are confirmed */
+export function requireOpenProceedings({row, minutes, isSecretary}: Proceedings, today: string): void {
+  if (row.state === 'draft') throw conflict('meeting.problem.notCalled')
+  if (row.state === 'called' && row.heldOn > today) throw refused('meeting.problem.notToday', {day: row.heldOn})
+  if (!hasProceedings(row, today))
+    throw conflict(row.state === 'ended' ? 'pastMeeting.problem.onPaper' : 'correction.problem.meetingFirst')
+  if (minutes?.state === 'confirmed') throw conflict('minutes.problem.confirmed')
+  if (!isSecretary && row.state !== 'ended') throw conflict('proceedings.problem.secretaryFirst')
+}
+
+/** Locks a meeting and reads its proceedings. @throws Refusal not-found; forbidden; conflict */
+export async function lockProceedings(tx: Tx, meetingId: string): Promise<Proceedings> {
+  await meetings.lockForUpdate(tx, meetingId, 'edit', null)
+  const row = orNotFound(await visibleMeeting(tx.db, tx.ability, meetingId))
+  const proceedings = await readProceedings(tx.db, row, tx.ability)
+  requireOpenProceedings(proceedings, tx.today)
+  return proceedings
+}
+
+/**
+ * @returns whether the meeting failed for lack of a quorum
+ * @throws Refusal conflict: the record has changed since `version`; invalid: another record rests on a changed outcome
+ */
+export async function recordProceedings(
+  tx: Tx,
+  deps: Deps,
+  meetingId: string,
+  input: ProceedingsInput,
+  version: number,
+) {
+  const before = await lockProceedings(tx, meetingId)
+  if (version !== proceedingsVersion(before)) throw conflict('refusal.changed')
+  const stated = statedMeeting(before, input)
+  const {meeting, hasFailed, hours} = stated
+  const reason = input.reason ?? undefined
+  if (meeting) {
+    await keepOtherItems(tx, before, stated)
+    await recordMeeting(tx, before, stated, meeting, reason)
+  } else meetings.tell(tx, before.row, 'record-corrected', reason ? {reason} : {})
+
+  const row = await meetings.locked(tx, meetingId, null)
+  const order = orderNumbers(before)
+  const problems: Problem[] = []
+  for (const each of stated.items) {
+    const orderTaken = each.statement.order ?? order.get(each.item.id) ?? null
+    await recordItem(tx, deps, {...each, row, before, orderTaken, reason}).catch((error: unknown) => {
+      problems.push(...problemsOfItem(each.item.id, error))
+    })
+  }
+  if (problems.length > 0) throw invalid(problems)
+
+  if (before.row.state !== 'ended') {
+    await putOffRest(tx, row, hours.endedAt)
+    if (!hasFailed) await confirmLater(tx, row)
+  }
+  if (meeting && !hasFailed) {
+    await recordAbsences(tx, before, input.members)
+    await draftMinutes(tx, before, meeting)
+  }
+  await deleteDrafts(tx.db, {meetingId, accountId: tx.actor.accountId ?? ''})
+  return hasFailed
+}
+
+/**
+ * Fixes who took part in the items that the secretary may not see. Until now that may have followed from times of arrival
+ * and departure, which are about to be replaced.
+ */
+async function keepOtherItems(tx: Tx, before: Proceedings, {hours}: StatedMeeting): Promise<void> {
+  const all = await allItems(tx.db, before.row.id)
+  const order = orderNumbers({row: before.row, items: all})
+  for (const item of all) {
+    if (before.editable.some(({id}) => id === item.id) || (item.openedAt ?? item.closedAt) === null) continue
+    const isCutOff = item.closedAt === null || (item.state === 'deferred' && item.closedAt === before.row.endedAt)
+    const closedAt = isCutOff ? hours.endedAt : hours.openedAt
+    if (item.openedAt === null) await items.update(tx, item, {closedAt: hours.endedAt})
+    else {
+      const {absentees, presiderId} = recordedRoom({...before, recusals: await recusalsOf(tx.db, [item.id])}, item)
+      const stated = {orderTaken: order.get(item.id) ?? null, absentees: JSON.stringify(absentees), presiderId}
+      await items.update(tx, item, {...stated, openedAt: hours.openedAt, closedAt})
+    }
+  }
+}
+
+async function recordMeeting(
+  tx: Tx,
+  before: Proceedings,
+  stated: StatedMeeting,
+  meeting: MeetingStatement,
+  reason?: string,
+) {
+  const {row, seats} = before
+  const {hours, room, quorum, presiderId, hasFailed} = stated
+  await replaceStays(tx.db, row.id, room.stays)
+  const place = {place: meeting.place, ...electronicColumns({...meeting, link: row.link ?? null})}
+  const course = hasFailed
+    ? ({state: 'failed', endedAt: hours.endedAt} as const)
+    : ({state: 'ended', ...hours, hours: null, members: quorum.entitled, present: quorum.present, presiderId} as const)
+  const namesIn = (stays: readonly AttendanceTable[]) =>
+    seats.flatMap(({id, name}) => (stays.some(({memberId}) => memberId === id) ? name : [])).join(', ')
+  const attendance = namesIn(before.stays) !== namesIn(room.stays) && {
+    ...(before.stays.length > 0 && {before: {present: namesIn(before.stays)}}),
+    after: {present: namesIn(room.stays)},
+  }
+  const verb = row.state === 'ended' ? 'record-corrected' : course.state
+  await meetings.change(tx, row, {...place, ...course}, verb, {...attendance, ...(reason && {reason})})
+  const presider = presiderId !== row.presiderId && seats.find(({id}) => id === presiderId)
+  if (presider) meetings.tell(tx, row, 'presider-chosen', {after: {name: presider.name}})
+}
+
+/** The reason for an absence is stored with the member's reply to the invitation. */
+async function recordAbsences(tx: Tx, before: Proceedings, members: readonly MemberStatement[]): Promise<void> {
+  const {row, seats} = before
+  for (const {key: memberId, attendance, absence} of members) {
+    const reply = before.replies.find((each) => each.memberId === memberId)
+    if (attendance !== 'absent' || !differs({reason: reply?.reason ?? null}, {reason: absence})) continue
+    if (absence !== null)
+      await replyToNotice(tx, row.id, memberId, {answer: 'cannot', reason: absence, substitute: null})
+    else if (reply) {
+      const after = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
+      await replies.change(tx, reply, {reason: null}, 'answered', {unitId: row.unitId, after})
+    }
+  }
+}
+
+async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: MeetingStatement) {
+  if (!earlier) await beginMinutes(tx, row.id)
+  else if (!isRealTime(row, row.endedAt)) await noteAddedPart(tx, row.id)
+  const minutes = orNotFound(await minutesOfMeeting(tx.db, row.id))
+  const {opening, closing, checkedBy, version} = minutes
+  if (differs(minutes, {guests, takenBy}))
+    await editMinutes(tx, row.id, {guests, takenBy, opening, closing, checkedBy, version})
+}

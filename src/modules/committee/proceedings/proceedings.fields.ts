@@ -1,0 +1,141 @@
+// The fields of the page on which a meeting's proceedings are stated.
+import type {Translate} from '#core'
+import {idsOf} from '#lib'
+import {field, type Input} from '#web'
+import {choices, optionalChoice, optionalText} from '#web/fields'
+import {meetingFields} from '../meeting/meeting.fields.ts'
+import {hour, optionalHour} from '../meeting/meeting.ts'
+import {seatOptions} from '../meeting/meeting-reading.ts'
+import {grounds} from '../meeting/procedure.ts'
+import type {Seat} from '../meeting/seat.store.ts'
+import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
+import {countFields, insteadField, voteFields} from '../resolution/resolution.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {attendanceKinds, outcomes} from './proceedings.ts'
+
+const label = (name: string) => `proceedings.field.${name}`
+const help = (name: string) => `proceedings.help.${name}`
+const hourWidget = (name: string) => ({kind: 'text', label: label(name), width: 'short', max: 20}) as const
+
+/** One of the members who can vote. */
+const presiderField = (members: readonly Seat[], name: string) =>
+  field.custom(
+    {kind: 'select', label: label(name), blank: label(`${name}Usual`), optional: true, options: seatOptions(members)},
+    optionalChoice(idsOf(members)),
+  )
+
+const voterField = (members: readonly Seat[], name: string) =>
+  field.custom({kind: 'checkboxes', label: label(name), options: seatOptions(members)}, choices(idsOf(members)))
+
+const meetingPart = (members: readonly Seat[]) => ({
+  opened: field.custom(hourWidget('opened'), hour),
+  ended: field.custom(hourWidget('ended'), hour),
+  place: field.text(240, {label: 'meeting.field.place', optional: true}),
+  electronic: field.checkbox({label: 'meeting.field.electronic'}),
+  controls: field.custom(
+    {...meetingFields.controls.widget, label: 'meeting.field.controls'},
+    meetingFields.controls.schema,
+  ),
+  presider: presiderField(members, 'presider'),
+  guests: field.custom({...minutesFields.guests.widget, label: 'minutes.field.guests'}, minutesFields.guests.schema),
+  takenBy: field.text(240, {label: 'minutes.field.takenBy'}),
+})
+
+const memberPart = (name: string) => ({
+  attendance: field.radios(attendanceKinds, 'proceedings.attendance', {label: label('member'), values: {name}}),
+  absence: field.text(2000, {label: label('absence'), neededWhen: help('absence'), optional: true}),
+  substitute: field.text(240, {label: 'meeting.field.substitute', optional: true}),
+  arrived: field.custom({...hourWidget('arrived'), optional: true}, optionalHour),
+  left: field.custom({...hourWidget('left'), optional: true}, optionalHour),
+})
+
+const countedMethods = ['show', 'by-name', 'secret'] as const
+
+const itemPart = (members: readonly Seat[]) => ({
+  outcome: field.radios(outcomes, 'proceedings.outcome', {label: label('outcome')}),
+  discussion: field.custom(
+    {...discussionFields.discussion.widget, label: 'room.notes', rows: 3},
+    discussionFields.discussion.schema,
+  ),
+  text: field.custom(
+    {kind: 'textarea', label: label('text'), help: help('text'), max: 20_000, rows: 3},
+    optionalText(20_000),
+  ),
+  penalty: field.custom({...voteFields.penalty.widget, label: 'resolution.field.penalty'}, voteFields.penalty.schema),
+  corrected: field.checkbox({label: 'resolution.field.corrected', help: 'resolution.field.correctedHelp'}),
+  way: field.custom(
+    {...field.radios(countedMethods, 'resolution.way').widget, label: 'resolution.field.way'},
+    optionalChoice(countedMethods),
+  ),
+  for: countFields.for,
+  against: countFields.against,
+  opponents: voterField(members, 'opponents'),
+  abstainers: voterField(members, 'abstainers'),
+  casting: field.custom({...countFields.casting.widget, label: 'resolution.field.casting'}, countFields.casting.schema),
+  instead: field.custom({...insteadField.widget, label: 'resolution.field.instead'}, insteadField.schema),
+  order: field.integer(1, 999, {label: 'agenda.field.orderTaken', help: help('order'), optional: true}),
+  presider: presiderField(members, 'itemPresider'),
+})
+
+/** Why a member who attended the meeting took no part in an item: he was out of the room, or recused on a ground. */
+const reasonsAway = ['out', ...grounds] as const
+
+const awayPart = (name: string) => ({
+  away: field.custom(
+    {
+      kind: 'select',
+      label: label('member'),
+      values: {name},
+      blank: 'proceedings.away.none',
+      options: (t: Translate) =>
+        reasonsAway.map((value) => ({
+          value,
+          label:
+            value === 'out'
+              ? t('proceedings.away.out')
+              : t('proceedings.away.recused', {ground: t(`meeting.ground.${value}`)}),
+        })),
+    },
+    optionalChoice(reasonsAway),
+  ),
+})
+
+export const awayKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
+
+/** The fields for these seats and items. The meeting and its attendance are left out for a chair who keeps single items. */
+function rowsFor({seats, editable, isSecretary}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary'>) {
+  const members = seats.filter(({counts}) => counts)
+  const nameOf = (key: string) => seats.find(({id}) => key.endsWith(id))?.name ?? ''
+  const itemFields = itemPart(members)
+  return {
+    meeting: field.rows({
+      keys: isSecretary ? ['meeting'] : [],
+      nameOf: (name) => name,
+      fieldsOf: () => meetingPart(members),
+    }),
+    members: field.rows({keys: isSecretary ? idsOf(seats) : [], fieldsOf: (key) => memberPart(nameOf(key))}),
+    items: field.rows({keys: idsOf(editable), fieldsOf: () => itemFields}),
+    away: field.rows({
+      keys: editable.flatMap((item) => members.map(({id}) => awayKey(item.id, id))),
+      fieldsOf: (key) => awayPart(nameOf(key)),
+    }),
+  }
+}
+
+const reason = field.textarea(2000, {label: 'correction.reason', help: help('reason'), rows: 2})
+
+export const proceedingsFields = {
+  ...rowsFor({seats: [], editable: [], isSecretary: false}),
+  reason: field.omissible(reason),
+}
+
+export type ProceedingsInput = Input<typeof proceedingsFields>
+export type MeetingStatement = ProceedingsInput['meeting'][number]
+export type MemberStatement = ProceedingsInput['members'][number]
+export type ItemStatement = ProceedingsInput['items'][number]
+
+/** A correction needs a reason once the members have the minutes. */
+export const fieldsFor = (proceedings: Proceedings) => ({
+  ...rowsFor(proceedings),
+  reason: proceedings.minutes?.state === 'sent' ? reason : null,
+})

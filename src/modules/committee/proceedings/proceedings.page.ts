@@ -1,0 +1,103 @@
+// The view model of the page on which a meeting's proceedings are stated.
+import type {Translate} from '#core'
+import type {Problem} from '#lib'
+import {callout, type FormModel, field} from '#web'
+import {itemPath} from '../agenda/agenda-item.ts'
+import {meetingPath} from '../meeting/meeting.ts'
+import {decidesPenalty} from '../resolution/penalty.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import {awayKey} from './proceedings.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {proceedingsPath} from './proceedings.ts'
+import type {Values} from './recorded-values.ts'
+
+type FieldModel = FormModel['list'][number]
+
+/** The long texts of an item. The browser leaves them out of a request while they are unchanged. */
+export const longTexts = ['discussion', 'text'] as const
+
+const rowOf = <const Name extends string>({fields}: FormModel, key: string, names: readonly Name[]) =>
+  Object.fromEntries(names.map((name) => [name, fields[field.rowField(name, key)] ?? null])) as Record<
+    Name,
+    FieldModel | null
+  >
+
+const isUsed = (each: FieldModel | null | undefined) => Boolean(each?.value || each?.error)
+
+function memberOf({allowsSubstitutes}: Proceedings, form: FormModel, seat: Proceedings['seats'][number], t: Translate) {
+  const row = rowOf(form, seat.id, ['attendance', 'absence', 'substitute', 'arrived', 'left'])
+  return {
+    ...row,
+    attendance: row.attendance && {
+      ...row.attendance,
+      label: `${seat.name} (${t(`committee.capacity.${seat.capacity}`)})`,
+    },
+    absence: seat.counts ? row.absence : null,
+    substitute: allowsSubstitutes ? row.substitute : null,
+    isUnfolded: [row.substitute, row.arrived, row.left].some(isUsed),
+  }
+}
+
+function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable, values: Values) {
+  const {seats, numbers, resolutions, awaitingConfirmation} = proceedings
+  const row = rowOf(form, item.id, [
+    ...longTexts,
+    ...(['outcome', 'penalty', 'corrected', 'way', 'for', 'against', 'opponents', 'abstainers'] as const),
+    ...(['casting', 'instead', 'order', 'presider'] as const),
+  ])
+  const away = seats.flatMap(({id}) => rowOf(form, awayKey(item.id, id), ['away']).away ?? [])
+  const isDecided = resolutions.some(({itemId}) => itemId === item.id)
+  const isRecorded = (text: FieldModel | null) =>
+    text !== null && text.value.replaceAll('\r\n', '\n') === values[text.name]
+  return {
+    ...row,
+    anchor: `item-${item.id}`,
+    place: numbers.get(item.id) ?? '',
+    title: item.title,
+    href: itemPath(item),
+    penalty: decidesPenalty(item) ? row.penalty : null,
+    corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
+    // Nobody searches among the grounds, and a search box for each member at each item would slow the page.
+    away: away.map((each) => ({...each, searchable: false})),
+    isUnfolded: [...away, row.presider].some(isUsed),
+    unchangedTexts: longTexts.flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : [])).join(' '),
+  }
+}
+
+/** Every item and member has the same labels, so the summary of errors says whose field is meant. */
+function summaryOf({editable, numbers, seats}: Proceedings, form: FormModel, problems: readonly Problem[]) {
+  if (problems.length === 0 || !form.summary) return form.summary
+  const ownerOf = (href: string | null) => {
+    const item = editable.find(({id}) => href?.includes(id))
+    if (item) return numbers.get(item.id)
+    return href?.includes('attendance') ? undefined : seats.find(({id}) => href?.includes(id))?.name
+  }
+  const items = form.summary.items.map(({href, text}) => ({
+    href,
+    text: [ownerOf(href), text].filter(Boolean).join(' '),
+  }))
+  return {...form.summary, items}
+}
+
+type Shown = {form: FormModel; problems: readonly Problem[]; values: Values; hasDraft: boolean}
+
+export function proceedingsPage(proceedings: Proceedings, {form, problems, values, hasDraft}: Shown, t: Translate) {
+  const {row, seats, editable, withheld, isSecretary} = proceedings
+  const path = proceedingsPath(row.id)
+  const withheldNumbers = withheld.map(({number}) => number).join(', ')
+  return {
+    form: {...form, summary: summaryOf(proceedings, form, problems)},
+    isSecretary,
+    needsReason: 'reason' in form.fields,
+    members: isSecretary ? seats.map((seat) => memberOf(proceedings, form, seat, t)) : [],
+    items: editable.map((item) => itemOf(proceedings, form, item, values)),
+    notices: [
+      ...(row.state === 'open' ? [callout('attention', null, t('proceedings.endsMeeting'))] : []),
+      ...(isSecretary && withheldNumbers
+        ? [callout('info', null, t('proceedings.withheld', {numbers: withheldNumbers}))]
+        : []),
+    ],
+    draft: {save: `${path}/draft`, discard: hasDraft ? `${path}/draft/discard` : null},
+    addItem: isSecretary ? `${meetingPath(row.id)}/items/new?part=5&from=proceedings` : null,
+  }
+}

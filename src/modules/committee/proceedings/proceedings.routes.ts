@@ -1,0 +1,85 @@
+import type {Deps} from '#core'
+import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {meetingPath} from '../meeting/meeting.ts'
+import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
+import {minutesPath} from '../minutes/minutes.ts'
+import {deleteDrafts, readDraft, saveDraft} from './draft.store.ts'
+import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
+import {fieldsFor, proceedingsFields} from './proceedings.fields.ts'
+import {longTexts, proceedingsPage} from './proceedings.page.ts'
+import {readProceedings} from './proceedings.store.ts'
+import {proceedingsPath} from './proceedings.ts'
+import {proceedingsQuestions} from './questions.ts'
+import {proceedingsValues, proceedingsVersion, type Values} from './recorded-values.ts'
+import {validateProceedings} from './validation.ts'
+
+const path = proceedingsPath(':id')
+
+async function load(ctx: Ctx, {db, keys}: Deps) {
+  const {ability, actor} = ctx.state.caller
+  const proceedings = await readProceedings(db, await editableMeetingOf(ctx, {db}), ability)
+  const values = proceedingsValues(proceedings, actor.name)
+  const owner = {meetingId: proceedings.row.id, accountId: actor.accountId ?? ''}
+  // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
+  if (ctx.method === 'POST')
+    for (const name of proceedings.editable.flatMap(({id}) => longTexts.map((text) => field.rowField(text, id))))
+      ctx.state.body[name] ??= values[name] ?? ''
+  return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await readDraft(db, keys, owner)}
+}
+
+/** What was typed into the page's fields. A box that is not ticked is not sent, and is stored as empty. */
+function typedValues({state: {body}}: Ctx, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
+  const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
+  const names = [...Object.keys(values), ...unprefilled, 'reason']
+  return Object.fromEntries(names.map((name) => [name, body[name] ?? '']))
+}
+
+export function proceedingsRoutes(router: Routes, deps: Deps): void {
+  const form = formGroup(router, deps, {
+    messages: 'proceedings',
+    load: (ctx) => load(ctx, deps),
+    above: ({row}, t) => meetingCrumbs(row, t),
+  })
+  form('record', {
+    path,
+    wording: 'proceedings',
+    requireOpen: (proceedings) => requireOpenProceedings(proceedings, deps.clock.today()),
+    fields: proceedingsFields,
+    adapt: fieldsFor,
+    values: ({values}) => values,
+    suggest: ({draft}) => draft?.values,
+    // A draft keeps the version from which it began, so that it cannot overwrite a later change unseen.
+    version: (proceedings) => proceedings.draft?.version ?? proceedingsVersion(proceedings),
+    lead: ({row}) => ({day: row.heldOn}),
+    page: ({row}, t) => (row.state === 'ended' ? {title: t('proceedings.correct'), verb: t('correction.submit')} : {}),
+    view: 'committee/proceedings/form',
+    async model(proceedings, {page, state}, ctx) {
+      const whole = await page()
+      const {values, draft} = proceedings
+      const shown = {form: whole.form, problems: state.problems, values, hasDraft: draft !== null}
+      return {...whole, ...proceedingsPage(proceedings, shown, translatorFor(ctx))}
+    },
+    check: validateProceedings,
+    questions: (proceedings, input, ctx) =>
+      proceedingsQuestions({db: deps.db, today: deps.clock.today(), t: translatorFor(ctx)}, proceedings, input),
+    run: (tx, {row}, input, {version}) => recordProceedings(tx, deps, row.id, input, version),
+    redirect: (hasFailed, {row, isSecretary}) =>
+      hasFailed || !isSecretary ? meetingPath(row.id) : minutesPath(row.id),
+    flash: (hasFailed) => (hasFailed ? 'room.said.failed' : 'proceedings.said'),
+  })
+  form('draft', {
+    postTo: `${path}/draft`,
+    async run(tx, proceedings, _, {version, ctx}) {
+      await lockProceedings(tx, proceedings.row.id)
+      await saveDraft(tx.db, deps.keys, proceedings.owner, {version, values: typedValues(ctx, proceedings)})
+    },
+    redirect: (_, {row}) => proceedingsPath(row.id),
+    flash: null,
+  })
+  form('draftDiscard', {
+    postTo: `${path}/draft/discard`,
+    run: (tx, {owner}) => deleteDrafts(tx.db, owner),
+    redirect: (_, {row}) => proceedingsPath(row.id),
+    flash: null,
+  })
+}

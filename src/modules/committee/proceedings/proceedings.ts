@@ -1,0 +1,45 @@
+// The proceedings of a meeting are what its secretary states on one page after the meeting: hours, attendance, and the
+// course and outcome of each item. The same page corrects a meeting that was recorded in the room.
+import type {Day} from '#thai'
+import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {isUndecided} from '../room/sitting.ts'
+import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
+
+export const proceedingsPath = (meetingId: string): string => `${meetingPath(meetingId)}/proceedings`
+
+export const itemInProceedings = ({id, meetingId}: Pick<AgendaItemTable, 'id' | 'meetingId'>): string =>
+  `${proceedingsPath(meetingId)}#item-${id}`
+
+export const attendanceKinds = ['room', 'online', 'absent'] as const
+
+/** `resolved` is without objection, and `voted` by a count. An `unfinished` item was discussed, but not decided. */
+export const outcomes = ['noted', 'resolved', 'voted', 'deferred', 'unfinished', 'skipped', 'withdrawn'] as const
+export type Outcome = (typeof outcomes)[number]
+
+export const hasResolution = (outcome: Outcome | null): boolean => outcome === 'resolved' || outcome === 'voted'
+
+export const isTakenUp = (outcome: Outcome): boolean => outcome !== 'skipped' && outcome !== 'withdrawn'
+
+/** An item's recorded outcome. Null while the meeting has still to deal with the item. */
+export function recordedOutcome(
+  item: AgendaItemTable,
+  resolution: ResolutionTable | undefined,
+  meeting: Pick<MeetingTable, 'state' | 'endedAt'>,
+): Outcome | null {
+  if (resolution) return resolution.way === 'assent' ? 'resolved' : 'voted'
+  if (item.state === 'noted') return 'noted'
+  if (item.state === 'deferred' && item.openedAt !== null)
+    return item.closedAt === meeting.endedAt ? 'unfinished' : 'deferred'
+  const isLeftOut = item.state === 'deferred' || (item.state === 'waiting' && !isUndecided(item))
+  return meeting.state === 'ended' && isLeftOut ? 'skipped' : null
+}
+
+type MeetingStage = Pick<MeetingTable, 'state' | 'heldOn' | 'noticeSentOn' | 'openedAt'>
+
+/** Whether the day of a meeting has passed although its end was not recorded. */
+export const isTypedLater = ({state, heldOn}: MeetingStage, today: Day): boolean =>
+  (state === 'called' || state === 'open') && heldOn < today
+
+/** Whether a meeting has reached the stage at which its proceedings can be stated. */
+export const hasProceedings = (row: MeetingStage, today: Day): boolean =>
+  row.state === 'ended' ? !isFromPaper(row) : (row.state === 'called' || row.state === 'open') && row.heldOn <= today

@@ -1,0 +1,59 @@
+// What the secretary is asked once before the proceedings are recorded. A breach of procedure is recorded as it
+// happened, so it is a question and not an error.
+import type {Reader, Translate} from '#core'
+import type {Message} from '#lib'
+import {type Day, sameText} from '#thai'
+import {partiesOf} from '../agenda/agenda-item.store.ts'
+import {isOut} from '../agenda/recusal.ts'
+import {conflictsFound} from '../agenda/recusal-finding.ts'
+import {quorumValues} from '../meeting/now.page.ts'
+import {voteQuestions} from '../resolution/resolution.page.ts'
+import {tasksOf} from '../resolution/resolution.store.ts'
+import type {ProceedingsInput} from './proceedings.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {hasResolution, isTakenUp} from './proceedings.ts'
+import {type StatedItem, statedMeeting} from './stated-meeting.ts'
+
+type Source = {db: Reader; today: Day; t: Translate}
+
+const question = (name: string, values: Message['values'] = {}): Message => ({
+  key: `proceedings.question.${name}`,
+  values,
+})
+
+/** Members who took part although they are recused, or although the personnel records show an interest. */
+async function interestedParticipants(source: Source, {recusals}: Proceedings, {item, participants}: StatedItem) {
+  const conflicts = await conflictsFound(source, participants, await partiesOf(source.db, [item.id]))
+  return participants.filter(({id}) => {
+    const own = recusals.filter(({itemId, memberId}) => itemId === item.id && memberId === id)
+    return own.length > 0 ? own.some(isOut) : conflicts.some(({memberId}) => memberId === id)
+  })
+}
+
+async function itemQuestions(source: Source, proceedings: Proceedings, stated: StatedItem): Promise<Message[]> {
+  const {item, statement, quorum, participants, vote} = stated
+  const {outcome} = statement
+  const resolution = proceedings.resolutions.find(({itemId}) => itemId === item.id)
+  const questions: Message[] = []
+  if (resolution && !hasResolution(outcome))
+    questions.push(question('resolutionRemoved', {tasks: (await tasksOf(source.db, resolution.id)).length}))
+  if (outcome === 'withdrawn') questions.push(question('withdrawn'))
+  if (!isTakenUp(outcome)) return questions
+  if (!quorum.holds && outcome !== 'unfinished') questions.push({key: 'room.quorumShort', values: quorumValues(quorum)})
+  for (const {name} of await interestedParticipants(source, proceedings, stated))
+    questions.push(question('interested', {name}))
+  const isWordingKnown =
+    resolution && sameText(resolution.text, vote.text) && sameText(resolution.instead, vote.instead)
+  return hasResolution(outcome) && !isWordingKnown ? [...questions, ...voteQuestions(vote, participants)] : questions
+}
+
+export async function proceedingsQuestions(source: Source, proceedings: Proceedings, input: ProceedingsInput) {
+  const {meeting, quorum, hasFailed, items} = statedMeeting(proceedings, input)
+  const questions = meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', quorumValues(quorum))] : []
+  for (const stated of items) {
+    const number = proceedings.numbers.get(stated.item.id) ?? ''
+    for (const {key, values} of await itemQuestions(source, proceedings, stated))
+      questions.push(question('aboutItem', {number, text: source.t(key, values)}))
+  }
+  return questions
+}

@@ -1,0 +1,160 @@
+// The values with which the page of the proceedings opens: what is recorded, and Mukda's proposals for the rest.
+import {hash} from 'node:crypto'
+import {translator} from '#core'
+import {idsOf} from '#lib'
+import {bangkokMinute} from '#thai'
+import {field} from '#web'
+import {isOut} from '../agenda/recusal.ts'
+import {isRealTime} from '../meeting/meeting.ts'
+import type {Seat} from '../meeting/seat.store.ts'
+import {draftOf} from '../resolution/resolution.page.ts'
+import {attendanceOf, inOrderTaken, openingPresider, presiderDuring, roomDuring, takingPart} from '../room/sitting.ts'
+import type {AgendaItemTable} from '../tables.ts'
+import type {Draft} from './draft.store.ts'
+import {awayKey} from './proceedings.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {recordedOutcome} from './proceedings.ts'
+
+export type Values = Draft['values']
+
+export const clockTime = (instant: string): string => bangkokMinute(instant).slice(11)
+
+/** The values of one row of the form, under the names of its fields. */
+const rowValues = (key: string, values: Record<string, string | number | string[] | null | undefined>): Values =>
+  Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [
+      field.rowField(name, key),
+      Array.isArray(value) ? value : String(value ?? ''),
+    ]),
+  )
+
+/** A chair or vice-chair presides without being chosen. */
+const chosenId = (seat: Seat | null) => (seat && !['chair', 'vice-chair'].includes(seat.capacity) ? seat.id : null)
+
+const meetingPresiderId = (proceedings: Proceedings) =>
+  proceedings.items.some(({absentees}) => absentees)
+    ? proceedings.row.presiderId
+    : chosenId(openingPresider(proceedings))
+
+/** Times that were clicked on another day than that of the meeting are not shown. */
+function meetingValues(proceedings: Proceedings): Values {
+  const {row, minutes} = proceedings
+  const timeOf = (at: string | null) => (at && isRealTime(row, at) ? clockTime(at) : '')
+  return {
+    opened: timeOf(row.openedAt),
+    ended: timeOf(row.endedAt),
+    place: row.place ?? '',
+    electronic: row.electronic === 1 ? 'yes' : '',
+    controls: JSON.parse(row.electronicControls ?? '[]') as string[],
+    presider: meetingPresiderId(proceedings) ?? '',
+    guests: minutes?.guests ?? '',
+    takenBy: minutes?.takenBy ?? '',
+  }
+}
+
+function memberValues({row, stays, replies}: Proceedings, {id}: Seat): Values {
+  const {came, isOnline, substitute, cameLateAt, leftEarlyAt} = attendanceOf(stays, id, row)
+  const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isRealTime(row, at) ? clockTime(at) : null)
+  const isKnownAbsent = row.state !== 'called'
+  return rowValues(id, {
+    attendance: came ? (isOnline ? 'online' : 'room') : isKnownAbsent ? 'absent' : null,
+    absence: replies.find(({memberId}) => memberId === id)?.reason,
+    substitute,
+    arrived: timeOf(cameLateAt),
+    left: timeOf(leftEarlyAt),
+  })
+}
+
+/** Each item's number in the order taken. Items that were not taken up keep the number of their place on the agenda. */
+export function orderNumbers({row, items}: Pick<Proceedings, 'row' | 'items'>): Map<string, number> {
+  const agenda = items.filter(({state}) => state !== 'withdrawn')
+  const numbers = new Map(agenda.map(({id}, index) => [id, index + 1]))
+  const takenPlaces = agenda.flatMap(({openedAt}, index) => (openedAt === null ? [] : [index + 1]))
+  if (row.hours !== 'typed-later')
+    for (const [index, {id}] of inOrderTaken(agenda).entries()) numbers.set(id, takenPlaces[index] ?? 0)
+  for (const {id, orderTaken} of agenda) if (orderTaken) numbers.set(id, orderTaken)
+  return numbers
+}
+
+/** Who was out of the room for an item, and which chosen member presided. Both are empty until the item is closed. */
+export function recordedRoom(
+  room: Pick<Proceedings, 'row' | 'seats' | 'stays' | 'recalled' | 'recusals'>,
+  item: AgendaItemTable,
+) {
+  if (item.openedAt === null || item.closedAt === null) return {absentees: [], presiderId: item.presiderId}
+  const during = roomDuring(room, item)
+  const recusals = room.recusals.filter(({itemId}) => itemId === item.id)
+  const came = [...new Set(room.stays.map(({memberId}) => memberId))]
+  return {
+    absentees: came.filter((id) => !during.stays.some(({memberId}) => memberId === id)),
+    presiderId: chosenId(presiderDuring(takingPart(during, recusals), item, room.row)),
+  }
+}
+
+function itemValues(proceedings: Proceedings, item: AgendaItemTable): Values {
+  const {row, seats, recusals, resolutions, ballots} = proceedings
+  const resolution = resolutions.find(({itemId}) => itemId === item.id)
+  const isByName = resolution?.way === 'by-name'
+  const isCounted = resolution !== undefined && resolution.way !== 'assent'
+  const whoVoted = (choice: string) =>
+    ballots.flatMap((it) => (isByName && it.resolutionId === resolution.id && it.choice === choice ? it.memberId : []))
+  const {absentees, presiderId} = recordedRoom(proceedings, item)
+  const away = seats
+    .filter(({counts}) => counts)
+    .map(({id}) => {
+      const recusal = recusals.find((each) => each.itemId === item.id && each.memberId === id && isOut(each))
+      return rowValues(awayKey(item.id, id), {away: recusal?.ground ?? (absentees.includes(id) ? 'out' : null)})
+    })
+  const own = rowValues(item.id, {
+    outcome: recordedOutcome(item, resolution, row),
+    discussion: item.discussion,
+    text: resolution?.text,
+    way: isCounted ? resolution.way : 'show',
+    for: isCounted && !isByName ? resolution.votesFor : null,
+    against: isCounted && !isByName ? resolution.votesAgainst : null,
+    opponents: whoVoted('against'),
+    abstainers: whoVoted('abstain'),
+    casting: resolution?.casting,
+    instead: resolution?.instead,
+    presider: presiderId === meetingPresiderId(proceedings) ? null : presiderId,
+  })
+  return Object.assign(own, ...away)
+}
+
+/** What is recorded of the meeting and of these items. */
+function recordedValues(proceedings: Proceedings, items: readonly AgendaItemTable[]): Values {
+  const order = orderNumbers(proceedings)
+  return Object.assign(
+    meetingValues(proceedings),
+    ...proceedings.seats.map((seat) => memberValues(proceedings, seat)),
+    ...items.map((item) => ({...itemValues(proceedings, item), ...rowValues(item.id, {order: order.get(item.id)})})),
+  )
+}
+
+/** Where nothing is recorded, the invitation gives the hour, the replies the attendance, and the agenda the resolution. */
+export function proceedingsValues(proceedings: Proceedings, typistName: string): Values {
+  const {row, editable, replies, stays} = proceedings
+  const values = recordedValues(proceedings, editable)
+  values.opened ||= row.startsAt
+  values.takenBy ||= typistName
+  if (row.state === 'called' && stays.length === 0)
+    for (const {memberId, answer, substitute} of replies)
+      Object.assign(values, rowValues(memberId, {attendance: answer === 'cannot' ? 'absent' : 'room', substitute}))
+  for (const item of editable) values[field.rowField('text', item.id)] ||= draftOf(item, translator('th'))
+  return values
+}
+
+/**
+ * A number that changes whenever something that the page shows as recorded changes. The page covers many rows, so no
+ * single row's version would do. An item with nothing recorded is left out, so that adding one keeps a draft valid.
+ */
+export function proceedingsVersion(proceedings: Proceedings): number {
+  const {editable, recusals} = proceedings
+  const begun = editable.filter(
+    ({id, state, discussion}) =>
+      state !== 'waiting' || discussion !== null || recusals.some(({itemId}) => itemId === id),
+  )
+  const values = Object.entries(recordedValues(proceedings, begun)).filter(([name]) => !name.startsWith('order-'))
+  const order = idsOf(inOrderTaken(editable))
+  return 1 + (hash('sha256', JSON.stringify([proceedings.row.state, values, order]), 'buffer').readUInt32BE() >>> 2)
+}

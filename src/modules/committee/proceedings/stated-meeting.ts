@@ -1,0 +1,115 @@
+// Works out the meeting as the secretary states it, before anything is stored. Validation, questions and saving all
+// use this one reading of the form.
+import {idsOf, newId} from '#lib'
+import {bangkokInstant, bangkokMinute} from '#thai'
+import {isOut} from '../agenda/recusal.ts'
+import type {VoteInput} from '../resolution/resolution.fields.ts'
+import {attendanceOf, presiderOf, quorumIn, type Room, roomAt, roomDuring, takingPart} from '../room/sitting.ts'
+import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
+import {awayKey, type ItemStatement, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {isTakenUp} from './proceedings.ts'
+
+export type Hours = {openedAt: string; endedAt: string}
+
+/** The form has no seconds. A time that is left as it was recorded keeps its seconds, and so its order among others. */
+function instantOf({row}: Proceedings, hour: string, recorded: string | null): string {
+  const typed = bangkokInstant(row.heldOn, hour)
+  return recorded !== null && bangkokMinute(recorded) === bangkokMinute(typed) ? recorded : typed
+}
+
+function statedStays(proceedings: Proceedings, member: MemberStatement, {openedAt, endedAt}: Hours): AttendanceTable[] {
+  const {row, stays} = proceedings
+  if (member.attendance === 'absent') return []
+  const recorded = attendanceOf(stays, member.key, row)
+  const left = member.left ? instantOf(proceedings, member.left, recorded.leftEarlyAt) : endedAt
+  const arrived = member.arrived ? instantOf(proceedings, member.arrived, recorded.cameLateAt) : openedAt
+  const leftAt = left < endedAt ? left : endedAt
+  const stay = {meetingId: row.id, memberId: member.key, arrivedAt: arrived < leftAt ? arrived : leftAt, leftAt}
+  const substitute = proceedings.allowsSubstitutes ? member.substitute : recorded.substitute
+  // In the room, a member can have taken over from his substitute. The form names only the substitute, so both are kept.
+  const recordedSitters = new Set(stays.filter(({memberId}) => memberId === member.key).map((each) => each.substitute))
+  const sitters = recordedSitters.size > 1 && substitute === recorded.substitute ? [...recordedSitters] : [substitute]
+  const online = member.attendance === 'online' ? 1 : null
+  return sitters.map((sitter) => ({...stay, id: newId(), substitute: sitter, online, version: 1}))
+}
+
+export type StatedMeeting = ReturnType<typeof statedMeeting>
+
+/** A chair who states single items gets the hours and the attendance as the secretary has recorded them. */
+export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput) {
+  const {row, seats, recalled} = proceedings
+  const [meeting] = input.meeting
+  const hours: Hours = meeting
+    ? {
+        openedAt: instantOf(proceedings, meeting.opened, row.openedAt),
+        endedAt: instantOf(proceedings, meeting.ended, row.endedAt),
+      }
+    : {openedAt: row.openedAt ?? '', endedAt: row.endedAt ?? ''}
+  const stays = meeting ? input.members.flatMap((member) => statedStays(proceedings, member, hours)) : proceedings.stays
+  const room: Room = {seats, stays, recalled}
+  const presiderId = meeting ? meeting.presider : row.presiderId
+  const quorum = quorumIn(roomAt(room, hours.openedAt))
+  const items = proceedings.editable.flatMap((item) => {
+    const statement = input.items.find(({key}) => key === item.id)
+    return statement ? [statedItem(proceedings, {room, presiderId, away: input.away}, item, statement)] : []
+  })
+  // Too few members came, and those who came dealt with nothing.
+  const hasFailed =
+    row.state === 'called' && !quorum.holds && !items.some(({statement}) => isTakenUp(statement.outcome))
+  return {meeting, hours, room, presiderId, quorum, items, hasFailed}
+}
+
+type Setting = {room: Room; presiderId: string | null; away: ProceedingsInput['away']}
+
+export type StatedItem = ReturnType<typeof statedItem>
+
+function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItemTable, statement: ItemStatement) {
+  const {room} = setting
+  const members = room.seats.filter(({counts}) => counts)
+  const came = (id: string) => room.stays.some(({memberId}) => memberId === id)
+  const reasonAway = (id: string) => setting.away.find(({key}) => key === awayKey(item.id, id))?.away ?? null
+  const recorded = proceedings.recusals.filter((each) => each.itemId === item.id && isOut(each))
+  // A recusal hides the item from its member, so it ends only if the member is stated to have taken part.
+  const recused = members.flatMap((seat) => {
+    const reason = reasonAway(seat.id)
+    const recusal = recorded.find(({memberId}) => memberId === seat.id)
+    const tookPart = reason === null && came(seat.id)
+    const ground = reason !== null && reason !== 'out' ? reason : tookPart ? undefined : recusal?.ground
+    return ground ? [{seat, ground}] : []
+  })
+  const absentees = idsOf(members).filter((id) => came(id) && reasonAway(id) === 'out')
+  const during = roomDuring(room, {id: item.id, closedAt: null, absentees: JSON.stringify(absentees)})
+  const recusals = recused.map(({seat}) => ({memberId: seat.id, kept: 0, liftedAt: null}))
+  const participants = takingPart(during, recusals)
+  const presiderId = statement.presider ?? setting.presiderId
+  return {
+    item,
+    statement,
+    absentees,
+    recused,
+    room: during,
+    participants,
+    quorum: quorumIn(during, recusals),
+    presiderId,
+    presider: presiderOf(participants, {presiderId}),
+    vote: voteOf(statement, idsOf(participants)),
+  }
+}
+
+/** The vote as the form in the room would send it. In a vote by name, whoever is not ticked voted in favour. */
+function voteOf(statement: ItemStatement, participantIds: readonly string[]): VoteInput {
+  const {outcome, opponents, abstainers, text, penalty} = statement
+  const way = outcome === 'voted' ? (statement.way ?? 'show') : 'assent'
+  const choiceOf = (id: string) => (opponents.includes(id) ? 'against' : abstainers.includes(id) ? 'abstain' : 'for')
+  return {
+    way,
+    choices: way === 'by-name' ? participantIds.map((key) => ({key, choice: choiceOf(key)})) : [],
+    for: statement.for,
+    against: statement.against,
+    casting: way === 'assent' ? null : statement.casting,
+    text,
+    instead: way === 'assent' ? null : statement.instead,
+    penalty,
+  }
+}

@@ -1,0 +1,108 @@
+// Finds contradictions in what a secretary states about a meeting.
+import {idsOf, type Problem, Refusal} from '#lib'
+import {field} from '#web'
+import {problemAt} from '#web/fields'
+import {placeProblems} from '../meeting/meeting.actions.ts'
+import {checkedDecision} from '../resolution/decision.ts'
+import {presiderOf, roomAt, takingPart} from '../room/sitting.ts'
+import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
+import type {Proceedings} from './proceedings.store.ts'
+import {hasResolution, isTakenUp} from './proceedings.ts'
+import {type StatedItem, type StatedMeeting, statedMeeting} from './stated-meeting.ts'
+
+/** A field that is wrong in itself is undefined, and has its own error already. */
+const isComplete = (row: object) => !Object.values(row).includes(undefined)
+
+/** The problems of a refusal at the fields of one item. A refusal without a field is shown at the item's outcome. */
+export function problemsOfItem(itemId: string, error: unknown): Problem[] {
+  if (!(error instanceof Refusal) || (error.kind !== 'invalid' && error.kind !== 'conflict')) throw error
+  const problems = error.problems.length > 0 ? error.problems : [{field: 'outcome', message: error.reason}]
+  return problems.map((problem) => ({...problem, field: field.rowField(problem.field, itemId)}))
+}
+
+function meetingProblems({opened, ended, place, electronic}: Partial<MeetingStatement>): Problem[] {
+  return [
+    ...(opened && ended && ended <= opened ? [problemAt('ended', 'correction.problem.endsBefore')] : []),
+    ...(place === undefined ? [] : placeProblems({place, electronic: electronic ?? false})),
+  ]
+}
+
+function memberProblems(member: MemberStatement, {ended, electronic}: Partial<MeetingStatement>): Problem[] {
+  const {key, attendance, arrived, left} = member
+  const at = (name: string, problem: string) => problemAt(field.rowField(name, key), `proceedings.problem.${problem}`)
+  if (attendance === 'absent') return []
+  return [
+    ...(attendance === 'online' && !electronic ? [at('attendance', 'notElectronic')] : []),
+    ...(arrived && ended && arrived > ended ? [at('arrived', 'afterEnd')] : []),
+    ...(left && ended && left > ended ? [at('left', 'afterEnd')] : []),
+    ...(arrived && left && left < arrived ? [at('left', 'beforeArrival')] : []),
+  ]
+}
+
+function presiderProblems({meeting, room, hours, hasFailed}: StatedMeeting): Problem[] {
+  if (!meeting || hasFailed) return []
+  if (meeting.presider && !room.stays.some(({memberId}) => memberId === meeting.presider))
+    return [problemAt('presider', 'proceedings.problem.presiderAbsent')]
+  const presider = presiderOf(takingPart(roomAt(room, hours.openedAt), []), {presiderId: meeting.presider})
+  return presider ? [] : [problemAt('presider', 'proceedings.problem.noPresider')]
+}
+
+function voterProblems({item, statement, participants, vote}: StatedItem, proceedings: Proceedings): Problem[] {
+  if (vote.way !== 'by-name') return []
+  const {opponents, abstainers} = statement
+  const nameOf = (id: string) => proceedings.seats.find((seat) => seat.id === id)?.name ?? ''
+  const at = (name: string, key: string, id: string) =>
+    problemAt(field.rowField(name, item.id), key, {name: nameOf(id)})
+  const strangers = (name: string, ids: readonly string[]) =>
+    ids.filter((id) => !idsOf(participants).includes(id)).map((id) => at(name, 'resolution.problem.tookNoPart', id))
+  return [
+    ...strangers('opponents', opponents),
+    ...strangers('abstainers', abstainers),
+    ...abstainers
+      .filter((id) => opponents.includes(id))
+      .map((id) => at('abstainers', 'proceedings.problem.votedTwice', id)),
+  ]
+}
+
+/** `hasPresider`: somebody presided when the meeting began. Otherwise that error stands for those of all items. */
+function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
+  const {item, statement, participants, presider, vote} = stated
+  const at = (name: string, key: string) => problemAt(field.rowField(name, item.id), key)
+  if (!isTakenUp(statement.outcome))
+    return statement.discussion === null ? [] : [at('outcome', 'proceedings.problem.wasDiscussed')]
+  if (participants.length === 0) return [at('outcome', 'proceedings.problem.nobodyTookPart')]
+  const problems: Problem[] = []
+  if (statement.presider !== null && statement.presider !== presider?.id)
+    problems.push(at('presider', presider ? 'room.problem.chairThere' : 'proceedings.problem.presiderAway'))
+  else if (!presider && hasPresider && hasResolution(statement.outcome))
+    problems.push(at('presider', 'proceedings.problem.noItemPresider'))
+  if (!hasResolution(statement.outcome)) return problems
+  try {
+    checkedDecision(item, vote, idsOf(participants))
+  } catch (error) {
+    problems.push(...problemsOfItem(item.id, error))
+  }
+  return [...problems, ...voterProblems(stated, proceedings)]
+}
+
+/** Returns every problem that can be found although other fields are wrong. */
+export function validateProceedings(input: Partial<ProceedingsInput>, proceedings: Proceedings): Problem[] {
+  const {meeting: meetings = [], members = [], items = [], away = []} = input
+  const [meeting] = meetings
+  const problems = meeting
+    ? [...meetingProblems(meeting), ...members.flatMap((each) => memberProblems(each, meeting))]
+    : []
+  // Votes are counted among those who attended. The hours do not bear on that, so wrong hours get placeholders.
+  if (members.some(({attendance}) => !attendance)) return problems
+  const hasHours = !meeting || (Boolean(meeting.opened) && meeting.ended > meeting.opened)
+  const stated = statedMeeting(proceedings, {
+    meeting: meetings.map((each) => (hasHours ? each : {...each, opened: '00:00', ended: '23:59'})),
+    members,
+    items: items.filter(isComplete),
+    away,
+    reason: null,
+  })
+  const aboutPresider = hasHours ? presiderProblems(stated) : []
+  const aboutItems = stated.items.flatMap((each) => itemProblems(each, proceedings, aboutPresider.length === 0))
+  return [...problems, ...aboutPresider, ...aboutItems]
+}

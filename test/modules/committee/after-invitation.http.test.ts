@@ -1,0 +1,96 @@
+import test from 'ava'
+import {resolvedMeeting, task} from '../../support/committee/assignments.ts'
+import {room} from '../../support/committee/meeting-room.ts'
+import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
+
+const link = 'https://meet.example/j/123?pwd=secret'
+const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
+
+test('a called meeting goes online; members see its link, and no document or history has it', async (t) => {
+  const {secretary, meeting, members, edit, post, read, end, versionOf} = await room(t, [matter()], 5)
+  const path = `${meeting}/correction`
+  const sendWith = async (fields: object) =>
+    secretary.post(path, {...called, reason: 'น้ำท่วม', version: await versionOf(path), ...fields})
+  t.is((await sendWith({manner: 'electronic', link: 'javascript:alert(1)'})).status, 422)
+  t.is((await sendWith({manner: 'room', link})).status, 422)
+  await edit(path, {...called, manner: 'electronic', link})
+  const shown = await members[0]?.client.getJson(meeting)
+  t.true(shown?.json().facts.some(({href}: {href: string}) => href === link))
+  await edit(path, {...called, place: 'ห้อง 2'})
+  t.like(
+    (await read(path)).form.fields,
+    {manner: {value: 'electronic'}, link: {value: link}},
+    'a program leaves both alone',
+  )
+  t.regex((await secretary.get(`${meeting}/invitation`)).text, /ณ ห้อง 2 และผ่านสื่ออิเล็กทรอนิกส์/)
+
+  await post(`${meeting}/arrivals`, {memberId: members[5]?.id, online: 'yes'})
+  await post(`${meeting}/opening`)
+  t.regex((await end()).present[5], /\(ผ่านสื่ออิเล็กทรอนิกส์\)$/)
+  for (const page of ['', '/invitation', '/print', '/minutes/print']) {
+    const answer = await secretary.get(`${meeting}${page}`)
+    t.is(answer.status, 200)
+    t.notRegex(answer.text, /meet\.example/, page)
+  }
+})
+
+test('an invitation is typed after its meeting with its true date, and Today asks for it until then', async (t) => {
+  const {deps, secretary, committeeId} = await committeeOf(t)
+  const meeting = await send(t, secretary, '/meetings', {committeeId, ...called})
+  await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).execute()
+  t.regex((await secretary.get('/')).text, new RegExp(`href="${meeting}/notice"`))
+  const notice = {letter: 'มห 0017/ว 12', announcedBefore: 'yes', version: '1'}
+  t.is((await secretary.post(`${meeting}/notice`, {...notice, sentOn: '9/1/2570'})).status, 422)
+  await send(t, secretary, `${meeting}/notice`, {...notice, sentOn: '4/1/2570'})
+  t.regex((await secretary.get('/')).text, new RegExp(`href="${meeting}/proceedings"`))
+})
+
+test('printed minutes say that they are a draft until a meeting confirms them', async (t) => {
+  const {deps, secretary, meeting, post, end} = await room(t)
+  await post(`${meeting}/opening`)
+  await end()
+  const printed = async () => (await secretary.get(`${meeting}/minutes/print`)).text
+  t.regex(await printed(), /\(ร่าง\) รายงานการประชุม[\s\S]*ยังไม่ได้รับรอง/)
+  await deps.db.updateTable('minutes').set({state: 'confirmed', confirmedOn: '2027-02-15'}).execute()
+  t.regex(await printed(), /รับรองรายงานการประชุมนี้แล้วเมื่อวันที่ 15 กุมภาพันธ์/)
+  t.notRegex(await printed(), /\(ร่าง\)/)
+})
+
+test('a noted item carries a task into the minutes and onto the next agenda, but a deferred item takes none', async (t) => {
+  const {secretary, meeting, items, committeeId, post, read, end, minutes} = await room(t, [matter(), matter()])
+  await post(`${meeting}/opening`)
+  await post(`${items[0]}/closing`, {as: 'noted'})
+  await post(`${items[1]}/closing`, {as: 'deferred'})
+  await end()
+  t.is((await secretary.post(`${items[1]}/tasks`, task)).status, 404)
+  await post((await read(items[0] ?? '')).task, task)
+  const [noting, given, ...more] = (await minutes()).parts[3].items[0].resolution
+  t.deepEqual([noting, more], ['ที่ประชุมรับทราบ', []])
+  t.regex(given, /^มอบหมาย สำนักงานคลัง.*สำรวจครุภัณฑ์/)
+  const next = await post('/meetings', {committeeId, ...called, heldOn: '15/2/2570'})
+  t.regex(JSON.stringify((await read(next)).agenda[2]), /ติดตามมติ/)
+})
+
+test('a member who is recused from a follow-up reads the resolution, but the answer to its task nowhere', async (t) => {
+  const {deps, secretary, head, members, item, give, plan, followUps} = await resolvedMeeting(t)
+  const path = await give()
+  const [followUp] = await followUps(await plan())
+  await send(t, head, `${path}/answer`, {state: 'done', outcome: 'พบของหายสามรายการ', version: '1'})
+  await send(t, secretary, `${followUp?.path}/recusals`, {
+    memberId: members[2]?.id ?? '',
+    way: 'declared',
+    ground: 'kin',
+  })
+  const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  const event = await deps.db
+    .selectFrom('event')
+    .select('id')
+    .where('subjectId', '=', id)
+    .orderBy('id', 'desc')
+    .executeTakeFirstOrThrow()
+  for (const page of [item, path, `/trail/${event.id}`]) {
+    t.regex((await members[3]?.client.get(page))?.text ?? '', /พบของหาย/, page)
+    t.notRegex((await members[2]?.client.get(page))?.text ?? '', /พบของหาย/, page)
+  }
+  t.regex((await members[2]?.client.get(item))?.text ?? '', /เห็นชอบแผนจำหน่ายพัสดุ/)
+})

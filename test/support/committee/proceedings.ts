@@ -1,0 +1,54 @@
+import type {ExecutionContext} from 'ava'
+import type {Client} from '../app.ts'
+import {room} from './meeting-room.ts'
+import {matter} from './meetings.ts'
+
+export type Typed = Record<string, string | string[]>
+type ShownField = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
+
+export const idOf = (path: string): string => path.slice(-26)
+
+/** The fields of one item or member, under the names with which the page sends them. */
+export const row = (pathOrId: string | undefined, fields: Typed): Typed =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${idOf(pathOrId ?? '')}`, value]))
+
+export const away = (item: string | undefined, member: {id: string} | undefined, reason: string): Typed => ({
+  [`away-${idOf(item ?? '')}-${member?.id}`]: reason,
+})
+
+/** What the page of the proceedings sends if nothing is changed. */
+export async function shownProceedings(client: Client, meeting: string): Promise<Typed> {
+  const {form} = (await client.getJson(`${meeting}/proceedings`)).json()
+  const values = (form.list as ShownField[]).map(({name, kind, value, options}) => [
+    name,
+    kind === 'checkboxes' ? options.flatMap((option) => (option.selected ? option.value : [])) : value,
+  ])
+  return {...Object.fromEntries(values), version: String(form.version)}
+}
+
+/** A meeting of six members that was held on 15 January 2570. It is a week later, and nothing is recorded yet. */
+export async function meetingTypedLater(t: ExecutionContext, agenda = [matter(), matter(), matter()]) {
+  const office = await room(t, agenda, 0)
+  await office.continueOn('2027-01-22')
+  return {...office, ...proceedingsOf(t, office)}
+}
+
+export function proceedingsOf(t: ExecutionContext, office: Awaited<ReturnType<typeof room>>) {
+  const {secretary, meeting, members, items} = office
+  const submit = async (typed: Typed, client = secretary) =>
+    client.post(`${meeting}/proceedings`, {...(await shownProceedings(client, meeting)), ...typed})
+  return {
+    submit,
+    async record(typed: Typed, client = secretary) {
+      const answer = await submit(typed, client)
+      t.is(answer.status, 303, answer.text.match(/<div class="(?:form-errors|notice)[\s\S]*?<\/div>/)?.[0])
+      return answer.location
+    },
+    /** Everybody came, and the meeting noted every item. */
+    plain: Object.assign(
+      {opened: '09.30', ended: '11.45'},
+      ...members.map(({id}) => row(id, {attendance: 'room'})),
+      ...items.map((item) => row(item, {outcome: 'noted'})),
+    ) as Typed,
+  }
+}

@@ -1,0 +1,80 @@
+// Saves the whole form as a draft on the server while the secretary types. One request is sent at a time, and a failed
+// request is repeated.
+const pauseMs = 1200
+const retryMs = 5000
+
+const form = document.querySelector('form[data-draft]')
+const status = form.querySelector('[data-said]')
+let timer
+let isUnsaved = false
+let request = null
+
+function saveAfter(delay) {
+  clearTimeout(timer)
+  timer = setTimeout(save, delay)
+}
+
+async function sendDraft() {
+  const body = new URLSearchParams(new FormData(form))
+  // The one-time id belongs to the final submission.
+  body.delete('submission')
+  const answer = await fetch(form.dataset.draft, {method: 'POST', body, headers: {accept: 'application/json'}}).catch(
+    () => null,
+  )
+  if (answer?.ok) {
+    if (!isUnsaved) status.textContent = form.dataset.saved
+    return
+  }
+  isUnsaved = true
+  const isTemporary = answer === null || answer.status >= 500 || [401, 429].includes(answer.status)
+  status.textContent = isTemporary ? form.dataset.waiting : (await answer.json()).error.message
+  if (isTemporary) saveAfter(retryMs)
+}
+
+async function save() {
+  while (request) await request
+  if (!isUnsaved) return
+  isUnsaved = false
+  request = sendDraft().finally(() => {
+    request = null
+  })
+  await request
+}
+
+for (const type of ['input', 'change'])
+  form.addEventListener(type, () => {
+    isUnsaved = true
+    status.textContent = ''
+    saveAfter(pauseMs)
+  })
+
+// The server keeps a long text that is not sent, so texts that still are as recorded are left out.
+form.addEventListener('formdata', ({formData}) => {
+  const names = [...form.querySelectorAll('[data-unchanged]')].flatMap(({dataset}) => dataset.unchanged.split(' '))
+  for (const name of names.filter(Boolean))
+    if (form.elements[name].value === form.elements[name].defaultValue) formData.delete(name)
+})
+
+// A draft that arrived after the submission would come back as unsaved work, so the submission waits for that draft.
+form.addEventListener('submit', async (event) => {
+  clearTimeout(timer)
+  isUnsaved = false
+  if (!request) return
+  event.preventDefault()
+  event.stopPropagation()
+  await request
+  form.requestSubmit(event.submitter)
+})
+
+// A link on the page is followed once the draft is saved.
+form.addEventListener('click', async (event) => {
+  const link = event.target.closest('a[href]:not([href^="#"])')
+  if (!link || event.ctrlKey || event.metaKey || !(isUnsaved || request)) return
+  event.preventDefault()
+  await save()
+  location.assign(link.href)
+})
+
+addEventListener('beforeunload', (event) => {
+  if (isUnsaved || request) event.preventDefault()
+})
