@@ -77,6 +77,12 @@ const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(c
 const knownIn = ({cells}: Row, reader: HeadingReader): number =>
   cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length
 
+/** Whether a row divides the headings above it by period: `6 เดือน`, `9 เดือน`, `12 เดือน`. */
+function namesPeriods({cells}: Row, reader: HeadingReader): boolean {
+  const others = cells.filter((cell) => !isEmpty(cell) && !(typeof cell === 'string' && reader.knows(cell)))
+  return others.length > 0 && others.every((cell) => typeof cell === 'string' && reader.isPeriod(cell))
+}
+
 /** The best headings that begin in this row. A row whose cells are merged with those above belongs to them. */
 function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader): Head {
   const heads: Head[] = [{from, to: from + 1, score: 0}]
@@ -94,11 +100,12 @@ function headAt({rows, merges = []}: Sheet, from: number, reader: HeadingReader)
     const completes = ({at, meanings}: Heading) => meanings.length > 0 && !isEmpty(row.cells[at])
     const isLowerHalf = (heads[1]?.score ?? 0) >= 2 && mayBeHalves(row) && headings.some(completes)
     const isJoined = isLowerHalf || (depth > 0 && near.some(({top, bottom}) => top === begins && bottom >= row.row))
+    const ofPeriods = depth > 0 && namesPeriods(row, reader) ? 0.6 : 0
     const doubled = Math.min(0.5, (fields.length - known) / 10)
     heads.push({
       from,
       to: from + depth + 1,
-      score: known + (known > 0 ? 0.5 - doubled : 0) + (isJoined ? depth / 5 : 0),
+      score: known + (known > 0 ? 0.5 - doubled : 0) + (isJoined ? depth / 5 : 0) + ofPeriods,
     })
   }
   return bestOf(heads)

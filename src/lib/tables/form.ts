@@ -106,11 +106,22 @@ export type KnownLayout<F extends string = string> = {
   wraps?: boolean
 }
 
+/** What a table is sent for. A title or a heading that names something else raises a question. */
+export type Target = {
+  /** By default it is the fiscal year in which the period ends. */
+  fiscalYear?: number
+  /** `round` is its number in the year. By default it is that of the half-year in which the period ends. */
+  period?: {from: Day; to: Day; round?: number}
+  /** `own` and `others` are the `wordKey`s of the names by which this agency and all others are called. */
+  agency?: {name: string; own: readonly string[]; others: readonly string[]} | undefined
+}
+
 export type TableForm<F extends string = string> = {
   /** Corrected headings are remembered under this name. */
   name: string
   columns: readonly Column<F>[]
   layouts?: readonly KnownLayout<F>[]
+  target?: Target
   mostRows?: number
   /** The rows are people, so that a row with a post and nobody in it is a vacancy, not a mistake. */
   people?: boolean

@@ -1,6 +1,7 @@
 // Reads the headings that stand in one to three rows, and tells which columns of a form each may mean.
 import {columnName, isBadCell, type Merge, type Row} from '#lib/sheets'
 import type {Column, TableForm} from './form.ts'
+import {periodsIn} from './periods.ts'
 import type {Answers} from './reading.ts'
 import {cleanCell, shown, wordKey} from './texts.ts'
 
@@ -21,6 +22,8 @@ export type Heading = {
   isOfDay: boolean
   /** What it means here says nothing about the next file. */
   isVague: boolean
+  /** It names another year, period or agency than the table was sent for. The values are those of the messages. */
+  otherTarget?: Record<string, string>
 }
 
 export type Meaning = {column: Column; rank: number}
@@ -53,7 +56,7 @@ export const answeredColumn = (columns: readonly Column[], answer: string | unde
 
 export type HeadingReader = ReturnType<typeof headingReader>
 
-export function headingReader({name, columns, entries = false}: TableForm, answers: Answers) {
+export function headingReader({name, columns, target, entries = false}: TableForm, answers: Answers) {
   const names = columns.flatMap((column) =>
     [
       ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * everydayRank})),
@@ -69,6 +72,15 @@ export function headingReader({name, columns, entries = false}: TableForm, answe
   function meaningsOf(texts: readonly string[], id: string): Meaning[] {
     const answered = answeredColumn(columns, answers[id])
     if (answered) return [{column: answered, rank: answeredRank}]
+    const literal = literalMeanings(texts)
+    if (literal.length > 0 || !target) return literal
+    // `ผล 9 เดือน` is a `ผล`; whether it is the target's is decided when the table is found
+    return literalMeanings(texts.map((text) => periodsIn(text).rest).filter(Boolean))
+      .filter(({column}) => column.needed)
+      .map(({column, rank}) => ({column, rank: rank + fallbackRank}))
+  }
+
+  function literalMeanings(texts: readonly string[]): Meaning[] {
     // `หน่วยงาน (ที่ไปช่วยราชการ)` yields to any heading that means the same without more words
     const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? asideRank : 0
     // and so does the `วันที่` beneath `การส่งใช้`
@@ -83,6 +95,9 @@ export function headingReader({name, columns, entries = false}: TableForm, answe
 
   return {
     entries,
+
+    /** Whether a text names a period and nothing else, as the lower row of a heading may. */
+    isPeriod: (text: string): boolean => target !== undefined && wordKey(text) !== '' && wordKey(periodsIn(text).rest) === '',
 
     knows(text: string): boolean {
       if (!known.has(text))

@@ -2,7 +2,7 @@
 // ambiguous becomes a question for the user.
 
 export {chosen, message, methodChoices} from './asking.ts'
-export type {Column, KnownLayout, TableForm, Unknown, Vocabulary} from './form.ts'
+export type {Column, KnownLayout, TableForm, Target, Unknown, Vocabulary} from './form.ts'
 export {hasKnownLayout} from './known-layouts.ts'
 export {nearestNames} from './nearest-names.ts'
 export {readLargeTable} from './read-large-table.ts'
@@ -23,6 +23,7 @@ export {
   rowsNamed,
 } from './reading.ts'
 export type {TableRow} from './rows.ts'
+export {isOfOtherTarget, targetOfDays, unattended} from './target.ts'
 export {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 export {unbroken} from './values.ts'
 export {nearestFirst, vocabularyOf} from './words.ts'

@@ -8,6 +8,7 @@ import {withKnownLayout} from './known-layouts.ts'
 import {type Matched, type Matching, matchColumns, mayBe} from './match-columns.ts'
 import {type CellProblem, placeOf} from './reading.ts'
 import {inLine, recordsOf} from './records.ts'
+import {isForTarget, withTargetColumns} from './target.ts'
 import {cleanCell, shown} from './texts.ts'
 
 export type Part = Found &
@@ -25,7 +26,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
   const all = found.map((each): Part => {
-    const table = withKnownLayout(each, form, asking)
+    const table = withTargetColumns(withKnownLayout(each, form, asking), form, asking)
     const matching = matchColumns(table, form, asking.answers)
     const missing = needed.filter(({field}) => !matching.given.has(field))
     return {...table, ...matching, records: [], leftOut: [], sheetAt: 0, whole: new Map(), missing}
@@ -33,7 +34,9 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const fewest = Math.min(...all.map(({missing}) => missing.length))
   const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
   const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
-  const wanted = likely.filter((part) => !isSeveral || isWanted(part, asking))
+  const chosen = likely.filter((part) => !isSeveral || isWanted(part, asking))
+  const ofOtherTargets = chosen.filter((part) => !isForTarget(part, form, asking))
+  const wanted = chosen.filter((part) => !ofOtherTargets.includes(part))
   for (const part of wanted) {
     Object.assign(part, recordsOf(part, form, asking))
     part.missing = part.missing.filter(
@@ -45,7 +48,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const read = [...new Set(parts.map(({sheet}) => sheet))]
   for (const part of parts) part.sheetAt = read.indexOf(part.sheet)
   for (const part of wanted) for (const each of part.matched) reportColumn(part, each, form, asking)
-  if (parts.length > 0) reportUnread(sheets, all, parts, form, asking)
+  if (parts.length > 0) reportUnread(sheets, all, parts, ofOtherTargets, form, asking)
   const isLacking = parts.length === 0 && (wanted.length > 0 || likely.length === 0)
   return {parts, sheets: read.map(({name}) => name), problems: isLacking ? lacksOf(wanted[0], needed) : []}
 }
@@ -114,7 +117,7 @@ const rivalNames = (part: Part | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
 function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: Asking): void {
-  const {id, label, column} = each
+  const {id, label, column, otherTarget} = each
   const name = label || columnName(each.at)
   const lacking = part.missing.filter((lacked) => rivalNames(part, lacked) === '')
   const doubts = column ? [] : [...each.doubts, ...lacking.filter((lacked) => mayBe(each, lacked))]
@@ -123,7 +126,7 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
     id,
     asks: rivalFor
       ? message('ask.rival', {name, column: rivalFor.heading, names: rivalNames(part, rivalFor)})
-      : message('ask.column', {name}),
+      : message(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => shown(cleanCell(cell), 60)))].slice(0, 3),
     // a column without a heading is known only by its place in this file, and a declared heading is never remembered
@@ -135,6 +138,7 @@ function reportColumn(part: Part, each: Matched, {columns}: TableForm, asking: A
   }
   asking.ask(question, part.records.length, column?.field ?? (doubts.length > 0 ? null : unread))
   const where = {row: placeOf(part.sheetAt, part.head[0]?.row ?? 1), column: name}
+  if (column && otherTarget) asking.remark(message('remark.otherTarget', otherTarget), where)
   if (column && each.byValues) asking.remark(message('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))
     asking.remark(message('remark.hiddenColumn', {name}), where)
@@ -151,10 +155,11 @@ function reportUnread(
   sheets: readonly Sheet[],
   all: readonly Part[],
   parts: readonly Part[],
+  ofOtherTargets: readonly Part[],
   form: TableForm,
   asking: Asking,
 ): void {
-  for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0)) {
+  for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0 && !ofOtherTargets.includes(each))) {
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
     const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}

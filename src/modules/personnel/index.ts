@@ -142,6 +142,7 @@ export {type Directory, type DirectoryUnit, directoryOn, unitDirectory, unitFilt
 export {formerUnitNames, unitNameOn, yearEndOf} from './unit/unit-name.store.ts'
 export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
 export {readUnits} from './unit/unit-table.ts'
+export {agencyTarget} from './workbook/agency-target.ts'
 export {officialFinder} from './workbook/official-finder.ts'
 export {nameInRow, personColumns} from './workbook/person-columns.ts'
 export {unitsFor, unitVocabularies} from './workbook/unit-words.ts'

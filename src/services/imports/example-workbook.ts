@@ -1,7 +1,11 @@
 // The table that an upload form offers for download: its headings, and perhaps a row to imitate.
+import {langs, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
 import type {Column} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
+
+/** The headings that an export writes for a message, in every language. Give them as a column's `fallback`. */
+export const exportedAs = (key: string): string[] => langs.map((lang) => translator(lang)(key))
 
 /** `title` is the key of the message that names the file. The caller must check the permission. */
 export async function sendExample(

@@ -45,7 +45,7 @@ export const imports: Module = {
   records: {...sentTables.record, ...tableAnswers.record},
 }
 
-export {sendExample} from './example-workbook.ts'
+export {exportedAs, sendExample} from './example-workbook.ts'
 export {previewing, receiving} from './receiving.ts'
 export {countNoted, differingFields, noteKnown, noteRow} from './row-notes.ts'
 export {type Checked, wholeTable} from './whole-table.ts'

@@ -109,12 +109,12 @@ const itemRow = rowSchema({agencyId, what, kind, personDays, objective, budget})
 
 /** @throws Refusal not-found, forbidden */
 export async function planItemsIntake({db}: Deps, {ability}: Caller, about: About) {
-  const {id, unitId} = await plans.require(db, ability, String(about.plan), 'draft')
+  const {id, unitId, fiscalYear} = await plans.require(db, ability, String(about.plan), 'draft')
   const columns = [...(await agencyColumn(db)), ...ownColumns]
   return {
     office: {area: 'audit', unitId},
     from: {label: 'auditPaper.items.title', href: `${planPath(id)}/import`},
-    form: {name: 'plan-items', mostRows: mostOpeningRows, columns},
+    form: {name: 'plan-items', target: {fiscalYear}, mostRows: mostOpeningRows, columns},
     atOnce: true,
     take: async (tx, _, table) => ({
       location: planPath(id),

@@ -28,6 +28,7 @@ export function listForm({duty, levels, pages}: ListContext): TableForm {
   )
   return {
     name: `duty-list-${duty.kind}`,
+    target: {fiscalYear: duty.fiscalYear},
     mostRows: mostItems,
     columns: [
       {field: 'code', heading: 'ข้อ', also: ['รหัส', 'ข้อที่', 'code'], kind: 'code', ...key},

@@ -1,9 +1,9 @@
 import {type Ability, type Caller, can, type Deps, langs, type Reader, type Tx} from '#core'
 import {conflict, forbidden, idPattern, idsOf, newId, notFound, Refusal} from '#lib'
-import {type Table, type TableRow, wordKey} from '#lib/tables'
-import {directoryOn, goneBy, officialsCalled, provinceOfUnit} from '#modules/personnel'
+import {type Table, type TableRow, type Target, wordKey} from '#lib/tables'
+import {agencyTarget, directoryOn, goneBy, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {type About, dropTable, type Intake, noteRow} from '#services/imports'
-import {fiscalYearStart} from '#thai'
+import {addDays, addMonths, fiscalYearStart} from '#thai'
 import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements, visibleAgreement} from '../agreement/agreement.store.ts'
 import {isInForce, periodsOf, shortName} from '../agreement/agreement.ts'
@@ -17,7 +17,7 @@ import {readGrid} from '../report/report.store.ts'
 import type {AgreementImportTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {importOf, imports} from './agreement-import.store.ts'
 import {contentOf, countRows, type ImportContent, importsPath, ofIndicators} from './agreement-import.ts'
-import {dashboardColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
+import {dashboardColumns, fractionColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import {type ImportedIndicator, isSame, readIndicators} from './indicator-rows.ts'
 import {bare, type ReadRow} from './read-rows.ts'
 import {readResults} from './result-rows.ts'
@@ -49,7 +49,8 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
     // the second target is another column on another scale
     form: {
       name: draft ? `indicators:${draft.agreement.scale}` : 'results',
-      columns: [...columns, ...dashboardColumns],
+      columns: [...columns, ...(draft ? [] : fractionColumns), ...dashboardColumns],
+      target: await targetOf(db, agreement, what),
       mostRows,
     },
     async take(tx, {id, name, again}, sent) {
@@ -65,6 +66,17 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
       return {location: `${href}/${id}`}
     },
   }
+}
+
+/** Every period begins with the fiscal year. */
+async function targetOf(db: Reader, agreement: AgreementTable, what: string): Promise<Target> {
+  const {fiscalYear, unitId} = agreement
+  const target = {fiscalYear, agency: await agencyTarget(db, unitId)}
+  if (what === ofIndicators) return target
+  const from = fiscalYearStart(fiscalYear)
+  const months = Number(what)
+  const round = periodsOf(agreement).indexOf(months) + 1
+  return {...target, period: {from, to: addDays(addMonths(from, months), -1), round}}
 }
 
 /** Leaves out what the workbook of a year says of other agreements. The indicators of a single one suit any draft. */

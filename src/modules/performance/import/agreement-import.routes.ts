@@ -21,13 +21,13 @@ import type {Scale} from '../framework/framework.ts'
 import {asDraft, draftOf} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {isDropped, targetNames} from '../indicator/indicator.ts'
-import {targetsOf} from '../indicator/measurement.ts'
+import {fractionOf, targetsOf} from '../indicator/measurement.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import type {AgreementImportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
 import {importOf} from './agreement-import.store.ts'
 import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
-import {type Column, indicatorColumns, mostRows, resultColumns} from './columns.ts'
+import {type Column, fractionColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import type {ReadRow} from './read-rows.ts'
 
 const titleOf = (what: string, t: PageReader['t']): string =>
@@ -134,14 +134,20 @@ function resultsTemplate(indicators: readonly IndicatorTable[], results: readonl
     if (value === null) return null
     return direction === 'yes-no' ? thai(value > 0 ? 'layout.yes' : 'layout.no') : value / oneUnit
   }
+  const part = (row: IndicatorTable, name: 'numerator' | 'denominator'): WrittenCell => {
+    const figure = fractionOf(row) ? resultOf.get(row.id)?.[name] : null
+    return typeof figure === 'number' ? figure / oneUnit : null
+  }
   return workbook(
     'ผลการดำเนินงาน',
-    resultColumns,
+    [...resultColumns, ...(indicators.some((row) => fractionOf(row)) ? fractionColumns : [])],
     indicators.map((row) => ({
       number: row.number,
       name: row.name,
       value: reached(row, resultOf.get(row.id)?.value ?? null),
       note: resultOf.get(row.id)?.note ?? null,
+      numerator: part(row, 'numerator'),
+      denominator: part(row, 'denominator'),
     })),
   )
 }

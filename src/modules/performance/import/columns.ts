@@ -1,6 +1,7 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
 import {type Column as TableColumn, vocabularyOf} from '#lib/tables'
+import {exportedAs} from '#services/imports'
 import {onePoint, valuePlaces, weightPlaces} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {directions, targetNames} from '../indicator/indicator.ts'
@@ -103,6 +104,7 @@ export const resultColumns: Column[] = [
     field: 'value',
     heading: 'ผลการดำเนินงาน',
     also: ['ผล', 'ผลงาน', 'ผลที่ได้'],
+    fallback: exportedAs('dashboard.value'),
     kind: 'number',
     places: valuePlaces,
     needed: true,
@@ -110,6 +112,18 @@ export const resultColumns: Column[] = [
   },
   {field: 'note', heading: 'คำอธิบาย หรือเหตุที่ไม่มีข้อมูล', also: ['คำอธิบาย', 'คำชี้แจง', 'หมายเหตุ'], kind: 'lines', width: 50},
 ]
+
+/** The parts of a result that has a formula. They follow the other columns, whose places programs may rely on. */
+export const fractionColumns = ['numerator', 'denominator'].map(
+  (field): Column => ({
+    field,
+    heading: thai(`agreement.field.${field}`),
+    also: [english(`agreement.field.${field}`)],
+    kind: 'number',
+    places: valuePlaces,
+    width: 16,
+  }),
+)
 
 /** In the workbook of a whole year, these say whose row it is, and of which period its result is. */
 export const dashboardColumns = Object.entries({

@@ -1,12 +1,14 @@
 import {langs, translator} from '#core'
 import type {Problem} from '#lib'
-import {cleanCell, rowAt, type Table} from '#lib/tables'
+import {cleanCell, rowAt, type Table, type TableRow} from '#lib/tables'
 import {atColumns} from '#services/imports'
-import {doubtsAbout} from '../indicator/figures.ts'
-import {resultFields} from '../indicator/indicator.fields.ts'
-import {type Grid, resultProblems} from '../report/grid.ts'
-import {resultColumns} from './columns.ts'
+import {type Basis, doubtsAbout, valueFrom} from '../indicator/figures.ts'
+import {fractionFields, resultFields} from '../indicator/indicator.fields.ts'
+import {fractionOf} from '../indicator/measurement.ts'
+import {type Grid, type GridRow, resultProblems} from '../report/grid.ts'
+import {fractionColumns, resultColumns} from './columns.ts'
 import {bare, emptiedBy, parseRow, type ReadRow} from './read-rows.ts'
+import {withoutMeasure, withoutNumbering} from './result-cells.ts'
 
 /** `version`: the version of the result that existed when the workbook was read; 0 if there was none. */
 export type ImportedResult = {
@@ -15,7 +17,7 @@ export type ImportedResult = {
   note: string | null
   notDue: boolean
   version: number
-}
+} & Partial<Basis>
 
 const yes = ['ได้', 'มี', 'ทำได้', '1']
 const no = ['ไม่ได้', 'ไม่มี', 'ทำไม่ได้', '0']
@@ -30,35 +32,59 @@ function answerOf(text: string): string {
   return means('layout.no', no) ? 'no' : text
 }
 
+/**
+ * The numerator and denominator of a row, unless they are empty or stored already. A template has the stored value
+ * beside its parts, so whichever of the two was changed counts.
+ */
+function changedParts({values}: TableRow, known: GridRow | undefined) {
+  const fraction = known && fractionOf(known.indicator)
+  if (!known || !(values.numerator || values.denominator)) return {parts: null, problems: []}
+  if (!fraction) {
+    const noFormula = {field: 'numerator', message: {key: 'agreementImport.noFormula'}}
+    return {parts: null, problems: values.value ? [] : [noFormula]}
+  }
+  const {data, problems} = parseRow(fractionFields(fraction), values)
+  const isStored = data?.numerator === known.result?.numerator && data?.denominator === known.result?.denominator
+  return {parts: isStored && values.value ? null : data, problems}
+}
+
 export function readResults({rows, reading}: Table, grid: Grid): ReadRow<ImportedResult>[] {
   const byName = new Map(grid.rows.map((each) => [bare(each.indicator.name), each]))
   const seen = new Set<string>()
   return rows.map((row): ReadRow<ImportedResult> => {
     const {name = '', value = '', note} = row.values
-    const known = byName.get(bare(name))
+    const known = byName.get(bare(name)) ?? byName.get(bare(withoutNumbering(name)))
     const {indicator, result: before} = known ?? {}
     const payload = {...rowAt(row.place, reading.sheets), name: cleanCell(row.written.name)}
-    if (indicator && row.problems.length === 0 && value === '' && !note)
+    const {parts, problems: inParts} = changedParts(row, known)
+    const isEmpty = value === '' && !parts && inParts.length === 0
+    if (indicator && row.problems.length === 0 && isEmpty && !note)
       return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
-    const typed = {value: isAnswer ? answerOf(value) : value, note: note ?? before?.note}
+    const typed = {value: isAnswer ? answerOf(value) : withoutMeasure(value, indicator?.measure ?? ''), note: note ?? before?.note}
     const parsed = parseRow(resultFields(indicator), typed)
-    const notDue = value === '' && (before?.score === null || /^(ยังไม่ถึง(กำหนด|รอบ)|not (yet )?due)/i.test(note ?? ''))
+    const isStale = parts !== null && parsed.data?.value === before?.value
+    const figures = {...parts, value: isStale ? null : (parsed.data?.value ?? null)}
+    const notDue = isEmpty && (before?.score === null || /^(ยังไม่ถึง(กำหนด|รอบ)|not (yet )?due)/i.test(note ?? ''))
     const wrong: Problem[] = [
       ...(indicator ? [] : [{field: 'name', message: {key: 'agreementImport.unknownIndicator'}}]),
       ...(indicator && seen.has(indicator.id) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
       ...parsed.problems,
-      ...(known && parsed.data && row.problems.length === 0 ? resultProblems(known, {...parsed.data, notDue}) : []),
+      ...inParts,
+      ...(known && parsed.data && row.problems.length + inParts.length === 0 ? resultProblems(known, {...parsed.data, ...figures, notDue}) : []),
     ]
-    const all = atColumns(row, resultColumns, wrong)
+    const all = atColumns(row, [...resultColumns, ...fractionColumns], wrong)
     if (!indicator || !parsed.data || all.length > 0)
       return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)
-    const {value: reached, note: why} = parsed.data
-    const input = {indicatorId: indicator.id, value: reached, note: why, notDue, version: before?.version ?? 0}
-    const isSame = before?.value === reached && before.note === why && notDue === (before.score === null)
+    const {note: why} = parsed.data
+    const reached = valueFrom(indicator, figures)
+    const hasNewParts = parts !== null && (parts.numerator !== before?.numerator || parts.denominator !== before?.denominator)
+    const input = {indicatorId: indicator.id, value: reached, note: why, notDue, version: before?.version ?? 0, ...(hasNewParts && {...parts, rollUp: null})}
+    const isSame = !hasNewParts && before?.value === reached && before.note === why && notDue === (before.score === null)
     const outcome = !before ? 'new' : isSame ? 'same' : 'changed'
     const doubts = doubtsAbout(indicator, grid.period, input, grid.results)
-    return {...payload, problems: [], outcome, input, doubts, emptied: emptiedBy(row, resultColumns, before ?? {})}
+    const emptied = emptiedBy(row, resultColumns, {...before, ...(parts && {value: null})})
+    return {...payload, problems: [], outcome, input, doubts, emptied}
   })
 }

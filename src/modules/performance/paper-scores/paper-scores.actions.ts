@@ -27,7 +27,7 @@ import {editableRound, keepsRound, mayEditRound, roundPower} from '../round/roun
 import {rounds} from '../round/round.store.ts'
 import {bandsOf, roundSubject} from '../round/round.ts'
 import {isReferredTo, moveToldDay} from './paper-scores.store.ts'
-import {paperScoresPath, scoresForm} from './paper-scores.ts'
+import {paperScoresPath, scoresFormOf} from './paper-scores.ts'
 import {checkScores, gradeProblems, type Scoring, scoringOf} from './score-rows.ts'
 
 const announced = ['announced', 'open', 'told'] as const
@@ -51,7 +51,7 @@ export async function scoresIntake({db, clock}: Deps, {ability}: Caller, {id = '
   return {
     office: {area: 'performance', unitId: round.unitId},
     from: {label: 'paperScores.form.upload.title', href},
-    form: scoresForm,
+    form: scoresFormOf(round),
     take: async (_, table) => ({location: `${href}/${table.id}`}),
   }
 }

@@ -25,7 +25,7 @@ import {rounds} from '../round/round.store.ts'
 import {appraisalsCrumb, roundName, roundPath} from '../round/round.ts'
 import {scaleRemarks} from '../score-column.ts'
 import {assertScorable, recordScores, withdrawScore} from './paper-scores.actions.ts'
-import {mostRows, paperScoresPath, type ScoreRow, scoresForm} from './paper-scores.ts'
+import {mostRows, paperScoresPath, type ScoreRow, scoresForm, scoresFormOf} from './paper-scores.ts'
 import {checkScores} from './score-rows.ts'
 
 const tones = {refused: 'danger', changed: 'info', new: 'good', same: 'neutral'} as const
@@ -77,7 +77,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       if (sent?.kind !== 'appraisal-scores' || sent.about.id !== round.id) throw notFound()
       if (!can(ctx.state.caller.ability, 'read', 'SentTable', sent)) throw notFound()
       const {bytes, answers} = await storedTable(deps, id)
-      return {...round, sent, table: await tableIn(deps, bytes, scoresForm, answers)}
+      return {...round, sent, table: await tableIn(deps, bytes, scoresFormOf(round), answers)}
     },
     fields: {...paperFields, signer: field.text(200, {label: 'paperRecord.field.signer', optional: true})},
     async widgets(row, t, ctx) {

@@ -1,7 +1,7 @@
 // The results of a round that was appraised on paper, as a workbook gives them.
 
 import type {Message} from '#lib'
-import type {TableForm} from '#lib/tables'
+import {type TableForm, targetOfDays} from '#lib/tables'
 import {personColumns} from '#modules/personnel'
 import type {AtColumn} from '#services/imports'
 import type {AppraisalTable} from '../appraisal/tables.ts'
@@ -18,6 +18,11 @@ export const scoresForm: TableForm = {
   mostRows,
   columns: [...personColumns, scoreColumn, gradeColumn],
 }
+
+export const scoresFormOf = ({startsOn, endsOn}: {startsOn: string; endsOn: string}): TableForm => ({
+  ...scoresForm,
+  target: targetOfDays(startsOn, endsOn),
+})
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}
 

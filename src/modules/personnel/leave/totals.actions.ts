@@ -13,6 +13,7 @@ import {optionalText, problemAt} from '#web/fields'
 import {isOwnFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {directoryOn, unitDirectory} from '../unit/unit-directory.ts'
+import {agencyTarget} from '../workbook/agency-target.ts'
 import {officialFinder} from '../workbook/official-finder.ts'
 import {personColumns} from '../workbook/person-columns.ts'
 import {daysCounted} from './days.ts'
@@ -219,10 +220,13 @@ function figuresIn({values, written}: TableRow) {
 /** Nothing is taken while a cell is wrong. A missing column stays as it is. @throws Refusal forbidden */
 export async function totalsIntake(deps: Deps, {ability}: Caller, about: About): Promise<Intake> {
   const directory = await unitDirectory(deps.db)
-  const unit = [...directory.values()].find(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
+  const units = [...directory.values()].filter(({id}) => can(ability, 'record', 'OfficialLeave', {unitId: id}))
+  const [unit] = units
   if (!unit) throw forbidden()
   const halfYearFrom = String(about.halfYear)
-  const form = totalsForm(halfYearFrom)
+  const isOfOneOffice = units.every(({officeId}) => officeId === unit.officeId)
+  const agency = isOfOneOffice ? await agencyTarget(deps.db, unit.id) : undefined
+  const form = {...totalsForm(halfYearFrom), target: {period: halfYearOf(halfYearFrom), agency}}
   const location = leaveTotalsPath(halfYearFrom)
   return {
     office: {area: 'personnel', unitId: unit.id},

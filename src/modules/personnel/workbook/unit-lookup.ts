@@ -52,6 +52,8 @@ export function unitLookup(units: readonly Unit[]) {
     byId,
     above,
     officeOf,
+    /** The keys of the names by which an office is called. */
+    namesOf: (office: Unit): string[] => officeKeys(office, provinceOf(office)),
     /** All units that are called so. Its department or ministry may follow a name. */
     named: (text: string): readonly Unit[] => find(text) ?? find(text.replace(/ \(?(?:สังกัด|กระทรวง|กรม).*$/, '')) ?? [],
     /** The offices whose abbreviation is this one with the province's after it. */

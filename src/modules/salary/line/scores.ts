@@ -1,8 +1,8 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
-import type {Column, TableForm} from '#lib/tables'
+import {type Column, type TableForm, targetOfDays} from '#lib/tables'
 import {gradeColumn, scoreColumn} from '#modules/performance'
 import {personColumns} from '#modules/personnel'
-import {isOfEmployees, type RoundKey} from '../round/round.ts'
+import {daysOf, isOfEmployees, type RoundKey} from '../round/round.ts'
 
 export const mostScores = 10_000
 
@@ -29,6 +29,7 @@ const halfYears: Column[] = [
 
 export const scoresForm = (round: RoundKey): TableForm => ({
   name: isOfEmployees(round) ? 'wage-scores' : 'salary-scores',
+  target: targetOfDays(daysOf(round).from, daysOf(round).to),
   people: true,
   mostRows: mostScores,
   columns: [...personColumns, ...(isOfEmployees(round) ? halfYears : [scoreColumn]), gradeColumn],

@@ -6,12 +6,14 @@ import {checkFileSize, limits, mediaTypes, readSheets, rowsBeside, sheetKind, to
 import {
   type Answers,
   isOfExtraColumn,
+  isOfOtherTarget,
   openQuestions,
   type Question,
   type Reading,
   readTable,
   type Table,
   type TableForm,
+  unattended,
 } from '#lib/tables'
 import {removeFile, storeFile, wholeFile} from '#services/files'
 import {readSetting} from '#services/settings'
@@ -44,13 +46,15 @@ export type Received = Done & {reading?: Reading}
 export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: About = {}): Promise<Received> {
   const intake = await intakeOf(deps, ctx.state.caller, {kind, about})
   const {name, ...file} = await fileSent(ctx)
-  const answers = await answersOf(deps.db, intake.office)
+  const isPerson = canBeAsked(ctx) && !wantsJson(ctx)
+  const ownAnswers = isPerson ? {} : unattended
+  const answers = {...(await answersOf(deps.db, intake.office)), ...ownAnswers}
   const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers)) : null
   const asks = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
   if (table && !asks) refuseUnread(table)
   const id = newId()
   const takeIn = (tx: Tx) => take(tx, intake, {id, name, location: null}, table)
-  const isTried = table !== null && 'atOnce' in intake && canBeAsked(ctx) && !wantsJson(ctx)
+  const isTried = table !== null && 'atOnce' in intake && isPerson
   if (isTried) {
     const refusal = await tryOut(deps, ctx.state.caller, table, takeIn)
     // a mistake that no answer about the file can mend is told at its field
@@ -71,7 +75,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
       ...(!intake.isEvidence && {expiresAt: await retainedUntil(tx)}),
     })
     const taken = waits ? null : await takeIn(tx)
-    const contentSealed = sealContent(deps.keys, {name, about, answers: {}, reading: table?.reading ?? null})
+    const contentSealed = sealContent(deps.keys, {name, about, answers: ownAnswers, reading: table?.reading ?? null})
     const {accountId} = tx.actor
     await sentTables.insert(
       tx,
@@ -89,7 +93,7 @@ function needsLook({reading, rows}: Table, atOnce: boolean): boolean {
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
-  return atOnce && (isAsked || !reading.remarks.every(isOfExtraColumn))
+  return atOnce && (isAsked || !reading.remarks.every((each) => isOfExtraColumn(each) || isOfOtherTarget(each)))
 }
 
 /** @throws Refusal invalid at `file` when it has no rows to take */

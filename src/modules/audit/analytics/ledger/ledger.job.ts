@@ -4,8 +4,10 @@ import {type Deps, transact} from '#core'
 import {orNotFound, Refusal, releasableBytes, release} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
 import {type CellProblem, openQuestions, type Remark} from '#lib/tables'
+import {agencyTarget} from '#modules/personnel'
 import {saveImportReading, storedTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
+import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {deleteSomeRows, insertRows, ledgers} from './ledger.store.ts'
 import {ledgerFields, ledgerPath, moneyFields, totalField} from './ledger.ts'
 import type {RowRead, RowsParams, RowsRead} from './read-rows.ts'
@@ -102,10 +104,12 @@ export const readLedger: JobRunner = async (deps, run) => {
   return conclude(deps, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
 }
 
-async function readFile(deps: Deps, {id, kind}: LedgerTable) {
+async function readFile(deps: Deps, {id, kind, engagementId}: LedgerTable) {
+  const {agencyId} = orNotFound(await engagementById(deps.db, engagementId))
+  const agency = await agencyTarget(deps.db, agencyId)
   const {bytes, answers} = await storedTable(deps, id, releasableBytes)
   const fileHash = hash('sha256', bytes)
-  const task = {bytes, kind, answers, today: deps.clock.today()}
+  const task = {bytes, kind, agency, answers, today: deps.clock.today()}
   return {
     fileHash,
     ...(await inWorker<RowsParams, never, RowsRead>(worker, task, undefined, {

@@ -1,8 +1,10 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {agencyTarget} from '#modules/personnel'
 import type {About, Intake} from '#services/imports'
 import {plannedSize} from '../../analytics/sampling/plan.fields.ts'
 import {ownSample, sheetOf, withSheet} from '../../analytics/sampling/tick-sheet.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
 import {sampleText} from './paper-signature.page.ts'
 import {drawSample, hashOfLines, type Sample, sampleOf} from './sample.ts'
 import {type Population, populationForm, populationIn} from './sample-params.ts'
@@ -20,10 +22,11 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
   const {id = '', paperId = '', column = '', drawing = ''} = about
   const paper = orNotFound(await visiblePaper(db, ability, id, paperId))
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
+  const {agencyId} = orNotFound(await engagementById(db, id))
   return {
     office: {area: 'audit', unitId: paper.unitId},
     from: {label: 'paper.sample.draw', href: `${paperPath(paper)}/sample`},
-    form: populationForm(column),
+    form: {...populationForm(column), target: {agency: await agencyTarget(db, agencyId)}},
     atOnce: true,
     async take(tx, {name}, table) {
       await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})

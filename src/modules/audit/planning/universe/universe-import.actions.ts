@@ -47,7 +47,7 @@ export async function universeIntake({db}: Deps, {ability}: Caller, {year}: Abou
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
-    form: universeForm(unitVocabularies(units).unit),
+    form: {...universeForm(unitVocabularies(units).unit), target: {fiscalYear: Number(year)}},
     async take(tx, taken, table) {
       await saveImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universePath}/imports/${taken.id}`}

@@ -1,0 +1,119 @@
+// Finds the years and periods that a title or a heading names.
+import {arabicDigits, cleanText} from '#thai'
+
+/** `month` counts from 1 for January. `year` is a Buddhist calendar year, or null where the text gives none. */
+export type Month = {month: number; year: number | null}
+
+export type StatedPeriods = {
+  /** Buddhist years that stand without a month: `ปีงบประมาณ 2570`. */
+  years: number[]
+  /** Lengths in months: `รอบ 9 เดือน`. */
+  lengths: number[]
+  /** Halves of a fiscal year, 1 or 2: `ครึ่งปีแรก`. */
+  halves: number[]
+  /** `รอบที่ 2`, `ครั้งที่ 1/2570`. */
+  rounds: number[]
+  /** `เม.ย. – ก.ย. 2570`. */
+  ranges: {from: Month; to: Month}[]
+  /** The months up to which figures are given: `ณ 30 มิ.ย.`, `ไตรมาส 3`. */
+  ends: Month[]
+  /** The text without these phrases. */
+  rest: string
+}
+
+const monthNames = [
+  'มกรา(?:คม)?|ม\\.ค\\.?|jan(?:uary)?',
+  'กุมภา(?:พันธ์)?|ก\\.พ\\.?|feb(?:ruary)?',
+  'มีนา(?:คม)?|มี\\.?ค(?![ก-๎])\\.?|มี\\.ค\\.|mar(?:ch)?',
+  'เมษา(?:ยน)?|เม\\.?ย(?![ก-๎])\\.?|เม\\.ย\\.|apr(?:il)?',
+  'พฤษภา(?:คม)?|พ\\.ค\\.?|may',
+  'มิถุนา(?:ยน)?|มิ\\.?ย(?![ก-๎])\\.?|มิ\\.ย\\.|june?',
+  'กรกฎา(?:คม)?|ก\\.ค\\.?|july?',
+  'สิงหา(?:คม)?|ส\\.ค\\.?|aug(?:ust)?',
+  'กันยา(?:ยน)?|ก\\.ย\\.?|sep(?:t|tember)?',
+  'ตุลา(?:คม)?|ต\\.ค\\.?|oct(?:ober)?',
+  'พฤศจิกา(?:ยน)?|พ\\.ย\\.?|nov(?:ember)?',
+  'ธันวา(?:คม)?|ธ\\.ค\\.?|dec(?:ember)?',
+]
+const monthPatterns = monthNames.map((names) => new RegExp(`^(?:${names})$`))
+
+const era = '(?:[พค]\\.? ?ศ\\.? ?)?'
+const fullYear = '(?:25|20)\\d\\d(?!\\d)'
+const anyYear = `(?:${fullYear}|[5-9]\\d(?!\\d))`
+/** Captures the day, the month's name and the year. */
+const date = `(?:วันที่ ?|เดือน ?)?(?:(?<!\\d)(\\d{1,2}) ?)?(?<![a-z])(${monthNames.join('|')})(?![a-z])(?: ?${era}(${anyYear}))?`
+const ofYear = `(?: ?/ ?(${anyYear}))?`
+
+const patterns = {
+  dateInFigures: new RegExp(`(?<![\\d/])(\\d{1,2})/(\\d{1,2})/(${anyYear})`, 'g'),
+  // The year of a law, a letter or an order says nothing about the table.
+  citation: /(?:ระเบียบ|พระราช|พ\.ร\.[บฎ]|กฎ(?!า)|หลักเกณฑ์)(?:(?!ปี)\D){0,150}พ\.ศ\. ?\d{4}|(?<!(?:ครั้ง|รอบ|ไตรมาส))ที่ ?\d+\/\d{4}/g,
+  range: new RegExp(`(?:ตั้งแต่|ระหว่าง)? ?${date} ?(?:-|(?:จน)?ถึง|to) ?${date}`, 'g'),
+  date: new RegExp(`(ตั้งแต่ ?|ลง)?(?:ณ |สิ้น)?${date}`, 'g'),
+  length: /(?:ใน)?(?:รอบ|งวด)? ?(?<![\d.])(3|6|9|12)[ -]?(?:เดือน|months?)(?: ?(แรก|หลัง))?/g,
+  quarter: new RegExp(`(?:ไตรมาส(?:ที่)?|(?<![a-z])q) ?([1-4])(?!\\d)${ofYear}`, 'g'),
+  half: new RegExp(`(?:ครึ่งปี|รอบ)(แรก|หลัง)|(?:รอบ(?:การประเมิน)?|ครั้ง)(?:ที่)? ?([1-4])(?!\\d)${ofYear}`, 'g'),
+  year: new RegExp(`(?:(?:ประจำ)?ปี(?:งบ(?:ประมาณ)?)?|fy) ?${era}(${anyYear})|${era}(?<![\\d/.,])(25[5-9]\\d)(?![\\d/])`, 'g'),
+}
+
+/** A longer line is prose, and the patterns would be slow on it. */
+const maxLength = 500
+
+function buddhistYear(digits: string | undefined): number | null {
+  if (!digits) return null
+  const year = Number(digits)
+  return year < 100 ? 2500 + year : year < 2400 ? year + 543 : year
+}
+
+const monthIn = (name = '', year?: string): Month => ({
+  month: monthPatterns.findIndex((pattern) => pattern.test(name)) + 1,
+  year: buddhistYear(year),
+})
+
+/** Whether a day is the first of a half-year or the last of a quarter. Any other is the day on which a table was made. */
+const isBoundary = (day: number, month: number): boolean =>
+  day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)
+
+export function periodsIn(text: string): StatedPeriods {
+  const stated: StatedPeriods = {years: [], lengths: [], halves: [], rounds: [], ranges: [], ends: [], rest: ''}
+  let rest = arabicDigits(cleanText(text.slice(0, maxLength)))
+    .toLowerCase()
+    .replace(/[‐-―−~]/g, '-')
+    .replace(patterns.dateInFigures, (all, day, month, year) => {
+      const name = /[a-z]{3}/.exec(monthNames[Number(month) - 1] ?? '')
+      return name ? `${day} ${name[0]} ${year}` : all
+    })
+  function take(pattern: RegExp, read: (groups: (string | undefined)[]) => void): void {
+    for (const [, ...groups] of rest.matchAll(pattern)) read(groups)
+    rest = rest.replace(pattern, ' ')
+  }
+  function addYear(digits: string | undefined): void {
+    const year = buddhistYear(digits)
+    if (year !== null) stated.years.push(year)
+  }
+  take(patterns.citation, () => {})
+  take(patterns.range, ([, first, firstYear, , last, lastYear]) => {
+    stated.ranges.push({from: monthIn(first, firstYear), to: monthIn(last, lastYear)})
+  })
+  take(patterns.length, ([months, which]) => {
+    if (which && months === '6') stated.halves.push(which === 'แรก' ? 1 : 2)
+    else stated.lengths.push(Number(months))
+  })
+  take(patterns.quarter, ([quarter, year]) => {
+    stated.ends.push({month: Number(quarter) * 3 - 3 || 12, year: null})
+    addYear(year)
+  })
+  take(patterns.half, ([which, number, year]) => {
+    if (which) stated.halves.push(which === 'แรก' ? 1 : 2)
+    else stated.rounds.push(Number(number))
+    addYear(year)
+  })
+  take(patterns.date, ([isNoEnd, day, name, year]) => {
+    const end = monthIn(name, year)
+    // ก.พ. is also the Civil Service Commission
+    if (isNoEnd || (name?.startsWith('ก.พ') && !year)) return
+    if (!day || isBoundary(Number(day), end.month)) stated.ends.push(end)
+  })
+  take(patterns.year, ([marked, bare]) => addYear(marked ?? bare))
+  return {...stated, rest: cleanText(rest.replace(/\( *\)/g, ''))}
+}

@@ -1,0 +1,133 @@
+// Compares the year, period and agency that a table names with those for which the table was sent.
+import {addDays, addMonths, type Day, fiscalYearOf, monthOf, yearOf} from '#thai'
+import {type Asking, message, methodChoices} from './asking.ts'
+import type {Found} from './find-tables.ts'
+import type {TableForm, Target} from './form.ts'
+import {answeredColumn, answeredRank, type Heading, unread, vagueRank} from './headings.ts'
+import {type Month, periodsIn, type StatedPeriods} from './periods.ts'
+import type {Answers, Remark} from './reading.ts'
+import {shown, wordKey} from './texts.ts'
+
+/** A program cannot answer questions. With these answers its table is read despite a disagreement, with a remark. */
+export const unattended: Answers = {target: 'readAnyway'}
+
+const isUnattended = ({answers}: Asking): boolean => answers.target === unattended.target
+
+export const isOfOtherTarget = ({problem}: Remark): boolean => problem.key === 'table.remark.otherTarget'
+
+/** `other` is what the table was sent for, in the respect in which the text disagrees. */
+type Verdict = 'silent' | 'agrees' | {other: Record<string, string>}
+
+const isMonthOf = (day: Day, {month, year}: Month): boolean =>
+  month === monthOf(day) && (year === null || year === yearOf(day) + 543)
+
+/** For each kind of statement, whether each one agrees. */
+function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Target['period']>) {
+  const {lengths, halves, rounds, ranges, ends} = stated
+  const length = ((monthOf(to) - monthOf(from) + 12) % 12) + 1
+  const isHalf = (half: number) => monthOf(to) === (half === 1 ? 3 : 9)
+  return [
+    lengths.map((months) => months === length),
+    halves.map(isHalf),
+    rounds.map((number) => (round === undefined ? number <= 2 && isHalf(number) : number === round)),
+    ranges.map((range) => isMonthOf(from, range.from) && isMonthOf(to, range.to)),
+    // offices also name a period after the month in which they report on it
+    ends.map((end) => isMonthOf(to, end) || isMonthOf(addDays(to, 1), end)),
+  ]
+}
+
+/** The target of a half-year's table. That of a whole year may have columns for both halves. */
+export const targetOfDays = (from: Day, to: Day): Target =>
+  addMonths(from, 6) > to ? {period: {from, to}} : {fiscalYear: fiscalYearOf(to)}
+
+/** Of names that contain one another, only the longest counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด. */
+function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']>): boolean[] {
+  const key = wordKey(text)
+  const named = [...own, ...others].filter((name) => key.includes(name))
+  return named
+    .filter((name) => !named.some((longer) => longer !== name && longer.includes(name)))
+    .map((name) => own.includes(name))
+}
+
+/** Texts that name several years, periods or agencies agree if the target's is among them. */
+export function compareWithTarget(texts: readonly string[], {fiscalYear, period, agency}: Target): Verdict {
+  const text = texts.map((each) => each.slice(0, 250)).join(' | ')
+  const stated = periodsIn(text)
+  const checks: {matches: boolean[]; other: Record<string, string>}[] = []
+  if (period)
+    for (const matches of periodMatches(stated, period)) checks.push({matches, other: {respect: 'period', from: period.from, to: period.to}})
+  const year = fiscalYear ?? (period && fiscalYearOf(period.to))
+  if (year !== undefined) {
+    const ofRanges = stated.ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0)))
+    const other = {respect: 'year', year: String(year)}
+    checks.push({matches: [...stated.years, ...ofRanges].map((each) => each === year), other})
+  }
+  if (agency) checks.push({matches: agencyMatches(text, agency), other: {respect: 'agency', agency: agency.name}})
+  const made = checks.filter(({matches}) => matches.length > 0)
+  return made.find(({matches}) => !matches.includes(true)) ?? (made.length > 0 ? 'agrees' : 'silent')
+}
+
+/** Whether a table is read. One whose title or sheet disagrees with the target waits for the sender's answer. */
+export function isForTarget({sheet, titles, head, rows}: Found, {target}: TableForm, asking: Asking): boolean {
+  if (!target) return true
+  // sheets are often copied with their title, so the sheet's name is judged apart
+  for (const texts of [titles, [sheet.name]]) {
+    const verdict = compareWithTarget(texts, target)
+    if (typeof verdict === 'string') continue
+    const text = texts.find((each) => typeof compareWithTarget([each], target) !== 'string') ?? texts.join(' ')
+    const values = {...verdict.other, text: shown(text, 200)}
+    const question = {
+      id: `target:${sheet.name}:${head[0]?.row ?? 0}`,
+      asks: message('ask.otherTitle', values),
+      choices: () => methodChoices('readAnyway', unread),
+    }
+    const answer = asking.ask(question, rows.length, isUnattended(asking) ? 'readAnyway' : null)
+    if (answer === 'readAnyway') asking.remark(message('remark.otherTarget', values))
+    if (answer === unread) asking.remark(message('remark.answeredOtherTarget', values))
+    return answer === 'readAnyway'
+  }
+  return true
+}
+
+const stemOf = ({label}: Heading): string => wordKey(periodsIn(label).rest)
+const withoutDigits = ({label}: Heading): string => wordKey(label).replace(/\d/g, '')
+
+/**
+ * Chooses among columns for several periods or agencies the one for the target. A column for another target is never
+ * read without a question. Answers about all such columns hold for one file only.
+ */
+export function withTargetColumns(table: Found, {target, columns}: TableForm, asking: Asking): Found {
+  if (!target) return table
+  const {answers} = asking
+  const judged = table.headings.map((heading) => ({heading, verdict: compareWithTarget([heading.label], target)}))
+  const ofOthers = judged.flatMap(({heading, verdict}) => (typeof verdict === 'string' ? [] : heading))
+  const savedMeanings = ({id, meanings}: Heading) => (answers[id] === unread ? [] : meanings)
+  /** `ผล 1` beside `ผล 2` may be periods too, although no word says so. */
+  const isInSeries = (heading: Heading) =>
+    target.period !== undefined &&
+    !isUnattended(asking) &&
+    withoutDigits(heading) !== '' &&
+    table.headings.some((other) => other !== heading && withoutDigits(other) === withoutDigits(heading))
+  function forThisFile(heading: Heading, meanings: Heading['meanings']): Heading {
+    const id = `${heading.id}:once`
+    const answered = answeredColumn(columns, answers[id])
+    return {...heading, id, isVague: true, meanings: answered ? [{column: answered, rank: answeredRank}] : meanings}
+  }
+  const fitting = judged.map(({heading, verdict}) => {
+    if (typeof verdict !== 'string') return null
+    if (verdict === 'silent') return isInSeries(heading) ? forThisFile(heading, heading.plainMeanings) : heading
+    // what was answered about `ผลจริง 6 เดือน` in April holds for `ผลจริง 9 เดือน` in July
+    const siblings = ofOthers.filter((other) => stemOf(other) === stemOf(heading))
+    return forThisFile(heading, [heading, ...siblings].map(savedMeanings).find(({length}) => length > 0) ?? heading.plainMeanings)
+  })
+  const isGiven = ({column}: Heading['meanings'][number]) =>
+    fitting.some((each) => each && answers[each.id] !== unread && each.meanings[0]?.column === column)
+  const headings = judged.map(({heading, verdict}, at): Heading => {
+    if (typeof verdict === 'string') return fitting[at] ?? heading
+    const values = {...verdict.other, text: heading.label}
+    const meanings = savedMeanings(heading).some(isGiven) ? [] : savedMeanings(heading)
+    const doubted = meanings.map(({column}) => ({column, rank: vagueRank}))
+    return {...forThisFile(heading, isUnattended(asking) ? meanings : doubted), otherTarget: values}
+  })
+  return {...table, headings}
+}

@@ -1,0 +1,75 @@
+// Results come from the workbooks that agencies keep, and from the template.
+import test, {type ExecutionContext} from 'ava'
+import {cleanTable} from '../../support/formats/table-forms.ts'
+import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {cases, resultsOffice} from '../../support/performance/period-results.ts'
+import {previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
+
+const spending = indicators[0]?.name
+
+async function importing(t: ExecutionContext) {
+  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const path = await measured()
+  await signedOnPaper(path)
+  const preview = async (lines: string[], period = 6) =>
+    pageOf(clerk, (await sendOnForm(clerk.client, `${path}/imports/${period}`, lines)).location ?? '')
+  async function applied(lines: string[], period = 6) {
+    await sent(t, clerk.client, (await preview(lines, period)).apply.action)
+    return (await pageOf(clerk, `${path}/reports/${period}`)).items
+  }
+  async function template() {
+    const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
+    const {headings, rows} = await cleanTable(await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes())
+    return [headings, ...rows].map((cells) => cells.join())
+  }
+  return {clerk, path, preview, applied, template}
+}
+
+test('one workbook with a column for each period gives each period its own results', async (t) => {
+  const {applied} = await importing(t)
+  const lines = ['ตัวชี้วัด,ผล 6 เดือน,ผล 9 เดือน,ผล 12 เดือน', `${spending},72,88,`]
+  t.like(await applied(lines, 6), [{value: '72 (ร้อยละ)'}])
+  t.like(await applied(lines, 9), [{value: '88 (ร้อยละ)'}])
+})
+
+test('the choice of a column for six months is not used for nine', async (t) => {
+  const {clerk, path} = await importing(t)
+  const lines = ['ตัวชี้วัด,ทำได้ 6 เดือน,ทำได้ 9 เดือน', `${spending},72,88`]
+  const april = await previewOf(clerk.client, `${path}/imports/6`, lines)
+  const [six, nine] = april.questions
+  t.regex((await april.confirm({[six.field.name]: 'value', [nine.field.name]: 'unread'})).location ?? '', /imports\/6\//)
+  const july = await previewOf(clerk.client, `${path}/imports/9`, lines)
+  t.is(july.questions.length, 2)
+  t.regex(july.html, /กำลังนำเข้าข้อมูลของช่วง 1 .*2569 ถึง 30 .*2570 แต่หัวคอลัมน์ระบุว่า “ทำได้ 6 เดือน”/)
+})
+
+test('a name may follow a number, and a value may have the unit of its indicator', async (t) => {
+  const {preview, applied} = await importing(t)
+  const lines = ['ตัวชี้วัด,ผล', `1. ${spending},82`, `ตัวชี้วัดที่ 2 ${cases.name},14 เรื่อง`]
+  t.like(await applied(lines), [{value: '82 (ร้อยละ)'}, {value: '14 (เรื่อง)'}])
+  const {items} = await preview(['ตัวชี้วัด,ผล', `๒) ${cases.name},14 วัน`])
+  t.like(items, [{problems: {length: 1}}])
+  t.regex(items[0].problems[0], /^ผลการดำเนินงาน: /)
+})
+
+test('the template takes a numerator and a denominator, and whichever figure was changed in it counts', async (t) => {
+  const {preview, applied, template} = await importing(t)
+  const [headings = ''] = await template()
+  t.regex(headings, /ตัวตั้ง,ตัวหาร$/)
+  t.like(await applied([headings, `1,${spending},,,206,250`]), [{value: '82.4 (ร้อยละ)', basis: '206 ÷ 250'}])
+  const [, filled = ''] = await template()
+  t.is(filled, `1,${spending},82.4,,206,250`)
+  t.is((await preview([headings, filled])).apply, null)
+  t.like(await applied([headings, filled.replace('206', '200')]), [{value: '80 (ร้อยละ)', basis: '200 ÷ 250'}])
+  t.like(await applied([headings, `1,${spending},85,,200,250`]), [{value: '85 (ร้อยละ)', basis: null}])
+})
+
+test('parts that are incomplete, contradict the value or have no formula are refused at their column', async (t) => {
+  const {preview} = await importing(t)
+  const rows = [`${spending},,206,`, `${spending},90,206,250`, `${spending},,1,0`, `${cases.name},,1,2`]
+  const {items} = await preview(['ตัวชี้วัด,ผล,ตัวตั้ง,ตัวหาร', ...rows])
+  t.deepEqual(
+    items.map(({problems}: {problems: string[]}) => problems.map((text) => text.split(':')[0])),
+    [['ตัวหาร'], ['ผลการดำเนินงาน'], ['ตัวหาร'], ['ตัวตั้ง']],
+  )
+})

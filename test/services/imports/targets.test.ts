@@ -1,0 +1,155 @@
+// Titles and headings that name a year, a period or an agency, compared with what a table was sent for.
+import test from 'ava'
+import fc from 'fast-check'
+import type {Cell, Sheet} from '#lib/sheets'
+import {type Answers, openQuestions, readTable, type TableForm, type Target, unattended} from '#lib/tables'
+
+const nineMonths = {period: {from: '2026-10-01', to: '2027-06-30', round: 2}}
+
+const sheetOf = (rows: Cell[][], name = 'Sheet1'): Sheet => ({
+  name,
+  from1904: false,
+  rows: rows.map((cells, at) => ({row: at + 1, cells})),
+})
+
+function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {}) {
+  const form: TableForm = {
+    name: 'results',
+    target,
+    columns: [
+      {field: 'name', heading: 'ตัวชี้วัด', kind: 'text', needed: true, key: true},
+      {field: 'value', heading: 'ผล', kind: 'number', needed: true},
+    ],
+  }
+  const {rows, reading} = readTable(sheets, form, {answers, today: '2027-07-05'})
+  return {values: rows.map(({values}) => values.value), open: openQuestions(reading), remarks: reading.remarks}
+}
+
+const plain = [
+  ['ตัวชี้วัด', 'ผล'],
+  ['การเบิกจ่าย', 80],
+]
+const isAsked = (title: string, target: Target = nineMonths) => read([sheetOf([[title], ...plain])], target).open.length > 0
+const withColumns = (...headings: string[]) => [
+  sheetOf([
+    ['ตัวชี้วัด', ...headings],
+    ['การเบิกจ่าย', ...headings.map((_, at) => 10 * (at + 1))],
+  ]),
+]
+
+const seeded = {seed: 2570, numRuns: 300}
+const ends = {
+  3: ['2026-12-31', '31', 'ธ.ค.', 'ธันวาคม', 'Dec', 12],
+  6: ['2027-03-31', '31', 'มี.ค.', 'มีนาคม', 'March', 3],
+  9: ['2027-06-30', '30', 'มิ.ย.', 'มิถุนายน', 'Jun', 6],
+  12: ['2027-09-30', '30', 'ก.ย.', 'กันยายน', 'September', 9],
+} as const
+type Months = keyof typeof ends
+const lengths = fc.constantFrom<Months>(3, 6, 9, 12)
+
+function spellings(months: Months): string[] {
+  const [, day, short, long, english, month] = ends[months]
+  const year = months === 3 ? 2569 : 2570
+  return [
+    `รอบ ${months} เดือน`,
+    `(${months}เดือน)`,
+    `${months} months`,
+    `ไตรมาสที่ ${months / 3}`,
+    `Q${months / 3}/2570`,
+    `ณ วันที่ ${day} ${long} พ.ศ. ${year}`,
+    `ณ ${day}/${month}/${year}`,
+    `ต.ค. 69 – ${short} ${year - 2500}`,
+    `ต.ค.-${short}`,
+    `1 ตุลาคม 2569 ถึง ${day} ${long} ${year}`,
+    `Oct 2026 - ${english} ${year - 543}`,
+  ]
+}
+
+const inThaiDigits = (text: string) => text.replace(/\d/g, (digit) => '๐๑๒๓๔๕๖๗๘๙'[Number(digit)] ?? '')
+const spelling = fc
+  .tuple(fc.nat(10), fc.boolean())
+  .map(([way, isThai]) => (months: Months) => (isThai ? inThaiDigits : String)(spellings(months)[way] ?? ''))
+const targetOf = (months: Months) => ({period: {from: '2026-10-01', to: ends[months][0]}})
+
+test('a title raises a question exactly when its period is another, however the period is written', (t) => {
+  for (const [written, sentFor, spell] of fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
+    t.is(isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)), written !== sentFor, `${spell(written)} for ${sentFor}`)
+})
+
+test('of columns for several periods in any order, the one for the target is read', (t) => {
+  const orders = fc.shuffledSubarray<Months>([3, 6, 9, 12], {minLength: 1})
+  for (const [order, sentFor, spell] of fc.sample(fc.tuple(orders, lengths, spelling), seeded)) {
+    const headings = order.map((months) => `ผล ${spell(months)}`)
+    const {values, open} = read(withColumns(...headings), targetOf(sentFor))
+    const at = order.indexOf(sentFor)
+    t.deepEqual([values, open.length > 0], at < 0 ? [[], true] : [[String(10 * (at + 1))], false], headings.join())
+  }
+})
+
+test('any title is either read or asked about', (t) => {
+  const parts = fc.oneof(fc.constantFrom(...spellings(6), 'ปี', 'พ.ศ.', '-', '/', '31/13/2570', 'ครั้งที่'), fc.string())
+  for (const words of fc.sample(fc.array(parts, {maxLength: 40}), seeded)) {
+    const {values, open} = read([sheetOf([[`รายงาน ${words.join(' ')}`], ...plain])])
+    t.is(values.length + open.length, 1, words.join(' '))
+  }
+})
+
+test('the day on which a table was made and the years of laws and orders raise no question', (t) => {
+  const harmless = [
+    'ข้อมูล ณ วันที่ 12 มกราคม 2569',
+    'ตามระเบียบสำนักนายกรัฐมนตรี พ.ศ. 2555',
+    'แนบท้ายคำสั่งที่ 12/2569 ลงวันที่ 30 กันยายน 2569',
+    'ตามหลักเกณฑ์ที่ ก.พ. กำหนด',
+    'เปรียบเทียบปี 2569 กับปี 2570',
+  ]
+  t.deepEqual(harmless.filter((title) => isAsked(title)), [])
+  t.true(isAsked('ปีงบประมาณ 69'))
+  t.true(isAsked('ต.ค. 2568 - มิ.ย. 2569', {fiscalYear: 2570}))
+})
+
+test('an agency whose name contains the name of the target is another agency', (t) => {
+  const agency = {name: 'สหกรณ์จังหวัด', own: ['สหกรณ์จังหวัด'], others: ['เกษตรและสหกรณ์จังหวัด']}
+  t.true(isAsked('สนง.เกษตรและสหกรณ์จังหวัด', {agency}))
+  t.false(isAsked('สนง.สหกรณ์จังหวัด', {agency}))
+})
+
+test('periods in the lower row of a heading choose the column', (t) => {
+  const rows = [
+    ['ตัวชี้วัด', 'ผล'],
+    [null, '6 เดือน', '9 เดือน', '12 เดือน'],
+    ['การเบิกจ่าย', 10, 20, 30],
+  ]
+  t.like(read([sheetOf(rows)]), {values: ['20'], open: {length: 0}})
+})
+
+test('rounds are compared by their number in the year', (t) => {
+  t.deepEqual(read(withColumns('ผลรอบที่ 1', 'ผลรอบที่ 2', 'ผลรอบที่ 3')).values, ['20'])
+})
+
+test('a sheet for another period waits for an answer while the sheet for the target is read', (t) => {
+  const sheets = [sheetOf(plain, '6 เดือน'), sheetOf([plain[0]!, ['การเบิกจ่าย', 95]], '9 เดือน')]
+  t.like(read(sheets), {values: ['95'], open: [{id: 'target:6 เดือน:1'}]})
+  t.like(read(sheets, nineMonths, {'target:6 เดือน:1': 'unread'}), {values: ['95'], open: {length: 0}})
+})
+
+const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}
+
+test('a column that was remembered for another period gives way to the column for the target', (t) => {
+  for (const answers of [april, {...april, ...unattended}])
+    t.deepEqual(read(withColumns('ทำได้ 6 เดือน', 'ทำได้ 9 เดือน'), nineMonths, answers).values, ['20'])
+})
+
+test('a remembered column for another period is asked about, and the answer holds for one file', (t) => {
+  const sheets = withColumns('ทำได้ 6 เดือน')
+  const [question] = read(sheets, nineMonths, april).open
+  t.like(question, {asks: {key: 'table.ask.otherHeading'}, lasting: undefined})
+  t.deepEqual(read(sheets, nineMonths, {...april, [question!.id]: 'value'}).values, ['10'])
+  const ofProgram = read(sheets, nineMonths, {...april, ...unattended})
+  t.like(ofProgram, {values: ['10'], remarks: [{problem: {key: 'table.remark.otherTarget'}}]})
+})
+
+test('a remembered column is asked about again where only a number tells it from its neighbour', (t) => {
+  const answers = {'column:results:ทำได้1': 'value'}
+  t.is(read(withColumns('ทำได้ 1', 'ทำได้ 2'), nineMonths, answers).open.length, 2)
+  t.deepEqual(read(withColumns('ทำได้ 1', 'เป้า'), nineMonths, answers).values, ['10'])
+})
