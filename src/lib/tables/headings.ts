@@ -34,6 +34,8 @@ export const answeredRank = -1
 /** From this rank on, a heading has words beside those that are known. */
 export const asideRank = 200
 export const fallbackRank = 1000
+/** From this rank on, a heading is known only without the period that it names. It yields to all others. */
+export const ofPeriodRank = 5000
 /** Ranks below this belong to declared headings, the others to everyday ones. */
 export const everydayRank = 10
 /** From this rank on, somebody has to confirm a meaning. */
@@ -77,7 +79,7 @@ export function headingReader({name, columns, target, entries = false}: TableFor
     // `ผล 9 เดือน` is a `ผล`; whether it is the target's is decided when the table is found
     return literalMeanings(texts.map((text) => periodsIn(text).rest).filter(Boolean))
       .filter(({column}) => column.needed)
-      .map(({column, rank}) => ({column, rank: rank + fallbackRank}))
+      .map(({column, rank}) => ({column, rank: rank + ofPeriodRank}))
   }
 
   function literalMeanings(texts: readonly string[]): Meaning[] {
@@ -97,7 +99,8 @@ export function headingReader({name, columns, target, entries = false}: TableFor
     entries,
 
     /** Whether a text names a period and nothing else, as the lower row of a heading may. */
-    isPeriod: (text: string): boolean => target !== undefined && wordKey(text) !== '' && wordKey(periodsIn(text).rest) === '',
+    isPeriod: (text: string): boolean =>
+      target !== undefined && wordKey(text) !== '' && wordKey(periodsIn(text).rest) === '',
 
     knows(text: string): boolean {
       if (!known.has(text))

@@ -11,6 +11,7 @@ import {
   fallbackRank,
   type Heading,
   ofAnother,
+  ofPeriodRank,
   unread,
   vagueRank,
 } from './headings.ts'
@@ -146,7 +147,8 @@ function byHeadings(free: readonly Matched[]): Matched[] {
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
   if (lowest === answeredRank || (lowest < everydayRank && kind !== 'money')) return lowest
-  if (lowest >= fallbackRank) return vagueRank
+  if (lowest >= ofPeriodRank) return vagueRank
+  if (lowest >= fallbackRank) return ofPeriodRank
   return lowest < asideRank && kind !== 'money' ? asideRank : fallbackRank
 }
 

@@ -159,7 +159,9 @@ function reportUnread(
   form: TableForm,
   asking: Asking,
 ): void {
-  for (const part of all.filter((each) => !parts.includes(each) && each.rows.length > 0 && !ofOtherTargets.includes(each))) {
+  for (const part of all.filter(
+    (each) => !parts.includes(each) && each.rows.length > 0 && !ofOtherTargets.includes(each),
+  )) {
     const {sheet, missing, doubled, head} = part
     const columns = [...missing, ...doubled.flatMap(({doubts}) => doubts)].map(({heading}) => heading).join(', ')
     const values = {name: sheet.name, row: head[0]?.row ?? 1, columns}

@@ -47,13 +47,17 @@ const ofYear = `(?: ?/ ?(${anyYear}))?`
 const patterns = {
   dateInFigures: new RegExp(`(?<![\\d/])(\\d{1,2})/(\\d{1,2})/(${anyYear})`, 'g'),
   // The year of a law, a letter or an order says nothing about the table.
-  citation: /(?:ระเบียบ|พระราช|พ\.ร\.[บฎ]|กฎ(?!า)|หลักเกณฑ์)(?:(?!ปี)\D){0,150}พ\.ศ\. ?\d{4}|(?<!(?:ครั้ง|รอบ|ไตรมาส))ที่ ?\d+\/\d{4}/g,
+  citation:
+    /(?:ระเบียบ|พระราช|พ\.ร\.[บฎ]|กฎ(?!า)|หลักเกณฑ์)(?:(?!ปี)\D){0,150}พ\.ศ\. ?\d{4}|(?<!(?:ครั้ง|รอบ|ไตรมาส))ที่ ?\d+\/\d{4}/g,
   range: new RegExp(`(?:ตั้งแต่|ระหว่าง)? ?${date} ?(?:-|(?:จน)?ถึง|to) ?${date}`, 'g'),
   date: new RegExp(`(ตั้งแต่ ?|ลง)?(?:ณ |สิ้น)?${date}`, 'g'),
   length: /(?:ใน)?(?:รอบ|งวด)? ?(?<![\d.])(3|6|9|12)[ -]?(?:เดือน|months?)(?: ?(แรก|หลัง))?/g,
   quarter: new RegExp(`(?:ไตรมาส(?:ที่)?|(?<![a-z])q) ?([1-4])(?!\\d)${ofYear}`, 'g'),
   half: new RegExp(`(?:ครึ่งปี|รอบ)(แรก|หลัง)|(?:รอบ(?:การประเมิน)?|ครั้ง)(?:ที่)? ?([1-4])(?!\\d)${ofYear}`, 'g'),
-  year: new RegExp(`(?:(?:ประจำ)?ปี(?:งบ(?:ประมาณ)?)?|fy) ?${era}(${anyYear})|${era}(?<![\\d/.,])(25[5-9]\\d)(?![\\d/])`, 'g'),
+  year: new RegExp(
+    `(?:(?:ประจำ)?ปี(?:งบ(?:ประมาณ)?)?|fy) ?${era}(${anyYear})|${era}(?<![\\d/.,])(25[5-9]\\d)(?![\\d/])`,
+    'g',
+  ),
 }
 
 /** A longer line is prose, and the patterns would be slow on it. */

@@ -55,7 +55,8 @@ export function compareWithTarget(texts: readonly string[], {fiscalYear, period,
   const stated = periodsIn(text)
   const checks: {matches: boolean[]; other: Record<string, string>}[] = []
   if (period)
-    for (const matches of periodMatches(stated, period)) checks.push({matches, other: {respect: 'period', from: period.from, to: period.to}})
+    for (const matches of periodMatches(stated, period))
+      checks.push({matches, other: {respect: 'period', from: period.from, to: period.to}})
   const year = fiscalYear ?? (period && fiscalYearOf(period.to))
   if (year !== undefined) {
     const ofRanges = stated.ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0)))
@@ -118,7 +119,10 @@ export function withTargetColumns(table: Found, {target, columns}: TableForm, as
     if (verdict === 'silent') return isInSeries(heading) ? forThisFile(heading, heading.plainMeanings) : heading
     // what was answered about `ผลจริง 6 เดือน` in April holds for `ผลจริง 9 เดือน` in July
     const siblings = ofOthers.filter((other) => stemOf(other) === stemOf(heading))
-    return forThisFile(heading, [heading, ...siblings].map(savedMeanings).find(({length}) => length > 0) ?? heading.plainMeanings)
+    return forThisFile(
+      heading,
+      [heading, ...siblings].map(savedMeanings).find(({length}) => length > 0) ?? heading.plainMeanings,
+    )
   })
   const isGiven = ({column}: Heading['meanings'][number]) =>
     fitting.some((each) => each && answers[each.id] !== unread && each.meanings[0]?.column === column)

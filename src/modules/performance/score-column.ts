@@ -1,12 +1,13 @@
 import type {Message} from '#lib'
 import type {Column} from '#lib/tables'
+import {exportedAs} from '#services/imports'
 
 /** Only the total is read, since offices write the two parts now out of 100 and now out of their weight. */
 export const scoreColumn: Column = {
   field: 'score',
   heading: 'คะแนนรวม',
   also: ['รวมคะแนน', 'คะแนนประเมิน', 'คะแนนการประเมิน'],
-  fallback: ['คะแนน', 'รวม'],
+  fallback: ['คะแนน', ...exportedAs('calibration.column.score')],
   kind: 'number',
   unit: 'คะแนน',
   places: 2,

@@ -3,12 +3,12 @@ import test, {type ExecutionContext} from 'ava'
 import {cleanTable} from '../../support/formats/table-forms.ts'
 import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {cases, resultsOffice} from '../../support/performance/period-results.ts'
-import {previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
+import {previewAfter, previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
 
 const spending = indicators[0]?.name
 
 async function importing(t: ExecutionContext) {
-  const {clerk, measured, signedOnPaper} = await resultsOffice(t)
+  const {clerk, measured, signedOnPaper, send} = await resultsOffice(t)
   const path = await measured()
   await signedOnPaper(path)
   const preview = async (lines: string[], period = 6) =>
@@ -22,7 +22,7 @@ async function importing(t: ExecutionContext) {
     const {headings, rows} = await cleanTable(await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes())
     return [headings, ...rows].map((cells) => cells.join())
   }
-  return {clerk, path, preview, applied, template}
+  return {clerk, send, path, preview, applied, template}
 }
 
 test('one workbook with a column for each period gives each period its own results', async (t) => {
@@ -32,12 +32,27 @@ test('one workbook with a column for each period gives each period its own resul
   t.like(await applied(lines, 9), [{value: '88 (ร้อยละ)'}])
 })
 
+test('the latest results in the workbook of the dashboard are read', async (t) => {
+  const {clerk, send, path, applied} = await importing(t)
+  await applied(['ตัวชี้วัด,ผล', `${spending},72`, `${cases.name},14`, `${indicators[2]?.name},ได้`])
+  await send(clerk, `${path}/reports/6`)
+  for (const lang of ['th', 'en']) {
+    const address = `${clerk.client.url}/agreements/dashboard/export.xlsx?year=2570&lang=${lang}`
+    const bytes = await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes()
+    const uploaded = await clerk.client.upload(`${path}/imports/6`, {}, {field: 'file', name: 'ก.xlsx', bytes})
+    t.like(await previewAfter(clerk.client, uploaded), {rows: {known: [2, 3, 4]}}, lang)
+  }
+})
+
 test('the choice of a column for six months is not used for nine', async (t) => {
   const {clerk, path} = await importing(t)
   const lines = ['ตัวชี้วัด,ทำได้ 6 เดือน,ทำได้ 9 เดือน', `${spending},72,88`]
   const april = await previewOf(clerk.client, `${path}/imports/6`, lines)
   const [six, nine] = april.questions
-  t.regex((await april.confirm({[six.field.name]: 'value', [nine.field.name]: 'unread'})).location ?? '', /imports\/6\//)
+  t.regex(
+    (await april.confirm({[six.field.name]: 'value', [nine.field.name]: 'unread'})).location ?? '',
+    /imports\/6\//,
+  )
   const july = await previewOf(clerk.client, `${path}/imports/9`, lines)
   t.is(july.questions.length, 2)
   t.regex(july.html, /กำลังนำเข้าข้อมูลของช่วง 1 .*2569 ถึง 30 .*2570 แต่หัวคอลัมน์ระบุว่า “ทำได้ 6 เดือน”/)

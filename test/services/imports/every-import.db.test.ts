@@ -1,8 +1,11 @@
-// Each registered import is sent on its form with a column that it does not know.
+// Each registered import is sent on its form with a column that it does not know, with a title that names something
+// else, and with the headings that Mukda itself writes.
 
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
+import {readTable} from '#lib/tables'
 import {leaveTotalsPath} from '#modules/personnel'
+import {sentOf} from '#services/imports'
 import {runJobs} from '#services/jobs'
 import {type Client, testDeps} from '../../support/app.ts'
 import {ledgerInFieldwork} from '../../support/audit/analysis.ts'
@@ -16,11 +19,13 @@ import {cleanTable} from '../../support/formats/table-forms.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {findingHeadings, oldFindings, planItems} from '../../support/moving-in/audit.ts'
+import {callerFor} from '../../support/people.ts'
 import {agreementOffice} from '../../support/performance/agreements.ts'
 import {hrDesk} from '../../support/personnel/hr-desk.ts'
 import {leaveOffice} from '../../support/personnel/leave.ts'
 import {idOf} from '../../support/personnel/personnel-file.ts'
 import {salaryOffice} from '../../support/salary/salary.ts'
+import {importFacts} from '../../support/services/import-facts.ts'
 import {previewAfter, previewOf, sendingOffice, sendOnForm} from '../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
@@ -207,6 +212,7 @@ test('a further recommendation for a known finding is taken, once', async (t) =>
 quick(once)('every registered import has a sample here', async (t) => {
   const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))
   t.deepEqual(Object.keys(samples).sort(), kinds.sort())
+  t.deepEqual(Object.keys(importFacts).sort(), kinds)
 })
 
 for (const [kind, sampleIn] of Object.entries(samples))
@@ -234,3 +240,80 @@ for (const [kind, sampleIn] of Object.entries(samples))
     t.notRegex((await first.confirm()).location ?? '/tables', /^\/tables/)
     if (!replaces) t.like(await preview(), {taken: 0, problems: null, rows: {known: {0: 2}}})
   })
+
+for (const [kind, {titles}] of Object.entries(importFacts)) {
+  if (typeof titles === 'string') continue
+  once(`the import ${kind} asks about a title that names another year, period or agency`, async (t) => {
+    const {deps, client, path, lines, fields} = await samples[kind]!(t)
+    async function preview(title: string) {
+      const sent = await sendOnForm(client, path, [title, ...lines], fields)
+      await runJobs(deps)
+      return previewAfter(client, sent)
+    }
+    t.deepEqual((await preview(titles.own)).questions, [])
+    for (const title of titles.others) {
+      const asked = await preview(title)
+      t.like(asked, {taken: null, confirms: false, questions: {length: 1}}, title)
+      t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่กำลังนำเข้าข้อมูลของ`))
+      const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
+      await runJobs(deps)
+      const read = await previewAfter(client, answered)
+      t.like(read, {problems: null, questions: {length: 0}})
+      t.true(read.html.includes(`อ่าน “${title}” แล้ว`))
+    }
+  })
+}
+
+once('a program is not asked about a title, and gets a remark', async (t) => {
+  const {client, path, lines} = await samples['leave-totals']!(t)
+  const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
+  t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))
+  const body = new FormData()
+  body.append('file', new Blob([bytes]), 'ก.csv')
+  const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
+  const answer = await fetch(client.url + path, {method: 'POST', body, headers})
+  t.regex(await answer.text(), /"remarks":\["อ่าน “วันลา เมษายน - กันยายน 2570” แล้ว/)
+})
+
+for (const [kind, {exports}] of Object.entries(importFacts)) {
+  if (typeof exports === 'string') continue
+  once(`the import ${kind} reads the headings of Mukda's own files in both languages`, async (t) => {
+    const {deps, client, path, lines, fields} = await samples[kind]!(t)
+    await sendOnForm(client, path, lines, fields)
+    const {id} = await deps.db.selectFrom('sentTable').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+    const sent = (await sentOf(deps, id))!
+    const open = deps.modules.map(({imports}) => imports?.[kind]).find(Boolean)!
+    const intake = await open(deps, await callerFor(deps, sent.accountId!, 'ผู้ส่ง', null), sent.about)
+    if (!('form' in intake)) return t.fail('the import has no form')
+    for (const [address, expected] of Object.entries(exports))
+      for (const lang of ['th', 'en']) {
+        const url = `${client.url}${address.replace(':form', path)}`
+        const file = await fetch(`${url}${url.includes('?') ? '&' : '?'}lang=${lang}`, {
+          headers: {cookie: client.cookie ?? ''},
+        })
+        t.is(file.status, 200, address)
+        const {headings} = await cleanTable(await file.bytes())
+        const sheet = {name: '', from1904: false, rows: [{row: 1, cells: headings}]}
+        const columns = readTable([sheet], intake.form, {today: deps.clock.today()}).reading.questions.filter(
+          ({samples}) => samples,
+        )
+        const read = columns.flatMap(({answer}) => (answer === null || answer === 'unread' ? [] : answer))
+        if (expected === 'all') t.is(read.length, headings.length, `${address} ${lang}`)
+        else t.deepEqual(read, expected.split(' '), `${address} ${lang}`)
+      }
+  })
+}
+
+once('an exported list of posts is read again in both languages, and its posts are known', async (t) => {
+  const {deps, client, path, lines} = await samples.positions!(t)
+  const {location} = await sendOnForm(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
+  await client.post((await client.getJson(location ?? '')).json().apply.action)
+  await runJobs(deps)
+  for (const lang of ['th', 'en']) {
+    const file = await fetch(`${client.url}/personnel/positions/export.xlsx?lang=${lang}`, {
+      headers: {cookie: client.cookie ?? ''},
+    })
+    const sent = await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()})
+    t.like(await previewAfter(client, sent), {questions: {length: 0}, rows: {known: [2]}}, lang)
+  }
+})

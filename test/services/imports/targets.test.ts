@@ -18,7 +18,7 @@ function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {
     target,
     columns: [
       {field: 'name', heading: 'ตัวชี้วัด', kind: 'text', needed: true, key: true},
-      {field: 'value', heading: 'ผล', kind: 'number', needed: true},
+      {field: 'value', heading: 'ผล', fallback: ['รวม'], kind: 'number', needed: true},
     ],
   }
   const {rows, reading} = readTable(sheets, form, {answers, today: '2027-07-05'})
@@ -29,7 +29,8 @@ const plain = [
   ['ตัวชี้วัด', 'ผล'],
   ['การเบิกจ่าย', 80],
 ]
-const isAsked = (title: string, target: Target = nineMonths) => read([sheetOf([[title], ...plain])], target).open.length > 0
+const isAsked = (title: string, target: Target = nineMonths) =>
+  read([sheetOf([[title], ...plain])], target).open.length > 0
 const withColumns = (...headings: string[]) => [
   sheetOf([
     ['ตัวชี้วัด', ...headings],
@@ -66,14 +67,20 @@ function spellings(months: Months): string[] {
 }
 
 const inThaiDigits = (text: string) => text.replace(/\d/g, (digit) => '๐๑๒๓๔๕๖๗๘๙'[Number(digit)] ?? '')
-const spelling = fc
-  .tuple(fc.nat(10), fc.boolean())
-  .map(([way, isThai]) => (months: Months) => (isThai ? inThaiDigits : String)(spellings(months)[way] ?? ''))
+const spelling = fc.tuple(fc.nat(10), fc.boolean()).map(
+  ([way, isThai]) =>
+    (months: Months) =>
+      (isThai ? inThaiDigits : String)(spellings(months)[way] ?? ''),
+)
 const targetOf = (months: Months) => ({period: {from: '2026-10-01', to: ends[months][0]}})
 
 test('a title raises a question exactly when its period is another, however the period is written', (t) => {
   for (const [written, sentFor, spell] of fc.sample(fc.tuple(lengths, lengths, spelling), seeded))
-    t.is(isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)), written !== sentFor, `${spell(written)} for ${sentFor}`)
+    t.is(
+      isAsked(`รายงานผล ${spell(written)}`, targetOf(sentFor)),
+      written !== sentFor,
+      `${spell(written)} for ${sentFor}`,
+    )
 })
 
 test('of columns for several periods in any order, the one for the target is read', (t) => {
@@ -102,7 +109,10 @@ test('the day on which a table was made and the years of laws and orders raise n
     'ตามหลักเกณฑ์ที่ ก.พ. กำหนด',
     'เปรียบเทียบปี 2569 กับปี 2570',
   ]
-  t.deepEqual(harmless.filter((title) => isAsked(title)), [])
+  t.deepEqual(
+    harmless.filter((title) => isAsked(title)),
+    [],
+  )
   t.true(isAsked('ปีงบประมาณ 69'))
   t.true(isAsked('ต.ค. 2568 - มิ.ย. 2569', {fiscalYear: 2570}))
 })
@@ -120,6 +130,10 @@ test('periods in the lower row of a heading choose the column', (t) => {
     ['การเบิกจ่าย', 10, 20, 30],
   ]
   t.like(read([sheetOf(rows)]), {values: ['20'], open: {length: 0}})
+})
+
+test('a heading that is known as it stands wins over one that names a period', (t) => {
+  t.deepEqual(read(withColumns('ผล 9 เดือน', 'รวม')).values, ['20'])
 })
 
 test('rounds are compared by their number in the year', (t) => {

@@ -2,7 +2,7 @@
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {type Column, type Table, vocabularyOf} from '#lib/tables'
 import {noteLateEntry} from '#services/from-paper'
-import {countNoted, differingFields, type Intake, wholeTable} from '#services/imports'
+import {countNoted, differingFields, exportedAs, type Intake, wholeTable} from '#services/imports'
 import {addDays, type Day, searchText} from '#thai'
 import {field, rowSchema} from '#web'
 import {problemAt, zodProblems} from '#web/fields'
@@ -31,6 +31,23 @@ const ownColumns: Column[] = [
   {field: 'words', heading: 'ผลการติดตาม', kind: 'lines'},
 ]
 
+/** The names of the columns in the export of findings, by field. */
+const exportedColumns: Record<string, string> = {
+  title: 'title',
+  sourceLetter: 'letter',
+  severity: 'severity',
+  issuedOn: 'issuedOn',
+  respondedOn: 'respondedOn',
+  dueOn: 'dueOn',
+  followedOn: 'lastFollowedUpOn',
+  toReturn: 'toReturn',
+}
+
+function withExportedHeading(column: Column): Column {
+  const name = exportedColumns[column.field]
+  return name ? {...column, fallback: exportedAs(`followUp.column.${name}`)} : column
+}
+
 export const exampleFinding = async (db: Reader, today: Day) => ({
   title: 'ใบสำคัญจ่ายไม่ครบถ้วน (ตัวอย่าง)',
   sourceLetter: '0017.5/20',
@@ -58,7 +75,7 @@ export async function findingsIntake(deps: Deps, {ability}: Caller) {
   const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
   const kind = vocabularyOf('audit.severities', severities)
   const severity = {field: 'severity', heading: 'ระดับความสำคัญ', kind, needed: true}
-  const columns = [...(await agencyColumn(db)), ...ownColumns, severity]
+  const columns = [...(await agencyColumn(db)), ...ownColumns, severity].map(withExportedHeading)
   return {
     office: {area: 'audit', unitId: unit.id},
     from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},

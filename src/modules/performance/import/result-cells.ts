@@ -9,7 +9,10 @@ export const withoutNumbering = (name: string): string => name.replace(numbering
 /** Removes the indicator's own unit from `14 วัน` or `ระดับ 3`. Any other unit stays, so that the value is refused. */
 export function withoutMeasure(value: string, measure: string): string {
   const [, before = '', figure, after = ''] = /^([^\d-]*)(-?\d+(?:,\d{3})*(?:\.\d+)?)(\D*)$/.exec(value) ?? []
-  const unitOf = (text: string) => bare(text).toLowerCase().replace(/^จำนวน|[()]/g, '')
+  const unitOf = (text: string) =>
+    bare(text)
+      .toLowerCase()
+      .replace(/^จำนวน|[()]/g, '')
   const unit = unitOf(before + after)
   return figure !== undefined && unit !== '' && unit === unitOf(measure) ? figure.replaceAll(',', '') : value
 }

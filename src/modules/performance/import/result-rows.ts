@@ -61,7 +61,10 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
     if (indicator && row.problems.length === 0 && isEmpty && !note)
       return {...payload, problems: [], outcome: 'empty', input: null}
     const isAnswer = indicator?.direction === 'yes-no'
-    const typed = {value: isAnswer ? answerOf(value) : withoutMeasure(value, indicator?.measure ?? ''), note: note ?? before?.note}
+    const typed = {
+      value: isAnswer ? answerOf(value) : withoutMeasure(value, indicator?.measure ?? ''),
+      note: note ?? before?.note,
+    }
     const parsed = parseRow(resultFields(indicator), typed)
     const isStale = parts !== null && parsed.data?.value === before?.value
     const figures = {...parts, value: isStale ? null : (parsed.data?.value ?? null)}
@@ -71,7 +74,9 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
       ...(indicator && seen.has(indicator.id) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
       ...parsed.problems,
       ...inParts,
-      ...(known && parsed.data && row.problems.length + inParts.length === 0 ? resultProblems(known, {...parsed.data, ...figures, notDue}) : []),
+      ...(known && parsed.data && row.problems.length + inParts.length === 0
+        ? resultProblems(known, {...parsed.data, ...figures, notDue})
+        : []),
     ]
     const all = atColumns(row, [...resultColumns, ...fractionColumns], wrong)
     if (!indicator || !parsed.data || all.length > 0)
@@ -79,9 +84,18 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
     seen.add(indicator.id)
     const {note: why} = parsed.data
     const reached = valueFrom(indicator, figures)
-    const hasNewParts = parts !== null && (parts.numerator !== before?.numerator || parts.denominator !== before?.denominator)
-    const input = {indicatorId: indicator.id, value: reached, note: why, notDue, version: before?.version ?? 0, ...(hasNewParts && {...parts, rollUp: null})}
-    const isSame = !hasNewParts && before?.value === reached && before.note === why && notDue === (before.score === null)
+    const hasNewParts =
+      parts !== null && (parts.numerator !== before?.numerator || parts.denominator !== before?.denominator)
+    const input = {
+      indicatorId: indicator.id,
+      value: reached,
+      note: why,
+      notDue,
+      version: before?.version ?? 0,
+      ...(hasNewParts && {...parts, rollUp: null}),
+    }
+    const isSame =
+      !hasNewParts && before?.value === reached && before.note === why && notDue === (before.score === null)
     const outcome = !before ? 'new' : isSame ? 'same' : 'changed'
     const doubts = doubtsAbout(indicator, grid.period, input, grid.results)
     const emptied = emptiedBy(row, resultColumns, {...before, ...(parts && {value: null})})

@@ -1,8 +1,8 @@
 // Reads a table of posts and applies it to the register.
 import {type Caller, can, canSome, type Deps, isDuplicate, type Tx, transact} from '#core'
 import {conflict, forbidden} from '#lib'
-import {type Column, isNothing, type TableForm, vocabularyOf} from '#lib/tables'
-import {type Intake, noteRow, type Taken} from '#services/imports'
+import {type Column, isNothing, type TableForm, type Vocabulary, vocabularyOf} from '#lib/tables'
+import {exportedAs, type Intake, noteRow, type Taken} from '#services/imports'
 import {isUnderWay, type JobRunner, jobProgress, planJob} from '#services/jobs'
 import {addYears, type Day} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
@@ -63,17 +63,26 @@ const splitTitle: Split = (text, beside) => {
 const administered = (value: string, word: string, ...ends: string[]) => ({
   value,
   label: `ส่วน${word}`,
-  also: ['', 'ส่วน', 'ราชการส่วน', 'ราชการบริหารส่วน'].flatMap((start) => ['', ...ends].map((end) => start + word + end)),
+  also: ['', 'ส่วน', 'ราชการส่วน', 'ราชการบริหารส่วน']
+    .flatMap((start) => ['', ...ends].map((end) => start + word + end))
+    .concat(exportedAs(`position.administration.${value}`)),
 })
-const administrationLabels = vocabularyOf('administration', [
+const administrations = vocabularyOf('administration', [
   administered('provincial', 'ภูมิภาค'),
   administered('central', 'กลาง', 'ที่ตั้งอยู่ในจังหวัด', 'ในภูมิภาค'),
 ])
+/** The export writes a word where the administration is not recorded. */
+const administrationLabels: Vocabulary = {
+  ...administrations,
+  read: (text, within) =>
+    exportedAs('position.administration.unknown').includes(text) ? '' : administrations.read(text, within),
+}
 
 const column = (field: ImportField, kind: Column['kind'], more: Partial<Column<PostField>>): Column<PostField> => ({
   field,
   heading: columns.headings[field],
   needed: columns.required.includes(field),
+  fallback: field === 'since' ? [] : exportedAs(`position.field.${field}`),
   kind,
   ...more,
 })

@@ -13,6 +13,7 @@ export const personColumns: readonly Column[] = [
     field: 'name',
     heading: 'ชื่อ-สกุล',
     also: ['ชื่อ', 'ชื่อ-นามสกุล', 'รายชื่อ', /^(?:ชื่อ)?ผู้รับการประเมิน$/],
+    fallback: ['name'],
     kind: 'text',
     key: true,
   },

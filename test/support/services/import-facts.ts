@@ -1,0 +1,73 @@
+// What every import is sent for, and which of Mukda's own files it reads. A text in place of either says why there is none.
+
+type Facts = {
+  /** A title that suits the import's sample, and titles that do not. */
+  titles: {own: string; others: string[]} | string
+  /** By address, the fields that a file's headings give, or `all` if every heading is read. `:form` is the upload form. */
+  exports: Record<string, string> | string
+}
+
+const year = (own: number) => ({own: `ประจำปีงบประมาณ พ.ศ. ${own}`, others: [`ประจำปีงบประมาณ พ.ศ. ${own - 1}`]})
+const agency = {own: 'สำนักงานคลังจังหวัดมุกดาหาร', others: ['สำนักงานสาธารณสุขจังหวัดมุกดาหาร']}
+const firstHalf = {own: 'รอบที่ 1 (1 ต.ค. 2569 - 31 มี.ค. 2570)', others: ['เมษายน - กันยายน 2570', 'ครั้งที่ 1/2569']}
+const ofRows = 'Each row gives its own agency or date.'
+const example = {':form/example.xlsx': 'all'}
+
+export const importFacts: Record<string, Facts> = {
+  officials: {titles: ofRows, exports: 'Its export and its example take their headings from its columns.'},
+  comparison: {
+    titles: ofRows,
+    exports: {
+      '/personnel/officials/export.xlsx':
+        'nationalId title firstName surname birthDate enteredOn personnelType positionNumber positionTitle positionType positionLevel unit group salary positionSince education status',
+    },
+  },
+  positions: {
+    titles: ofRows,
+    exports: {
+      ...example,
+      '/personnel/positions/export.xlsx':
+        'kind number title positionType levelLow levelHigh unitId ministry department administration registerKeeper payer',
+    },
+  },
+  units: {titles: ofRows, exports: {':form/example.csv': 'all'}},
+  annex: {titles: ofRows, exports: example},
+  decorations: {titles: ofRows, exports: example},
+  'leave-totals': {titles: {...firstHalf, others: [...firstHalf.others, ...agency.others]}, exports: example},
+  'plan-items': {titles: year(2570), exports: example},
+  universe: {
+    titles: year(2571),
+    exports: {
+      ...example,
+      '/audit/universe/export.xlsx':
+        'agencyId kind name budgetSource budget disbursed contract lastAuditedOn openFindings detail followed',
+    },
+  },
+  'earlier-findings': {
+    titles: ofRows,
+    exports: {
+      ...example,
+      '/audit/findings/export.xlsx':
+        'agencyId title sourceLetter severity issuedOn respondedOn dueOn followedOn toReturn',
+    },
+  },
+  ledger: {titles: agency, exports: 'Ledgers come from the agencies.'},
+  population: {titles: agency, exports: 'The sender names its one column.'},
+  ticks: {titles: 'A code in each row names its sample.', exports: 'Its sample is made of the exported sheet.'},
+  'committee-members': {titles: 'A committee has no period, and members of many agencies.', exports: example},
+  'committee-resolutions': {titles: ofRows, exports: example},
+  outside: {
+    titles: ofRows,
+    exports: {
+      '/damrongtham/outside/export.xlsx': 'ours reference receivedOn channel nature topic title subdistrict district',
+    },
+  },
+  'open-matters': {titles: ofRows, exports: example},
+  agreement: {
+    titles: {own: `${agency.own} ${year(2570).own}`, others: [...year(2570).others, ...agency.others]},
+    exports: {':form/template.xlsx': 'all'},
+  },
+  'appraisal-scores': {titles: firstHalf, exports: {...example, '/appraisal/scores/export.xlsx': 'name score'}},
+  'salary-scores': {titles: firstHalf, exports: {...example, '/appraisal/scores/export.xlsx': 'name score'}},
+  'duty-list': {titles: year(2570), exports: example},
+}
