@@ -50,7 +50,7 @@ function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']
 }
 
 /** Texts that name several years, periods or agencies agree if the target's is among them. */
-export function compareWithTarget(texts: readonly string[], {fiscalYear, period, agency}: Target): Verdict {
+function compareWithTarget(texts: readonly string[], {fiscalYear, period, agency}: Target): Verdict {
   const text = texts.map((each) => each.slice(0, 250)).join(' | ')
   const stated = periodsIn(text)
   const checks: {matches: boolean[]; other: Record<string, string>}[] = []

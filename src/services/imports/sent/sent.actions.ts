@@ -47,7 +47,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
   const intake = await intakeOf(deps, ctx.state.caller, {kind, about})
   const {name, ...file} = await fileSent(ctx)
   const isPerson = canBeAsked(ctx) && !wantsJson(ctx)
-  const ownAnswers = isPerson ? {} : unattended
+  const ownAnswers: Answers = isPerson ? {} : unattended
   const answers = {...(await answersOf(deps.db, intake.office)), ...ownAnswers}
   const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers)) : null
   const asks = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
