@@ -44,6 +44,7 @@ const archived = (kind: string) => `select subject_id from issued_paper where ki
 const records: Record<string, Records> = {
   '/': ['hr-head'],
   '/agreements/:id': ['hr-head', ids('agreement')],
+  '/agreements/:id/notice': ['hr-head', ids(`agreement where level = 'agency' and state = 'signed'`)],
   '/agreements/:id/reports/:period': ['hr-head', 'select agreement_id, period from agreement_report order by id'],
   '/appraisal/rounds/:id': ['hr-head', ids('appraisal_round')],
   '/appraisals/:id': ['hr-head', 'select id from appraisal where acknowledged_on is not null order by id desc'],

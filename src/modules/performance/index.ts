@@ -8,7 +8,7 @@ import {abilities} from './abilities.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
-import {agreementMatter, agreementSubject, agreementsPath} from './agreement/agreement.ts'
+import {agreementMatter, agreementSubject, agreementsPath, changeAct} from './agreement/agreement.ts'
 import {offeredAgreements} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {appraisalEntries} from './appraisal/appraisal.calendar.ts'
@@ -23,6 +23,7 @@ import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {scoresSheet} from './calibration/scores/index.ts'
 import {spreadSheet} from './calibration/spread/index.ts'
 import {waitingSheet} from './calibration/waiting/index.ts'
+import {closingAct, closingMatter, closings} from './closing/closing.ts'
 import {briefingNews} from './dashboard/briefing.ts'
 import {overview} from './dashboard/dashboard.page.ts'
 import {agreementIntake} from './import/agreement-import.actions.ts'
@@ -72,17 +73,20 @@ export const performance: Module = {
   recordWarnings,
   approvalKinds: {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
+    [closingMatter]: async () => (await import('./closing/closing.paper.ts')).closingApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
   paperActs: {
     'agreement-signed': async () => (await import('./agreement/from-paper.actions.ts')).agreementSigned,
+    [changeAct]: async () => (await import('./agreement/change-from-paper.actions.ts')).changeSignedOnPaper,
+    [closingAct]: async () => (await import('./closing/closing.actions.ts')).closingSigned,
     'agreement-made': async () => ({label: 'agreement.fromPaper.madeAct', subject: 'Agreement'}),
     'appraisal-reviewed': async () => ({label: 'appraisal.reviewedAct', subject: 'Appraisal'}),
     'agreement-reported': async () => (await import('./report/report.actions.ts')).agreementReported,
     'appraisal-announced': async () => (await import('./round/round.actions.ts')).roundAnnounced,
     'appraisal-scores': async () => (await import('./paper-scores/paper-scores.actions.ts')).scoresRecorded,
   },
-  records: {...agreementRecords, ...appraisalRecords},
+  records: {...agreementRecords, ...closings.record, ...appraisalRecords},
   imports: {
     agreement: agreementIntake,
     'appraisal-scores': scoresIntake,

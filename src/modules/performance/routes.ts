@@ -13,6 +13,7 @@ import {spreadRoutes} from './calibration/spread/index.ts'
 import {signedFormsRoutes, waitingRoutes} from './calibration/waiting/index.ts'
 import {coverageRoutes} from './cascade/coverage.routes.ts'
 import {handOnRoutes} from './cascade/hand-on.routes.ts'
+import {closingRoutes} from './closing/closing.routes.ts'
 import {dashboardRoutes} from './dashboard/dashboard.routes.ts'
 import {yearsRoutes} from './dashboard/years.routes.ts'
 import {agreementImportRoutes} from './import/agreement-import.routes.ts'
@@ -29,6 +30,7 @@ export const routes: DefinePages = (router, deps) => {
   // these come before the agreements, whose `:id` would take their addresses
   dashboardRoutes(router, deps)
   coverageRoutes(router, deps)
+  closingRoutes(router, deps)
   renewalRoutes(router, deps)
   handOnRoutes(router, deps)
   yearsRoutes(router, deps)

@@ -9,6 +9,8 @@ declare module '#core' {
     agreementReport: AgreementReportTable
     agreementChange: AgreementChangeTable
     agreementImport: AgreementImportTable
+    /** The weight with which an indicator of a higher agreement was cascaded. The asked targets are that indicator's. */
+    askedIndicator: {agreementId: string; parentId: string; weight: number}
   }
 }
 
@@ -77,7 +79,8 @@ export type RollUp = 'sum' | 'mean' | 'weighted'
 /**
  * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
  * lowest of the scale. `rollUp`: how the value was taken from the reports of lower agreements; null if it was typed.
- * A result that is not due yet has neither value nor score.
+ * A result that is not due yet has neither value nor score. `value` and `score` are as the agency reported them. If HR
+ * has assessed another value, `assessedValue` and `assessedScore` count in their place.
  */
 export type IndicatorResultTable = Recorded & {
   id: string
@@ -90,6 +93,9 @@ export type IndicatorResultTable = Recorded & {
   rollUp: RollUp | null
   score: number | null
   note: string | null
+  assessedValue: number | null
+  assessedScore: number | null
+  assessmentReason: string | null
   version: number
 }
 

@@ -52,6 +52,13 @@ const again =
   }
 
 const offices: Record<string, Office> = {
+  async 'agreement-closing'(t) {
+    const {deps, agreement, send, post, account, governor} = await hrPapers(t)
+    await account('governor', governor)
+    await send(`${await agreement({fiscalYear: '2569'})}/from-paper`, {doneOn: '15/10/2568'})
+    await post(`${await post('/agreements/closings/new?year=2569', {})}/proposal`, {route: 'governor'})
+    return deps
+  },
   async 'annual-audit-plan'(t) {
     const {deps, chief, plan} = await unitWithPast(t)
     await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})

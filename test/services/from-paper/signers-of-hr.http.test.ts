@@ -95,6 +95,27 @@ const rows: Record<string, Row> = {
       return (signer) => send(`${path}/from-paper`, {doneOn, signer})
     },
   },
+  'a change of an agreement': {
+    ...agreement,
+    act: 'agreement-change-signed',
+    async open({agreement, send, page}) {
+      const path = await agreement()
+      await send(`${path}/from-paper`, {doneOn})
+      await send(`${path}/change`, {reason}, [])
+      await send((await page(path)).indicators[0].href, {target1: '65'}, [])
+      return (signer) => send(`${path}/change/from-paper`, {doneOn: '20/12/2569', signer})
+    },
+  },
+  'a closing sheet': {
+    act: 'agreement-closing-approved',
+    field: 'signer',
+    able: 'governor',
+    async open({agreement, send, post}) {
+      await send(`${await agreement({fiscalYear: '2569'})}/from-paper`, {doneOn: '15/10/2568'})
+      const path = await post('/agreements/closings/new?year=2569', {})
+      return (signer) => send(`${path}/from-paper`, {doneOn, signer})
+    },
+  },
   'a corrected agreement': {
     ...agreement,
     async open({agreement, send, client}) {

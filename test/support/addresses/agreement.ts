@@ -6,6 +6,7 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
   const gives: May = officials
   // nobody has an agreement from which to copy
   const none: May = []
+  const hr: May = ['hr-head', 'hr-officer']
   return {
     'GET /agreements': reads,
     'POST /agreements': gives,
@@ -17,7 +18,15 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'GET /agreements/dashboard/export.xlsx': none,
     'GET /agreements/coverage': reads,
     'GET /agreements/coverage/export.xlsx': none,
+    'GET /agreements/closings/new': hr,
+    'POST /agreements/closings/new': hr,
+    'GET /agreements/closings/:id': hr,
+    'GET /agreements/closings/:id/proposal': hr,
+    'POST /agreements/closings/:id/proposal': hr,
+    'GET /agreements/closings/:id/from-paper': hr,
+    'POST /agreements/closings/:id/from-paper': hr,
     'GET /agreements/:id': reads,
+    'GET /agreements/:id/notice/print': reads,
     'GET /agreements/:id/years': reads,
     'GET /agreements/:id/print': reads,
     'GET /agreements/:id/imports/:what': gives,
@@ -48,6 +57,8 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'POST /agreements/:id/signature': gives,
     'GET /agreements/:id/change': gives,
     'POST /agreements/:id/change': gives,
+    'GET /agreements/:id/change/from-paper': gives,
+    'POST /agreements/:id/change/from-paper': gives,
     'POST /agreements/:id/change/withdrawal': gives,
     'GET /agreements/:id/cancellation': gives,
     'POST /agreements/:id/cancellation': gives,
@@ -82,5 +93,7 @@ export const agreementAddresses = (officials: Who[]): Record<string, May> => {
     'POST /indicators/:id/owner': gives,
     'GET /indicators/:id/results/:period': gives,
     'POST /indicators/:id/results/:period': gives,
+    'GET /indicators/:id/results/:period/assessment': hr,
+    'POST /indicators/:id/results/:period/assessment': hr,
   }
 }

@@ -14,7 +14,14 @@ export const performanceCorrections: Record<string, CorrectedBy> = {
     '/agreements/:id/indicators/:indicator/measurement',
     '/agreements/:id/indicators/:indicator/removal',
   ],
-  indicator_result: ['/indicators/:id/results/:period', '/agreements/:id/reports/:period/results'],
+  indicator_result: [
+    '/indicators/:id/results/:period',
+    '/agreements/:id/reports/:period/results',
+    '/indicators/:id/results/:period/assessment',
+  ],
+  asked_indicator: ['/indicators/:id/carriers', '/agreements/:id/indicators/:indicator/removal'],
+  agreement_closing: {derived: 'It only identifies the closing sheet of a year, whose requests hold the text.'},
+  final_score: {derived: 'It is frozen with a request for the closing sheet, and an amendment replaces it.'},
   agreement_report: [
     '/agreements/:id/reports/:period/edit',
     '/agreements/:id/reports/:period/reopening',

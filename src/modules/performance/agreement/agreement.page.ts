@@ -4,8 +4,13 @@ import {decisionPath, stateBadge as paperBadge, type SignedSide} from '#services
 import {type PaperRecordTable, scansOf} from '#services/from-paper'
 import {type History, historyModel} from '#services/history'
 import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import type {Deviation} from '../cascade/negotiation.ts'
+import {noticePath} from '../closing/closing.ts'
+import {sourceText} from '../dashboard/indicator-row.ts'
+import type {ScoredAgreement} from '../dashboard/standing.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {changedSince, frameworkName, frameworkOf} from '../framework/framework.ts'
+import {asAssessed} from '../indicator/assessment.ts'
 import type {Draft} from '../indicator/indicator.actions.ts'
 import {isDropped, lacksOf, weightsTotal} from '../indicator/indicator.ts'
 import {measurementLines, typedText} from '../indicator/measurement.ts'
@@ -45,18 +50,21 @@ function signatureCorrections({row, changes, marks}: Signed, t: Translate) {
   return [
     ...(marks.some(({act}) => act === 'agreement-signed') ? [] : [link(t('agreement.outsideCorrection.title'), path)]),
     ...changes
-      .filter(({state}) => state === 'signed')
+      .filter(({id, state}) => state === 'signed' && !marks.some(({partId}) => partId === id))
       .map(({id, edition}) => link(t('agreement.outsideCorrection.ofEdition', {edition}), `${path}/changes/${id}`)),
   ]
 }
 
 export type AgreementRead = {
   row: NamedAgreement
+  /** Undefined for a cancelled agreement. */
+  scored: ScoredAgreement | undefined
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
   reports: readonly AgreementReportTable[]
   outdated: readonly Outdated[]
   changes: readonly AgreementChangeTable[]
+  deviations: readonly Deviation[]
   draft: Draft | null
   /** The names of the officials who answer for indicators, by id. */
   owners: ReadonlyMap<string, string>
@@ -88,9 +96,11 @@ export function agreementPage(read: AgreementRead, reader: PageReader) {
     menu: menuOf(read, drafts, reader),
     returned: returnedNotice(read, t),
     outdated: read.outdated.map((each) => outdatedNotice(each, t)),
+    standing: standingNotice(read, t),
     news: frameworkNews(read, drafts, reader),
     lacks: draft && writes ? lacksShown(draft, read, reader) : null,
     change: changeShown(read, writes, reader),
+    deviations: read.deviations,
     indicators: rowsShown(read, writes, reader),
     total: formatWeight(weightsTotal(draft?.indicators ?? read.indicators)),
     whole: weightsTotal(draft?.indicators ?? read.indicators) === wholeWeight,
@@ -131,6 +141,7 @@ const isHalfSigned = (read: AgreementRead): boolean => (openChange(read) ?? read
 
 function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) {
   const {row, draft} = read
+  const isChangeUnsigned = Boolean(draft?.change) && can(ability, 'propose', 'Agreement', row)
   const isUnsigned = row.state === 'draft' && can(ability, 'propose', 'Agreement', row)
   const path = agreementPath(row.id)
   const item = (label: string, action: string, icon: string) => ({label: t(label), href: `${path}/${action}`, icon})
@@ -140,6 +151,7 @@ function menuOf(read: AgreementRead, drafts: boolean, {t, ability}: PageReader) 
     ...(drafts && draft && draft.indicators.length > 1 ? [form('weights', 'scale')] : []),
     ...(drafts && draft ? [form(draft.change ? 'changeTerms' : 'terms', 'pencil', 'terms')] : []),
     ...(isUnsigned ? [form('fromPaper', 'upload', 'from-paper')] : []),
+    ...(isChangeUnsigned ? [form('changeFromPaper', 'upload', 'change/from-paper')] : []),
     ...(drafts && row.state === 'signed' && !openChange(read) ? [form('change', 'pencil')] : []),
     ...(can(ability, 'propose', 'Agreement', row) ? signatureCorrections(read, t) : []),
     item('print.print', 'print', 'printer'),
@@ -162,6 +174,17 @@ function frameworkNews(read: AgreementRead, drafts: boolean, {today, t}: PageRea
     title: t('agreement.news.title', {day: news.from}),
     text: t('agreement.news.text', {scale: t(`agreement.scale.${news.scale}`), periods}),
     items: drafts && row.state === 'signed' ? [begin] : [],
+  }
+}
+
+/** The agreement's score, and the link to its notice once the closing sheet is signed. */
+function standingNotice({row, scored}: AgreementRead, t: T) {
+  if (!scored || (scored.score === null && !scored.final)) return null
+  return {
+    tone: 'info',
+    title: t('agreement.assessment.revised', {score: scoreShown(scored.score) ?? '–'}),
+    text: sourceText(scored, t),
+    items: scored.final ? [{text: t('agreementClosing.notice'), href: noticePath(row.id)}] : [],
   }
 }
 
@@ -217,7 +240,7 @@ function rowsShown(
   writes: boolean,
   {t}: PageReader,
 ) {
-  const latest = new Map(results.map((each) => [each.indicatorId, each]))
+  const latest = new Map(results.map((each) => [each.indicatorId, asAssessed(each)]))
   const shown = writes && draft ? draft.indicators : indicators
   return shown
     .filter((each) => !isDropped(each))

@@ -11,6 +11,8 @@ import {
 } from '#services/approvals'
 import {shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
+import {readDeviations} from '../cascade/negotiation.store.ts'
+import {describeDeviation} from '../cascade/negotiation.ts'
 import {formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {indicatorsOf} from '../indicator/indicator.store.ts'
@@ -39,6 +41,10 @@ export const agreementApproval: ApprovalKind = {
     const {record, stage} = await requireAgreementAuthor(deps, db, caller, id)
     const isChanging = (await openChange(db, id))?.state === 'draft'
     return {record, href: `${agreementPath(id)}/proposal`, stage: isChanging ? 'draft' : stage}
+  },
+  async warnings({db}, id, lang) {
+    const t = translator(lang)
+    return (await readDeviations(db, id, t)).map((deviation) => describeDeviation(deviation, t))
   },
   stake: agreementStake,
   // an official's signature under the earlier text does not count for this one

@@ -8,13 +8,17 @@ import {timelineFor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, earlierWork, formGroup, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {readDeviations} from '../cascade/negotiation.store.ts'
+import {findClosingLink} from '../closing/closing.store.ts'
+import {scoredAgreements} from '../dashboard/standing.ts'
+import {readAgreements} from '../dashboard/year.store.ts'
 import {frameworkName, frameworks, type Level, levels} from '../framework/framework.ts'
 import {baselinesOf} from '../indicator/baseline.store.ts'
 import {draftOf} from '../indicator/indicator.actions.ts'
 import {indicatorsOf, ownersOf} from '../indicator/indicator.store.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import {approvalRequestsOf} from '../papers-open.store.ts'
-import {latestScores, outdatedReports, reportsOf} from '../report/report.store.ts'
+import {reportsOf} from '../report/report.store.ts'
 import {sentResults} from '../report/report.ts'
 import {waitingReports} from '../report/waiting.ts'
 import {draftAgreement} from './agreement.actions.ts'
@@ -99,18 +103,19 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
     ? await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
     : []
   const rows = found.slice(0, pageSize)
-  const scores = await latestScores(deps.db, idsOf(rows))
+  const scored =
+    rows.length > 0 ? scoredAgreements(await readAgreements(deps.db, ability, {ids: idsOf(rows)}), reader.today) : []
   const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
   const total = !place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter)
-  const outdated = rows.length > 0 ? await outdatedReports(deps.db, rows) : []
-  const data = {rows, scores, outdated, years, filter, after: place, more: found.length > pageSize, total}
+  const data = {rows, scored, years, filter, after: place, more: found.length > pageSize, total}
   const isWhole = !place && !filter.text && !filter.state && !filter.framework
   const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
   const open =
     isWhole && isPresent && agreed.length > 0
       ? await stillOpen(deps, filter.fiscalYear, reader)
       : {waiting: null, earlier: null}
-  return {...agreementsPage(data, reader), ...open}
+  const closing = agreed.includes(filter.fiscalYear) ? await findClosingLink(deps.db, ability, filter.fiscalYear) : null
+  return {...agreementsPage(data, reader), ...open, closing}
 }
 
 const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({
@@ -146,14 +151,17 @@ async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const draft = await draftOf(db, row)
   const reports = await reportsOf(db, row.id)
   const results = await resultsOf(db, row.id)
+  const read = await readAgreements(db, reader.ability, {ids: [row.id]})
   const data = {
     row,
+    scored: scoredAgreements(read, reader.today)[0],
     indicators,
     draft,
     results: can(reader.ability, 'report', 'Agreement', row) ? results : sentResults(results, reports),
     reports,
-    outdated: await outdatedReports(db, [row]),
+    outdated: read.outdated,
     changes: await changesOf(db, row.id),
+    deviations: await readDeviations(db, row.id, reader.t),
     owners: await ownersOf(db, [...indicators, ...(draft?.indicators ?? [])]),
     baselines: await baselinesOf(db, row, [...indicators, ...(draft?.change ? draft.indicators : [])], reader),
     partyProblems: row.state === 'draft' ? await partyFinder(deps, db).problems(row) : [],

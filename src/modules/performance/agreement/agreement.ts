@@ -6,6 +6,7 @@ import type {AgreementState, AgreementTable} from '../tables.ts'
 
 export const agreementSubject = 'Agreement'
 export const agreementMatter = 'performance-agreement'
+export const changeAct = 'agreement-change-signed'
 export const agreementsPath = '/agreements'
 export const renewalPath = `${agreementsPath}/renewal`
 export const agreementPath = (id: string): string => `${agreementsPath}/${id}`

@@ -1,11 +1,13 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
 import {formModel, type PageReader, type PersonalReader, pageHead, pagerOf, withQuery} from '#web'
+import {scoreNotes} from '../dashboard/indicator-row.ts'
 import {agreementTabs} from '../dashboard/reading.ts'
+import type {ScoredAgreement} from '../dashboard/standing.ts'
 import {formatScore} from '../decimal.ts'
 import {frameworkName, frameworks} from '../framework/framework.ts'
-import {type Outdated, outdatedText} from '../report/outdated.ts'
-import {notDueShown, progressIn, weightNotDue} from '../report/report.ts'
+import {outdatedText} from '../report/outdated.ts'
+import {notDueShown} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, NamedAgreement} from './agreement.store.ts'
 import {agreementPath, agreementsPath, renewalPath, stateBadge} from './agreement.ts'
@@ -24,8 +26,7 @@ const pathOf = ({fiscalYear, framework, state, text}: AgreementFilter, after = '
 
 type AgreementsPageData = {
   rows: readonly NamedAgreement[]
-  scores: ReadonlyMap<string, {score: number; period: number; progress: string | null}>
-  outdated: readonly Outdated[]
+  scored: readonly ScoredAgreement[]
   years: readonly number[]
   filter: AgreementFilter
   after: string | null
@@ -35,7 +36,7 @@ type AgreementsPageData = {
 
 /** `/agreements` */
 export function agreementsPage(
-  {rows, scores, outdated, years, filter, after, more, total}: AgreementsPageData,
+  {rows, scored, years, filter, after, more, total}: AgreementsPageData,
   reader: PersonalReader,
 ) {
   const {ability, lang, t} = reader
@@ -43,8 +44,13 @@ export function agreementsPage(
   const next = more ? pathOf(filter, rows.at(-1)?.id) : null
   const add = canSome(ability, 'draft', 'Agreement') ? `${agreementsPath}/new?year=${fiscalYear}` : null
   const isNarrowed = framework !== null || state !== null || text !== ''
-  const warnings = new Map(outdated.map((each) => [`${each.agreementId} ${each.period}`, outdatedText(each, t)]))
-  const notDue = new Map([...scores].map(([id, report]) => [id, weightNotDue(progressIn(report, [], []))]))
+  const scoreCell = (found: ScoredAgreement | undefined) => ({
+    score: scoreShown(found?.score),
+    period: periodShown(found?.period ?? undefined, t),
+    notDue: notDueShown(found?.notDue ?? 0, t),
+    outdated: found?.outdated ? outdatedText(found.outdated, t) : null,
+    scoreNotes: found ? scoreNotes(found, t) : [],
+  })
   const hiddenFields = (names: Record<string, string>) =>
     Object.entries({year: String(fiscalYear), ...names}).flatMap(([name, value]) => (value ? [{name, value}] : []))
   return {
@@ -83,10 +89,7 @@ export function agreementsPage(
       under: row.officialId === null ? null : row.unitName,
       framework: frameworkName(row.framework, lang),
       signedOn: row.signedOn,
-      score: scoreShown(scores.get(row.id)?.score),
-      period: periodShown(scores.get(row.id)?.period, t),
-      notDue: notDueShown(notDue.get(row.id) ?? 0, t),
-      outdated: warnings.get(`${row.id} ${scores.get(row.id)?.period}`) ?? null,
+      ...scoreCell(scored.find(({agreement}) => agreement.id === row.id)),
       badge: stateBadge(row.state, t),
     })),
     next,

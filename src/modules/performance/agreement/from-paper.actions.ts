@@ -57,14 +57,16 @@ export async function recordSignedAgreement(tx: Tx, deps: Deps, id: string, inpu
   await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
+export const mayKeepEntry: NonNullable<PaperAct['mayKeep']> = async (db, ability, {subjectId}) => {
+  const row = await agreementById(db, subjectId)
+  return row !== undefined && can(ability, 'propose', 'Agreement', row)
+}
+
 export const agreementSigned: PaperAct = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
   power: receiverPower,
-  async mayKeep(db, ability, {subjectId}) {
-    const row = await agreementById(db, subjectId)
-    return row !== undefined && can(ability, 'propose', 'Agreement', row)
-  },
+  mayKeep: mayKeepEntry,
   async correct(tx, entry, facts, deps) {
     const row = await agreements.locked(tx, entry.subjectId, null)
     const {doneOn} = facts

@@ -13,7 +13,7 @@ import {begunPeriods} from '../report/report.store.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
 import {changes} from './change.store.ts'
-import {editionAfter, editionOf} from './change.ts'
+import {type Edition, editionAfter, editionBefore, editionOf} from './change.ts'
 
 /**
  * The indicators take the agreed terms; dropped ones lose their weight and keep their results. Results are scored
@@ -25,17 +25,40 @@ export async function changeSigned(
   change: AgreementChangeTable,
   signed: {makerSignedOn: Day | null; signedOn: Day; decisionId: string | null},
 ): Promise<void> {
+  const oldEdition = JSON.stringify(editionOf(row, await indicatorsOf(tx.db, row.id)))
+  const terms = await applyEdition(tx, row, editionAfter(change))
+  const payload = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
+  await agreements.change(tx, row, {...terms, edition: change.edition}, 'change-signed', payload)
+}
+
+/** Restores the edition before the latest change, which becomes a draft again. */
+export async function undoChange(tx: Tx, row: AgreementTable, change: AgreementChangeTable, reason: string) {
+  const current = await indicatorsOf(tx.db, row.id)
+  // The responsible people are not among the signed terms, and may have changed since.
+  const withPresentOwners = (edition: Edition): Edition => ({
+    ...edition,
+    indicators: edition.indicators.map((each) => ({
+      ...each,
+      ownerOfficialId: current.find(({id}) => id === each.id)?.ownerOfficialId ?? null,
+    })),
+  })
+  const terms = await applyEdition(tx, row, withPresentOwners(editionBefore(change)))
+  const newEdition = JSON.stringify(withPresentOwners(editionAfter(change)))
+  const unsigned = {makerSignedOn: null, signedOn: null, decisionId: null, oldEdition: null}
+  const payload = await changes.update(tx, change, {...unsigned, state: 'draft', newEdition})
+  await agreements.change(tx, row, {...terms, edition: change.edition - 1}, 'change-undone', {...payload, reason})
+}
+
+/** Writes the indicators of an edition and scores the results again. @returns the agreement's new scale and periods */
+async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indicators}: Edition) {
   const before = await indicatorsOf(tx.db, row.id)
-  const {scale, periods, indicators} = editionAfter(change)
   await assertResultsFit(tx.db, row.id, indicators)
   await overwriteIndicators(tx, before, indicators)
   const allPeriods = [...new Set([...periods, ...(await begunPeriods(tx.db, row.id))])].sort((a, b) => a - b)
-  const agreed = {...row, scale, periods: JSON.stringify(allPeriods), edition: change.edition}
+  const agreed = {...row, scale, periods: JSON.stringify(allPeriods)}
   await scoreAnew(tx, agreed, indicators)
   await settleReports(tx, agreed)
-  const oldEdition = JSON.stringify(editionOf(row, before))
-  const payload = await changes.update(tx, change, {...signed, state: 'signed', oldEdition})
-  await agreements.change(tx, row, {scale, periods: agreed.periods, edition: change.edition}, 'change-signed', payload)
+  return {scale, periods: agreed.periods}
 }
 
 async function overwriteIndicators(tx: Tx, before: readonly IndicatorTable[], agreed: readonly IndicatorTable[]) {
@@ -58,7 +81,11 @@ export async function scoreAnew(tx: Tx, {id, scale}: AgreementTable, indicators:
     const indicator = known.get(result.indicatorId)
     if (!indicator || result.score === null) continue
     const {direction} = indicator
-    const score = scoreOf({scale, direction, targets: targetsIn(indicator, result.period), value: result.value})
-    if (score !== result.score) await results.update(tx, result, {score})
+    const scoreFor = (value: number | null) =>
+      scoreOf({scale, direction, targets: targetsIn(indicator, result.period), value})
+    const score = scoreFor(result.value)
+    const assessedScore = result.assessedValue === null ? null : scoreFor(result.assessedValue)
+    if (score !== result.score || assessedScore !== result.assessedScore)
+      await results.update(tx, result, {score, assessedScore})
   }
 }

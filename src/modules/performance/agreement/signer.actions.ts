@@ -61,14 +61,25 @@ export async function makerPower(typing: Typing, {subjectId}: ActedOn): Promise<
   return {...power, allowsTypist: true}
 }
 
-/** His name is typed among the terms, so the refusal says where to correct it. @throws Refusal invalid at `field` */
-export async function noteMaker(tx: Tx, deps: Deps, row: AgreementTable, doneOn: Day, field: string): Promise<void> {
+/**
+ * Checks and lists the maker's signature on paper. A change can name a maker other than the one in the agreement's terms.
+ * @throws Refusal invalid at `field`
+ */
+export async function noteMaker(
+  tx: Tx,
+  deps: Deps,
+  row: AgreementTable,
+  doneOn: Day,
+  field: string,
+  change?: {partId: string; name: string | null},
+): Promise<void> {
   const typing = typingIn(tx, deps)
-  const on = {subjectId: row.id, unitId: row.unitId}
-  const name = (await withMakers(typing, row.id)).makers[0]?.name ?? row.makerName
+  const on = {subjectId: row.id, unitId: row.unitId, ...(change && {partId: change.partId})}
+  const name = change?.name ?? (await withMakers(typing, row.id)).makers[0]?.name ?? row.makerName
   const power = await makerPower(typing, on)
   const {holder, problem} = await identifySigner(typing, power, name, doneOn)
-  if (problem) throw invalidField(field, 'agreement.fromPaper.makerPowerless', {name, day: doneOn})
+  const key = change ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
+  if (problem) throw invalidField(field, key, {name, day: doneOn})
   await noteSignature(tx, deps, 'agreement-made', on, {doneOn, signer: name, paperNumber: null}, {power, holder})
 }
 
@@ -89,10 +100,8 @@ type Signature = {receiverName: string | null; signedOn: Day; reason: string}
 /** @throws Refusal conflict */
 export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
   if (!isOutside(row) || (change ?? row).state !== 'signed') throw conflict('agreement.outsideCorrection.none')
-  if (
-    !change &&
-    (await paperEntriesOf(db, {subject: agreementSubject, id: row.id})).some(({act}) => act === 'agreement-signed')
-  )
+  const marks = await paperEntriesOf(db, {subject: agreementSubject, id: row.id})
+  if (marks.some(({act, partId}) => (change ? partId === change.id : act === 'agreement-signed')))
     throw conflict('agreement.outsideCorrection.onPaper')
 }
 

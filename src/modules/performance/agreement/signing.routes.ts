@@ -7,19 +7,23 @@ import {approvalFields, decisionPath, proposedOnField, requestDocumentName, with
 import {draftCallout} from '#services/documents'
 import {storeFile} from '#services/files'
 import {offerSigners} from '#services/from-paper'
+import type {Day} from '#thai'
 import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
 import {problemAt} from '#web/fields'
+import {readDeviations} from '../cascade/negotiation.store.ts'
+import {describeDeviation} from '../cascade/negotiation.ts'
 import {textsOf} from '../forms.ts'
 import {frameworkOf} from '../framework/framework.ts'
 import {paperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {termsFields} from './agreement.fields.ts'
 import type {NamedAgreement} from './agreement.store.ts'
-import {agreementMatter, agreementPath, agreementSubject, periodsOf} from './agreement.ts'
+import {agreementMatter, agreementPath, agreementSubject, changeAct, periodsOf} from './agreement.ts'
 import {crumbsTo} from './agreement-crumbs.ts'
 import {agreementTo, drafted} from './agreement-of.routes.ts'
 import {beginChange, settleTerms, withdrawChange} from './change.actions.ts'
 import {changesOf, openChange} from './change.store.ts'
+import {recordSignedChange} from './change-from-paper.actions.ts'
 import {mayRewordAgreement} from './clauses.ts'
 import {agreementCorrection, recordSignedAgreement} from './from-paper.actions.ts'
 import {changeSignatureCorrection, requireOutsideSignature, signatureCorrection} from './signer.actions.ts'
@@ -28,6 +32,16 @@ import {proposeAgreement, recordReceiver} from './signing.actions.ts'
 const one = agreementPath(':id')
 const scan = field.file({optional: true, accept: acceptedFiles()})
 const reason = field.textarea(2000)
+const makerSignedOn = field.actDay({
+  label: 'agreement.fromPaper.makerSignedOn',
+  help: 'agreement.fromPaper.makerSignedOnHelp',
+  optional: true,
+})
+
+const validateSigningOrder = (days: {doneOn?: Day | undefined; makerSignedOn?: Day | null | undefined}) =>
+  days.doneOn && days.makerSignedOn && days.makerSignedOn > days.doneOn
+    ? [problemAt('makerSignedOn', 'agreement.fromPaper.makerLater')]
+    : []
 
 export function signingRoutesOf(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
@@ -74,7 +88,12 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     version: (row) => row.version,
     page: async (row, t, ctx) => ({
       ...(row.officialId !== null && textsOf(isAnothers(row, ctx) ? 'agreement.penned' : 'agreement.ownProposal', t)),
-      callout: mayRewordAgreement(ctx.state.caller.ability, row) ? await wordingCallout(deps, row, t) : null,
+      callout: await withDeviations(
+        deps,
+        row,
+        t,
+        mayRewordAgreement(ctx.state.caller.ability, row) ? await wordingCallout(deps, row, t) : null,
+      ),
     }),
     async run(tx, row, {signedOn, proposedOn, note}, {version, ctx}) {
       await storeScans(tx, row, ctx)
@@ -89,25 +108,42 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     requireOpen(row) {
       if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
     },
-    fields: {
-      ...approvalFields,
-      makerSignedOn: field.actDay({
-        label: 'agreement.fromPaper.makerSignedOn',
-        help: 'agreement.fromPaper.makerSignedOnHelp',
-        optional: true,
-      }),
-    },
+    fields: {...approvalFields, makerSignedOn},
     async widgets(row, t, ctx) {
       const {signer} = await offerSigners(deps, 'agreement-signed')(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
     values: (row) => (row.receiverName ? {signer: row.receiverName} : {}),
     version: (row) => row.version,
-    check: ({doneOn, makerSignedOn}) =>
-      doneOn && makerSignedOn && makerSignedOn > doneOn
-        ? [problemAt('makerSignedOn', 'agreement.fromPaper.makerLater')]
-        : [],
+    page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
+    check: validateSigningOrder,
     run: (tx, {id}, input, {version}) => recordSignedAgreement(tx, deps, id, {...input, version}),
+    flash: 'agreement.said.signed',
+  })
+  form('changeFromPaper', {
+    path: `${one}/change/from-paper`,
+    load: proposable,
+    async requireOpen({id}) {
+      if ((await openChange(deps.db, id))?.state !== 'draft') throw conflict('agreement.problem.notADraft')
+    },
+    fields: {
+      ...approvalFields,
+      makerName: field.text(255, {
+        label: 'agreement.changeFromPaper.makerName',
+        help: 'agreement.changeFromPaper.makerNameHelp',
+      }),
+      makerSignedOn,
+    },
+    adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
+    async widgets(row, t, ctx) {
+      const {signer} = await offerSigners(deps, changeAct)(row, t, ctx)
+      return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
+    },
+    values: ({makerName}) => ({makerName}),
+    version: (row) => row.version,
+    page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
+    check: validateSigningOrder,
+    run: (tx, {id}, input, {version}) => recordSignedChange(tx, deps, id, {...input, version}),
     flash: 'agreement.said.signed',
   })
   form('outside', {
@@ -169,6 +205,23 @@ async function wordingCallout({db}: Deps, {id, state}: NamedAgreement, t: Transl
   const name = requestDocumentName(agreementMatter)
   if (state === 'draft') return draftCallout(t, name, id, `${agreementPath(id)}/print`)
   return (await openChange(db, id))?.state === 'draft' ? draftCallout(t, name, id) : null
+}
+
+/** Puts the differences from the cascaded indicators above the links of a form's callout. */
+async function withDeviations(
+  {db}: Deps,
+  {id}: NamedAgreement,
+  t: Translate,
+  links: ReturnType<typeof draftCallout> | null,
+) {
+  const lines = (await readDeviations(db, id, t)).map((each) => ({text: describeDeviation(each, t), href: null}))
+  if (lines.length === 0) return links
+  return {
+    tone: 'attention',
+    title: t('cascade.negotiation.title'),
+    text: null,
+    items: [...lines, ...(links?.items ?? [])],
+  }
 }
 
 /** Whether somebody else sends an official's agreement, who must then have signed it on paper. */

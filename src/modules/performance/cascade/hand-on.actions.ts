@@ -12,6 +12,7 @@ import {weightsTotal} from '../indicator/indicator.ts'
 import {periodTargetsOf, storedPeriodTargets} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {saveAsked} from './negotiation.store.ts'
 
 export const carriersPath = (indicatorId: string): string => `${indicatorPath(indicatorId)}/carriers`
 
@@ -45,6 +46,7 @@ export async function handOn(tx: Tx, indicatorId: string, {agreements, weight}: 
       ? {...same, parentId: parent.id, weight, version: same.version + 1}
       : copyOf(tx, parent, above, agreement, {weight, number: rows.length + 1})
     await saveDraft(tx, draft, same ? rows.map((each) => (each === same ? carrying : each)) : [...rows, carrying])
+    await saveAsked(tx.db, agreement.id, parent.id, weight)
     recordHandedOn(tx, agreement, carrying)
   }
 }

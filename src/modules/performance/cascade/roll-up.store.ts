@@ -1,6 +1,20 @@
 import type {Reader} from '#core'
 import {unitNameOn, yearEndOf} from '#modules/personnel'
+import {oneUnit, timesOver} from '../decimal.ts'
+import {fractionOf} from '../indicator/measurement.ts'
+import type {IndicatorTable} from '../tables.ts'
 import {type Carrier, nearest} from './roll-up.ts'
+
+/** An assessed value replaces the reported one. The denominator stays, so the numerator follows from that value. */
+function assessedFigures(
+  value: number,
+  denominator: number | null,
+  indicator: Pick<IndicatorTable, 'direction' | 'fraction'>,
+) {
+  const fraction = fractionOf(indicator)
+  if (!fraction || denominator === null) return {value, numerator: null, denominator: null}
+  return {value, numerator: timesOver(value, denominator, fraction.multiplier * oneUnit), denominator}
+}
 
 /** Who carries each indicator, and what they sent for a period. All count, so that every reader gets one figure. */
 export async function carriersOf(db: Reader, agreementIds: string[], period: number): Promise<Map<string, Carrier[]>> {
@@ -27,13 +41,15 @@ export async function carriersOf(db: Reader, agreementIds: string[], period: num
       unitNameOn('unit', yearEndOf('agreement.fiscalYear')).as('unitName'),
     ])
     .select(['result.id as resultId', 'result.score', 'result.value', 'result.numerator', 'result.denominator'])
+    .select(['result.assessedValue', 'indicator.fraction'])
     .where('parent.agreementId', 'in', agreementIds)
     .where('indicator.weight', '>', 0)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .orderBy('agreement.id')
     .execute()
-  const carriers = rows.map(({makerName, unitName, resultId, score, ...row}) => ({
+  const carriers = rows.map(({makerName, unitName, resultId, score, assessedValue, fraction, ...row}) => ({
     ...row,
+    ...(assessedValue !== null && assessedFigures(assessedValue, row.denominator, {...row, fraction})),
     name: row.officialId === null ? unitName : makerName,
     isSent: resultId !== null,
     notDue: resultId !== null && score === null,

@@ -95,7 +95,9 @@ function cellsOf(
   const period = last?.period ?? wholeYear
   const highest = isNumber ? targetsIn(indicator, period).at(-1) : undefined
   const change = outdated?.changes.get(indicator.id)
-  const state = last ? t(`agreement.report.${verificationOf(last)}`) : null
+  const reported =
+    last?.assessment && t('dashboard.assessedValue', {value: valueText(last.assessment.reportedValue, indicator, t)})
+  const state = last ? [t(`agreement.report.${verificationOf(last)}`), reported].filter(Boolean).join(' · ') : null
   return [
     nameOf(agreement),
     t(`cascade.level.${agreement.level}`),

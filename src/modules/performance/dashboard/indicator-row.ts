@@ -58,18 +58,33 @@ export function valueText(value: number | null, {direction}: Pick<YearIndicator,
   return formatValue(value)
 }
 
+/** Says that a score is final, and why it differs from the reported score or from the present records. */
+export function scoreNotes({final, calculatedScore, sentScore, measured}: ScoredAgreement, t: Translate): string[] {
+  const isAssessed = measured.some(({results}) => results.at(-1)?.assessment)
+  const now = calculatedScore === null ? '–' : formatScore(calculatedScore)
+  return [
+    ...(final ? [t('dashboard.final', {day: final.closedOn ?? ''})] : []),
+    ...(final && now !== (final.score === null ? '–' : formatScore(final.score))
+      ? [t('dashboard.changedSinceClosing', {score: now})]
+      : []),
+    ...(sentScore !== null && sentScore !== calculatedScore
+      ? [t(isAssessed ? 'dashboard.assessed' : 'dashboard.rescored', {score: formatScore(sentScore)})]
+      : []),
+  ]
+}
+
 /** What whoever reads a score has to know about it. */
-export const cautionsOf = ({outdated, notDue, score, sentScore}: ScoredAgreement, t: Translate): string[] => [
-  ...(outdated ? [outdatedText(outdated, t)] : []),
-  ...(sentScore !== null && sentScore !== score ? [t('dashboard.rescored', {score: formatScore(sentScore)})] : []),
-  ...(notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(notDue)})] : []),
+export const cautionsOf = (scored: ScoredAgreement, t: Translate): string[] => [
+  ...(scored.outdated ? [outdatedText(scored.outdated, t)] : []),
+  ...scoreNotes(scored, t),
+  ...(scored.notDue > 0 ? [t('agreement.report.notDue', {weight: formatWeight(scored.notDue)})] : []),
 ]
 
 /** Which report a score comes from and whether HR's verification holds for it; null if none was sent. */
 export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
   const {period, verification, outdated} = scored
   const key = outdated ? 'dashboard.period' : `dashboard.source.${verification}`
-  return period === null ? null : [t(key, {period}), ...cautionsOf(scored, t)].join(' · ')
+  return [...(period === null ? [] : [t(key, {period})]), ...cautionsOf(scored, t)].join(' · ') || null
 }
 
 /** The target that earns full points in a period. */

@@ -2,6 +2,7 @@
 // improves.
 
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
+import type {FinalScore} from '../closing/closing.store.ts'
 import {timesOver, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
@@ -71,7 +72,11 @@ export type ScoredAgreement = {
   agreement: YearAgreement
   ended: number | null
   measured: Measured[]
+  /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
   score: number | null
+  /** The score of the latest sent results, as HR has assessed them and by the targets that hold now. */
+  calculatedScore: number | null
+  final: FinalScore | null
   /** The latest period whose report was sent, in months. */
   period: number | null
   verification: VerificationState
@@ -121,7 +126,9 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
     const outdated = read.outdated.find((each) => each.agreementId === agreement.id && each.period === period) ?? null
     const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
     const source = {period, verification: verificationOf(latest ?? {}), outdated, sentScore, notDue}
-    return {agreement, ended, measured, score, reported, awaited, ...source}
+    const final = read.finalScores?.find(({agreementId}) => agreementId === agreement.id) ?? null
+    const scores = {score: final ? final.score : score, calculatedScore: score, final}
+    return {agreement, ended, measured, reported, awaited, ...scores, ...source}
   })
 }
 

@@ -1,6 +1,8 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, visible} from '#core'
+import {type Ability, always, type Reader, visible} from '#core'
+import {type FinalScore, readFinalScores} from '../closing/closing.store.ts'
 import type {Level} from '../framework/framework.ts'
+import {asAssessed} from '../indicator/assessment.ts'
 import type {Outdated} from '../report/outdated.ts'
 import {outdatedReports} from '../report/report.store.ts'
 import type {Verification} from '../report/report.ts'
@@ -33,9 +35,9 @@ export type YearIndicator = Pick<
   | 'targets'
   | 'periodTargets'
 >
-/** `sentScore`: that of the whole report, as it was sent. */
+/** `value` and `score` are the ones that count. `sentScore`: that of the whole report, as it was sent. */
 type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
-  Verification & {sentScore: number | null}
+  Verification & {sentScore: number | null; assessment?: {reportedValue: number | null; reason: string} | null}
 export type YearResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
@@ -44,18 +46,24 @@ export type AgreementsRead = {
   indicators: YearIndicator[]
   results: SentResult[]
   outdated: Outdated[]
+  finalScores?: FinalScore[]
 }
 
-/** The agreements of one year, or those of one side within a framework in all years. */
+/** The agreements of one year, those of one side within a framework in all years, or those with these ids. */
 type DashboardYearQuery =
   | {year: number; levels: readonly Level[]}
   | {like: Pick<AgreementTable, 'framework' | 'level' | 'unitId' | 'officialId'>}
+  | {ids: readonly string[]}
 
-function within(db: Reader, ability: Ability, query: DashboardYearQuery) {
+/** Null reads every agreement, for a document whose author was checked already. */
+type Viewer = Ability | null
+
+function within(db: Reader, ability: Viewer, query: DashboardYearQuery) {
   const seen = db
     .selectFrom('agreement')
     .where('agreement.state', '<>', 'cancelled')
-    .where(visible(ability, 'read', 'Agreement', 'agreement'))
+    .where(ability ? visible(ability, 'read', 'Agreement', 'agreement') : always)
+  if ('ids' in query) return seen.where('agreement.id', 'in', ['', ...query.ids])
   if ('year' in query)
     return seen.where('agreement.fiscalYear', '=', query.year).where('agreement.level', 'in', query.levels)
   const {framework, level, unitId, officialId} = query.like
@@ -66,7 +74,7 @@ function within(db: Reader, ability: Ability, query: DashboardYearQuery) {
     .where('agreement.officialId', officialId === null ? 'is' : '=', officialId)
 }
 
-const agreementsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearAgreement[]> =>
+const agreementsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearAgreement[]> =>
   within(db, ability, query)
     .select([
       'agreement.id',
@@ -85,7 +93,7 @@ const agreementsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): 
     .orderBy('agreement.id')
     .execute()
 
-const indicatorsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<YearIndicator[]> =>
+const indicatorsOf = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearIndicator[]> =>
   within(db, ability, query)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     // indicators that a later edition dropped have no weight
@@ -107,8 +115,8 @@ const indicatorsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): 
     .execute()
 
 /** Only what was sent, whoever reads: a draft never moves a score. */
-const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Promise<SentResult[]> =>
-  within(db, ability, query)
+async function resultsOf(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<SentResult[]> {
+  const rows = await within(db, ability, query)
     .innerJoin('indicatorResult', 'indicatorResult.agreementId', 'agreement.id')
     .innerJoin('agreementReport as report', (join) =>
       join.onRef('report.agreementId', '=', 'agreement.id').onRef('report.period', '=', 'indicatorResult.period'),
@@ -116,12 +124,18 @@ const resultsOf = (db: Reader, ability: Ability, query: DashboardYearQuery): Pro
     .where('report.sentOn', 'is not', null)
     .select(['report.verifiedOn', 'report.verifiedByName', 'report.recordedByName', 'report.score as sentScore'])
     .select(['indicatorResult.indicatorId', 'indicatorResult.period', 'indicatorResult.value', 'indicatorResult.score'])
+    .select(['indicatorResult.assessedValue', 'indicatorResult.assessedScore', 'indicatorResult.assessmentReason'])
     .orderBy('indicatorResult.indicatorId')
     .orderBy('indicatorResult.period')
     .execute()
+  return rows.map(({assessmentReason: reason, ...row}) => ({
+    ...asAssessed(row),
+    assessment: reason === null ? null : {reportedValue: row.value, reason},
+  }))
+}
 
 /** Takes the same queries, however many agreements there are. */
-export async function readAgreements(db: Reader, ability: Ability, query: DashboardYearQuery): Promise<AgreementsRead> {
+export async function readAgreements(db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<AgreementsRead> {
   const agreements = await agreementsOf(db, ability, query)
   if (agreements.length === 0) return {agreements, indicators: [], results: [], outdated: []}
   return {
@@ -129,6 +143,7 @@ export async function readAgreements(db: Reader, ability: Ability, query: Dashbo
     indicators: await indicatorsOf(db, ability, query),
     results: await resultsOf(db, ability, query),
     outdated: await outdatedReports(db, agreements),
+    finalScores: await readFinalScores(db, agreements),
   }
 }
 

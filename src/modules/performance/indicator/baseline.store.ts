@@ -4,6 +4,7 @@ import {idsOf} from '#lib'
 import {wordKey} from '#lib/tables'
 import {outdatedReports} from '../report/report.store.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
+import {asAssessed} from './assessment.ts'
 import {wholeYear} from './measurement.ts'
 import {valueShown} from './result.page.ts'
 
@@ -44,7 +45,7 @@ export async function baselinesOf(
     const old = earlier.find((each) => each.id === previousId) ?? earlier.find(isNamesake)
     if (!old) continue
     const result = results.findLast(({indicatorId}) => indicatorId === old.id)
-    const value = result ? valueShown(old, result, t) : t('agreement.baseline.unreported')
+    const value = result ? valueShown(old, asAssessed(result), t) : t('agreement.baseline.unreported')
     const parts = [
       t('agreement.baseline.of', {year: fiscalYear - 1, value}),
       result && result.period < wholeYear && t('agreement.baseline.interim', {months: result.period}),

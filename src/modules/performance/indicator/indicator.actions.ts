@@ -1,4 +1,4 @@
-import {assertUnchanged, type Reader, type Tx} from '#core'
+import {assertUnchanged, can, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem, Refusal} from '#lib'
 import {departedAmong, goneBy, officialsCalled, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
@@ -7,6 +7,7 @@ import {recordedBy} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {changes, openChange} from '../agreement/change.store.ts'
 import {editionAfter, editionOf} from '../agreement/change.ts'
+import {deleteAsked} from '../cascade/negotiation.store.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUp} from '../tables.ts'
@@ -176,6 +177,9 @@ export async function removeIndicator(tx: Tx, agreementId: string, id: string, v
     draft,
     draft.indicators.filter((each) => each !== row),
   )
+  // HR withdraws the request by removing the indicator. A removal by the agreement's own side is part of its offer.
+  if (row.parentId && can(tx.ability, 'verify', 'Agreement', draft.agreement))
+    await deleteAsked(tx.db, agreementId, row.parentId)
   agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicators.fieldsOf(row)})
 }
 
@@ -250,7 +254,9 @@ export async function draftFor(tx: Tx, id: string): Promise<Draft> {
 
 /** A figure must not be read as yes or no, nor the reverse. @throws Refusal conflict */
 export async function assertResultsFit(db: Reader, agreementId: string, rows: readonly IndicatorTable[]) {
-  const entered = (await resultsOf(db, agreementId)).filter(({value}) => value !== null)
+  const entered = (await resultsOf(db, agreementId)).filter(
+    ({value, assessedValue}) => (assessedValue ?? value) !== null,
+  )
   for (const {id, name, direction} of await indicatorsOf(db, agreementId)) {
     const switches = rows.some((row) => row.id === id && (row.direction === 'yes-no') !== (direction === 'yes-no'))
     if (switches && entered.some(({indicatorId}) => indicatorId === id))

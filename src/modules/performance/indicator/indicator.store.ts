@@ -72,6 +72,7 @@ export const isCarried = async (db: Reader, id: string): Promise<boolean> =>
 export async function deleteIndicator(db: Writer, id: string): Promise<void> {
   // those of cancelled agreements may still point to it
   await db.updateTable('indicator').set({parentId: null}).where('parentId', '=', id).execute()
+  await db.deleteFrom('askedIndicator').where('parentId', '=', id).execute()
   await db.deleteFrom('indicator').where('id', '=', id).execute()
 }
 

@@ -55,7 +55,9 @@ export async function recordResult(
     denominator = basis.denominator,
     rollUp = basis.rollUp,
   } = (indicator.rollUp && row.offer) || input
-  const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note}
+  // HR's assessment outlasts a corrected figure, but a result that is not due has nothing to assess.
+  const assessment = input.notDue ? {assessedValue: null, assessedScore: null, assessmentReason: null} : {}
+  const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note, ...assessment}
   // the score is always named, so that the history hides the note from those who may not see drafts
   const after = {
     indicator: indicator.name,

@@ -14,6 +14,7 @@ import type {Outdated} from '../report/outdated.ts'
 import {hasBegun, type Progress, progressIn, reportBadge} from '../report/report.ts'
 import {differenceIn} from '../report/sources.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {asAssessed} from './assessment.ts'
 import {fractionText, periodTargetsText, rollUpText, targetsInText, typedText} from './measurement.ts'
 import {mayReport} from './result.actions.ts'
 import {indicatorPath, indicatorsPath, resultPath} from './result.ts'
@@ -59,6 +60,17 @@ export const valueShown = (
   return t('agreement.valueOf', {value: formatValue(value), measure})
 }
 
+/** HR's assessment as it is shown beside the reported result; null if HR has accepted that result. */
+export function assessmentShown(
+  indicator: IndicatorTable,
+  result: IndicatorResultTable | null | undefined,
+  t: PageReader['t'],
+) {
+  if (!result || result.assessedValue === null) return null
+  const value = valueShown(indicator, asAssessed(result), t)
+  return {value, score: scoreShown(result.assessedScore), reason: result.assessmentReason}
+}
+
 /** What a value was worked out from, such as `206 ÷ 250`, and where it departs from the lower agreements. */
 export function basisText(row: Progress, t: PageReader['t']): string | null {
   if (!row.result) return null
@@ -99,6 +111,7 @@ export function indicatorPage(read: IndicatorRead, reader: PageReader) {
         basis: basisText({indicator, ...asSent, result}, t),
         score: scoreShown(result?.score),
         note: result?.note ?? null,
+        assessed: assessmentShown(indicator, result, t),
         by: result ? {name: result.recordedByName, at: result.recordedAt} : null,
         files: result ? (evidence.get(result.id) ?? []) : [],
         enter: isOpen ? formOf(report.period) : null,

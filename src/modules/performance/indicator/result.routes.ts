@@ -1,7 +1,7 @@
 // The page of an indicator with its results, for those who answer for it and those who may read its agreement.
 
 import {can, type Deps} from '#core'
-import {forbidden, idsOf, invalid, notFound} from '#lib'
+import {conflict, forbidden, idsOf, invalid, notFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
@@ -9,8 +9,10 @@ import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, read
 import {agreementById} from '../agreement/agreement.store.ts'
 import {isBound} from '../report/grid.ts'
 import {outdatedReports, readGrid, reportsOf} from '../report/report.store.ts'
-import {sentResults} from '../report/report.ts'
+import {reportPath, sentResults} from '../report/report.ts'
 import type {IndicatorTable} from '../tables.ts'
+import {assessResult} from './assessment.actions.ts'
+import {assessmentPath} from './assessment.ts'
 import {baselinesOf} from './baseline.store.ts'
 import {doubtsAbout, figureProblems, typedFigures} from './figures.ts'
 import {ownerOf, passIndicator} from './indicator.actions.ts'
@@ -18,7 +20,7 @@ import {fractionFields, indicatorFields, notDueField, resultFields} from './indi
 import {indicatorsOwned, ownersOf, visibleIndicator} from './indicator.store.ts'
 import {fractionOf} from './measurement.ts'
 import {mayReport, recordResult} from './result.actions.ts'
-import {indicatorPage, ownIndicatorsPage, resultPlace} from './result.page.ts'
+import {indicatorPage, ownIndicatorsPage, resultPlace, valueShown} from './result.page.ts'
 import {resultsOfIndicator} from './result.store.ts'
 import {indicatorPath, indicatorsPath, resultPath, resultSubject} from './result.ts'
 
@@ -107,6 +109,46 @@ export function resultRoutes(router: Routes, deps: Deps): void {
       if (problems.length > 0) throw invalid(problems)
       await passIndicator(tx, indicator, id, reason)
     },
+  })
+  assessmentRoute(router, deps)
+}
+
+function assessmentRoute(router: Routes, deps: Deps): void {
+  async function load(ctx: Ctx) {
+    const {indicator, agreement} = await indicatorOf(ctx, deps)
+    if (!can(ctx.state.caller.ability, 'verify', 'Agreement', agreement)) throw forbidden()
+    const results = await resultsOfIndicator(deps.db, indicator.id)
+    const result = results.find(({period}) => String(period) === ctx.params.period)
+    if (!result) throw notFound()
+    return {indicator, agreement, results, result}
+  }
+  formGroup<Awaited<ReturnType<typeof load>>>(router, deps, {
+    messages: 'agreement',
+    keyOf: () => 'agreement.assessment',
+    load,
+    back: ({agreement, result}) => reportPath(agreement.id, result.period),
+  })('assessment', {
+    path: assessmentPath(':id', ':period'),
+    async requireOpen({agreement, result}) {
+      if (sentResults([result], await reportsOf(deps.db, agreement.id)).length === 0)
+        throw conflict('agreement.problem.notReported')
+    },
+    fields: {value: resultFields().value, reason: field.textarea(2000, {label: 'agreement.assessment.reason'})},
+    adapt: ({indicator}) => ({value: resultFields(indicator).value}),
+    widgets: () => ({value: {label: 'agreement.assessment.value', help: 'agreement.assessment.valueHelp'}}),
+    values: ({indicator, result}) => ({
+      value: typedFigures(indicator, {value: result.assessedValue, numerator: null, denominator: null}).value,
+      reason: result.assessmentReason,
+    }),
+    version: ({result}) => result.version,
+    lead: ({indicator, result}, t) => ({
+      name: indicator.name,
+      months: result.period,
+      value: valueShown(indicator, result, t),
+    }),
+    questions: ({indicator, result, results}, {value}) => doubtsAbout(indicator, result.period, {value}, results),
+    run: (tx, {indicator, result}, input, {version}) => assessResult(tx, indicator, result.period, {...input, version}),
+    flash: 'agreement.assessment.said',
   })
 }
 

@@ -9,9 +9,16 @@ export const results = withEvents('indicatorResult', {
   of: 'agreementId',
   event: 'performance.agreement',
   as: {value: 'result'},
-  say: {value: formatValue, numerator: formatValue, denominator: formatValue, score: formatScore},
-  // the indicator is told by name, the note as the event's reason
-  unlogged: ['indicatorId', 'note'],
+  say: {
+    value: formatValue,
+    numerator: formatValue,
+    denominator: formatValue,
+    score: formatScore,
+    assessedValue: formatValue,
+    assessedScore: formatScore,
+  },
+  // the indicator is told by name, the note and HR's reason as the event's reason
+  unlogged: ['indicatorId', 'note', 'assessmentReason'],
 })
 
 /** The results of all indicators of an agreement, period by period. */

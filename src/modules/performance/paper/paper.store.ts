@@ -42,13 +42,14 @@ export async function periodOnPaper(
   return {results, report}
 }
 
-/** Who was named as having signed a report or a change on paper. */
-export async function paperSigner(db: Reader, agreementId: string, partId: string) {
+/** Who was named as having signed a report or a change on paper. Only a change has a `maker` beside its signer. */
+export async function paperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
   const entry = await db
     .selectFrom('paperRecord')
     .select('signer')
     .where('subjectId', '=', agreementId)
     .where('partId', '=', partId)
+    .where('act', side ? '=' : '<>', 'agreement-made')
     .where('withdrawnOn', 'is', null)
     .executeTakeFirst()
   return entry?.signer

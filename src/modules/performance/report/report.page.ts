@@ -9,8 +9,9 @@ import {targetsText} from '../agreement/change.ts'
 import type {Carrier} from '../cascade/roll-up.ts'
 import {formatWeight, wholeWeight} from '../decimal.ts'
 import {importsPath} from '../import/agreement-import.ts'
+import {assessmentPath} from '../indicator/assessment.ts'
 import {targetsIn, usesYearTargets} from '../indicator/measurement.ts'
-import {basisText, valueShown} from '../indicator/result.page.ts'
+import {assessmentShown, basisText, valueShown} from '../indicator/result.page.ts'
 import {indicatorPath, resultPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {gridPath} from './grid.ts'
@@ -22,6 +23,7 @@ import {
   reportBadge,
   reportPath,
   reportState,
+  revisedScore,
   scoreOfPeriod,
   verificationOf,
   weightedText,
@@ -33,13 +35,17 @@ type ReportPageData = {
   agreement: NamedAgreement
   report: AgreementReportTable
   progress: readonly Progress[]
+  /** The indicators and results as they are now, which differ from those of a sent report. */
+  indicators: readonly IndicatorTable[]
+  results: readonly IndicatorResultTable[]
   /** By indicator. */
   carriers: ReadonlyMap<string, Carrier[]>
   formState: FormState
 }
 
 /** `/agreements/:id/reports/:period`: รายงานการประเมินตนเอง */
-export function reportPage({agreement, report, progress, carriers, formState}: ReportPageData, reader: PageReader) {
+export function reportPage(data: ReportPageData, reader: PageReader) {
+  const {agreement, report, progress, indicators, results, carriers, formState} = data
   const {ability, today, t} = reader
   const path = reportPath(agreement.id, report.period)
   const sent = report.sentOn !== null
@@ -55,6 +61,9 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
   const rows = sent ? progress : progress.map((row) => withSources(row, carriers.get(row.indicator.id)))
   const questions = rows.flatMap((row) => differenceIn('question', row)).map(({key, values}) => t(key, values))
   const changeText = (change?: Message) => (change ? t(change.key, change.values) : null)
+  const currentResult = ({id}: IndicatorTable) =>
+    results.find((each) => each.indicatorId === id && each.period === report.period)
+  const assesses = sent && verifies
   return {
     ...pageHead(t('agreement.report.title', {months: report.period}), ...crumbsTo(agreement, t)),
     lead: t('agreement.report.lead', {name: shortTitle(agreement, t), day: report.endsOn}),
@@ -94,6 +103,8 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
             items: formState.problems.map(({message}) => ({text: t(message.key, message.values), href: null})),
           },
     score: scoreShown(report.score ?? score),
+    revisedScore: revisedScore(report, indicators, results),
+    showsAssessment: assesses || rows.some(({indicator}) => currentResult(indicator)?.assessedValue != null),
     partly: complete || score === null ? null : t('agreement.report.partly', {weight: formatWeight(reported)}),
     notDue: notDue > 0 ? t('agreement.report.notDue', {weight: formatWeight(notDue)}) : null,
     items: rows.map(({indicator, result, ...rest}) => ({
@@ -110,6 +121,8 @@ export function reportPage({agreement, report, progress, carriers, formState}: R
       note: result?.note ?? null,
       score: scoreShown(result?.score),
       weighted: weightedText({indicator, result}, progress),
+      assessed: assessmentShown(indicator, currentResult(indicator), t),
+      assess: assesses && result?.score != null ? assessmentPath(indicator.id, report.period) : null,
     })),
     parts: [
       {title: t('agreement.field.achievements'), text: textOf(report.achievements)},
@@ -176,6 +189,7 @@ export function reportRow(
     score: isOnFormerScale
       ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
       : score,
+    revisedScore: revisedScore(report, indicators, results),
     notDue: notDueShown(weightNotDue(progress), t),
     badge: reportBadge(report, today, t, isOutdated),
   }

@@ -143,11 +143,9 @@ async function pageOf(ctx: Ctx, deps: Deps, record: Awaited<ReturnType<typeof re
   const {db} = deps
   const reader = readerOf(ctx, deps)
   const seesDrafts = can(reader.ability, 'report', 'Agreement', agreement)
-  const progress = progressIn(
-    report,
-    await indicatorsOf(db, agreement.id),
-    seesDrafts ? await resultsOf(db, agreement.id) : [],
-  )
+  const indicators = await indicatorsOf(db, agreement.id)
+  const results = seesDrafts || report.sentOn !== null ? await resultsOf(db, agreement.id) : []
+  const progress = progressIn(report, indicators, results)
   const carriers = await carriersOf(db, [agreement.id], report.period)
-  return reportPage({...record, progress, carriers, formState}, reader)
+  return reportPage({...record, progress, indicators, results, carriers, formState}, reader)
 }

@@ -66,26 +66,6 @@ export async function begunPeriods(db: Reader, agreementId: string): Promise<num
   return [...new Set([...results, ...reports].map(({period}) => period))]
 }
 
-/** The latest reported score of each of these agreements, unless its scale has changed since. */
-export async function latestScores(
-  db: Reader,
-  agreementIds: string[],
-): Promise<Map<string, {score: number; period: number; progress: string | null}>> {
-  if (agreementIds.length === 0) return new Map()
-  const rows = await db
-    .selectFrom('agreementReport')
-    .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
-    .select(['agreementId', 'score', 'period', 'progress'])
-    .where('agreementId', 'in', agreementIds)
-    .where('sentOn', 'is not', null)
-    .whereRef('agreementReport.scale', '=', 'agreement.scale')
-    .orderBy('period')
-    .execute()
-  return new Map(
-    rows.flatMap(({agreementId, score, ...rest}) => (score === null ? [] : [[agreementId, {score, ...rest}] as const])),
-  )
-}
-
 const overdue = (db: Reader, rows: SqlCondition, today: Day) =>
   db
     .selectFrom('agreementReport')

@@ -4,6 +4,7 @@ import type {Translate} from '#core'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
+import {asAssessed} from '../indicator/assessment.ts'
 import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {withMeasurement} from '../indicator/measurement.ts'
 import {weightedScore} from '../indicator/score.ts'
@@ -52,6 +53,17 @@ export const progressIn = (
 
 export const scoreOfPeriod = (rows: readonly Progress[]) =>
   weightedScore(rows.map(({indicator, result}) => ({weight: indicator.weight, score: result?.score ?? null})))
+
+/** Returns the score that counts for a sent report, if an assessment or a signed change makes it differ from the reported one. */
+export function revisedScore(
+  report: AgreementReportTable,
+  indicators: readonly IndicatorTable[],
+  results: readonly IndicatorResultTable[],
+): string | null {
+  if (report.sentOn === null) return null
+  const {score} = scoreOfPeriod(progressOf(indicators, results.map(asAssessed), report.period))
+  return score === null || score === report.score ? null : formatScore(score)
+}
 
 export const weightNotDue = (rows: readonly Progress[]): number =>
   weightsTotal(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))

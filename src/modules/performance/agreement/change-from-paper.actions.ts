@@ -1,0 +1,122 @@
+// A change of an agreement that both sides signed on paper before it was typed.
+import {type Deps, type Reader, type Tx, translator} from '#core'
+import {conflict, invalid, orNotFound} from '#lib'
+import {correctEarlierApproval, propose, withdrawEarlierApproval} from '#services/approvals'
+import {archiveIssued} from '#services/documents'
+import {markFromPaper, type Paper, type PaperAct, type PaperRecordTable, withdrawSignatures} from '#services/from-paper'
+import type {Day} from '#thai'
+import {problemAt} from '#web/fields'
+import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {agreementSheet} from '../paper/agreement.paper.ts'
+import {paperSigner} from '../paper/paper.store.ts'
+import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
+import {agreementById, agreements} from './agreement.store.ts'
+import {agreementMatter, agreementSubject, changeAct, isOutside} from './agreement.ts'
+import {changes, changesOf, openChange} from './change.store.ts'
+import {differences, editionAfter, editionOf} from './change.ts'
+import {mayKeepEntry} from './from-paper.actions.ts'
+import {signingRoute} from './parties.ts'
+import {undoChange} from './signed-change.actions.ts'
+import {noteMaker, receiverPower} from './signer.actions.ts'
+import {lacking, recordOutsideSignature} from './signing.actions.ts'
+
+/** `doneOn` and `signer` are those of the receiving side. `makerName` is null for an official's own agreement. */
+type SignedChange = Paper & {
+  signer: string
+  signerPost: string | null
+  makerName: string | null
+  makerSignedOn: Day | null
+  version: number
+}
+
+/** Returns the dates on which the edition before a change and the edition after it were signed. */
+async function neighbouringDays(db: Reader, row: AgreementTable, {edition}: AgreementChangeTable) {
+  const signed = (await changesOf(db, row.id)).filter(({state}) => state === 'signed')
+  const dayOf = (number: number) => signed.find((each) => each.edition === number)?.signedOn
+  return {previous: dayOf(edition - 1) ?? row.signedOn, next: dayOf(edition + 1)}
+}
+
+/** Checks that the editions stay in the order of their dates. `days` are the typed dates by their fields. */
+async function orderProblems(db: Reader, row: AgreementTable, change: AgreementChangeTable, days: [string, Day][]) {
+  const {previous, next} = await neighbouringDays(db, row, change)
+  return days.flatMap(([field, day]) => [
+    ...(previous && day < previous ? [problemAt(field, 'agreement.changeFromPaper.early', {day: previous})] : []),
+    ...(next && day > next ? [problemAt(field, 'agreement.changeFromPaper.late', {day: next})] : []),
+  ])
+}
+
+/** Puts the drafted change into effect with the dates of its signatures. @throws Refusal invalid, conflict */
+export async function recordSignedChange(tx: Tx, deps: Deps, id: string, input: SignedChange): Promise<void> {
+  const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
+  const change = await openChange(tx.db, id)
+  if (change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
+  const after = editionAfter(change)
+  if (differences(editionOf(row, await indicatorsOf(tx.db, id)), after, translator('th')).length === 0)
+    throw conflict('agreement.problem.unchanged')
+  const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
+  const days: [string, Day][] = [['doneOn', input.doneOn]]
+  if (input.makerSignedOn) days.push(['makerSignedOn', input.makerSignedOn])
+  const problems = [...lacking(row, after), ...(await orderProblems(tx.db, row, change, days))]
+  if (problems.length > 0) throw invalid(problems)
+  const field = input.makerName ? 'makerName' : 'makerSignedOn'
+  await noteMaker(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
+  await markFromPaper(tx, deps, changeAct, {subjectId: id, unitId: row.unitId, partId: change.id}, input)
+  const proposed = await changes.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
+  await agreements.change(tx, row, {}, 'change-proposed', proposed)
+  const route = await signingRoute(deps, tx.db, row)
+  const earlier = isOutside(row) ? maker : {...input, firstSide: maker}
+  await propose(tx, deps, {matter: agreementMatter, subjectId: id, route, note: null, earlier})
+  if (!isOutside(row)) return
+  const {version} = await agreements.locked(tx, id, null)
+  await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
+}
+
+async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
+  const row = await agreements.locked(tx, subjectId, null)
+  return {row, change: orNotFound((await changesOf(tx.db, row.id)).find(({id}) => id === partId))}
+}
+
+export const changeSignedOnPaper: PaperAct = {
+  label: 'agreement.changeFromPaper.act',
+  subject: agreementSubject,
+  async power(typing, on) {
+    const power = await receiverPower(typing, on)
+    // The head who signed the change may have succeeded the head who signed the agreement.
+    const name = on.partId && (await paperSigner(typing.db, on.subjectId, on.partId, 'maker'))
+    return {...power, concerned: [...(power.concerned ?? []), ...(name ? [{name}] : [])]}
+  },
+  mayKeep: mayKeepEntry,
+  async correct(tx, entry, facts, deps) {
+    const {row, change} = await lockChange(tx, entry)
+    const {doneOn} = facts
+    // If both sides signed on one day, both dates move.
+    const makerSignedOn = change.makerSignedOn === entry.doneOn ? doneOn : (change.makerSignedOn ?? doneOn)
+    const problems = await orderProblems(tx.db, row, change, [['doneOn', doneOn]])
+    if (makerSignedOn > doneOn) problems.push(problemAt('doneOn', 'agreement.fromPaper.makerLater'))
+    if (problems.length > 0) throw invalid(problems)
+    if (makerSignedOn !== change.makerSignedOn) {
+      const name = (await paperSigner(tx.db, row.id, change.id, 'maker')) ?? null
+      await withdrawSignatures(tx, entry)
+      await noteMaker(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
+    }
+    await changes.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {unitId: row.unitId})
+    const last = isOutside(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
+    await correctEarlierApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
+    if (change.edition === row.edition)
+      await archiveIssued(tx, deps, agreementSheet, row.id, {on: doneOn, isSamePaper: true})
+  },
+  async withdraw(tx, entry, reason, deps) {
+    const {row, change} = await lockChange(tx, entry)
+    if (change.edition !== row.edition || (await openChange(tx.db, row.id)))
+      throw conflict('agreement.changeFromPaper.followed')
+    await withdrawEarlierApproval(tx, {...entry, decisionId: change.decisionId}, reason)
+    await withdrawSignatures(tx, entry)
+    await undoChange(tx, row, change, reason)
+    const {previous} = await neighbouringDays(tx.db, row, change)
+    await archiveIssued(tx, deps, agreementSheet, row.id, {on: previous ?? tx.today, reason})
+  },
+  async follows(db, {subjectId}, t) {
+    const row = await agreementById(db, subjectId)
+    return [{label: t('agreement.field.edition'), value: row ? String(row.edition) : null}]
+  },
+}

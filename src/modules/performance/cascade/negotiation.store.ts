@@ -1,0 +1,49 @@
+import type {Reader, Translate, Writer} from '#core'
+import {agreementById} from '../agreement/agreement.store.ts'
+import {openChange} from '../agreement/change.store.ts'
+import {editionAfter} from '../agreement/change.ts'
+import {indicatorsOf} from '../indicator/indicator.store.ts'
+import {type Deviation, listDeviations, type Offer} from './negotiation.ts'
+
+export const deleteAsked = (db: Writer, agreementId: string, parentId: string) =>
+  db.deleteFrom('askedIndicator').where('agreementId', '=', agreementId).where('parentId', '=', parentId).execute()
+
+export async function saveAsked(db: Writer, agreementId: string, parentId: string, weight: number): Promise<void> {
+  await deleteAsked(db, agreementId, parentId)
+  await db.insertInto('askedIndicator').values({agreementId, parentId, weight}).execute()
+}
+
+/** Reads the terms of the change that is under way, or else those of the agreement itself. */
+async function readOffer(db: Reader, id: string): Promise<Offer | null> {
+  const agreement = await agreementById(db, id)
+  if (!agreement || agreement.state === 'cancelled') return null
+  const change = await openChange(db, id)
+  if (!change) return {agreement, indicators: await indicatorsOf(db, id)}
+  const {scale, periods, indicators} = editionAfter(change)
+  return {agreement: {...agreement, scale, periods: JSON.stringify(periods)}, indicators}
+}
+
+/** Reads where an agreement differs from the indicators that were cascaded to it. */
+export async function readDeviations(db: Reader, id: string, t: Translate): Promise<Deviation[]> {
+  const offer = await readOffer(db, id)
+  if (!offer) return []
+  const weights = await db.selectFrom('askedIndicator').selectAll().where('agreementId', '=', id).execute()
+  const parentIds = [...weights, ...offer.indicators].flatMap(({parentId}) => parentId ?? [])
+  if (parentIds.length === 0) return []
+  const parents = await db
+    .selectFrom('indicator')
+    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+    .selectAll('indicator')
+    .select('agreement.scale')
+    .where('indicator.id', 'in', parentIds)
+    .where('indicator.weight', '>', 0)
+    .where('agreement.state', '<>', 'cancelled')
+    .orderBy('indicator.agreementId')
+    .orderBy('indicator.number')
+    .execute()
+  const asked = parents.map((parent) => ({
+    ...parent,
+    askedWeight: weights.find(({parentId}) => parentId === parent.id)?.weight ?? null,
+  }))
+  return listDeviations(asked, offer, t)
+}

@@ -1,0 +1,68 @@
+// The closing sheet on the approval route, and the printed notice of an agency.
+import {type Reader, translator} from '#core'
+import {type ApprovalKind, shownDocument, stepsOf} from '#services/approvals'
+import {type Day, fiscalYearEnd, formatDay} from '#thai'
+import {agreementPath} from '../agreement/agreement.ts'
+import {proposeClosing} from './closing.actions.ts'
+import {type FinalScore, findClosing, readFrozenNotices, readRequests} from './closing.store.ts'
+import {drawClosing, readClosingWarnings} from './closing.text.ts'
+import {closingPath, closingSubject, closings, type Notice} from './closing.ts'
+
+export const noticeView = 'performance/closing/notice'
+
+export const buildNoticeSheet = (agreementId: string, notice: Notice, signature: string[], signedOn?: Day | null) => ({
+  ...notice,
+  crumbs: [],
+  back: agreementPath(agreementId),
+  document: shownDocument(notice.document),
+  signature,
+  date: signedOn ? formatDay(signedOn, 'th', 'long') : null,
+})
+
+/** Reads a notice as it was frozen, with the signature that approved its closing sheet. */
+export async function readSignedNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
+  const frozen = (await readFrozenNotices(db, decisionId)).find((row) => row.agreementId === agreementId)
+  const step = (await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
+  return (
+    frozen && buildNoticeSheet(agreementId, JSON.parse(frozen.notice), JSON.parse(step?.signature ?? '[]'), closedOn)
+  )
+}
+
+const governor = {office: 'governor', kind: 'decision'} as const
+
+export const closingApproval: ApprovalKind = {
+  label: 'agreementClosing.one',
+  subject: closingSubject,
+  routes: [
+    {
+      id: 'head-of-office',
+      label: 'agreementClosing.route.head',
+      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+    },
+    {id: 'governor', label: 'agreementClosing.route.governor', steps: [governor]},
+  ],
+  href: closingPath,
+  draw: drawClosing,
+  propose: proposeClosing,
+  // The wording stays editable after an approval, because it is then the wording of the next amendment.
+  async requireAuthor(_, db, {ability}, id) {
+    const {unitId} = await closings.require(db, ability, id, 'propose')
+    return {record: {subject: closingSubject, subjectId: id, unitId}, href: closingPath(id), stage: 'draft'}
+  },
+  async earliestDay(db, id) {
+    const closing = await findClosing(db, {id})
+    return closing && fiscalYearEnd(closing.fiscalYear)
+  },
+  warnings: ({db}, id, lang) => readClosingWarnings(db, id, translator(lang)),
+  async toSign(db, id, signature) {
+    const {open} = await readRequests(db, id)
+    if (!open) return null
+    return (await readFrozenNotices(db, open.id)).map(({agreementId, notice}) => ({
+      view: noticeView,
+      model: buildNoticeSheet(agreementId, JSON.parse(notice), signature),
+    }))
+  },
+  ended: async (tx, id, {state}) =>
+    closings.tell(tx, await closings.locked(tx, id, null), state === 'approved' ? 'approved' : 'returned'),
+  reopen: async (tx, id) => closings.tell(tx, await closings.locked(tx, id, null), 'proposed'),
+}

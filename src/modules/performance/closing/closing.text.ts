@@ -1,0 +1,146 @@
+// Builds the closing sheet and the agencies' notices from the scored agreements of their year.
+import {type Reader, type Translate, translator} from '#core'
+import {idsOf} from '#lib'
+import {directoryOn} from '#modules/personnel'
+import {type ApprovalKind, markAmendment, nameFreezer, toDocumentBlocks} from '#services/approvals'
+import {shippedBody} from '#services/documents'
+import {fiscalYearEnd} from '#thai'
+import {withUnits} from '../agreement/agreement.store.ts'
+import {periodsOf} from '../agreement/agreement.ts'
+import {scoreShown} from '../agreement/agreements.page.ts'
+import {valueText} from '../dashboard/indicator-row.ts'
+import {type ScoredAgreement, scoredAgreements} from '../dashboard/standing.ts'
+import {readAgreements} from '../dashboard/year.store.ts'
+import {formatWeight, onePoint, wholeWeight} from '../decimal.ts'
+import {highestScore} from '../indicator/score.ts'
+import {findClosing, readRequests} from './closing.store.ts'
+import {type ClosingKey, closingMatter, closingTitle, type Notice} from './closing.ts'
+
+const thai = translator('th')
+
+export type AgencyScore = ScoredAgreement & {name: string}
+
+/** Reads the agencies' agreements of the year with their scores. `unsigned` names those that cannot be scored. */
+export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: ClosingKey) {
+  const rows = await withUnits(db)
+    .where('unit.provinceId', '=', unitId)
+    .where('agreement.fiscalYear', '=', fiscalYear)
+    .where('agreement.level', '=', 'agency')
+    .where('agreement.state', '<>', 'cancelled')
+    .orderBy('agreement.id')
+    .execute()
+  const signed = rows.filter(({state}) => state === 'signed')
+  const scored = scoredAgreements(await readAgreements(db, null, {ids: idsOf(signed)}), fiscalYearEnd(fiscalYear))
+  const nameOf = ({agreement}: ScoredAgreement) => signed.find(({id}) => id === agreement.id)?.unitName ?? ''
+  return {
+    agencies: scored.map((each): AgencyScore => ({...each, name: nameOf(each)})),
+    unsigned: rows.filter((row) => !signed.includes(row)).map(({unitName}) => unitName),
+  }
+}
+
+/** Says what a score lacks: the year's last report, or the results of some indicators. */
+function describeGaps({agreement, period, reported}: AgencyScore, t: Translate): string[] {
+  if (period === null) return [t('agreementClosing.gap.noReport')]
+  return [
+    ...(period === periodsOf(agreement).at(-1) ? [] : [t('agreementClosing.gap.interim', {period})]),
+    ...(reported < wholeWeight ? [t('agreementClosing.gap.weight', {weight: formatWeight(reported)})] : []),
+  ]
+}
+
+/** Warns the proposer and the signer of every agency whose score is missing, incomplete or not verified. */
+export async function readClosingWarnings(db: Reader, id: string, t: Translate): Promise<string[]> {
+  const closing = await findClosing(db, {id})
+  if (!closing) return []
+  const {agencies, unsigned} = await readAgencyScores(db, closing)
+  const warnings = agencies.flatMap((agency) =>
+    [
+      ...describeGaps(agency, t),
+      ...(agency.period !== null && agency.verification === 'sent' ? [t('agreementClosing.gap.unverified')] : []),
+      ...(agency.outdated ? [t('agreement.outdated.badge')] : []),
+    ].map((text) => `${agency.name}: ${text}`),
+  )
+  return [...warnings, ...unsigned.map((name) => `${name}: ${t('agreementClosing.gap.unsigned')}`)]
+}
+
+const fullScore = ({agreement}: AgencyScore): string => String(highestScore(agreement.scale) / onePoint)
+
+const indicatorResults = ({measured}: AgencyScore) =>
+  measured.map(({indicator, results}) => {
+    const last = results.at(-1)
+    const assessed = last ? valueText(last.value, indicator, thai) : '-'
+    return {
+      name: `${indicator.number}. ${indicator.name} (${indicator.measure})`,
+      weight: formatWeight(indicator.weight),
+      reported: last?.assessment ? valueText(last.assessment.reportedValue, indicator, thai) : assessed,
+      assessed,
+      score: scoreShown(last?.score) ?? '-',
+      reason: last?.assessment?.reason,
+    }
+  })
+
+export function buildNotice(agency: AgencyScore): Notice {
+  const results = indicatorResults(agency)
+  const score = scoreShown(agency.calculatedScore)
+  const table = {
+    head: ['ตัวชี้วัด', 'น้ำหนัก', 'ผลที่รายงาน', 'ผลที่ประเมิน', 'คะแนน'],
+    rows: results.map(({name, weight, reported, assessed, score}) => [name, weight, reported, assessed, score]),
+  }
+  const reasons = results.flatMap(({name, reason}) => (reason ? [`เหตุที่ปรับผล ${name}: ${reason}`] : []))
+  const opening = score
+    ? `${agency.name} ได้คะแนนสิ้นปี ${score} จาก ${fullScore(agency)} คะแนน (ประเมินตนเอง ${scoreShown(agency.sentScore) ?? '-'}) ดังนี้`
+    : `${agency.name} ไม่มีคะแนนสิ้นปี`
+  const blocks = toDocumentBlocks([{table}, ...[...reasons, ...describeGaps(agency, thai)].map((text) => ({text}))])
+  return {
+    title: `แบบแจ้งผลการประเมินตามคำรับรองการปฏิบัติราชการ ประจำปีงบประมาณ พ.ศ. ${agency.agreement.fiscalYear}`,
+    agency: agency.name,
+    document: {opening, blocks, closing: 'จึงแจ้งมาเพื่อทราบ'},
+  }
+}
+
+function buildTables(agencies: readonly AgencyScore[]) {
+  const scores = agencies.map((agency) => [
+    agency.name,
+    fullScore(agency),
+    scoreShown(agency.sentScore) ?? '-',
+    scoreShown(agency.calculatedScore) ?? '-',
+    describeGaps(agency, thai).join(' ') || '-',
+  ])
+  const adjustments = agencies.flatMap((agency) =>
+    indicatorResults(agency).flatMap(({name, reported, assessed, reason}) =>
+      reason ? [[agency.name, name, reported, assessed, reason]] : [],
+    ),
+  )
+  const head = ['หน่วยงาน', 'ตัวชี้วัด', 'ผลที่รายงาน', 'ผลที่ประเมิน', 'เหตุผล']
+  return {
+    คะแนนรายหน่วยงาน: toDocumentBlocks([
+      {table: {head: ['หน่วยงาน', 'คะแนนเต็ม', 'ประเมินตนเอง', 'คะแนนสิ้นปี', 'หมายเหตุ'], rows: scores}},
+    ]),
+    ผลที่ปรับ: toDocumentBlocks(
+      adjustments.length > 0 ? [{heading: 'ผลที่ประเมินต่างจากที่รายงาน', table: {head, rows: adjustments}}] : [],
+    ),
+  }
+}
+
+export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => {
+  const closing = await findClosing(db, {id})
+  if (!closing) return null
+  const {unitId, fiscalYear} = closing
+  const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
+  const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
+  const {agencies} = await readAgencyScores(db, closing)
+  const body = shippedBody({
+    kind: closingMatter,
+    unitId,
+    shipped: `
+      {จังหวัด}ได้ประเมินผลตามคำรับรองการปฏิบัติราชการ ประจำปีงบประมาณ พ.ศ. {ปีงบประมาณ} ของหน่วยงาน {จำนวนหน่วยงาน} แห่ง ดังนี้
+      {คะแนนรายหน่วยงาน}
+      {ผลที่ปรับ}
+      จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติคะแนนสิ้นปี และแจ้งผลให้หน่วยงานทราบ`,
+    required: buildTables(agencies.map((each) => ({...each, name: freezeName(each.agreement.id, each.name)}))),
+    optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
+  })
+  // The number is frozen so that a request does not count its own approval.
+  const amendment = freezeName('amendment', String((await readRequests(db, id)).approved.length))
+  const title = markAmendment(closingTitle(closing), amendment)
+  return {unitId, unitName: province, title, amount: null, names, ...body}
+}

@@ -1,0 +1,49 @@
+// The closing sheet of a fiscal year, on which the governor approves the final score of every agency.
+// The row only identifies the sheet. Its approval requests hold the texts, states, dates and signatures.
+import {entity, namesFrom, translator} from '#core'
+import {type DocumentBody, proposerActions} from '#services/approvals'
+import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
+
+export type ClosingKey = {unitId: string; fiscalYear: number}
+export type Closing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
+
+/** What one agency is told of its score. */
+export type Notice = {title: string; agency: string; document: DocumentBody}
+
+declare module '#core' {
+  interface Permissions {
+    AgreementClosing: 'read' | 'propose'
+  }
+  interface Database {
+    agreementClosing: Closing
+    /** An agreement's score and `Notice` (as JSON), frozen with the request. They count once that request is approved. */
+    finalScore: {agreementId: string; decisionId: string; score: number | null; notice: string}
+  }
+}
+
+export const closingSubject = 'AgreementClosing'
+export const closingMatter = 'agreement-closing'
+export const closingAct = 'agreement-closing-approved'
+export const closingPath = (id: string): string => `${agreementsPath}/closings/${id}`
+export const newClosingPath = (fiscalYear: number): string => `${closingPath('new')}?year=${fiscalYear}`
+export const noticePath = (agreementId: string): string => `${agreementPath(agreementId)}/notice/print`
+
+export const closingTitle = ({fiscalYear}: ClosingKey, t = translator('th')): string =>
+  t('agreementClosing.title', {year: fiscalYear})
+
+export const closings = entity('agreementClosing', {
+  subject: closingSubject,
+  event: 'performance.closing',
+  name: namesFrom('agreementClosing', (row) => closingTitle(row)),
+  page: {
+    label: 'agreementClosing.one',
+    messages: 'agreementClosing',
+    href: closingPath,
+    abilities({allow, provinces}) {
+      // The sheet lists all agencies, so it needs a role over the whole province.
+      const ownProvince = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
+      allow(['read', 'propose'], closingSubject, ownProvince)
+      allow(proposerActions, 'Decision', {...ownProvince, matter: closingMatter})
+    },
+  },
+})

@@ -1,0 +1,138 @@
+import test, {type ExecutionContext} from 'ava'
+import {setToday} from '../../duties/scenarios.ts'
+import type {Staff} from '../../support/audit/audit-office.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {html, inWord, resultsOffice} from '../../support/performance/period-results.ts'
+import {sign} from '../../support/services/paper-office.ts'
+
+const reason = 'หลักฐานรองรับเพียงร้อยละ 80'
+const paper = {doneOn: '20/10/2570', signer: 'นายลงนาม ด้วยปากกา'}
+
+/** The treasury has reported full marks on the year, which is over. */
+async function reportedYear(t: ExecutionContext) {
+  const office = await resultsOffice(t)
+  const {deps, hr, head} = office
+  const path = await office.signed()
+  setToday(deps, '2027-11-05')
+  const links: string[] = (await pageOf(hr, path)).indicators.map(({href}: {href: string}) => `${href}/results/12`)
+  for (const [at, link] of links.entries())
+    await sent(t, head.client, link, {value: ['90', '1', 'yes'][at] ?? '', version: '0'})
+  const report = `${path}/reports/12`
+  const assess = async (value: string, by: Staff = hr, at = 0) =>
+    (await sendWithScan(by.client, `${links[at]}/assessment`, {value, reason}, [])).status
+  t.is(await assess('80'), 409, 'a draft is not assessed')
+  await office.send(head, report)
+  /** The score in the list, on the dashboard, on the agreement's page and in the comparison of years. */
+  const scores = async () => [
+    ...new Set([
+      (await pageOf(hr, '/agreements?year=2570')).items[0].score,
+      (await pageOf(hr, '/agreements/dashboard?year=2570')).cards[0].figure,
+      /[\d.]+$/.exec((await pageOf(head, path)).standing.title)?.[0],
+      (await pageOf(head, `${path}/years`)).years[0].score,
+    ]),
+  ]
+  const closing = (await sent(t, hr.client, '/agreements/closings/new?year=2570')).replace(/\?.*/, '')
+  const propose = (fields = {}) => hr.client.post(`${closing}/proposal`, {route: 'governor', ...fields})
+  const approve = async (fields = {}) =>
+    (await sign(office, office.governor, (await propose(fields)).location?.split('?')[0] ?? '', {outcome: 'approve'}))
+      .status
+  const notice = () => html(head, `${path}/notice/print?digits=arabic`)
+  return {...office, path, report, assess, scores, closing, propose, approve, notice}
+}
+
+test('an assessed figure stands beside the reported one and counts, while the agency’s paper stays', async (t) => {
+  const {hr, head, report, assess, scores} = await reportedYear(t)
+  const printed = await inWord(head, report)
+  t.deepEqual([await assess('80', head), await assess('แปดสิบ'), await assess('80')], [403, 422, 303])
+  const page = await pageOf(head, report)
+  t.like(page, {score: '5.00', revisedScore: '4.20'})
+  t.like(page.items[0], {value: '90 (ร้อยละ)', assess: null, assessed: {value: '80 (ร้อยละ)', score: '3.00', reason}})
+  t.true((await html(head, report)).includes(reason))
+  t.deepEqual(await htmlProblems(await html(hr, report)), [])
+  t.is(await inWord(head, report), printed)
+  t.deepEqual(await scores(), ['4.20'])
+  t.deepEqual([await assess(''), await assess('no', hr, 2)], [303, 303])
+  t.deepEqual(await scores(), ['4.02'])
+})
+
+test('a change that is signed after the report gives every page the same score', async (t) => {
+  const {hr, path, assess, scores, proposed} = await reportedYear(t)
+  await assess('80')
+  await sendWithScan(hr.client, `${path}/change`, {reason: 'ปรับเป้าหมาย'}, [])
+  const targets = {target1: '80', target2: '85', target3: '90', target4: '95', target5: '100'}
+  await sendWithScan(hr.client, (await pageOf(hr, path)).indicators[0].href, {...indicators[0], ...targets}, [])
+  await proposed(path)
+  t.deepEqual(await scores(), ['3.40'])
+})
+
+test('the province’s figure is combined from the assessed results of the agencies', async (t) => {
+  const {deps, hr, path, assess, drafted, signedOnPaper} = await reportedYear(t)
+  const {id: unitId} = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('kind', '=', 'province')
+    .executeTakeFirstOrThrow()
+  const province = await drafted({kind: 'ministry.province', unitId})
+  await sent(t, hr.client, `${province}/indicators`, {...indicators[0], weight: '100'})
+  await signedOnPaper(province)
+  const [parentId, id] = [(await pageOf(hr, province)).indicators[0].id, (await pageOf(hr, path)).indicators[0].id]
+  await deps.db.updateTable('indicator').set({parentId}).where('id', '=', id).execute()
+  await assess('80')
+  t.regex((await pageOf(hr, `${province}/reports/12/results`)).rows[0].carriers[0].text, /^80 /)
+})
+
+test('the signed closing sheet fixes the score and the notice until an amendment is signed', async (t) => {
+  const {hr, head, path, closing, assess, scores, propose, approve, notice} = await reportedYear(t)
+  await assess('80')
+  t.regex(await notice(), /\(ร่าง\)/)
+  t.is((await head.client.get(closing)).status, 404)
+  t.is((await propose({proposedOn: '29/9/2570'})).status, 422)
+  t.is(await approve(), 303)
+  t.regex(await notice(), /4\.20.*5\.00.*หลักฐานรองรับ.*5.พฤศจิกายน/s)
+  t.notRegex(await notice(), /\(ร่าง\)/)
+  t.regex(await inWord(head, `${path}/notice`), /แบบแจ้งผล/)
+  t.deepEqual((await pageOf(hr, closing)).callouts, [])
+  await assess('85')
+  t.deepEqual(await scores(), ['4.20'])
+  t.regex((await pageOf(head, path)).standing.text, /ข้อมูลปัจจุบันได้ 4\.60/)
+  t.regex(JSON.stringify((await pageOf(hr, closing)).callouts), /4\.60/)
+  t.deepEqual(await htmlProblems(await html(hr, closing)), [])
+  t.is((await propose()).status, 422, 'an amendment needs a reason')
+  t.is(await approve({note: 'หน่วยงานส่งหลักฐานเพิ่ม'}), 303)
+  t.deepEqual(await scores(), ['4.60'])
+  t.regex(await notice(), /4\.60/)
+})
+
+test('the signer is warned of an unverified report, gets the notices, and cannot sign a score that has changed', async (t) => {
+  const office = await reportedYear(t)
+  const request = (await office.propose()).location?.split('?')[0] ?? ''
+  t.regex(await html(office.governor, `${request}/print`), /ยังไม่ได้ตรวจรายงาน.*แบบแจ้งผลการประเมิน/s)
+  await office.assess('80')
+  t.is((await sign(office, office.governor, request, {outcome: 'approve'})).status, 409)
+  await office.assess('')
+  t.is((await sign(office, office.governor, request, {outcome: 'approve'})).status, 303)
+})
+
+test('a closing sheet from paper takes its true date, and can be corrected and withdrawn', async (t) => {
+  const {hr, closing, assess, scores, notice} = await reportedYear(t)
+  const record = async (doneOn: string) =>
+    (await sendWithScan(hr.client, `${closing}/from-paper`, {...paper, doneOn})).status
+  t.deepEqual([await record('20/9/2570'), await record('20/10/2570')], [422, 303])
+  await assess('80')
+  const {correct, withdraw} = await markOf(hr.client, closing)
+  await sendWithScan(hr.client, correct, {...paper, doneOn: '22/10/2570', reason}, [])
+  t.regex(await notice(), /5\.00.*ด้วยปากกา.*22.ตุลาคม/s)
+  t.deepEqual(await scores(), ['5.00'])
+  await sendWithScan(hr.client, withdraw, {reason}, [])
+  t.deepEqual(await scores(), ['4.20'])
+})
+
+test('an agency whose report was returned is on the sheet without a score', async (t) => {
+  const {hr, report, closing, step, approve, notice} = await reportedYear(t)
+  await step(hr, report, 'reopening', {reason})
+  t.regex(JSON.stringify((await pageOf(hr, closing)).callouts), /ไม่ได้ส่งรายงาน/)
+  t.is(await approve(), 303)
+  t.regex(await notice(), /ไม่มีคะแนนสิ้นปี/)
+})

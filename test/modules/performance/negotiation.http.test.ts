@@ -1,0 +1,65 @@
+import test, {type ExecutionContext} from 'ava'
+import {htmlProblems} from '../../support/html.ts'
+import {agreementOffice, indicators, pageOf, sent} from '../../support/performance/agreements.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+
+const lowered = {...indicators[0], target1: '50', target2: '55', target3: '60', target4: '65', target5: '70'}
+
+/** The treasury's draft, to which HR has cascaded the province's first indicator. */
+async function cascaded(t: ExecutionContext) {
+  const office = await agreementOffice(t)
+  const {hr, deps, drafted} = office
+  const {id: unitId} = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('kind', '=', 'province')
+    .executeTakeFirstOrThrow()
+  const province = await drafted({kind: 'ministry.province', unitId})
+  await sent(t, hr.client, `${province}/indicators`, indicators[0])
+  const path = await drafted()
+  const carriers = `/indicators/${(await pageOf(hr, province)).indicators[0].id}/carriers`
+  const cascade = (weight: string) => sent(t, hr.client, carriers, {agreements: [path.split('/').at(-1) ?? ''], weight})
+  await cascade('40')
+  const first = async () => (await pageOf(hr, path)).indicators[0]
+  return {...office, path, cascade, first, deviations: async () => (await pageOf(hr, path)).deviations}
+}
+
+test('HR and the signer see a lowered target beside the target that was asked', async (t) => {
+  const {hr, head, governor, path, first, deviations, proposed} = await cascaded(t)
+  t.deepEqual(await deviations(), [])
+  await sent(t, head.client, (await first()).href, {...lowered, version: '1'})
+  for (const each of indicators.slice(1)) await sent(t, head.client, `${path}/indicators`, each)
+  t.like(await deviations(), [{asked: '70 / 75 / 80 / 85 / 90', offered: '50 / 55 / 60 / 65 / 70', isEasier: true}])
+  t.is((await deviations()).length, 1)
+  t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [])
+  const line = /ที่ถ่ายทอดมา 70 \/ 75 \/ 80 \/ 85 \/ 90 ที่เสนอ 50 \/ 55/
+  for (const form of ['proposal', 'from-paper']) t.regex((await hr.client.getJson(`${path}/${form}`)).text, line)
+  t.regex((await governor.client.getJson(`${await proposed(path)}/print`)).text, line)
+})
+
+test('another weight is shown until HR asks for that weight', async (t) => {
+  const {head, first, deviations, cascade} = await cascaded(t)
+  await sent(t, head.client, (await first()).href, {...indicators[0], weight: '5', version: '1'})
+  t.like(await deviations(), [{asked: '40', offered: '5'}])
+  await cascade('5')
+  t.deepEqual(await deviations(), [])
+})
+
+test('an indicator that the agency removes is shown as left out, and one that HR removes is not', async (t) => {
+  const {hr, head, first, deviations, cascade} = await cascaded(t)
+  await sent(t, head.client, `${(await first()).href}/removal`, {version: '1'})
+  t.like(await deviations(), [{asked: '40', offered: 'ไม่รับตัวชี้วัดนี้'}])
+  await cascade('40')
+  await sent(t, hr.client, `${(await first()).href}/removal`, {version: '1'})
+  t.deepEqual(await deviations(), [])
+})
+
+test('a target that a later change lowers for one period is shown', async (t) => {
+  const {hr, head, path, first, deviations, proposed} = await cascaded(t)
+  for (const each of indicators.slice(1)) await sent(t, hr.client, `${path}/indicators`, each)
+  await proposed(path)
+  await sendWithScan(head.client, `${path}/change`, {reason: 'งบล่าช้า'}, [])
+  await sent(t, head.client, (await first()).measure, {prorated: 'yes', version: '1'})
+  const halfYear = (await deviations()).find(({term}: {term: string}) => term.includes('6 เดือน'))
+  t.like(halfYear, {asked: '70 / 75 / 80 / 85 / 90', offered: '35 / 37.5 / 40 / 42.5 / 45', isEasier: true})
+})
