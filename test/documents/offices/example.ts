@@ -170,7 +170,15 @@ async function revealPetitioner({deps: {db}, clientFor}: Office) {
   await submit(clientFor('centre-head'), `/damrongtham/matters/${matterId}/telling/${id}/copy`)
 }
 
+/** The open request has the agencies' notices behind the closing sheet. */
+async function proposeClosingSheet({clientFor}: Office) {
+  const hr = clientFor('hr-head')
+  const closing = await post(hr, '/agreements/closings/new?year=2569', {})
+  await post(hr, `${closing}/proposal`, {route: 'governor'})
+}
+
 export const exampleAdditions = [
+  proposeClosingSheet,
   sendQualityReport,
   discloseImpairment,
   sendResolutionLetter,

@@ -16,7 +16,7 @@ async function changing(t: ExecutionContext, {isProvince = false} = {}) {
   await send(`${path}/change`, {reason}, [])
   await send((await page(path)).indicators[0].href, lowered, [])
   const record = (fields = {}) => send(`${path}/change/from-paper`, {doneOn: '20/6/2569', ...signer, ...fields})
-  const print = async () => (await client.get(`${path}/print?digits=arabic`)).text
+  const print = async () => /<main.*<\/main>/s.exec((await client.get(`${path}/print?digits=arabic`)).text)?.[0] ?? ''
   return {...office, path, record, print}
 }
 
@@ -32,7 +32,7 @@ for (const isProvince of [false, true])
     t.regex(errorAt(await send(correct, {doneOn: '1/10/2568', reason}, []), 'doneOn'), /15 ต\.ค\./)
     t.is((await send(correct, {doneOn: '22/6/2569', reason}, [])).status, 303)
     t.is((await page(path)).editions[0].signedOn, '2026-06-22')
-    t.notRegex(await print(), /20.มิถุนายน/)
+    t.regex(await print(), /22.มิถุนายน.*22.มิถุนายน/s)
     t.is((await send(withdraw, {reason}, [])).status, 303)
     t.like(await page(path), {indicators: [{score: '1.00'}], change: {reason}})
     t.notRegex(await print(), /ฉบับแก้ไขครั้งที่/)

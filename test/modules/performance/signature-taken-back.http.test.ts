@@ -68,3 +68,19 @@ test('so is one under the control report, a risk plan or a quality report', asyn
   })
   await takenBack(chief, earlier, 'note', 'sending', {sentLetter: 'มห 2', sentOn: day})
 })
+
+test('a mistyped signature under a change is taken back, which restores the previous targets', async (t) => {
+  const {hr, head, governor, signed} = await agreementOffice(t, {today})
+  const path = await signed()
+  await fill(hr, `${path}/change`, {reason: 'ปรับเป้าหมาย'})
+  await fill(hr, (await pageOf(hr, path)).indicators[0].href, {...indicators[0], target1: '65'})
+  const paper = (await fill(hr, `${path}/proposal`)).location?.replace(/\?.*/, '') ?? ''
+  await sent(t, head.client, `${paper}/signature`, {outcome: 'sign', version: '1'})
+  const pen = penOf(t, hr.client, paper, governor.accountId)
+  const targets = async () => (await pageOf(governor, path)).indicators[0].targets
+  await pen.record('sign', day)
+  t.is(await pen.takeBack(), 303)
+  t.is(await targets(), '70 / 75 / 80 / 85 / 90')
+  await pen.record('sign', day)
+  t.is(await targets(), '65 / 75 / 80 / 85 / 90')
+})

@@ -105,15 +105,13 @@ export const changeSignedOnPaper: PaperAct = {
     if (change.edition === row.edition)
       await archiveIssued(tx, deps, agreementSheet, row.id, {on: doneOn, isSamePaper: true})
   },
-  async withdraw(tx, entry, reason, deps) {
+  async withdraw(tx, entry, reason) {
     const {row, change} = await lockChange(tx, entry)
     if (change.edition !== row.edition || (await openChange(tx.db, row.id)))
       throw conflict('agreement.changeFromPaper.followed')
     await withdrawEarlierApproval(tx, {...entry, decisionId: change.decisionId}, reason)
     await withdrawSignatures(tx, entry)
-    await undoChange(tx, row, change, reason)
-    const {previous} = await neighbouringDays(tx.db, row, change)
-    await archiveIssued(tx, deps, agreementSheet, row.id, {on: previous ?? tx.today, reason})
+    await undoChange(tx, row, change, {state: 'draft', makerSignedOn: null})
   },
   async follows(db, {subjectId}, t) {
     const row = await agreementById(db, subjectId)

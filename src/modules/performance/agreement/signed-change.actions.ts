@@ -31,8 +31,13 @@ export async function changeSigned(
   await agreements.change(tx, row, {...terms, edition: change.edition}, 'change-signed', payload)
 }
 
-/** Restores the edition before the latest change, which becomes a draft again. */
-export async function undoChange(tx: Tx, row: AgreementTable, change: AgreementChangeTable, reason: string) {
+/** Restores the edition before the latest change, which goes back to the state `unsigned`. */
+export async function undoChange(
+  tx: Tx,
+  row: AgreementTable,
+  change: AgreementChangeTable,
+  unsigned: Pick<AgreementChangeTable, 'state' | 'makerSignedOn'>,
+) {
   const current = await indicatorsOf(tx.db, row.id)
   // The responsible people are not among the signed terms, and may have changed since.
   const withPresentOwners = (edition: Edition): Edition => ({
@@ -44,9 +49,9 @@ export async function undoChange(tx: Tx, row: AgreementTable, change: AgreementC
   })
   const terms = await applyEdition(tx, row, withPresentOwners(editionBefore(change)))
   const newEdition = JSON.stringify(withPresentOwners(editionAfter(change)))
-  const unsigned = {makerSignedOn: null, signedOn: null, decisionId: null, oldEdition: null}
-  const payload = await changes.update(tx, change, {...unsigned, state: 'draft', newEdition})
-  await agreements.change(tx, row, {...terms, edition: change.edition - 1}, 'change-undone', {...payload, reason})
+  const cleared = {signedOn: null, decisionId: null, oldEdition: null}
+  const payload = await changes.update(tx, change, {...unsigned, ...cleared, newEdition})
+  await agreements.change(tx, row, {...terms, edition: change.edition - 1}, 'change-undone', payload)
 }
 
 /** Writes the indicators of an edition and scores the results again. @returns the agreement's new scale and periods */

@@ -2,7 +2,7 @@
 
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
-import {type Ended, propose, type Routing, signedSides} from '#services/approvals'
+import {decisionsOf, type Ended, propose, type Routing, signedSides} from '#services/approvals'
 import {paperEntriesOf} from '#services/from-paper'
 import type {Day} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
@@ -18,7 +18,7 @@ import {agreementMatter, agreementSubject} from './agreement.ts'
 import {changes, changesOf, openChange} from './change.store.ts'
 import {differences, type Edition, editionAfter, editionOf} from './change.ts'
 import {type Party, partyFinder, signingRoute} from './parties.ts'
-import {changeSigned} from './signed-change.actions.ts'
+import {changeSigned, undoChange} from './signed-change.actions.ts'
 import {noteMaker, noteReceiver, signedByBothOn} from './signer.actions.ts'
 
 const thai = translator('th')
@@ -107,9 +107,23 @@ async function requireInOffice(tx: Tx, deps: Deps, row: AgreementTable, decision
   }
 }
 
-/** Undoes `agreementEnded` for the first signing. @throws Refusal conflict: something rests on the signatures */
+/** Undoes `changeEnded`. @throws Refusal conflict if another change or the outside party's signature has followed */
+async function reopenChange(tx: Tx, row: AgreementTable, change: AgreementChangeTable): Promise<void> {
+  const waiting = {state: 'proposed', makerSignedOn: row.officialId === null ? null : change.makerSignedOn} as const
+  if (change.state === 'half-signed')
+    return changes.change(tx, change, waiting, 'change-proposed', {unitId: row.unitId})
+  const isOutside = frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
+  if (change.state !== 'signed' || isOutside || (await openChange(tx.db, row.id)))
+    throw conflict('decision.problem.tookEffect')
+  await undoChange(tx, row, change, waiting)
+}
+
+/** Undoes `agreementEnded` for the latest request. @throws Refusal conflict: something rests on the signatures */
 export async function reopenAgreement(tx: Tx, id: string): Promise<void> {
   const row = await agreements.locked(tx, id, null)
+  const [request] = await decisionsOf(tx.db, agreementSubject, id)
+  const change = (await changesOf(tx.db, id)).find(({decisionId}) => decisionId === request?.id)
+  if (change) return reopenChange(tx, row, change)
   const reports = await reportsOf(tx.db, id)
   const isOutside = frameworkOf(row.framework, row.fiscalYear).receiver.side === 'outside'
   const isUsed =

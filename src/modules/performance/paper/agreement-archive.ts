@@ -1,4 +1,4 @@
-// An agreement is kept as both sides signed it, and again whenever they sign a change.
+// An agreement is kept as both sides signed it, and again whenever a change is signed or its signature is withdrawn.
 
 import type {Deps, Recorded, Tx} from '#core'
 import {archiveIssued} from '#services/documents'
@@ -6,7 +6,11 @@ import {agreementById} from '../agreement/agreement.store.ts'
 import {changesOf} from '../agreement/change.store.ts'
 import {agreementSheet} from './agreement.paper.ts'
 
-const signed = ['performance.agreement.signed', 'performance.agreement.change-signed']
+const signed = [
+  'performance.agreement.signed',
+  'performance.agreement.change-signed',
+  'performance.agreement.change-undone',
+]
 
 export const archiveSigned =
   (deps: Deps) =>

@@ -1,0 +1,55 @@
+import test from 'ava'
+import {allRoutes} from '#services/api/description.ts'
+import {approvalKinds} from '#services/approvals'
+import {testDeps} from '../../support/app.ts'
+
+/** For each kind of approval, the forms in which a document or its amendment takes a date before the day of typing. */
+const datedForms: Record<string, string[]> = {
+  'agreement-closing': ['/agreements/closings/:id/proposal', '/agreements/closings/:id/from-paper'],
+  'annual-audit-plan': ['/audit/plans/:id/proposal'],
+  'annual-audit-report': ['/audit/annual-reports/:id/proposal'],
+  'appraisal-announcement': ['/appraisal/rounds/:id/proposal'],
+  'audit-charter': ['/audit/charter/:id/proposal'],
+  'control-certificate': ['/duties/control/reports/:id/proposal'],
+  'decoration-list': ['/duties/development/documents/:id/proposal'],
+  'development-plan': ['/duties/development/documents/:id/proposal'],
+  discipline: ['/integrity/dockets/:id/steps/new/:kind'],
+  'disposal-list': ['/duties/privacy/retention/:kind/list', '/duties/privacy/disposals/:id/proposal'],
+  'engagement-report': ['/audit/engagements/:id/report/proposal'],
+  'ethics-plan': ['/duties/ethics/years/:id/plan/proposal'],
+  'ethics-report': ['/duties/ethics/years/:id/report/proposal'],
+  'finding-edition': ['/audit/findings/editions/:id/proposal'],
+  'gift-policy': ['/integrity/gift-policies/new'],
+  'long-term-audit-plan': ['/audit/long-term-plans/:id/proposal'],
+  'performance-agreement': [
+    '/agreements/:id/proposal',
+    '/agreements/:id/from-paper',
+    '/agreements/:id/change/from-paper',
+  ],
+  'personnel-order': ['/personnel/orders/:id/proposal'],
+  'pmqa-assessment': ['/duties/years/:id/pmqa/review'],
+  'quality-assessment': ['/audit/quality/assessments/:id/proposal'],
+  'risk-plan': ['/duties/control/plans/:id/proposal'],
+  'risk-report': ['/duties/control/plans/:id/results'],
+  'rule-exception': ['/compliance/results/:id/exception'],
+  'service-link': ['/damrongtham/matters/:id/links/new', '/damrongtham/links/:id/on'],
+}
+
+/** Mukda counts the figures of these documents when they are proposed, so no earlier paper can have their text. */
+const countedWhenProposed = ['compliance-statement', 'rule-change']
+
+test('every kind of approval can take its true date, unless its figures are counted when it is proposed', async (t) => {
+  const deps = await testDeps(t)
+  const kinds = [...(await approvalKinds(deps.modules)).keys()]
+  t.deepEqual(kinds.sort(), [...Object.keys(datedForms), ...countedWhenProposed].sort())
+  const dated = (await allRoutes(deps))
+    .filter(({form}) => /"(proposedOn|submittedOn|doneOn|onDay)":/.test(JSON.stringify(form?.takes?.() ?? {})))
+    .map(({path}) => path)
+  t.false(dated.includes('/agreements/:id/change'), 'a form without a date is told apart')
+  t.deepEqual(
+    Object.values(datedForms)
+      .flat()
+      .filter((path) => !dated.includes(path)),
+    [],
+  )
+})
