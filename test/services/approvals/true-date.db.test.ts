@@ -13,7 +13,8 @@ const datedForms: Record<string, string[]> = {
   'control-certificate': ['/duties/control/reports/:id/proposal'],
   'decoration-list': ['/duties/development/documents/:id/proposal'],
   'development-plan': ['/duties/development/documents/:id/proposal'],
-  discipline: ['/integrity/dockets/:id/steps/new/:kind'],
+  // The form for a signed step builds its fields from the kind of step, so the tests of dockets cover its date.
+  discipline: [],
   'disposal-list': ['/duties/privacy/retention/:kind/list', '/duties/privacy/disposals/:id/proposal'],
   'engagement-report': ['/audit/engagements/:id/report/proposal'],
   'ethics-plan': ['/duties/ethics/years/:id/plan/proposal'],
