@@ -53,7 +53,7 @@ export const performance: Module = {
   api: {
     area: 'performance',
     closed:
-      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction|verification)|^\/appraisals\/.*\/(withdrawal|correction)/,
+      /^\/(agreements|appraisals?)\/.*\/(from-paper|paper-scores|signature\/correction|verification)|^\/appraisals\/.*\/(withdrawal|correction)|^\/indicators\/.*\/assessment/,
   },
   abilities(define) {
     abilities(define)

@@ -182,7 +182,7 @@ function standingNotice({row, scored}: AgreementRead, t: T) {
   if (!scored || (scored.score === null && !scored.final)) return null
   return {
     tone: 'info',
-    title: t('agreement.assessment.revised', {score: scoreShown(scored.score) ?? '–'}),
+    title: t('agreement.assessment.counting', {score: scoreShown(scored.score) ?? '–'}),
     text: sourceText(scored, t),
     items: scored.final ? [{text: t('agreementClosing.notice'), href: noticePath(row.id)}] : [],
   }

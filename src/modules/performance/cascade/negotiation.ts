@@ -10,7 +10,7 @@ import {targetsOnScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
 /** An indicator of a higher agreement. `askedWeight` is null if the link to it was copied from last year. */
-export type Asked = IndicatorTable & {scale: Scale; askedWeight: number | null}
+type Asked = IndicatorTable & {scale: Scale; askedWeight: number | null}
 
 export type Offer = {agreement: AgreementTable; indicators: readonly IndicatorTable[]}
 

@@ -18,7 +18,7 @@ import {type ClosingKey, closingMatter, closingTitle, type Notice} from './closi
 
 const thai = translator('th')
 
-export type AgencyScore = ScoredAgreement & {name: string}
+type AgencyScore = ScoredAgreement & {name: string}
 
 /** Reads the agencies' agreements of the year with their scores. `unsigned` names those that cannot be scored. */
 export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: ClosingKey) {

@@ -7,6 +7,7 @@ import {filesForMany} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, readerOf, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
+import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {isBound} from '../report/grid.ts'
 import {outdatedReports, readGrid, reportsOf} from '../report/report.store.ts'
 import {reportPath, sentResults} from '../report/report.ts'
@@ -126,7 +127,10 @@ function assessmentRoute(router: Routes, deps: Deps): void {
     messages: 'agreement',
     keyOf: () => 'agreement.assessment',
     load,
-    back: ({agreement, result}) => reportPath(agreement.id, result.period),
+    above: ({agreement, result: {period}}, t) => [
+      ...crumbsTo(agreement, t),
+      {label: t('agreement.report.title', {months: period}), href: reportPath(agreement.id, period)},
+    ],
   })('assessment', {
     path: assessmentPath(':id', ':period'),
     async requireOpen({agreement, result}) {
