@@ -1,4 +1,5 @@
 import type {ExecutionContext} from 'ava'
+import {linesOfRound} from '#modules/salary/line/line.store.ts'
 import {problemsIn, send} from './committee/meetings.ts'
 import {bytesAt} from './formats/pdf.ts'
 import {parseSheet} from './formats/sheet.ts'
@@ -18,15 +19,22 @@ export async function lateOffice(t: ExecutionContext, topFile = {positionLevel: 
   for (const half of ['2026-10-01', '2027-04-01']) await office.stateLeaveComplete(half)
   await office.confirmTable()
   const names = [...Object.keys(office.people).map((name) => `${name} ทดสอบ`), 'เพดาน ใจดี', 'วีระ ขยันยิ่ง']
-  const scores = Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...names.map((name) => `${name},85`), 'มานะ อดทน,59'].join('\n'))
   const ordersOf = async (round: string): Promise<string[]> =>
     (await model(hr, round)).orders.map(({href}: {href: string}) => href)
 
-  async function draft(month: '04' | '10') {
+  /** `answer` may fill in what the records lack. */
+  async function draft(
+    month: '04' | '10',
+    answer?: (begun: Awaited<ReturnType<typeof office.begin>>) => Promise<void>,
+  ) {
     const begun = await office.begin(`2027-${month}-01-officials`)
     const {round} = begun
+    const lines = await linesOfRound(deps.db, round.slice(-26))
+    const here = names.filter((name) => lines.some(({firstName}) => name.startsWith(`${firstName} `)))
+    const scores = Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...here.map((name) => `${name},85`), 'มานะ อดทน,59'].join('\n'))
     t.is((await hr.upload(`${round}/scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes: scores})).status, 303)
     await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+    await answer?.(begun)
     for (const {href} of (await model(hr, round)).pools)
       await save(href, {'rate-วิชาการ-ดีมาก': '2', 'rate-ทั่วไป-ดีมาก': '2'})
     await save(`${round}/screening`, {screenedOn: '10/11/2570', screening: 'เห็นชอบ'})

@@ -34,6 +34,8 @@ import {appraisalsPath, roundMatter, roundSubject} from './round/round.ts'
 import {performanceTies} from './ties.store.ts'
 
 export {gapsIn, hasDestroyedRound, superiorsIn, toldAppraisals, wishesIn} from './appraisal/gaps.store.ts'
+export {publishHonours} from './calibration/honours/honours.actions.ts'
+export {screenAppraisals} from './calibration/screening/round-screening.actions.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 export {reportYearlyResult} from './indicator/yearly.actions.ts'
@@ -41,7 +43,7 @@ export {yearlyIndicators} from './indicator/yearly.store.ts'
 export {openForScores} from './paper-scores/paper-scores.actions.ts'
 export {renewalProgress} from './renewal/renewal.store.ts'
 export {areFinalReportsSent} from './report/report.store.ts'
-export {appraisalsEndingOn, screeningCommittees, toldScores} from './round/results.store.ts'
+export {appraisalsEndingOn, appraisedIn, scoresForPay, screeningCommittees} from './round/results.store.ts'
 export {ownBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
 export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'
@@ -70,6 +72,7 @@ export const performance: Module = {
     read: async () => (await import('./routes.ts')).routes,
   },
   recordWarnings,
+  filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedResults,
   approvalKinds: {
     [agreementMatter]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
     [roundMatter]: async () => (await import('./round/round.paper.ts')).roundApproval,

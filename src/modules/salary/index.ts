@@ -10,6 +10,7 @@ import {lines} from './line/line.store.ts'
 import {scoresIntake} from './line/scores.actions.ts'
 import {followOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
+import {followScreening} from './round/round.actions.ts'
 import {rounds} from './round/round.store.ts'
 import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
@@ -29,6 +30,7 @@ export const salary: Module = {
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableLetters],
   listeners: [
     {hears: ['Order'], listen: followOrders},
+    {hears: ['AppraisalRound'], listen: followScreening},
     {hears: [...sourceSubjects, 'Order'], listen: planRecheck},
   ],
   jobs: {[recheckJob]: recheck},

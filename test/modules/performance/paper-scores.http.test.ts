@@ -6,7 +6,15 @@ import type {Client} from '../../support/app.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {endRoles, person} from '../../support/people.ts'
-import {doJobs, formOf, indicators, provinceName, sendNow, treasury} from '../../support/performance/appraisals.ts'
+import {
+  doJobs,
+  formOf,
+  indicators,
+  levels,
+  provinceName,
+  sendNow,
+  treasury,
+} from '../../support/performance/appraisals.ts'
 import {markOf, paperRound, sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 
@@ -98,14 +106,15 @@ test('a wrong score, day or person is put right', async (t) => {
   t.is(await filed(), '[]', 'it has left the personnel file')
 })
 
-test('a result replaces a form that was not begun, and stays once a grievance rests on it', async (t) => {
+test('a result replaces a form that is not scored, and stays once a grievance rests on it', async (t) => {
   const {deps, hr, head, official, colleague, path, preview, row} = await announcedRound(t)
   await send(t, hr, `${path}/forms`)
   await doJobs(t, deps)
   const begun = await formOf(deps, colleague.id)
   await sendNow(t, head.client, `${begun.share()}/indicators`, {...indicators, agreed: 'yes'})
+  await sendNow(t, head.client, `${begun.share()}/scores`, levels('4'))
   const {problems, apply} = await preview(['วีระ ขยันยิ่ง,80,,', 'มานะ อดทน,80,,'])
-  t.regex(problems.join(), /เริ่มประเมินในระบบแล้ว/)
+  t.regex(problems.join(), /มีคะแนนในแบบประเมินแล้ว/)
   await apply()
   const {form, shares, address} = await formOf(deps, official.id)
   t.deepEqual([form.score, shares, (await row()).state], [8000, [], 'open'])

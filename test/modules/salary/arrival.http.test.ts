@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
 import {doJobs, treasury} from '../../support/performance/appraisals.ts'
-import {model} from '../../support/salary/salary.ts'
+import {energy, model} from '../../support/salary/salary.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
 const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const
@@ -168,3 +168,57 @@ const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVAL
 
 for (const given of sample)
   test.serial(`pay plus arrears is what was due: ${Object.values(given).join(' ')}`, (t) => play(t, given))
+
+// Moves across the border of the province, in any order of arrival around the round of October.
+
+const moveCases = fc.record({
+  arrivals: fc.shuffledSubarray(['out', 'in', 'round', 'round', 'amend'] as const, {minLength: 5}),
+  movedOn: fc.constantFrom('2027-08-16', '2027-08-16', '2027-09-01', '2027-09-02'),
+})
+type MoveCase = typeof moveCases extends fc.Arbitrary<infer Value> ? Value : never
+
+async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
+  const office = await lateOffice(t)
+  const {deps, hr, people, ordered, save} = office
+  const [leaver, newcomer] = [people.เอก.id, people.โท.id]
+  await ordered(newcomer, 'move-out', '2027-01-01', {otherOffice: 'นครพนม'})
+  // The former office of the newcomer sends his score and his leave.
+  const answers = {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0'}
+  let drafted: Awaited<ReturnType<typeof office.draft>> | undefined
+  async function advance() {
+    if (!drafted) {
+      drafted = await office.draft('10', async ({row}) => {
+        const line = await row('โท')
+        if (line) await save(`${line.href}/answers`, answers)
+      })
+      return
+    }
+    await office.issue(await office.takeOver(drafted.order))
+  }
+  async function amend() {
+    for (const {next} of (await model(hr, amendments)).items)
+      if (next) await office.issue(await save(next.href, {...answers, remark: 'ย้ายมา'}))
+    await office.amend()
+  }
+  const acts = {
+    out: () => ordered(leaver, 'move-out', movedOn, {otherOffice: 'นครพนม'}),
+    in: () => ordered(newcomer, 'move-in', movedOn, {toUnitId: office.id(energy), toPositionNumber: '55'}),
+    round: advance,
+    amend,
+  }
+  for (const arrival of [...arrivals, 'amend' as const]) await acts[arrival]()
+  await doJobs(t, deps)
+  t.deepEqual((await model(hr, amendments)).items, [])
+  // The payroll of 1 September decides who is raised here: 2 % of 24,410 or of 36,470, rounded up.
+  const due = movedOn <= '2027-09-01' ? [2_800_000, 3_007_000] : [2_849_000, 2_934_000]
+  t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)
+}
+
+const moveSample = fc.sample(moveCases, {
+  seed: 2570,
+  numRuns: Number(process.env.ARRIVALS ?? 6),
+  examples: [{arrivals: ['round', 'round', 'out', 'in', 'amend'], movedOn: '2027-08-16'} as MoveCase],
+})
+
+for (const [at, given] of moveSample.entries())
+  test.serial(`moves end in the same pay (${at}): ${Object.values(given).join(' ')}`, (t) => playMoves(t, given))

@@ -1,9 +1,11 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {lateOffice} from '../../support/late-papers.ts'
+import {send} from '../../support/committee/meetings.ts'
+import {amendments, lateOffice} from '../../support/late-papers.ts'
 import {appraisalOffice, openRound} from '../../support/performance/appraisals.ts'
+import {recordedPaper} from '../../support/personnel/hr-desk.ts'
 import {correct} from '../../support/personnel/official-form.ts'
-import {salaryOffice} from '../../support/salary/salary.ts'
+import {energy, model, salaryOffice} from '../../support/salary/salary.ts'
 
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
   (await correct(hr, id, {status, statusManner: 'change', statusSince})).status
@@ -41,4 +43,44 @@ test('forms that are made after a move include whoever was here in the last mont
     .select('officialId')
     .where('officialId', 'in', [official.id, colleague.id])
   t.deepEqual(await forms.execute(), [{officialId: official.id}])
+})
+
+test('a move out that is recorded after the round is amended as a move, not as an exit', async (t) => {
+  const {people, ordered, draft, issue, amend, text, salaryOf} = await lateOffice(t)
+  await issue((await draft('10')).order)
+  await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
+  const pages = [await text(amendments), await text(`${await amend()}/print`)]
+  for (const page of pages) {
+    t.regex(page, /ย้ายหรือโอน/)
+    t.notRegex(page, /พ้นจากราชการ/)
+  }
+  t.is(await salaryOf(people.เอก.id), 2_800_000)
+})
+
+test('a newcomer who is recorded after the round is on Today until his move is cancelled', async (t) => {
+  const {hr, id, people, ordered, cancel, draft, issue, text} = await lateOffice(t)
+  await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
+  await issue((await draft('10')).order)
+  const move = await ordered(people.เอก.id, 'move-in', '16/8/2570', {toUnitId: id(energy), toPositionNumber: '55'})
+  t.regex((await hr.get('/')).text, new RegExp(amendments))
+  t.regex(await text(amendments), /เอก ทดสอบ.*ยังไม่มีชื่อในคำสั่ง/)
+  await cancel(move)
+  t.deepEqual((await model(hr, amendments)).items, [])
+  t.notRegex((await hr.get('/')).text, new RegExp(amendments))
+})
+
+test('a resignation that is ordered for 1 April counts before that day has come', async (t) => {
+  const {hr, people, confirmTable, begin, save} = await salaryOffice(t, '2027-03-20')
+  async function resign({id}: {id: string}, effectiveOn: string, number: string) {
+    const head = {...recordedPaper, kind: 'resign', effectiveOn, number}
+    const order = (await send(t, hr, '/personnel/orders/recorded', head)).replace(/\?.*/, '')
+    await send(t, hr, `${order}/lines`, {officialId: id})
+    await send(t, hr, `${order}/enforcement`, {version: '1'})
+  }
+  await resign(people.เอก, '1/4/2570', '1')
+  await resign(people.โท, '2/4/2570', '2')
+  await confirmTable()
+  const {round, row} = await begin()
+  await save(`${round}/conditions`, {postsDeclared: 'yes'})
+  t.deepEqual([(await row('เอก')).verdict, (await row('โท')).verdict], ['left', 'unanswered'])
 })

@@ -76,3 +76,17 @@ test('a list carried no order dated after it, and a rate that was replaced has i
     หมายเหตุ: 'อัตราของรอบนี้ใช้ถึง 31 ต.ค. 2570 คำนวณใหม่ตามข้อมูลที่บันทึกภายหลัง',
   })
 })
+
+test('the list after an amendment has only the people who changed', async (t) => {
+  const {round, amend, lateSalary, sendList, payerList} = await april(t)
+  const names = async (query = '') => (await payerList(`${round}/payer.xlsx${query}`)).map((row) => row.ชื่อและนามสกุล)
+  const all = await names()
+  t.is(all.length, 7)
+  await sendList()
+  await lateSalary()
+  await amend()
+  t.deepEqual(await names(), ['นายเอก ทดสอบ'])
+  await sendList()
+  t.deepEqual(await names(), ['นายเอก ทดสอบ'])
+  t.deepEqual(await names('?everybody=yes'), all)
+})

@@ -135,5 +135,5 @@ test('the preview shows the score of a form that is not told yet beside that of 
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70')
   const {html} = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(html, /แทนคะแนนเดิม 70.00 · ไฟล์ระบุ 91.00 ส่วนแบบประเมินมีคะแนน 80.00/)
-  t.regex(html, /มานะ อดทน: [^<]*เพราะเริ่มประเมินในแบบประเมินแล้ว</)
+  t.notRegex(html, /มานะ อดทน: [^<]*ใช้เฉพาะการเลื่อนรอบนี้/)
 })

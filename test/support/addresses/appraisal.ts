@@ -30,6 +30,8 @@ export function appraisalAddresses(officials: readonly Who[]): Record<string, Ma
     'POST /appraisal/rounds/:id/removal': keeps,
     'POST /appraisal/rounds/:id/forms': keeps,
     'POST /appraisal/rounds/:id/results': keeps,
+    'GET /appraisal/rounds/:id/screening/result': keeps,
+    'POST /appraisal/rounds/:id/screening/result': keeps,
     'GET /appraisal/rounds/:id/release-date': keeps,
     'POST /appraisal/rounds/:id/release-date': keeps,
     'GET /appraisal/assessors': keeps,

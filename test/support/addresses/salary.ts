@@ -23,5 +23,6 @@ export const salaryAddresses = (officials: Who[]): Record<string, May> => ({
   ...forms('/new', '/tables/new', '/tables/:id', '/results/:id/answers', '/results/:id/amendment'),
   ...forms('/:id/conditions', '/:id/changes', '/:id/proposal', '/:id/screening', '/:id/removal', '/:id/orders'),
   ...forms('/amendments', '/:id/reopening', '/:id/publication', '/:id/letters', '/:id/payer', '/:id/scores'),
+  ...forms('/:id/notification'),
   [`GET ${rounds}/:id/scores/example.xlsx`]: keeps,
 })

@@ -93,6 +93,10 @@ export function appraisalPage(read: FormRead, reader: PageReader) {
     lead: [form.positionTitle, form.positionLevel, form.unitName].filter(Boolean).join(' · '),
     way: isFromPaper(form) ? [] : stagesOf(form, shares, reader),
     fromPaper: isFromPaper(form) ? t('paperScores.notice', {day: bangkokDay(form.scoredAt ?? form.recordedAt)}) : null,
+    corrected:
+      sees && !isFromPaper(form) && form.score !== null && (form.resultsScore ?? form.behaviourScore) === null
+        ? t('paperScores.corrected')
+        : null,
     withdraw: isFromPaper(form) && may('edit') ? `${path}/withdrawal` : null,
     correct: may('edit') && stepsToTakeBack(form).length > 0 ? `${path}/correction` : null,
     print: `${path}/print`,

@@ -145,15 +145,29 @@ const isToBeTold = ({and, eb, not, exists, selectFrom}: ExpressionBuilder<Databa
     ),
   ])
 
+/** Releases the imported results that wait. Nobody acknowledges them in Mukda. @returns how many were released */
+export async function tellImported(db: Writer, roundId: string, toldOn: string): Promise<number> {
+  const [done] = await db
+    .updateTable('appraisal')
+    .set((set) => ({state: 'acknowledged', toldOn, version: set('version', '+', 1)}))
+    .where('roundId', '=', roundId)
+    .where('resultsScore', 'is', null)
+    .where('behaviourScore', 'is', null)
+    .where(isToBeTold)
+    .execute()
+  return Number(done?.numUpdatedRows ?? 0)
+}
+
 /** @returns how many forms were told */
 export async function tellReviewed(db: Writer, roundId: string, toldOn: string): Promise<number> {
+  const imported = await tellImported(db, roundId, toldOn)
   const [done] = await db
     .updateTable('appraisal')
     .set((set) => ({state: 'told', toldOn, version: set('version', '+', 1)}))
     .where('roundId', '=', roundId)
     .where(isToBeTold)
     .execute()
-  return Number(done?.numUpdatedRows ?? 0)
+  return imported + Number(done?.numUpdatedRows ?? 0)
 }
 
 /** Whether somebody in a round has not been told their result yet. */
@@ -192,4 +206,15 @@ export const toldForms = (db: Reader, roundId: string) =>
     .where('roundId', '=', roundId)
     .where('state', 'in', ['told', 'acknowledged'])
     .where('grade', 'is not', null)
+    .execute()
+
+/** The released forms of one official in the rounds that end on a day. */
+export const toldFormsEndingOn = (db: Reader, officialId: string, endsOn: string) =>
+  db
+    .selectFrom('appraisal')
+    .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
+    .select(['appraisal.id', 'appraisal.roundId'])
+    .where('appraisal.officialId', '=', officialId)
+    .where('appraisal.state', 'in', ['told', 'acknowledged'])
+    .where('appraisalRound.endsOn', '=', endsOn)
     .execute()

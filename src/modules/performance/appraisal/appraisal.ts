@@ -21,9 +21,16 @@ export const resultSubject = 'AppraisalResult'
 export const shareSubject = 'AppraisalShare'
 export const grievanceSubject = 'AppraisalGrievance'
 
-/** A result that was imported. It is closed, so that nobody waits for a step, but no day of acknowledging is known. */
-export const isFromPaper = ({state, acknowledgedOn}: Pick<AppraisalTable, 'state' | 'acknowledgedOn'>): boolean =>
-  state === 'acknowledged' && acknowledgedOn === null
+type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore' | 'behaviourScore'>
+
+/**
+ * Whether a result was imported. An imported result has only a total, and waits as 'reviewed' until it is released.
+ * It is then closed, so that nobody waits for a step, but no day of acknowledging is known.
+ */
+export const isFromPaper = ({state, acknowledgedOn, resultsScore, behaviourScore}: Progress): boolean =>
+  state === 'reviewed'
+    ? resultsScore === null && behaviourScore === null
+    : state === 'acknowledged' && acknowledgedOn === null
 
 export const stateTones = {
   'under-way': 'info',
@@ -52,7 +59,7 @@ export type ReversibleStep = (typeof reversibleSteps)[number]
 
 /** What HR can take back once the assessor no longer can. An imported result has its own way back. */
 export function stepsToTakeBack(
-  form: Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'reviewerId' | 'reviewerOffice'>,
+  form: Progress & Pick<AppraisalTable, 'reviewerId' | 'reviewerOffice'>,
 ): ReversibleStep[] {
   const {state} = form
   if (state === 'under-way' || state === 'scored' || isFromPaper(form)) return []

@@ -7,7 +7,7 @@ import {type JobRunner, planJob} from '#services/jobs'
 import {editableRound} from '../round/round.actions.ts'
 import {openRounds, rounds, unitsWithOwnRound} from '../round/round.store.ts'
 import {competenciesIn, roundPath} from '../round/round.ts'
-import {makeFormsJob} from './appraisal.ts'
+import {isFromPaper, makeFormsJob} from './appraisal.ts'
 import {
   appraisedElsewhere,
   dropShares,
@@ -41,7 +41,8 @@ export const makeForms: JobRunner = (deps, run) =>
   transact(deps, run.caller, async (tx) => {
     const round = await editableRound(tx, String(run.payload.roundId), 'announced', 'open')
     const {made, changed} = await followRegister(tx, round, (done) => run.progress(done))
-    if (round.state === 'announced') await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
+    if (round.state === 'announced' || round.openedAt === null)
+      await rounds.update(tx, round, {state: 'open', openedAt: tx.now})
     rounds.tell(tx, round, 'forms-made', {after: {made, changed}})
     const message = {key: 'appraisalRound.said.forms', values: {made, changed}}
     const result = {location: roundPath(round.id), said: message}
@@ -56,7 +57,9 @@ export const followOfficials: JobRunner = async (deps, {caller, signal}) => {
     if (signal.aborted) return null
     const followed = await transact(deps, caller, async (tx) => {
       const round = await rounds.locked(tx, id, null)
-      if (round.state !== 'open') return {made: 0, changed: 0}
+      // Imported results that wait for the screening open a round, although HR has asked for no forms.
+      const isOnPaper = round.openedAt === null && (await formsOfRound(tx.db, id)).every(isFromPaper)
+      if (round.state !== 'open' || isOnPaper) return {made: 0, changed: 0}
       const {made, changed} = await followRegister(tx, round)
       if (made + changed > 0) rounds.tell(tx, round, 'forms-followed', {after: {made, changed}})
       return {made, changed}

@@ -53,6 +53,9 @@ export type AppraisalRoundTable = Recorded & {
   announcementNumber: string | null
   openedAt: string | null
   toldOn: string | null
+  /** When the screening committee met, and its opinion on the round. The salary round follows both. */
+  screenedOn?: string | null
+  screening?: string | null
   destroyedOn: string | null
   version: number
 }
@@ -113,6 +116,7 @@ export type AppraisalShareTable = {
   assessorOffice: Office | null
   /** 1 if HR named the assessor. Later changes in the register then do not replace them. */
   assigned: number
+  /** A share that a signed total has closed is 'scored', and has no `scoredAt`. */
   state: 'agreeing' | 'under-way' | 'scored'
   resultsScore: number | null
   behaviourScore: number | null

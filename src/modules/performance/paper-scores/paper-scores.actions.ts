@@ -1,4 +1,4 @@
-// Results from paper become forms that have a total and a grade, but no shares and no step that anybody waits for.
+// A signed total becomes the result of a form. Officials see it once it was told to them, or the round is screened.
 import {type Caller, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Table} from '#lib/tables'
@@ -15,14 +15,15 @@ import {
 import type {About, Intake} from '#services/imports'
 import {modulesOff} from '#services/settings'
 import type {Day} from '#thai'
+import {sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {isFromPaper, resultSubject} from '../appraisal/appraisal.ts'
 import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
 import {termsOf} from '../appraisal/new-form.ts'
-import {forms, results} from '../appraisal/records.store.ts'
+import {forms, results, shares as shareRecords} from '../appraisal/records.store.ts'
 import {gradeOf} from '../appraisal/score.ts'
 import {formatScore} from '../appraisal/share-card.page.ts'
-import type {AppraisalRoundTable} from '../appraisal/tables.ts'
+import type {AppraisalRoundTable, AppraisalShareTable} from '../appraisal/tables.ts'
 import {editableRound, keepsRound, mayEditRound, roundPower} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
 import {bandsOf, roundSubject} from '../round/round.ts'
@@ -61,7 +62,7 @@ function assertAfterEnd({endsOn}: AppraisalRoundTable, doneOn: Day): void {
 }
 
 /** Brings the round's state and first day of telling in line with its forms. */
-async function followForms(tx: Tx, round: AppraisalRoundTable, verb: string, after: {count?: number} = {}) {
+export async function followForms(tx: Tx, round: AppraisalRoundTable, verb: string, after: {count?: number} = {}) {
   const all = await formsOfRound(tx.db, round.id)
   const days = all.flatMap(({toldOn}) => toldOn ?? []).sort()
   const state = all.length === 0 ? 'announced' : days.length < all.length ? 'open' : 'told'
@@ -98,8 +99,11 @@ async function scoresPower(typing: Typing, on: ActedOn, scored: {officialId: str
   return {...(await roundPower(typing, on, ['deputy-governor', 'head-of-office'])), listed, facts}
 }
 
+/** `doneOn` is the day on which the results were told, or null if the officials do not know them yet. */
+type ScoresPaper = Omit<Paper, 'doneOn'> & {doneOn: Day | null}
+
 /** Takes every row that is new or changed. @returns how many @throws Refusal conflict: there is none */
-export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: Paper): Promise<number> {
+export async function recordScores(tx: Tx, deps: Deps, id: string, table: Table, paper: ScoresPaper): Promise<number> {
   const round = await editableRound(tx, id, ...announced)
   const {rows, scoring} = await checkScores(tx, deps.keys, round, table)
   const taken = rows.flatMap(({outcome, result}) => (result && outcome !== 'same' ? [result] : []))
@@ -124,7 +128,6 @@ export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly strin
   return {
     exists: scorings.length > 0,
     takes: (officialId: string) => scoringFor(officialId) !== undefined,
-    hasBegun: (officialId: string) => scorings.some(({obstacle}) => obstacle(officialId) === 'begun'),
     /** Released or not, if the sender may read it. */
     scoreOnForm: (officialId: string) => onForms.get(officialId) ?? null,
     /** `bands` hold for whoever is taken by no round. */
@@ -132,49 +135,69 @@ export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly strin
       const scoring = scoringFor(officialId)
       return gradeProblems(scoring ? bandsOf(scoring.round) : bands, score, written)[0]
     },
-    async record(scores: Scored[], doneOn: Day) {
+    async record(scores: Scored[], doneOn: Day | null) {
       for (const [scoring, own] of Map.groupBy(scores, ({officialId}) => scoringFor(officialId)))
         if (scoring) await recordResults(tx, deps, scoring, own, {doneOn, signer: null, paperNumber: null, scans: []})
     },
   }
 }
 
-async function recordResults(tx: Tx, deps: Deps, scoring: Scoring, taken: Scored[], paper: Paper): Promise<void> {
+/**
+ * Closes the shares of a form that gets a signed total. Agreed indicators, levels and a self-assessment stay on it.
+ * @returns the shares to drop, which are those of a form that was never begun
+ */
+async function closeShares(tx: Tx, own: readonly AppraisalShareTable[]): Promise<string[]> {
+  if (own.every(({state}) => state === 'agreeing')) return own.map(({id}) => id)
+  for (const share of own) if (share.state !== 'scored') await shareRecords.update(tx, share, {state: 'scored'})
+  return []
+}
+
+async function recordResults(tx: Tx, deps: Deps, scoring: Scoring, taken: Scored[], input: ScoresPaper) {
   const {round, people, known, shares} = scoring
+  const paper = {...input, doneOn: input.doneOn ?? tx.today}
   assertAfterEnd(round, paper.doneOn)
   const on = {subjectId: round.id, unitId: round.unitId}
   await markFromPaper(tx, deps, 'appraisal-scores', on, paper, {
     power: await scoresPower(typingIn(tx, deps), on, taken),
   })
-  const officialIds = new Set(taken.map(({officialId}) => officialId))
-  await dropShares(
-    tx.db,
-    shares.filter(({officialId}) => officialIds.has(officialId)).map((share) => share.id),
-  )
+  const sharesByOfficial = Map.groupBy(shares, ({officialId}) => officialId)
+  const dropped: string[] = []
   const added: NewRow<'appraisal'>[] = []
   for (const {officialId, score} of taken) {
     const before = known.get(officialId)
     const grade = gradeOf(score, bandsOf(round))
-    const acknowledged = {score, grade, state: 'acknowledged', toldOn: paper.doneOn, scoredAt: tx.now} as const
+    const toldOn = input.doneOn ?? before?.toldOn ?? (round.screenedOn ? tx.today : null)
+    const result = {score, grade, state: toldOn ? 'acknowledged' : 'reviewed', toldOn, scoredAt: tx.now} as const
     const person = people.get(officialId)
     if (before) {
-      const changes = {...acknowledged, ...noSuperiors}
+      const own = sharesByOfficial.get(officialId) ?? []
+      const unused = await closeShares(tx, own)
+      dropped.push(...unused)
+      const changes = {...result, ...(unused.length === own.length && noSuperiors)}
       await results.change(tx, await results.locked(tx, before.id, before.version), changes, 'recorded-from-paper')
-    } else if (person) added.push({...termsOf(round, person), ...acknowledged, unitId: person.unitId})
+    } else if (person) added.push({...termsOf(round, person), ...result, unitId: person.unitId})
   }
+  await dropShares(tx.db, dropped)
   if (added.length > 0) await results.addAll(tx, added, 'recorded-from-paper')
   await followForms(tx, round, 'scores-recorded', {count: taken.length})
   await fileResults(tx, round)
 }
 
-/** For a result that was recorded for the wrong person. @throws Refusal conflict */
+/** For a result that was recorded for the wrong person. A form that was begun goes on. @throws Refusal conflict */
 export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId: string}, reason: string) {
   const round = await editableRound(tx, roundId, ...announced)
   const form = await forms.lockForUpdate(tx, id, 'edit', null)
   if (await isOwnFile(tx, form.officialId)) throw forbidden()
   if (!isFromPaper(form)) throw conflict('paperScores.problem.notFromPaper')
-  if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
-  await results.remove(tx, form, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
+  const own = await sharesOfForm(tx.db, id)
+  if (own.length > 0) {
+    for (const share of own) if (share.scoredAt === null) await shareRecords.update(tx, share, {state: 'under-way'})
+    const unscored = {state: 'under-way', score: null, grade: null, scoredAt: null, toldOn: null} as const
+    await results.change(tx, form, unscored, 'withdrawn', {reason})
+  } else {
+    if (await isReferredTo(tx.db, id)) throw conflict('paperScores.problem.inUse')
+    await results.remove(tx, form, 'withdrawn', {before: {appraisalRoundId: roundId}, reason})
+  }
   forms.tell(tx, form, 'withdrawn', {reason})
   await unfileResult(tx, round, form, reason)
   await followForms(tx, round, 'scores-corrected')

@@ -79,11 +79,20 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       const {bytes, answers} = await storedTable(deps, id)
       return {...round, sent, table: await tableIn(deps, bytes, scoresForm, answers)}
     },
-    fields: {...paperFields, signer: field.text(200, {label: 'paperRecord.field.signer', optional: true})},
+    fields: {
+      ...paperFields,
+      doneOn: field.date({
+        label: 'paperScores.field.toldOn',
+        help: 'paperScores.field.toldOnHelp',
+        optional: true,
+        usualWithin: 330,
+      }),
+      signer: field.text(200, {label: 'paperRecord.field.signer', optional: true}),
+    },
     async widgets(row, t, ctx) {
       const {signer} = await offerSigners(deps, 'appraisal-scores')(row, t, ctx)
       // a list need not be signed
-      return {doneOn: {label: 'paperScores.field.toldOn'}, signer: {...signer, initial: undefined}}
+      return {signer: {...signer, initial: undefined}}
     },
     version: ({sent}) => sent.version,
     view: 'performance/paper-scores/preview',

@@ -41,7 +41,6 @@ export async function scoringOf({db, ability}: Sight, round: AppraisalRoundTable
   const people = new Map((await peopleIn(db, unitIds, round.staffKind)).map((person) => [person.id, person]))
   const known = new Map((await formsOfRound(db, round.id)).map((form) => [form.officialId, form]))
   const shares = await sharesOfRound(db, round.id)
-  const begun = new Set(shares.filter(({state}) => state !== 'agreeing').map(({officialId}) => officialId))
   const isElsewhere = await appraisedElsewhere(db, round)
 
   function obstacle(officialId: string): string | null {
@@ -50,7 +49,7 @@ export async function scoringOf({db, ability}: Sight, round: AppraisalRoundTable
     if (!unitId) return 'outside'
     if (!can(ability, 'edit', appraisalSubject, {officialId, unitId})) return 'own'
     if (!form && isElsewhere(officialId)) return 'elsewhere'
-    return begun.has(officialId) ? 'begun' : null
+    return form && form.score !== null && !isFromPaper(form) ? 'scored' : null
   }
 
   return {round, people, known, shares, obstacle}

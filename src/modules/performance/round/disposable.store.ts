@@ -116,6 +116,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     competencies: JSON.stringify({forAll: [], byType: {}}),
     decisionId: null,
     announcementNumber: null,
+    screenedOn: null,
+    screening: null,
     state: 'destroyed',
     destroyedOn: tx.today,
   })

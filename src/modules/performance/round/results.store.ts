@@ -2,6 +2,7 @@
 import type {Ability, Reader} from '#core'
 import {committeesOfKind} from '#modules/committee'
 import type {Day} from '#thai'
+import {isFromPaper} from '../appraisal/appraisal.ts'
 import {screeningKind} from '../calibration/screening/index.ts'
 import {bandsOf, roundPath} from './round.ts'
 import {schemeOn} from './scheme.ts'
@@ -15,6 +16,7 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
     .leftJoin('appraisalScreening as screening', 'screening.roundId', 'round.id')
     .select(['round.id', 'round.unitId', 'round.bands', 'round.lateLimit', 'round.announcedOn', 'round.destroyedOn'])
     .select(['round.toldOn', 'honours.publishedOn as namesPublishedOn', 'screening.committeeId'])
+    .select(['round.screenedOn', 'round.screening'])
     .where('unit.provinceId', '=', provinceId)
     .where('round.staffKind', '=', staffKind)
     .where('round.endsOn', '=', endsOn)
@@ -29,16 +31,29 @@ export async function appraisalsEndingOn(db: Reader, provinceId: string, staffKi
   }
 }
 
-/** Only results that their officials were told: before that a score may change, and nobody may learn his own. */
-export async function toldScores(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
+/**
+ * The scores that count for pay: results that were released, and signed totals that wait for the screening. A score
+ * that superiors are still reviewing may change, and does not count.
+ */
+export async function scoresForPay(db: Reader, roundIds: readonly string[], officialIds: string[] | null = null) {
   const rows = await db
     .selectFrom('appraisal')
-    .select(['officialId', 'score', 'grade'])
+    .select(['officialId', 'score', 'grade', 'state', 'acknowledgedOn', 'resultsScore', 'behaviourScore'])
     .where('roundId', 'in', ['', ...roundIds])
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
-    .where('state', 'in', ['told', 'acknowledged'])
+    .where('state', 'in', ['reviewed', 'told', 'acknowledged'])
     .execute()
-  return new Map(rows.map((row) => [row.officialId, row]))
+  return new Map(rows.filter((row) => row.state !== 'reviewed' || isFromPaper(row)).map((row) => [row.officialId, row]))
+}
+
+/** Everybody who has a form in these rounds, and whose name is therefore published there. */
+export async function appraisedIn(db: Reader, roundIds: readonly string[]): Promise<Set<string>> {
+  const rows = await db
+    .selectFrom('appraisal')
+    .select('officialId')
+    .where('roundId', 'in', ['', ...roundIds])
+    .execute()
+  return new Set(rows.map(({officialId}) => officialId))
 }
 
 export const screeningCommittees = (db: Reader, ability: Ability) => committeesOfKind(db, ability, screeningKind)

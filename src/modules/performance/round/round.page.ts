@@ -9,6 +9,7 @@ import {assessmentsPath, formPath, reviewsPath} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {assessorsPath, unitAssessorSubject} from '../assessor/unit-assessor.ts'
 import {followMenu} from '../calibration/calibration.ts'
+import {roundScreeningPath} from '../calibration/screening/screening.ts'
 import {formatWeight} from '../decimal.ts'
 import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import type {RoundRow} from './round.store.ts'
@@ -93,7 +94,10 @@ export function roundPage(read: RoundRead, reader: PageReader) {
     follow: [
       ...(state === 'open' || state === 'told' ? followMenu(round.id, reader) : []),
       ...(canEdit && round.announcedOn !== null && round.endsOn <= reader.today
-        ? [{label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'}]
+        ? [
+            {label: t('paperScores.form.upload.title'), href: paperScoresPath(round.id), icon: 'upload'},
+            {label: t('appraisalRound.screening.title'), href: roundScreeningPath(round.id), icon: 'pencil'},
+          ]
         : []),
       ...(canEdit && round.toldOn !== null
         ? [{label: t('appraisalRound.releaseDate.title'), href: releaseDatePath(round.id), icon: 'pencil'}]
@@ -123,7 +127,16 @@ export function roundPage(read: RoundRead, reader: PageReader) {
         }))
       : [],
     without: (forms?.without ?? []).map(({id, ...person}) => ({...person, href: formPath(id)})),
-    facts: factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
+    facts: [
+      ...factsOf(round, reader, (day) => formatDay(day, lang, 'long')),
+      ...(canEdit && round.screenedOn
+        ? [
+            fact(t('appraisalRound.field.screenedOn'), formatDay(round.screenedOn, lang, 'long'), {
+              note: round.screening ?? null,
+            }),
+          ]
+        : []),
+    ],
     papers,
     panels,
     history: history?.events ?? null,

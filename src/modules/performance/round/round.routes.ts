@@ -230,7 +230,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
       ? {
           counts: await formCounts(deps.db, reader.ability, round.id),
           without: without.map((form) => ({id: form.id, name: fullName(form), unit: form.unitName})),
-          screened: await isScreened(deps.db, round.id),
+          screened: Boolean(round.screenedOn) || (await isScreened(deps.db, round.id)),
         }
       : null,
     papers: approvalRequests.map((approvalRequest) => ({

@@ -1,12 +1,13 @@
 // Writes the results of an appraisal round into the files of many officials, with the same few statements for all of
 // them.
-import {inBatches, insertMany, type Tx} from '#core'
+import {type Deps, inBatches, insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {entriesOfDay, supersedeEntries, supersedeEntry} from './entry.store.ts'
 import type {Entry} from './entry.ts'
 import {addedRow} from './entry-batch.actions.ts'
 import {entryEvent, fieldsOfEntry} from './entry-event.ts'
+import type {EntryInput} from './entry-input.ts'
 
 const kind = 'appraisal'
 
@@ -68,3 +69,21 @@ export async function removeAppraisalResult(tx: Tx, result: Omit<AppraisalResult
 
 const keyOf = ({officialId, validFrom, details}: Pick<Entry, 'officialId' | 'validFrom' | 'details'>): string =>
   `${officialId} ${validFrom} ${details.appraisalRound}`
+
+/** An entry that a round has written shows the round's result, so a change of the entry must change that result. */
+export type FiledResults = {
+  /** Corrects the result behind an entry, if there is one. @returns the entry as it is to be stored */
+  correct(tx: Tx, entry: Entry, input: EntryInput, reason: string): Promise<EntryInput>
+  /** Withdraws the result behind an entry that was removed, if there is one. */
+  withdraw(tx: Tx, entry: Entry, reason: string): Promise<void>
+}
+
+declare module '#core' {
+  interface Module {
+    filedResults?(): Promise<FiledResults>
+  }
+}
+
+/** Returns what keeps the results of rounds, or undefined for an entry of another kind. */
+export const filedResultsFor = async ({modules}: Deps, entry: Entry | undefined): Promise<FiledResults | undefined> =>
+  entry?.kind === kind ? modules.find((module) => module.filedResults)?.filedResults?.() : undefined

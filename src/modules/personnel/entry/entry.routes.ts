@@ -10,6 +10,7 @@ import {visibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {answerOf, asksOf, copyEvidence} from '../owner/asks-answered.ts'
 import {answerByCorrection} from '../owner/owner.actions.ts'
+import {filedResultsFor} from './appraisal-result.actions.ts'
 import {
   correctEntry,
   endEntry,
@@ -128,7 +129,10 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     adapt: ({kind}) => fieldsOfKind(kind),
     check,
     async run(tx, record, {document, reason, ...input}, {version, param, ctx}) {
-      const sent = {input: entryInput(record.kind, input), uploads: document, keys: deps.keys, reason, version}
+      const typed = entryInput(record.kind, input)
+      const results = await filedResultsFor(deps, record.entry)
+      const corrected = results ? await results.correct(tx, found(record), typed, reason) : typed
+      const sent = {input: corrected, uploads: document, keys: deps.keys, reason, version}
       await correctEntry(tx, place(record), param('entry'), sent)
       return answer(tx, record, ctx, param('entry'))
     },
@@ -148,6 +152,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
     widgets: ({kind}) => (kind.erased ? {reason: {label: 'entry.erasure.reason', help: 'entry.erasure.help'}} : {}),
     async run(tx, record, {reason}, {version, param, ctx}) {
       await removeEntry(tx, place(record), param('entry'), {reason, version})
+      await (await filedResultsFor(deps, record.entry))?.withdraw(tx, found(record), reason)
       return answer(tx, record, ctx, null)
     },
   })

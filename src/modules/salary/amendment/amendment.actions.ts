@@ -18,6 +18,7 @@ import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {mayChangeResults, officialsOf, orderedRounds, outdatedLines, setFlags} from './amendment.store.ts'
 import {changedResults, isReady, needsAmending, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
+import {followNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
 
@@ -170,6 +171,7 @@ export async function planRecheck({db}: Tx, all: readonly Recorded[]): Promise<v
 
 export const recheck: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
+  await followNewcomers(deps, caller, officialIds)
   const found = await changedResults(deps, deps.db, {officialIds})
   const flagged = await outdatedLines(deps.db)
     .select(['id', 'roundId', 'toAmend'])

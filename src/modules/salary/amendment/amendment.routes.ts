@@ -8,7 +8,7 @@ import {anyTicked} from '#web/fields'
 import {bahtOrNull} from '../increase.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {reasonTexts} from '../line/working.ts'
-import {laterPayTexts} from '../order/order.ts'
+import {exclusionKeys, laterPayTexts} from '../order/order.ts'
 import {arrearsDay} from '../order/pay-plan.ts'
 import {arrearsOf} from '../order/rework.ts'
 import {changedValues, differences} from '../round/changes.page.ts'
@@ -40,7 +40,7 @@ function itemOf(each: ToAmend, arrears: number, t: Translate) {
   const result = [
     ...changedValues(before, pay(line.salary, increase.raised, increase.specialPay), t),
     ...laterPayTexts(each),
-    ...(line.verdict === 'left' ? [t('salaryLine.leftBefore')] : []),
+    ...exclusionKeys(line).map((key) => t(key)),
   ]
   const questions = each.lacksRate
     ? [t('salaryLine.problem.noRate')]
@@ -53,7 +53,11 @@ function itemOf(each: ToAmend, arrears: number, t: Translate) {
     name: fullName(line),
     href: linePath(was.id),
     round: roundName(round, t),
-    what: [...(isSame ? [] : differences(was, line, t)), ...(questions || result)],
+    what: [
+      ...(was.state === 'open' ? [t('salaryLine.toAmend.notOrdered')] : []),
+      ...(isSame ? [] : differences(was, line, t)),
+      ...(questions || result),
+    ],
     arrears: isReady(each)
       ? t(arrears < 0 ? 'salaryLine.toAmend.refund' : 'salaryLine.toAmend.arrears', {amount: Math.abs(arrears)})
       : null,

@@ -1,5 +1,8 @@
 import {inBatches, type Reader, type Recorded, type Writer} from '#core'
+import {idsOf} from '#lib'
 import {leaveEventSubjects, officialsOfLeaveEvents} from '#modules/personnel'
+import {daysOf} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
 
 export const orderedRounds = (db: Reader) =>
   db
@@ -20,6 +23,47 @@ export const outdatedLines = (db: Reader) =>
 
 export const setFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
+
+/**
+ * Lists the people of a round's kind who have no line in it. A file that was added after the round and has no dates is
+ * left out: it comes from a late import of the register, and its salary usually includes the increase.
+ */
+export async function possibleNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
+  const {from} = daysOf(round)
+  const dated = (table: 'officialStatus' | 'officialPosting') =>
+    db
+      .selectFrom(table as 'officialStatus')
+      .select('officialId')
+      .where('supersededAt', 'is', null)
+  const rows = await db
+    .selectFrom('official')
+    .select('id')
+    .where('personnelType', '=', round.staffKind)
+    .$if(officialIds !== null, (query) => query.where('id', 'in', ['', ...(officialIds ?? [])]))
+    .where('id', 'not in', db.selectFrom('salaryLine').select('officialId').where('roundId', '=', round.id))
+    .where((where) =>
+      where.or([
+        where('id', '<', round.id),
+        where('enteredOn', '>=', from),
+        where('id', 'in', dated('officialPosting').where('validFrom', '>=', from)),
+        where('id', 'in', dated('officialStatus').where('isElsewhere', '=', 1)),
+      ]),
+    )
+    .execute()
+  return idsOf(rows)
+}
+
+/** The lines of an ordered round that wait for their first order, and have no amendment. */
+export function linesNeverOrdered(db: Reader, roundId: string, officialIds: string[] | null) {
+  const ofRound = db.selectFrom('salaryLine').where('roundId', '=', roundId)
+  return ofRound
+    .select(['id', 'officialId'])
+    .where('state', '=', 'open')
+    .where('verdict', 'not in', ['elsewhere', 'left'])
+    .where('officialId', 'not in', ofRound.select('officialId').where('edition', '>', 1))
+    .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
+    .execute()
+}
 
 /** The records from which a result is calculated. Changes of posts, units and rules are found at night. */
 export const sourceSubjects = [...leaveEventSubjects, 'OfficialEntry', 'Appraisal', 'AppraisalRound', 'SalaryTable']

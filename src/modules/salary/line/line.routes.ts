@@ -79,7 +79,9 @@ function linePage(line: LineRead, {increase, unit, orders, editions}: More, {abi
     ...(line.verdict === 'unanswered' ? reasonTexts(line, t) : []),
     ...(recorded.hasMoved ? [t('salaryLine.moved', {payroll: recorded.payroll ?? 0})] : []),
     ...(line.retires ? [t('salaryLine.retiring')] : []),
-    ...(line.verdict === 'elsewhere' || line.verdict === 'left' ? [t(`salaryLine.why.${line.verdict}`)] : []),
+    ...(line.verdict === 'elsewhere' || line.verdict === 'left'
+      ? [t(recorded.servedElsewhere ? 'salaryLine.servedElsewhere' : `salaryLine.why.${line.verdict}`)]
+      : []),
     ...(line.remark === null ? [] : [line.remark]),
   ]
   return {

@@ -118,6 +118,7 @@ export const questionsOf = (db: Reader, roundId: string) =>
     .select(({fn}) => ['reasons', fn.countAll<number>().as('count')])
     .where('roundId', '=', roundId)
     .where('verdict', '=', 'unanswered')
+    .where('state', 'in', counting)
     .groupBy('reasons')
     .execute()
 

@@ -36,6 +36,8 @@ export type Recorded = Standing & {
   /** His unit, level or salary changed after the payroll was frozen. */
   hasMoved: boolean
   ends: 'retires' | 'left' | null
+  /** A move that was recorded after the order shows that he served in another office on the day of the payroll. */
+  servedElsewhere?: true
   leaveContradictions?: HalfYearLeave['contradictions']
   laterLeave?: HalfYearLeave['laterForms']
 }

@@ -1,7 +1,7 @@
 // What files, leave and appraisal say today about the people of a round.
 import type {Reader} from '#core'
 import {idsOf} from '#lib'
-import {appraisalsEndingOn, toldScores} from '#modules/performance'
+import {appraisalsEndingOn, scoresForPay} from '#modules/performance'
 import {
   atWork,
   departmentsOf,
@@ -82,21 +82,24 @@ export async function readRecords(db: Reader, round: Round, officialIds: string[
     )
   }
   const departments = departmentsOf(register.units)
+  // the payroll of that day decides whose money raises him, wherever he serves by the day of the increase
+  const elsewhere = new Set(
+    idsOf(register.people).filter((id) => on(register.statuses.get(id), days.frozenOn)?.status === servesElsewhere),
+  )
   const people = register.people.flatMap((person) => {
     const {posting, department} = belongingOf(person, register, days.frozenOn)
     const isIn = posting && departments.has(posting.unitId) && isInService(person, register, days.frozenOn)
-    // the payroll of that day decides whose money raises him, wherever he serves by the day of the increase
-    const isElsewhere = on(register.statuses.get(person.id), days.frozenOn)?.status === servesElsewhere
-    return isIn && !isElsewhere ? {...person, unitId: posting.unitId, department} : []
+    return isIn && !elsewhere.has(person.id) ? {...person, unitId: posting.unitId, department} : []
   })
   const appraisals = await appraisalsEndingOn(db, provinceId, staffKind, days.to)
-  const scores = await toldScores(db, appraisals.ids, people.length <= maxListed ? idsOf(people) : null)
+  const scores = await scoresForPay(db, appraisals.ids, people.length <= maxListed ? idsOf(people) : null)
   const leave = isOfEmployees(round) ? new Map<string, HalfYearLeave>() : await leaveInHalfYear(db, people, days)
   // without a department of his own he goes with his colleagues, or else under the name of his office
   const names = new Map<string | undefined, string>()
   for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
   for (const unit of register.units) if (!isGroup(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
   return {
+    elsewhere,
     people: people.map((person) => {
       const {score = null, grade = null} = scores.get(person.id) ?? {}
       const recorded: Recorded = {

@@ -1,7 +1,7 @@
 // Reads the files of one kind of staff in a province, in the same few queries however many there are.
 
 import type {Reader} from '#core'
-import {statusOf} from '#modules/personnel'
+import {orderedExits, statusOf} from '#modules/personnel'
 import type {Day} from '#thai'
 
 /** `officialIds`: these people, whatever kind of staff they have become since. */
@@ -48,7 +48,11 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
     people: await people.select(['id', 'enteredOn', 'retiresOn', 'absentSince', 'absenceExcused']).execute(),
     postings: byOfficial(postings),
     salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
-    statuses: byOfficial(statuses.map((row) => ({...row, status: statusOf(row)}))),
+    statuses: byOfficial(
+      [...statuses.map((row) => ({...row, status: statusOf(row)})), ...(await orderedExits(db, until))].sort(
+        (one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? ''),
+      ),
+    ),
     entries: byOfficial(entries.map((row) => ({...row, details: JSON.parse(row.details) as Record<string, string>}))),
     posts: new Map(posts.map((post) => [post.id, post])),
   }

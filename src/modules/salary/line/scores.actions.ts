@@ -2,7 +2,7 @@
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import type {Table} from '#lib/tables'
-import {appraisalsEndingOn, openForScores, scaleRemarks, toldScores} from '#modules/performance'
+import {appraisalsEndingOn, openForScores, scaleRemarks, scoresForPay} from '#modules/performance'
 import {namedOfficials, nameInRow, officialFinder} from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
 import {type About, type Checked, countNoted, type Intake, noteRow, wholeTable} from '#services/imports'
@@ -31,7 +31,7 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', done
     form: scoresForm(round),
     atOnce: true,
     async take(tx, _, table) {
-      const {people, hasOwn} = await importScores(tx, deps, id, table, doneOn || tx.today)
+      const {people, hasOwn} = await importScores(tx, deps, id, table, doneOn || null)
       return {
         location: roundPath(id),
         flash: {key: `salaryRound.form.scores.${hasOwn ? 'withoutOwn' : 'said'}`, values: {people}},
@@ -44,7 +44,7 @@ export async function scoresIntake(deps: Deps, {ability}: Caller, {id = '', done
 type Row = {line: SalaryLineTable; answers: Answers; result?: number}
 
 /** The sender is usually in his own list, so his row is left for a colleague instead of refused. */
-async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn: Day) {
+async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn: Day | null) {
   const round = await openRound(tx, id)
   const byOfficial = new Map((await allEditions(tx.db, id)).map((line) => [line.officialId, line]))
   const find = await officialFinder(tx.db, deps.keys, table.rows, {
@@ -54,7 +54,7 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
   })
   const {ids} = await appraisalsEndingOn(tx.db, round.unitId, round.staffKind, daysOf(round).to)
   const appraisal = await openForScores(tx, deps, ids)
-  const released = await toldScores(tx.db, ids)
+  const released = await scoresForPay(tx.db, ids)
   const own = (await namedOfficials(tx.db, [...byOfficial.keys()])).filter((each) => isSamePerson(each, tx.actor))
   const seen = new Set<string>()
   let hasOwn = false
@@ -87,7 +87,7 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
     toldOn,
   )
-  await updateLines(tx, deps, round, rows, await toldScores(tx.db, ids))
+  await updateLines(tx, deps, round, rows, await scoresForPay(tx.db, ids))
   const people = rows.length - countNoted(table.reading, 'known')
   rounds.tell(tx, round, 'scores-imported', {after: {count: people}})
   return {people, hasOwn}
@@ -105,7 +105,6 @@ function whyOnlyHere(
     return [
       {key: 'salaryRound.form.scores.unreleased', values: {score: hundredthsText(score), other: hundredthsText(other)}},
     ]
-  if (appraisal.hasBegun(who)) return [{key: 'salaryRound.form.scores.begun'}]
   if (appraisal.takes(who)) return [{key: 'salaryRound.form.scores.halfYear'}]
   return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
 }
@@ -125,7 +124,7 @@ function checkRow(line: SalaryLineTable, scores: Answers, released: number | nul
   return {...replaces, known, data: {line, answers: {...answers, ...scores}}}
 }
 
-type Released = Awaited<ReturnType<typeof toldScores>>
+type Released = Awaited<ReturnType<typeof scoresForPay>>
 
 /** Takes over the scores alone: what else has changed in the records is still for HR to look at. */
 async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: Released) {

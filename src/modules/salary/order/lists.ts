@@ -140,12 +140,16 @@ function totalsRow(names: Column[], rows: WrittenCell[][]): WrittenCell[] {
   return names.map((name, at) => (summed.includes(name) ? total(at) : name === 'name' ? label : null))
 }
 
-/** The list of one `pool` goes out to its department, and ends with the totals. */
+/**
+ * The list of one `pool` goes out to its department, and ends with the totals. The payer's list leaves out the people
+ * whose orders were all in an earlier list, unless `everybody` is asked for.
+ */
 export async function roundSheet(
   deps: Deps,
   round: SalaryRoundTable,
   list: 'dpis' | 'payer',
   pool?: SalaryPoolTable,
+  everybody = false,
 ): Promise<Sheet> {
   const columns = columnsOf(deps)
   const names: Column[] =
@@ -154,8 +158,10 @@ export async function roundSheet(
       : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !moreForPayer.includes(name))
   const all = await rowsOf(deps, round, pool?.id, list === 'payer')
   // whoever retires is paid by another office from then on; an amendment matters also where it takes money away
-  const isPaid = ({line, raised, specialPay, cancellations}: Row) =>
-    line.retires === 0 && (raised + specialPay > 0 || line.edition > 1 || cancellations.length > 0)
+  const isPaid = ({line, raised, specialPay, cancellations, unsent}: Row) =>
+    line.retires === 0 &&
+    (everybody || unsent.length > 0) &&
+    (raised + specialPay > 0 || line.edition > 1 || cancellations.length > 0)
   const byPayer = () => [...Map.groupBy(all.filter(isPaid), ({now}) => now.payer).values()].flat()
   const rows = list === 'payer' ? byPayer() : all
   const cells = rows.map((row) => names.map((name) => columns[name](row)))

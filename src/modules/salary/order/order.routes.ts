@@ -5,15 +5,17 @@ import {notFound} from '#lib'
 import {draftCallout, originalFields, showIssued, showWithSignedCopies, signerNote} from '#services/documents'
 import {sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, loadById, queryOf, type Routes, translatorFor} from '#web'
+import {problemAt} from '#web/fields'
 import {amendmentWarnings, editableLetters, lettersOf} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {issuedLetters, linesOfRound, orderDatesOf} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
-import {assertOpen} from '../round/round.actions.ts'
+import {assertOpen, recordScreening} from '../round/round.actions.ts'
 import {poolsOf, roundById, rounds} from '../round/round.store.ts'
 import {isOfEmployees, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {roundSheet} from './lists.ts'
+import {notificationRoutes} from './notification.routes.ts'
 import {publication} from './publication.paper.ts'
 import {salaryRounds} from './salary-rounds.ts'
 import {reopenRound, settleRound} from './settle.actions.ts'
@@ -29,22 +31,39 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     path: `${one}/orders`,
     requireOpen: assertOpen,
     fields: {
+      screenedOn: field.actDay({optional: true}),
+      screening: field.textarea(4000, {optional: true, help: 'salaryRound.help.screeningWithOrders', rows: 3}),
       cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', rows: 3}),
       funding: amendmentFields.funding,
     },
-    adapt: ({orderedOn}) => (orderedOn ? {} : {funding: null}),
+    adapt: async (round) => ({
+      ...(round.orderedOn ? {} : {funding: null}),
+      ...(round.screenedOn && !(await hasChangedSinceScreening(deps, round))
+        ? {screenedOn: null, screening: null}
+        : {}),
+    }),
+    check: ({screenedOn, screening}) => [
+      ...(screening && screenedOn === null ? [problemAt('screenedOn', 'form.required')] : []),
+      ...(screenedOn && screening === null ? [problemAt('screening', 'form.required')] : []),
+    ],
     suggest: (round) => ({cites: isOfEmployees(round) ? '' : 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552'}),
-    questions: async (round) => [
-      ...((await hasChangedSinceScreening(deps, round)) ? [{key: 'salaryRound.changedSinceScreening'}] : []),
+    questions: async (round, {screenedOn}) => [
+      ...(!screenedOn && (await hasChangedSinceScreening(deps, round))
+        ? [{key: 'salaryRound.changedSinceScreening'}]
+        : []),
       ...(await salaryRounds.questions(deps.db, round.id)),
     ],
-    run: (tx, {id}, {cites, funding}) => settleRound(tx, deps, id, cites, funding),
+    async run(tx, {id}, {cites, funding, screenedOn, screening}) {
+      if (screenedOn && screening) await recordScreening(tx, deps, id, {screenedOn, screening}, null)
+      await settleRound(tx, deps, id, cites, funding)
+    },
   })
   form('reopen', {
     path: `${one}/reopening`,
     fields: {reason: field.textarea(2000, {rows: 2})},
     run: (tx, {id}, {reason}) => reopenRound(tx, deps, id, reason),
   })
+  notificationRoutes(router, deps)
   form('publish', {
     path: `${one}/publication`,
     requireOpen: assertOrdered,
@@ -83,7 +102,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       if (list === 'payer') assertListed(round)
       const pool = (await poolsOf(deps.db, round.id)).find(({id}) => id === queryOf(ctx).pool)
       if (queryOf(ctx).pool && !pool) throw notFound()
-      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool))
+      await sendSheet(ctx, deps, await roundSheet(deps, round, list, pool, queryOf(ctx).everybody === 'yes'))
     })
   router.get(`${one}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
   router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))

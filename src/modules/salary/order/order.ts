@@ -5,7 +5,7 @@ import type {IncreaseFigures} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
 import type {NamedLine} from '../line/line.store.ts'
-import {reasonsOf, standingOf} from '../line/line.ts'
+import {reasonsOf, recordedOf, standingOf} from '../line/line.ts'
 import {daysOf} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {isRetiringDay, type PayPlan, type PayRow} from './pay-plan.ts'
@@ -15,12 +15,17 @@ const t = translator('th')
 
 export type Result = PayPlan & {line: NamedLine; increase: Increase; rows: readonly PayRow[]}
 
+/** Returns the message that says why the province does not order somebody's increase, if it does not. */
+export function exclusionKeys(line: SalaryLineTable): string[] {
+  if (line.verdict === 'left') return ['salaryLine.leftBefore']
+  if (line.verdict !== 'elsewhere') return []
+  return [recordedOf(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
+}
+
 export const remarkOf = (line: SalaryLineTable): string =>
   [
     ...(line.verdict === 'not-eligible' ? reasonsOf(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
-    ...(line.verdict === 'left' || line.verdict === 'elsewhere'
-      ? [t(line.verdict === 'left' ? 'salaryLine.leftBefore' : 'salaryLine.verdict.elsewhere')]
-      : []),
+    ...exclusionKeys(line).map((key) => t(key)),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
 

@@ -1,6 +1,6 @@
 // The announcement of the percentages. It has no amounts, and only those top names that no appraisal round has.
 import {type Reader, translator} from '#core'
-import {publishedGrades} from '#modules/performance'
+import {appraisalsEndingOn, appraisedIn, publishedGrades} from '#modules/performance'
 import {directoryOn} from '#modules/personnel'
 import {cell, type DocumentBlock, figure, holderOn, text} from '#services/approvals'
 import {type DocumentTemplate, shippedBody, shownDocument, unarchivedIn} from '#services/documents'
@@ -10,14 +10,17 @@ import {linesOfRound} from '../line/line.store.ts'
 import {recordedOf} from '../line/line.ts'
 import {termsOf} from '../pool/pool.ts'
 import {poolsOf, roundById, rounds} from '../round/round.store.ts'
-import {gradesOf, isOfEmployees, publicationPath} from '../round/round.ts'
+import {daysOf, gradesOf, isOfEmployees, publicationPath} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
 
 /** Those of the top levels whom no appraisal round can publish, because their scores are only here (SR-10). */
-async function topNames(db: Reader, roundId: string) {
-  const ordered = (await linesOfRound(db, roundId)).filter((line) => line.state === 'ordered' || line.edition === 1)
+async function topNames(db: Reader, round: SalaryRoundTable) {
+  const {ids} = await appraisalsEndingOn(db, round.unitId, round.staffKind, daysOf(round).to)
+  const appraised = await appraisedIn(db, ids)
+  const ordered = (await linesOfRound(db, round.id)).filter((line) => line.state === 'ordered' || line.edition === 1)
   return publishedGrades.flatMap((grade) =>
     ordered
-      .filter((line) => line.grade === grade && recordedOf(line).score === null)
+      .filter((line) => line.grade === grade && recordedOf(line).score === null && !appraised.has(line.officialId))
       .map((line) => ({grade, name: fullName(line), post: recordedOf(line).positionTitle})),
   )
 }
@@ -66,7 +69,7 @@ export const publication: DocumentTemplate = {
     const governor = await holderOn(deps, db, 'governor', round.unitId, round.publishedOn ?? deps.clock.today())
     const signerName = governor?.name ?? null
     const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
-    const names = await topNames(db, id)
+    const names = await topNames(db, round)
     const table: DocumentBlock = {
       kind: 'table',
       head: [cell('ส่วนราชการ'), cell('ประเภท'), ...grades.map(figure)],

@@ -35,9 +35,13 @@ export async function withPay<Each extends {line: NamedLine; increase: Increase}
 }
 
 /** That a figure is no longer recorded changes no order: appraisals, for one, are destroyed after some years. */
-function recordedNow(line: NamedLine, now: string | undefined): string {
+function recordedNow(line: NamedLine, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
   const before = recordedOf(line)
+  // Earlier releases amended a move as an exit, and such an order is not amended again for its wording.
+  const isAmended = before.ends === 'left' && line.state === 'ordered'
+  if (now === undefined && isElsewhere && !isAmended)
+    return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
   if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
   if (line.state !== 'ordered' && line.edition === 1) return now
   const after = JSON.parse(now)
@@ -53,14 +57,14 @@ function recordedNow(line: NamedLine, now: string | undefined): string {
 
 /** Reads the records of these lines again. Returns a function that gives a line's `recorded` as it would be today. */
 export async function readCurrentRecords(db: Reader, round: SalaryRoundTable, lines: NamedLine[], planned?: Planned) {
-  const {people} = await readRecords(
+  const {people, elsewhere} = await readRecords(
     db,
     round,
     lines.map(({officialId}) => officialId),
     planned,
   )
   const records = new Map(people.map(({officialId, recorded}) => [officialId, recorded]))
-  return (line: NamedLine): string => recordedNow(line, records.get(line.officialId))
+  return (line: NamedLine): string => recordedNow(line, records.get(line.officialId), elsewhere.has(line.officialId))
 }
 
 /** `was`: the line as it was given. `lacksRate`: his pool has no percentage for what he is now. */

@@ -5,6 +5,7 @@ import {
   type IncreaseFigures,
   monthsText,
   type OrderTable,
+  orderedExits,
   orderTerms,
   postName,
   type SalaryRounds,
@@ -87,7 +88,8 @@ const byStamp = cacheFor<Reader, {lines?: Outdated[]}>(4)
 async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
   // once a round is ordered, results also depend on the amendments that are under way
   if (round.orderedOn) return outdatedLines(deps, db, round, orders)
-  const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)}`
+  const exits = JSON.stringify(await orderedExits(db, round.effectiveOn))
+  const stamp = `${deps.clock.today()} ${await changesSinceBegun(db, round)} ${exits}`
   const known = byStamp(deps.db, `${idsOf(orders)} ${stamp}`, () => ({}))
   known.lines ??= await outdatedLines(deps, db, round, orders)
   return known.lines

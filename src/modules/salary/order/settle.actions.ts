@@ -2,6 +2,7 @@
 import {type Deps, type Recorded, type Tx, translator} from '#core'
 import {conflict, idsOf, invalid, type Problem} from '#lib'
 import {discardIncrease, type OrderTable, orderTerms} from '#modules/personnel'
+import {planJob} from '#services/jobs'
 import {lawOf} from '../law.ts'
 import {allEditions, changeLines, linesOfRound} from '../line/line.store.ts'
 import {increaseOfLine, termsOf, totalsOf} from '../pool/pool.ts'
@@ -9,7 +10,7 @@ import {changesOf} from '../round/changes.ts'
 import {figuresMark} from '../round/read-round.ts'
 import {openRound, takeOverChanges} from '../round/round.actions.ts'
 import {ordersOfRound, poolsOf, rounds, roundsOfOrders} from '../round/round.store.ts'
-import {daysOf, roundPath} from '../round/round.ts'
+import {daysOf, recheckJob, roundPath} from '../round/round.ts'
 import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {type Heading, orderDrafter} from './draft.actions.ts'
 import {isGivenUp, isIssued, isOrderedHere, screeningText} from './order.ts'
@@ -203,4 +204,6 @@ async function followRound(tx: Tx, id: string, news: string[]): Promise<void> {
   const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
     await rounds.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
+  // Somebody may have moved in while the orders waited for their signature.
+  if (state === 'ordered' && round.state === 'settled') await planJob(tx.db, {kind: recheckJob, slot: recheckJob})
 }

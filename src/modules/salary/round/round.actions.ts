@@ -1,14 +1,14 @@
-import {assertUnchanged, type Deps, differs, type Reasoned, type Tx} from '#core'
+import {assertUnchanged, type Deps, differs, type Reasoned, type Recorded, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {appraisalsEndingOn, screeningCommittees} from '#modules/performance'
+import {appraisalsEndingOn, screenAppraisals, screeningCommittees} from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
 import type {Day} from '#thai'
 import {allEditions, changeLines, dropLines, lines} from '../line/line.store.ts'
 import {judged} from '../line/line.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {changesOf, judgingOf} from './changes.ts'
+import {type Changes, changesOf, judgingOf} from './changes.ts'
 import {figuresMark} from './read-round.ts'
-import {dropRoundContent, ordersOfRound, pools, poolsOf, rounds} from './round.store.ts'
+import {dropRoundContent, ordersOfRound, pools, poolsOf, roundKeys, rounds} from './round.store.ts'
 import {daysOf, type RoundKey} from './round.ts'
 
 /** Every change in a round takes this lock first, so two officers take turns. @throws Refusal conflict: it is settled */
@@ -23,8 +23,14 @@ export function assertOpen({state}: SalaryRoundTable): void {
   if (state !== 'open') throw conflict('salaryRound.problem.settled')
 }
 
-/** Freezes the payroll. The limit of lateness and the committee are those of the appraisal. */
-export async function beginRound(tx: Tx, deps: Deps, unitId: string, key: RoundKey): Promise<string> {
+/** Freezes the payroll. The limit of lateness, the committee and its screening are those of the appraisal. */
+export async function beginRound(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  key: RoundKey,
+  stated = {postsDeclared: false, conductDeclared: false},
+): Promise<string> {
   await lockProvince(tx.db, unitId)
   const there = rounds.all(tx.db, tx.ability).where(({and}) => and({unitId, ...key}))
   if (await there.executeTakeFirst()) throw invalidField('round', 'salaryRound.problem.begun')
@@ -38,8 +44,10 @@ export async function beginRound(tx: Tx, deps: Deps, unitId: string, key: RoundK
     lateTimesLimit,
     limitsWrittenOn: lateTimesLimit === null ? null : (main?.announcedOn ?? null),
     committeeId: main?.committeeId ?? null,
-    postsDeclared: 0,
-    conductDeclared: 0,
+    screenedOn: main?.screenedOn ?? null,
+    screening: main?.screening ?? null,
+    postsDeclared: stated.postsDeclared ? 1 : 0,
+    conductDeclared: stated.conductDeclared ? 1 : 0,
   })
   if ((await takeOverChanges(tx, deps, id)) === 0) throw invalidField('round', 'salaryRound.problem.nobody')
   return id
@@ -49,13 +57,7 @@ export async function beginRound(tx: Tx, deps: Deps, unitId: string, key: RoundK
 export async function takeOverChanges(tx: Tx, deps: Deps, id: string): Promise<number> {
   const round = await openRound(tx, id)
   const {grades, added, changed, gone, count} = await changesOf(deps, tx.db, round)
-  const poolIds = new Map((await poolsOf(tx.db, id)).map((pool) => [pool.name, pool.id]))
-  for (const name of new Set(added.map(({pool}) => pool)))
-    if (!poolIds.has(name)) poolIds.set(name, (await pools.insert(tx, {roundId: id, name, ...undecided})).id)
-  await lines.insertAll(
-    tx,
-    added.map(({pool, line}) => ({...line, roundId: id, poolId: poolIds.get(pool) ?? '', edition: 1, state: 'open'})),
-  )
+  await addLines(tx, id, added)
   await changeLines(
     tx.db,
     changed.map(({line, next}) => [line, next]),
@@ -69,6 +71,17 @@ export async function takeOverChanges(tx: Tx, deps: Deps, id: string): Promise<n
 }
 
 const undecided = {reservePercent: 0, rates: '{}'}
+
+/** Adds people to a locked round, each in the pool of his department. */
+export async function addLines(tx: Tx, id: string, added: Changes['added']): Promise<void> {
+  const poolIds = new Map((await poolsOf(tx.db, id)).map((pool) => [pool.name, pool.id]))
+  for (const name of new Set(added.map(({pool}) => pool)))
+    if (!poolIds.has(name)) poolIds.set(name, (await pools.insert(tx, {roundId: id, name, ...undecided})).id)
+  await lines.insertAll(
+    tx,
+    added.map(({pool, line}) => ({...line, roundId: id, poolId: poolIds.get(pool) ?? '', edition: 1, state: 'open'})),
+  )
+}
 
 type Conditions = Pick<
   SalaryRoundTable,
@@ -96,11 +109,29 @@ export async function setConditions(tx: Tx, deps: Deps, id: string, input: Condi
 type Screening = {screenedOn: Day; screening: string}
 
 /** Once the orders are drafted, this only corrects what was typed. */
-export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Screening, version: number) {
+export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Screening, version: number | null) {
   const round = await rounds.lockForUpdate(tx, id, 'edit', version)
   assertBetween(tx, 'screenedOn', input.screenedOn, daysOf(round).frozenOn)
   const screenedFigures = round.state === 'open' ? await figuresMark(deps, tx.db, round) : round.screenedFigures
   await rounds.change(tx, round, {...input, screenedFigures}, 'screened')
+  const {ids, main} = await appraisalsEndingOn(tx.db, round.unitId, round.staffKind, daysOf(round).to)
+  await screenAppraisals(tx, ids, main?.id, input)
+}
+
+/** Keeps the screening that the orders print equal to that of the appraisal round, when it is recorded there. */
+export async function followScreening(tx: Tx, events: readonly Recorded[]): Promise<void> {
+  const ids = events.flatMap(({type, subjectId}) => (type.endsWith('.screening-recorded') ? subjectId : []))
+  if (ids.length === 0) return
+  for (const {id, ...key} of await roundKeys(tx.db)) {
+    const {main} = await appraisalsEndingOn(tx.db, key.unitId, key.staffKind, daysOf(key).to)
+    if (!main || !ids.includes(main.id)) continue
+    const round = await rounds.locked(tx, id, null)
+    const next = {screenedOn: main.screenedOn ?? null, screening: main.screening ?? null}
+    // Drafted orders cite their screening, so it can be corrected but not removed.
+    if (differs(round, next) && (next.screenedOn || round.state === 'open'))
+      await rounds.change(tx, round, next, 'screened')
+  }
+  await tx.flush()
 }
 
 /** @throws Refusal invalid for a day before `earliest` or after today */

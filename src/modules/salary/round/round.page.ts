@@ -63,20 +63,18 @@ function nextOf(read: RoundRead, t: Translate) {
   const links = {
     facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
     rates: [link('propose', 'proposal')],
-    screening: [link('screening', 'screening')],
+    screening: [{label: t('salaryRound.screenAndDraft'), href: `${path}/orders`}, link('screening', 'screening')],
     orders:
       round.state === 'open'
         ? [link('settle', 'orders')]
         : [...orderLinks(read, t), ...(read.orders.some(isGivenUp) ? [link('reopen', 'reopening')] : [])],
     telling: [
-      ...(round.publishedOn === null ? [link('publish', 'publication')] : []),
-      ...(appraisal?.announcedOn && !appraisal.namesPublishedOn
+      link('notify', 'notification'),
+      ...(round.publishedOn && appraisal?.announcedOn && !appraisal.namesPublishedOn
         ? [{label: t('salaryRound.publishNames'), href: appraisal.href}]
         : []),
-      ...(unsent > 0
-        ? [{label: t('salaryRound.printLetters'), href: `${path}/letters/print?unsent=yes`}, link('letters', 'letters')]
-        : []),
-      ...(round.sentToPayerOn === null ? [link('payer', 'payer')] : []),
+      ...(unsent > 0 ? [{label: t('salaryRound.printLetters'), href: `${path}/letters/print?unsent=yes`}] : []),
+      ...(round.sentToPayerOn === null ? [{label: t('salaryRound.list.payer'), href: `${path}/payer.xlsx`}] : []),
     ],
     done: [],
   }[stage]
@@ -105,7 +103,8 @@ function menuOf(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   const form = (name: string, end: string, icon = 'pencil') => item(`form.${name}.title`, end, icon)
   const forPayer =
     round.orderedOn || round.sentOrders ? [item('list.payer', 'payer.xlsx', 'download'), form('payer', 'payer')] : []
-  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download'), ...forPayer]
+  const whole = round.sentOrders ? [item('list.everybody', 'payer.xlsx?everybody=yes', 'download')] : []
+  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download'), ...forPayer, ...whole]
   if (round.state === 'open')
     return [
       form('conditions', 'conditions'),

@@ -54,6 +54,12 @@ import {
 } from './round.ts'
 
 const one = roundPath(':id')
+const optional = {optional: true} as const
+
+const statementFields = {
+  postsDeclared: field.checkbox({...optional, help: true}),
+  conductDeclared: field.checkbox({...optional, help: true}),
+}
 
 export function roundListRoutes(router: Routes, deps: Deps): void {
   const keeps = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
@@ -78,7 +84,7 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
       (await tableOn(deps.db, id, endOfTime))
         ? null
         : {location: `${tablesPath}/new`, flash: {key: 'salaryTable.first'}},
-    fields: {round: field.text(40, {kind: 'radios'})},
+    fields: {round: field.text(40, {kind: 'radios'}), ...statementFields},
     values: (_, ctx) => ({round: queryOf(ctx).round}),
     widgets: (_, t) => ({
       round: {
@@ -92,17 +98,16 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
       const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundChoiceOf(each) === round)
       return key && isOfEmployees(key) ? firstRoundQuestions(deps, {...key, unitId: id}) : []
     },
-    async run(tx, {id}, {round}) {
+    async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
       const key = roundsThatCanBegin(tx.today).find((each) => roundChoiceOf(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')
-      return beginRound(tx, deps, id, key)
+      return beginRound(tx, deps, id, key, {postsDeclared, conductDeclared: conductDeclared && !isOfEmployees(key)})
     },
     redirect: roundPath,
     created: true,
   })
 }
 
-const optional = {optional: true} as const
 const ofOfficials = {limitsWrittenOn: null, leaveTimesLimit: null, lateTimesLimit: null, conductDeclared: null}
 
 export function roundRoutes(router: Routes, deps: Deps): void {
@@ -123,8 +128,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${one}/conditions`,
     requireOpen: assertOpen,
     fields: {
-      postsDeclared: field.checkbox({...optional, help: true}),
-      conductDeclared: field.checkbox({...optional, help: true}),
+      ...statementFields,
       limitsWrittenOn: field.date({...optional, help: true}),
       leaveTimesLimit: field.integer(0, 366, {...optional, width: 'short'}),
       lateTimesLimit: field.integer(0, 366, {...optional, width: 'short'}),
@@ -155,7 +159,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertOpen,
     fields: {
       file: tableUpload('salaryRound.field.file', mostScores),
-      doneOn: field.actDay({...optional, label: 'paperScores.field.toldOn', help: 'salaryRound.form.scores.dayHelp'}),
+      doneOn: field.actDay({...optional, label: 'paperScores.field.toldOn', help: 'paperScores.field.toldOnHelp'}),
     },
     view: 'table-upload',
     ...receiving(deps, 'salary-scores', ({id}: SalaryRoundTable, {doneOn}: {doneOn: string | null}) => ({

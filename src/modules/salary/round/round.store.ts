@@ -125,3 +125,6 @@ export const hasRoundOf = async (db: Reader, {unitId, staffKind}: Pick<SalaryRou
     .where('unitId', '=', unitId)
     .where('staffKind', '=', staffKind)
     .executeTakeFirst()) !== undefined
+
+export const roundKeys = (db: Reader) =>
+  db.selectFrom('salaryRound').select(['id', 'unitId', 'staffKind', 'effectiveOn']).execute()

@@ -1,10 +1,11 @@
-import {can, type EventExtras, type Tx} from '#core'
+import {can, differs, type EventExtras, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {bangkokDay} from '#thai'
 import {correctionReason, field, type Input, type Versioned} from '#web'
 import {choice, optionalText} from '#web/fields'
 import {sharesOfForm} from '../../appraisal/appraisal.store.ts'
+import {isFromPaper} from '../../appraisal/appraisal.ts'
 import {forms} from '../../appraisal/records.store.ts'
 import {takeBack} from '../../appraisal/share.actions.ts'
 import type {AppraisalTable} from '../../appraisal/tables.ts'
@@ -12,7 +13,8 @@ import {yesOrNo} from '../../forms.ts'
 import {editableRound} from '../../round/round.actions.ts'
 import {rounds} from '../../round/round.store.ts'
 import {screeningSubject} from '../calibration.ts'
-import type {AppraisalScreeningTable} from '../tables.ts'
+import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
+import {storeScreening} from './round-screening.actions.ts'
 import {
   firstScoredAt,
   lockOpinion,
@@ -85,7 +87,8 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
   const form = input.form === null ? null : await forms.locked(tx, input.form, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !underScreening.includes(form.state)) throw conflict('calibration.problem.notScored')
-  const scoredAt = form ? form.scoredAt : await firstScoredAt(tx.db, roundId)
+  // The time at which a signed total was typed says nothing about when it was given.
+  const scoredAt = form ? (isFromPaper(form) ? null : form.scoredAt) : await firstScoredAt(tx.db, roundId)
   const day = scoredAt && bangkokDay(scoredAt)
   if (day && meeting.heldOn < day) throw invalidField('meetingId', 'calibration.problem.beforeScores', {day})
   const about = {appraisalId: form?.id ?? null, unitId: form ? null : input.unit}
@@ -105,7 +108,17 @@ export async function recordOpinion(tx: Tx, roundId: string, input: OpinionInput
   }
   const {unitId} = form ?? round
   await opinionsAbout(form).add(tx, row, 'screened', {unitId, ...(about.unitId && {after: {unitId: about.unitId}})})
+  if (isConsentToAll(row) && !round.screenedOn) await storeScreening(tx, round, asScreening(row))
 }
+
+/** The committee's consent to the whole list is the screening of the round, so nobody types it again. */
+const isConsentToAll = (row: Pick<AppraisalOpinionTable, 'appraisalId' | 'unitId' | 'agrees'>): boolean =>
+  row.agrees === 1 && row.appraisalId === null && row.unitId === null
+
+const asScreening = ({heldOn, opinion}: Pick<AppraisalOpinionTable, 'heldOn' | 'opinion'>) => ({
+  screenedOn: heldOn,
+  screening: opinion ?? translator('th')('calibration.opinion.agrees'),
+})
 
 /** An opinion on a form stands in the history of its result, any other in that of the round. */
 const opinionsAbout = (form: AppraisalTable | null) => (form ? opinionsOnForms : opinionsOnLists)
@@ -141,6 +154,8 @@ export async function withdrawOpinion(tx: Tx, roundId: string, id: string, reaso
   const form = row.appraisalId === null ? null : await forms.locked(tx, row.appraisalId, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   await opinionsAbout(form).remove(tx, row, 'opinion-withdrawn', {unitId: (form ?? round).unitId, reason})
+  if (isConsentToAll(row) && !differs(round, asScreening(row)))
+    await rounds.change(tx, round, {screenedOn: null, screening: null}, 'screening-recorded', {reason})
 }
 
 /** Reopens a form. @throws Refusal conflict: the result has been told */

@@ -3,12 +3,15 @@ import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {committeesOfKind, meetingsHeld} from '#modules/committee'
 import {unitDirectory} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {type Ctx, correctionReason, formGroup, optionsOf, queryOf, type Routes, withQuery} from '#web'
+import {type Ctx, correctionReason, field, formGroup, loadById, optionsOf, queryOf, type Routes, withQuery} from '#web'
 import {problemAt} from '#web/fields'
+import type {AppraisalRoundTable} from '../../appraisal/tables.ts'
 import {optionsByName} from '../../forms.ts'
-import {appraisalsCrumb} from '../../round/round.ts'
+import {rounds} from '../../round/round.store.ts'
+import {appraisalsCrumb, roundName, roundPath} from '../../round/round.ts'
 import {officeNamed, screeningSubject, spreadPath} from '../calibration.ts'
 import {editableFollowedRound, followedRound} from '../round-read.ts'
+import {recordRoundScreening} from './round-screening.actions.ts'
 import {
   answerFields,
   answerOpinion,
@@ -19,7 +22,7 @@ import {
   withdrawOpinion,
 } from './screening.actions.ts'
 import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
-import {answerPath, answers, opinionsPath, screeningKind, screeningPath} from './screening.ts'
+import {answerPath, answers, opinionsPath, roundScreeningPath, screeningKind, screeningPath} from './screening.ts'
 
 export function screeningRoutes(router: Routes, deps: Deps): void {
   const {db} = deps
@@ -31,6 +34,21 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
       appraisalsCrumb(t),
       {label: t('calibration.spread.title'), href: withQuery(spreadPath, {round: id})},
     ],
+  })
+  formGroup<AppraisalRoundTable>(router, deps, {
+    messages: 'appraisalRound',
+    keyOf: (name) => `appraisalRound.${name}`,
+    load: loadById(deps, rounds, 'edit'),
+    above: (round, t) => [appraisalsCrumb(t), {label: roundName(round, {t}), href: roundPath(round.id)}],
+  })('screening', {
+    path: roundScreeningPath(':id'),
+    fields: {
+      screenedOn: field.actDay(),
+      screening: field.textarea(4000, {help: 'salaryRound.help.screening', rows: 3}),
+    },
+    values: (round) => round,
+    version: ({version}) => version,
+    run: (tx, {id}, input, {version}) => recordRoundScreening(tx, id, input, version),
   })
   form('committee', {
     path: screeningPath(':id'),

@@ -64,14 +64,18 @@ export async function isScreened(db: Reader, roundId: string): Promise<boolean> 
   return row !== undefined
 }
 
-/** When the first forms of a round were scored; null if none is. */
+/** When the first forms of a round were scored; null if none is, or if some were scored on paper. */
 export async function firstScoredAt(db: Reader, roundId: string): Promise<string | null> {
   const row = await db
     .selectFrom('appraisal')
-    .select(({fn}) => fn.min('scoredAt').as('first'))
+    .select(({fn}) => [
+      fn.min('scoredAt').as('first'),
+      fn.count('score').as('totals'),
+      fn.count('resultsScore').as('inMukda'),
+    ])
     .where('roundId', '=', roundId)
     .executeTakeFirst()
-  return row?.first ?? null
+  return row && Number(row.totals) === Number(row.inMukda) ? (row.first ?? null) : null
 }
 
 /** Whose reviewed results cannot be told because the committee objects and nobody has decided on it yet. */

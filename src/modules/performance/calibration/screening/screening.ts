@@ -9,6 +9,7 @@ export const underScreening: readonly AppraisalState[] = ['scored', 'forwarded',
 export const screeningKind = 'screening'
 
 export const screeningPath = (roundId: string): string => `${roundPath(roundId)}/screening`
+export const roundScreeningPath = (roundId: string): string => `${screeningPath(roundId)}/result`
 export const opinionsPath = (roundId: string): string => `${roundPath(roundId)}/opinions`
 export const answerPath = (roundId: string, id: string): string => `${opinionsPath(roundId)}/${id}/answer`
 

@@ -1,0 +1,21 @@
+import type {Reader} from '#core'
+import type {Day} from '#thai'
+import {leaves, statusAfter} from './order.ts'
+
+/** Lists the resignations and other exits up to a day that are ordered, but are not in the files until their day comes. */
+export async function orderedExits(db: Reader, until: Day) {
+  const rows = await db
+    .selectFrom('personnelOrder')
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'personnelOrder.id')
+    .select(['line.officialId', 'line.action', 'personnelOrder.effectiveOn'])
+    .where('personnelOrder.state', '=', 'in-force')
+    .where('personnelOrder.salaryRoundId', 'is', null)
+    .where('personnelOrder.effectiveOn', '<=', until)
+    .where('line.appliedAt', 'is', null)
+    .orderBy('line.id')
+    .execute()
+  return rows.flatMap(({officialId, action, effectiveOn}) => {
+    const status = statusAfter[action]
+    return status && leaves(action) ? [{officialId, validFrom: effectiveOn, status}] : []
+  })
+}

@@ -1,0 +1,42 @@
+// A move that is recorded late brings somebody into a round that is ordered. He gets a line, which is then amended.
+import {type Caller, type Deps, type Reader, transact} from '#core'
+import {idsOf} from '#lib'
+import {dropLines} from '../line/line.store.ts'
+import {readRecords} from '../line/read-records.ts'
+import {changesOf} from '../round/changes.ts'
+import {addLines} from '../round/round.actions.ts'
+import {rounds} from '../round/round.store.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {linesNeverOrdered, orderedRounds, possibleNewcomers} from './amendment.store.ts'
+
+/** Finds who belongs in a round and has no line, and the lines of newcomers whose move was corrected or cancelled. */
+async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: string[] | null) {
+  const candidates = await possibleNewcomers(db, round, officialIds)
+  const waiting = await linesNeverOrdered(db, round.id, officialIds)
+  const ids = [...candidates, ...waiting.map(({officialId}) => officialId)]
+  const people = ids.length > 0 ? (await readRecords(db, round, ids)).people : []
+  const belonging = new Set(people.map(({officialId}) => officialId))
+  return {
+    missing: new Set(candidates.filter((id) => belonging.has(id))),
+    mistaken: waiting.filter(({officialId}) => !belonging.has(officialId)),
+  }
+}
+
+/** Brings the people of every ordered round in line with the register. `officialIds`: null for everybody. */
+export async function followNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
+  for (const each of await orderedRounds(deps.db)) {
+    if (each.state !== 'ordered') continue
+    const found = await findNewcomers(deps.db, each, officialIds)
+    if (found.missing.size + found.mistaken.length === 0) continue
+    await transact(deps, caller, async (tx) => {
+      const round = await rounds.locked(tx, each.id, null)
+      if (round.state !== 'ordered') return
+      const {missing, mistaken} = await findNewcomers(tx.db, round, officialIds)
+      // The pool of a newcomer may be that of his colleagues, so everybody is read.
+      const added = (await changesOf(deps, tx.db, round)).added.filter(({line}) => missing.has(line.officialId))
+      await addLines(tx, round.id, added)
+      await dropLines(tx.db, idsOf(mistaken))
+      rounds.tell(tx, round, 'records-taken', {after: {count: added.length + mistaken.length}})
+    })
+  }
+}

@@ -1,0 +1,70 @@
+// One form for all that follows the orders. It offers the steps that are still open, and each may be left for later.
+import type {Deps} from '#core'
+import {appraisalsEndingOn, publishHonours} from '#modules/performance'
+import {draftCallout, originalFields} from '#services/documents'
+import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {lettersUnsent} from '../line/line.store.ts'
+import {rounds} from '../round/round.store.ts'
+import {daysOf, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import type {SalaryRoundTable} from '../tables.ts'
+import {publication} from './publication.paper.ts'
+import {assertOrdered, publishRates, recordLetters, recordSentToPayer} from './telling.actions.ts'
+
+const optional = {optional: true} as const
+const dateFields = ['publishedOn', 'letterSentOn', 'sentToPayerOn'] as const
+
+async function load(ctx: Ctx, deps: Deps) {
+  const round = await loadById(deps, rounds, 'edit')(ctx)
+  const {main} = await appraisalsEndingOn(deps.db, round.unitId, round.staffKind, daysOf(round).to)
+  const hasNames = main?.toldOn && !main.destroyedOn && !main.namesPublishedOn && round.publishedOn === null
+  return {...round, namesRoundId: hasNames ? main.id : null, unsent: await lettersUnsent(deps.db, round.id)}
+}
+
+export function notificationRoutes(router: Routes, deps: Deps): void {
+  formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', above: roundCrumbs})('notify', {
+    path: `${roundPath(':id')}/notification`,
+    load: (ctx: Ctx) => load(ctx, deps),
+    requireOpen: assertOrdered,
+    fields: {
+      publishedOn: field.actDay(optional),
+      ...originalFields,
+      number: field.text(120, {
+        ...optional,
+        label: 'salaryRound.field.namesNumber',
+        help: 'salaryRound.help.namesNumber',
+      }),
+      letterSentOn: field.actDay(optional),
+      sentToPayerOn: field.actDay(optional),
+    },
+    adapt: ({publishedOn, namesRoundId, unsent, sentToPayerOn}) => ({
+      ...(publishedOn ? {publishedOn: null, scan: null, signerChanges: null} : {}),
+      ...(namesRoundId ? {} : {number: null}),
+      ...(unsent > 0 ? {} : {letterSentOn: null}),
+      ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
+    }),
+    page: ({id, publishedOn}, t) => ({
+      callout: publishedOn ? null : draftCallout(t, publication.name, id, publicationPath(id)),
+    }),
+    check: (input, {orderedOn}) => [
+      ...(dateFields.every((name) => input[name] === null) ? [problemAt('', 'salaryRound.problem.noDate')] : []),
+      ...((input.number || input.scan) && input.publishedOn === null
+        ? [problemAt('publishedOn', 'form.required')]
+        : []),
+      ...dateFields.flatMap((name) => {
+        const day = input[name]
+        if (day && day > deps.clock.today()) return [problemAt(name, 'salaryRound.problem.notYet')]
+        return day && orderedOn && day < orderedOn
+          ? [problemAt(name, 'salaryRound.problem.tooEarly', {day: orderedOn})]
+          : []
+      }),
+    ],
+    async run(tx, {id, namesRoundId}, {publishedOn, number, letterSentOn, sentToPayerOn, ...original}) {
+      if (publishedOn) await publishRates(tx, deps, id, publishedOn, original)
+      if (publishedOn && number && namesRoundId)
+        await publishHonours(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
+      if (letterSentOn) await recordLetters(tx, id, letterSentOn)
+      if (sentToPayerOn) await recordSentToPayer(tx, id, sentToPayerOn)
+    },
+  })
+}

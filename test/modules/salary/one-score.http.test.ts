@@ -1,0 +1,164 @@
+// A score is stored once, in the appraisal round, wherever it is imported, screened or corrected.
+import test, {type ExecutionContext} from 'ava'
+import {planJob} from '#services/jobs'
+import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {htmlProblems} from '../../support/html.ts'
+import {amendments} from '../../support/late-papers.ts'
+import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
+import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {orderedRound} from '../../support/salary/ordered-round.ts'
+import {model, roundsPath, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
+
+type Office = Awaited<ReturnType<typeof salaryOffice>>
+
+const others = ['เอก', 'โท', 'ตรี', 'จัตวา', 'เบญจ'].map((name) => `${name} ทดสอบ,75`)
+const everybody = ['วีระ ขยันยิ่ง,91', 'มานะ อดทน,85', ...others]
+const csv = (rows: string[]) => ({
+  field: 'file',
+  name: 'คะแนน.csv',
+  bytes: Buffer.from(['ชื่อ-สกุล,คะแนนรวม', ...rows].join('\n')),
+})
+const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบตามที่เสนอ'}
+const filePath = (officialId: string) => `/personnel/officials/${officialId}/entries/appraisal`
+
+async function entryOf({hr}: Office, officialId: string) {
+  const [entry] = (await model(hr, filePath(officialId))).items
+  return {...entry, path: `${filePath(officialId)}/${entry?.id}`}
+}
+
+/** Everybody has a form, and the indicators of วีระ and มานะ are agreed. */
+async function begunForms(t: ExecutionContext) {
+  const office = await salaryOffice(t)
+  const {deps, hr, head, official, colleague, path} = office
+  await send(t, hr, `${path}/forms`)
+  await doJobs(t, deps)
+  for (const {id} of [official, colleague])
+    await sendNow(t, head.client, `${(await formOf(deps, id)).share()}/indicators`, {...indicators, agreed: 'yes'})
+  await office.confirmTable()
+  await office.stateLeaveComplete()
+  return office
+}
+
+test('a signed total closes a form whose indicators were agreed, and the form goes on if it is withdrawn', async (t) => {
+  const {deps, hr, head, official, path, begin} = await begunForms(t)
+  const {round} = await begin()
+  await hr.upload(`${round}/scores`, {doneOn: '20/4/2570'}, csv(['วีระ ขยันยิ่ง,91']))
+  const {form, address, share} = await formOf(deps, official.id)
+  t.like(form, {score: 9100, state: 'acknowledged'})
+  const waiting = async () => (await hr.get(`/appraisal/waiting?step=score&round=${path.slice(-26)}`)).text
+  t.notRegex(await waiting(), /วีระ/)
+  t.regex((await official.client.get(address)).text, /เบิกจ่ายงบประมาณตามเป้าหมาย/)
+  t.is((await hr.get(`${address}/print`)).status, 200)
+  await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
+  t.regex(await waiting(), /วีระ/)
+  await sendNow(t, head.client, `${share()}/scores`, levels('4'))
+  t.is((await formOf(deps, official.id)).form.score, 8000)
+})
+
+test('the announcement of the percentages names nobody who has an appraisal form', async (t) => {
+  const {deps, hr, head, official, save, begin, settle, issue} = await begunForms(t)
+  await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('5'))
+  const {round} = await begin()
+  await save(`${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
+  await hr.upload(`${round}/scores`, {}, csv(everybody))
+  await issue((await settle(round))[0] ?? '')
+  const {status, text} = await hr.get(`${round}/publication/print`)
+  t.is(status, 200)
+  t.notRegex(text, /วีระ|มานะ/)
+})
+
+for (const place of ['appraisal', 'salary'] as const)
+  test(`imported scores are hidden until the screening is recorded once, in the ${place} round`, async (t) => {
+    const office = await salaryOffice(t)
+    const {deps, hr, people, path, save} = office
+    await office.confirmTable()
+    const {round, row} = await office.begin()
+    if (place === 'salary') await hr.upload(`${round}/scores`, {}, csv(['เอก ทดสอบ,91.37']))
+    else {
+      const {location} = await hr.upload(`${path}/paper-scores`, {}, csv(['เอก ทดสอบ,91.37']))
+      t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {})).status, 303)
+      await save(`${round}/changes`)
+    }
+    const {address} = await formOf(deps, people.เอก.id)
+    const pages = [address, `${address}/print`, filePath(people.เอก.id)]
+    const seen = () => Promise.all(pages.map(async (page) => /91\.37/.test((await people.เอก.client.get(page)).text)))
+    t.deepEqual(await seen(), [false, false, false])
+    t.is((await row('เอก')).grade, 'ดีเด่น')
+    await planJob(deps.db, {kind: 'performance.follow-officials'})
+    await doJobs(t, deps)
+    t.is((await deps.db.selectFrom('appraisal').select('id').execute()).length, 1, 'the night makes no forms')
+
+    const forms = {appraisal: `${path}/screening/result`, salary: `${round}/screening`}
+    t.is((await typeOver(hr, forms[place], {...screening, screenedOn: '21/5/2570'})).status, 422)
+    await save(forms[place], screening)
+    t.deepEqual(await seen(), [true, true, true])
+    t.like(await office.row(), {state: 'told', toldOn: '2027-05-10'})
+    await save(forms[place], {screening: 'เห็นชอบโดยมีข้อสังเกต'})
+    for (const page of [path, round]) t.regex(JSON.stringify((await model(hr, page)).facts), /มีข้อสังเกต/)
+  })
+
+test('a score that is corrected in the personnel file changes the result and asks for an amendment', async (t) => {
+  const office = await orderedRound(t)
+  const {deps, hr, people, save} = office
+  const correction = `${(await entryOf(office, people.เอก.id)).path}/correction`
+  const wrong = {appraisalScore: '75', appraisalGrade: 'ดีมาก', validFrom: '30/3/2570', reason: 'พิมพ์ผิด'}
+  const problems = problemsIn((await typeOver(hr, correction, wrong)).text)
+  t.regex(problems, /มาจากรอบการประเมิน/)
+  t.regex(problems, /ระดับดี /)
+  await save(correction, {appraisalScore: '75', reason: 'พิมพ์ผิด'})
+  await doJobs(t, deps)
+  t.like((await formOf(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
+  t.like((await entryOf(office, people.เอก.id)).values, {appraisalScore: '75.00', appraisalGrade: 'ดี'})
+  t.like((await model(hr, amendments)).items, {length: 1, 0: {name: 'นายเอก ทดสอบ'}})
+})
+
+test('the file corrects a result that was scored on screen, and removes only an imported one', async (t) => {
+  const office = await begunForms(t)
+  const {deps, hr, clerk, head, governor, official, colleague, path, save} = office
+  const {address, share} = await formOf(deps, official.id)
+  await sendNow(t, head.client, `${share()}/scores`, levels('5'))
+  await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
+  await send(t, hr, `${path}/results`)
+  await office.score(['มานะ อดทน,80'])
+  const entry = (await entryOf(office, official.id)).path
+  const typed = {appraisalScore: '75', reason: 'ผลการร้องทุกข์'}
+  t.not((await clerk.post(`${entry}/correction`, {...typed, version: '1'})).status, 303)
+  await save(`${entry}/correction`, typed)
+  t.like((await formOf(deps, official.id)).form, {score: 7500, state: 'told'})
+  t.regex((await official.client.get(address)).text, /แก้คะแนนรวมในแฟ้มประวัติ/)
+  t.is((await typeOver(hr, `${entry}/removal`, {reason: 'ผิดคน'})).status, 409)
+  await save(`${(await entryOf(office, colleague.id)).path}/removal`, {reason: 'ผิดคน'})
+  t.like((await formOf(deps, colleague.id)).form, {score: null, state: 'under-way'})
+})
+
+test('a round is finished in nine forms', async (t) => {
+  const office = await salaryOffice(t)
+  const {hr, path, save} = office
+  await office.confirmTable()
+  await office.stateLeaveComplete()
+  const statements = {postsDeclared: 'yes', conductDeclared: 'yes'}
+  const round = await save(`${roundsPath}/new`, {round: '2027-04-01-officials', ...statements})
+  await (await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', ...everybody])).confirm()
+  await save(`${round}/proposal`)
+  t.is((await typeOver(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
+  await save(`${round}/orders`, screening)
+  // The folder is proposed, signed and numbered in three forms.
+  await office.issue((await model(hr, round)).orders[0].href)
+  const notification = `${round}/notification`
+  t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])
+  for (const wrong of [{}, {number: '30/2570', letterSentOn: '20/5/2570'}, {sentToPayerOn: '19/5/2570'}])
+    t.is((await typeOver(hr, notification, wrong)).status, 422)
+  const day = '20/5/2570'
+  await save(notification, {publishedOn: day, number: '30/2570', letterSentOn: day, sentToPayerOn: day})
+  t.is((await model(hr, round)).next, null)
+  t.regex((await office.official.client.get(`${path}/honours/print`)).text, /วีระ ขยันยิ่ง/)
+})
+
+test('the steps after the orders can be recorded on different days', async (t) => {
+  const {hr, round, save} = await orderedRound(t)
+  await save(`${round}/notification`, {publishedOn: '20/5/2570'})
+  t.deepEqual(Object.keys((await model(hr, `${round}/notification`)).form.fields), ['letterSentOn', 'sentToPayerOn'])
+  await save(`${round}/notification`, {letterSentOn: '20/5/2570', sentToPayerOn: '20/5/2570'})
+  t.is((await model(hr, round)).next, null)
+})
