@@ -193,7 +193,15 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
       })
       return
     }
-    await office.issue(await office.takeOver(drafted.order))
+    const {round, row} = drafted
+    let order = await office.takeOver(drafted.order)
+    // The round opens again where the new draft has questions about the newcomer.
+    if (order === round) {
+      await save(`${(await row('โท')).href}/answers`, answers)
+      await save(`${round}/orders`)
+      order = (await office.ordersOf(round)).at(-1) ?? ''
+    }
+    await office.issue(order)
   }
   async function amend() {
     for (const {next} of (await model(hr, amendments)).items)

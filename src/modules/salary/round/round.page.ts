@@ -63,7 +63,10 @@ function nextOf(read: RoundRead, t: Translate) {
   const links = {
     facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],
     rates: [link('propose', 'proposal')],
-    screening: [{label: t('salaryRound.screenAndDraft'), href: `${path}/orders`}, link('screening', 'screening')],
+    screening: [
+      ...(read.isScreeningStale ? [] : [{label: t('salaryRound.screenAndDraft'), href: `${path}/orders`}]),
+      link('screening', 'screening'),
+    ],
     orders:
       round.state === 'open'
         ? [link('settle', 'orders')]
