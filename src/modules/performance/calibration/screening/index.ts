@@ -1,5 +1,6 @@
 // The screening committee of a round, its opinions, and the decisions on its objections.
 
+export {screenAppraisals} from './round-screening.actions.ts'
 export {nameCommittee, recordOpinion} from './screening.actions.ts'
 export type {ScreeningShown} from './screening.page.ts'
 export {readScreening} from './screening.page.ts'
@@ -12,4 +13,4 @@ export {
   opinionsOf,
   visibleScreening,
 } from './screening.store.ts'
-export {screeningKind, underScreening} from './screening.ts'
+export {roundScreeningPath, screeningKind, underScreening} from './screening.ts'
