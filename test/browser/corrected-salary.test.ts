@@ -100,7 +100,7 @@ test.serial('HR puts a round right before and after its order, which the governo
   await issueOnPaper(hr)
   await hr.goto(round)
   t.regex(await textOf(hr), /หนังสือแจ้งผลที่ยังไม่ได้ส่ง\s+1/)
-  t.regex(await textOf(hr), /บันทึกการส่งบัญชีให้หน่วยเบิกจ่าย/)
+  t.regex(await textOf(hr), /บันทึกการประกาศ การแจ้งผล และการส่งบัญชี/)
   await open(hr, pool, name)
   t.regex(await textOf(hr), /ดูผลก่อนแก้ไข.*29,250 บาท/s)
 })
