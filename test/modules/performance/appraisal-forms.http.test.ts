@@ -266,6 +266,8 @@ test('the indicators somebody answers for in a signed agreement stand on his for
   t.is(await level(), '', 'a period of another round')
   await report.set({endsOn: '2027-03-31'}).execute()
   t.is(await level(), '3.5')
+  await deps.db.updateTable('indicatorResult').set({assessedValue: 650_000, assessedScore: 200_000}).execute()
+  t.is(await level(), '2', 'the figure that HR assessed counts')
   const indicator = await deps.db.selectFrom('indicator').selectAll().executeTakeFirstOrThrow()
   await report.set({scale: '1-5', progress: JSON.stringify([{indicator, result: {rollUp: 'mean'}}])}).execute()
   t.like((await scores()).parts[0].rows[0], {isOutdated: true, level: {value: ''}}, 'its sources are gone')

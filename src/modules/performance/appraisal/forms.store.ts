@@ -1,5 +1,6 @@
 // Queries over all forms of a round at once, and the reported levels that forms take over.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
+import {asAssessed} from '../indicator/assessment.ts'
 import {outdatedReports} from '../report/report.store.ts'
 import type {ShareRead} from './share.page.ts'
 import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
@@ -125,6 +126,7 @@ export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
     .innerJoin('agreement', 'agreement.id', 'indicatorResult.agreementId')
     .innerJoin('agreementReport as report', 'report.agreementId', 'agreement.id')
     .select(['agreement.id', 'report.period', 'indicatorId', 'value', 'indicatorResult.score'])
+    .select(['assessedValue', 'assessedScore'])
     .where('indicatorResult.indicatorId', 'in', indicatorIds)
     .whereRef('report.period', '=', 'indicatorResult.period')
     .where('report.sentOn', 'is not', null)
@@ -135,7 +137,7 @@ export async function reportedLevels(db: Reader, {form, items}: ShareRead) {
     .execute()
   const outdated = rows.length > 0 ? await outdatedReports(db, rows) : []
   return new Map(
-    rows.map(({indicatorId, period, value, score}) => {
+    rows.map(asAssessed).map(({indicatorId, period, value, score}) => {
       const isOutdated = outdated.some((each) => each.period === period && each.changes.has(indicatorId))
       const level = isOutdated || value === null || score === null ? null : Math.round(score / hundredths)
       return [indicatorId, {level, isOutdated}]
