@@ -37,21 +37,14 @@ test.serial(
 
     await open(meeting)
     await page.locator('summary', {hasText: 'เพิ่มเติม'}).click()
-    await page.getByRole('link', {name: 'แก้ไขเวลาและผู้มาประชุม'}).click()
+    await page.getByRole('link', {name: 'แก้ไขผลการประชุม'}).click()
     await page.getByLabel('เริ่มประชุมเวลา').fill('๐๙.๓๕ น.')
     await page.getByLabel('เลิกประชุมเวลา').fill('11.20')
-    await page.getByLabel('เหตุผลที่แก้ไข').fill('ปิดประชุมในระบบช้า')
-    await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
-    await page.getByRole('link', {name: motion.title}).click()
-    await page.getByRole('link', {name: 'แก้ไขผลการลงมติ'}).click()
     await vote(page, '2', '4')
-    await page.getByLabel('เหตุผลที่แก้ไข').fill('นับเสียงขาดหนึ่งคน')
     await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
-    await page.getByText(/จะพิมพ์ว่า/).waitFor()
-    await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
-    await page.getByText('แก้ไขผลการลงมติแล้ว').waitFor()
+    await page.getByText('บันทึกผลการประชุมแล้ว').waitFor()
 
-    const minutes = await send(t, secretary, `${meeting}/minutes`)
+    const minutes = `${meeting}/minutes`
     await send(t, secretary, `${minutes}/sending`)
     await send(t, members[0]?.client ?? secretary, `${minutes}/remarks`, {text: 'ขอให้บอกเหตุผลของเสียงข้างน้อย'})
     const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
@@ -77,6 +70,6 @@ test.serial(
     t.regex(message, /ไม่เห็นชอบข้อเสนอต่อไปนี้: ลงโทษปลดออกจากราชการ/)
     t.regex(message, /เห็นชอบ 2 ไม่เห็นชอบ 4/)
     await open(meeting)
-    t.is(await page.getByRole('link', {name: 'แก้ไขเวลาและผู้มาประชุม'}).count(), 0, 'the minutes stand')
+    t.is(await page.getByRole('link', {name: 'แก้ไขผลการประชุม'}).count(), 0, 'the minutes stand')
   },
 )

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {matter} from '../support/committee/meetings.ts'
-import {meetingTypedLater} from '../support/committee/proceedings.ts'
+import {meetingTypedLater, row} from '../support/committee/proceedings.ts'
 import {axe, tooWide} from './checks.ts'
 import {houseFor} from './support.ts'
 
@@ -38,3 +38,27 @@ for (const width of [1366, 375])
     t.regex([...decided.paragraphs, ...decided.resolution].join(), /ปิติ.*ประธานชี้แจงเพิ่มเติม.*เห็นชอบตามที่เสนอ.*เห็นชอบ 4/)
     t.is(assented.resolution[0], 'เห็นชอบตามที่เสนอ')
   })
+
+test.serial('a form that was saved after a question leaves no draft in the browser', async (t) => {
+  const {secretary, meeting, items, plain, record} = await meetingTypedLater(t)
+  await record({...plain, ...row(items[0], {outcome: 'resolved'})})
+  const page = await house().holding(secretary.cookie ?? '', {refusals: 'expected'})
+  const drafts = () => page.evaluate('Object.keys(sessionStorage).filter((key) => key.startsWith("draft "))')
+  const submitTwice = async (question: RegExp) => {
+    const submit = page.getByRole('button', {name: 'บันทึกการแก้ไข'})
+    await submit.click()
+    await page.getByText(question).waitFor()
+    await submit.click()
+    await page.locator('.flash').waitFor()
+  }
+  for (const [path, label] of [
+    [`${items[0]}/vote`, 'ข้อความมติ'],
+    [`${meeting}/proceedings`, 'มติ หรือข้อเสนอ'],
+  ] as const) {
+    await page.goto(`${secretary.url}${path}`)
+    await page.getByLabel(label).first().fill(`${label} ร่างประกาศ พ.ศ. …`)
+    if (path.endsWith('/vote')) await page.getByLabel('เหตุผลที่แก้ไข').fill('พิมพ์ผิด')
+    await submitTwice(/จะพิมพ์ว่า/)
+    t.deepEqual(await drafts(), [], path)
+  }
+})

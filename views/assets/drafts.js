@@ -5,11 +5,12 @@ const person = document.querySelector('[data-person]')?.dataset.person ?? ''
 const prefix = `draft ${person} `
 /** Holds the key of the draft whose form is on its way. */
 const sent = 'draft-sent'
-const forms = 'form[method="post"]:not([data-autosave])'
+/** The other forms keep their drafts on the server. */
+const forms = 'form[method="post"]:not([data-autosave], [data-draft])'
 
 function keyOf(form) {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
-    .filter(({name}) => !['version', 'submission', 'ticket'].includes(name))
+    .filter(({name}) => !['version', 'submission', 'ticket', 'confirmed'].includes(name))
     .map(({name, value}) => `${name}=${value}`)
   return prefix + [form.getAttribute('action'), ...hidden].join(' ')
 }

@@ -289,3 +289,24 @@ test('members choose a presider for the item from which the presiding vice-chair
   t.regex(parts[3].items[0].paragraphs.join(), /สำหรับเรื่องนี้: นางสาวมาลี/)
   t.notRegex(parts[3].items[1].paragraphs.join(), /สำหรับเรื่องนี้/)
 })
+
+test('a noted item with a task is shown as noted, and keeps its task through a correction', async (t) => {
+  const {secretary, meeting, items, plain, post, record, minutes} = await meetingTypedLater(t)
+  await record(plain)
+  await post(`${items[0]}/tasks`, {what: 'รายงานผล', who: 'สำนักงานจังหวัด'})
+  t.like(await shownProceedings(secretary, meeting), row(items[0], {outcome: 'noted'}))
+  await record({ended: '12.00', ...row(items[0], {text: 'ข้อความที่ซ่อนอยู่'})})
+  t.deepEqual((await minutes()).parts[3].items[0].resolution, ['ที่ประชุมรับทราบ', 'มอบหมาย สำนักงานจังหวัด: รายงานผล'])
+})
+
+test('the secretary is asked about an early leaver who missed no item, and before a dissent is deleted', async (t) => {
+  const {members, items, plain, post, record, submit} = await meetingTypedLater(t)
+  await record({...plain, ...row(items[2], {outcome: 'voted', for: '4', against: '1'})})
+  await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})
+  const leftEarly = {confirmed: 'none', ...row(members[3]?.id, {left: '11.00'})}
+  t.regex((await submit(leftEarly)).text, /นายปิติ ยินดี มาสายหรือกลับก่อน แต่ยังนับ/)
+  const asked = (await submit({...leftEarly, ...away(items[2], members[3], 'out')})).text
+  t.regex(asked, /ความเห็นแย้งของ นายปิติ ยินดี/)
+  t.notRegex(asked, /แต่ยังนับ/)
+  await record({...leftEarly, ...away(items[1], members[3], 'out')})
+})

@@ -13,7 +13,7 @@ import {isRealTime} from '../meeting/meeting.ts'
 import type {MeetingFile} from '../meeting/meeting-file.ts'
 import {quorumValues} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {countIn, decidedLines, minorityOf, notedWording} from '../resolution/decided.ts'
+import {countIn, decidedLines, isNoting, minorityOf, notedWording} from '../resolution/decided.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
   attendanceOf,
@@ -209,7 +209,7 @@ function resolutionOf(vote: ResolutionTable, room: Room, {ballots, tasks}: Recor
   // a corrected count can turn a dissenter into one of the majority
   const says = ({choice}: BallotTable) => (choice === minorityOf(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
-    ...decidedLines(vote, vote.way === 'assent' && vote.text === notedWording ? [] : count, thai),
+    ...decidedLines(vote, isNoting(vote) ? [] : count, thai),
     ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
     ...groupedTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)

@@ -86,12 +86,7 @@ async function recordCourse(tx: Tx, change: ItemChange, state: ItemState): Promi
   const changed = (['discussion', 'absentees'] as const).filter((name) => was[name] !== is[name])
   const pick = (values: typeof was) => Object.fromEntries(changed.map((name) => [name, values[name]]))
   const isSameOutcome =
-    outcome ===
-    recordedOutcome(
-      item,
-      before.resolutions.find(({itemId}) => itemId === item.id),
-      before.row,
-    )
+    state === item.state && (state !== 'deferred' || outcome === recordedOutcome(item, undefined, before.row))
   const isSameOrder = !item.orderTaken || item.orderTaken === course.orderTaken
   const current = await items.locked(tx, item.id, null)
   // An item whose times merely follow the meeting's corrected hours gets no event of its own.

@@ -2,6 +2,7 @@
 // course and outcome of each item. The same page corrects a meeting that was recorded in the room.
 import type {Day} from '#thai'
 import {isFromPaper, meetingPath} from '../meeting/meeting.ts'
+import {isNoting} from '../resolution/decided.ts'
 import {isUndecided} from '../room/sitting.ts'
 import type {AgendaItemTable, MeetingTable, ResolutionTable} from '../tables.ts'
 
@@ -26,6 +27,7 @@ export function recordedOutcome(
   resolution: ResolutionTable | undefined,
   meeting: Pick<MeetingTable, 'state' | 'endedAt'>,
 ): Outcome | null {
+  if (resolution && isNoting(resolution)) return 'noted'
   if (resolution) return resolution.way === 'assent' ? 'resolved' : 'voted'
   if (item.state === 'noted') return 'noted'
   if (item.state === 'deferred' && item.openedAt !== null)

@@ -12,6 +12,7 @@ import {tasksOf} from '../resolution/resolution.store.ts'
 import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, isTakenUp} from './proceedings.ts'
+import {recordedTimes} from './recorded-values.ts'
 import {type StatedItem, statedMeeting} from './stated-meeting.ts'
 
 type Source = {db: Reader; today: Day; t: Translate}
@@ -20,6 +21,8 @@ const question = (name: string, values: Message['values'] = {}): Message => ({
   key: `proceedings.question.${name}`,
   values,
 })
+
+const nameOf = ({seats}: Proceedings, memberId: string) => seats.find(({id}) => id === memberId)?.name ?? ''
 
 /** Members who took part although they are recused, or although the personnel records show an interest. */
 async function interestedParticipants(source: Source, {recusals}: Proceedings, {item, participants}: StatedItem) {
@@ -42,6 +45,14 @@ async function itemQuestions(source: Source, proceedings: Proceedings, stated: S
   if (!quorum.holds && outcome !== 'unfinished') questions.push({key: 'room.quorumShort', values: quorumValues(quorum)})
   for (const {name} of await interestedParticipants(source, proceedings, stated))
     questions.push(question('interested', {name}))
+  const dissents = proceedings.ballots.filter(
+    ({resolutionId, reason}) => resolutionId === resolution?.id && reason !== null,
+  )
+  for (const {memberId, choice} of hasResolution(outcome) ? dissents : []) {
+    const statedChoice = vote.choices.find(({key}) => key === memberId)?.choice ?? choice
+    if (vote.way === 'assent' || statedChoice !== choice || !participants.some(({id}) => id === memberId))
+      questions.push(question('dissentRemoved', {name: nameOf(proceedings, memberId)}))
+  }
   const isWordingKnown =
     resolution && sameText(resolution.text, vote.text) && sameText(resolution.instead, vote.instead)
   return hasResolution(outcome) && !isWordingKnown ? [...questions, ...voteQuestions(vote, participants)] : questions
@@ -50,6 +61,15 @@ async function itemQuestions(source: Source, proceedings: Proceedings, stated: S
 export async function proceedingsQuestions(source: Source, proceedings: Proceedings, input: ProceedingsInput) {
   const {meeting, quorum, hasFailed, items} = statedMeeting(proceedings, input)
   const questions = meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', quorumValues(quorum))] : []
+  for (const {key, attendance, arrived, left} of input.members) {
+    const isPartial = attendance !== 'absent' && (arrived !== null || left !== null)
+    const isAtEveryItem = items.every(
+      ({statement, participants}) => !isTakenUp(statement.outcome) || participants.some(({id}) => id === key),
+    )
+    const {arrived: wasArrived, left: wasLeft} = recordedTimes(proceedings, key)
+    if (isPartial && isAtEveryItem && !hasFailed && (arrived !== wasArrived || left !== wasLeft))
+      questions.push(question('missedNothing', {name: nameOf(proceedings, key)}))
+  }
   for (const stated of items) {
     const number = proceedings.numbers.get(stated.item.id) ?? ''
     for (const {key, values} of await itemQuestions(source, proceedings, stated))

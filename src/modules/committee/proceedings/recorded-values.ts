@@ -17,7 +17,7 @@ import {recordedOutcome} from './proceedings.ts'
 
 export type Values = Draft['values']
 
-export const clockTime = (instant: string): string => bangkokMinute(instant).slice(11)
+const clockTime = (instant: string): string => bangkokMinute(instant).slice(11)
 
 /** The values of one row of the form, under the names of its fields. */
 const rowValues = (key: string, values: Record<string, string | number | string[] | null | undefined>): Values =>
@@ -52,16 +52,22 @@ function meetingValues(proceedings: Proceedings): Values {
   }
 }
 
-function memberValues({row, stays, replies}: Proceedings, {id}: Seat): Values {
-  const {came, isOnline, substitute, cameLateAt, leftEarlyAt} = attendanceOf(stays, id, row)
+/** The hours of a member's late arrival and early departure, as far as they are real. */
+export function recordedTimes({row, stays}: Proceedings, memberId: string) {
+  const {cameLateAt, leftEarlyAt} = attendanceOf(stays, memberId, row)
   const timeOf = (at: string | null) => (at && row.openedAt && !row.hours && isRealTime(row, at) ? clockTime(at) : null)
+  return {arrived: timeOf(cameLateAt), left: timeOf(leftEarlyAt)}
+}
+
+function memberValues(proceedings: Proceedings, {id}: Seat): Values {
+  const {row, stays, replies} = proceedings
+  const {came, isOnline, substitute} = attendanceOf(stays, id, row)
   const isKnownAbsent = row.state !== 'called'
   return rowValues(id, {
     attendance: came ? (isOnline ? 'online' : 'room') : isKnownAbsent ? 'absent' : null,
     absence: replies.find(({memberId}) => memberId === id)?.reason,
     substitute,
-    arrived: timeOf(cameLateAt),
-    left: timeOf(leftEarlyAt),
+    ...recordedTimes(proceedings, id),
   })
 }
 

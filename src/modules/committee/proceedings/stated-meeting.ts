@@ -3,6 +3,7 @@
 import {idsOf, newId} from '#lib'
 import {bangkokInstant, bangkokMinute} from '#thai'
 import {isOut} from '../agenda/recusal.ts'
+import {isNoting, notedWording} from '../resolution/decided.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
 import {attendanceOf, presiderOf, quorumIn, type Room, roomAt, roomDuring, takingPart} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
@@ -52,12 +53,22 @@ export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput)
   const quorum = quorumIn(roomAt(room, hours.openedAt))
   const items = proceedings.editable.flatMap((item) => {
     const statement = input.items.find(({key}) => key === item.id)
-    return statement ? [statedItem(proceedings, {room, presiderId, away: input.away}, item, statement)] : []
+    return statement
+      ? [statedItem(proceedings, {room, presiderId, away: input.away}, item, keepingTasks(proceedings, statement))]
+      : []
   })
   // Too few members came, and those who came dealt with nothing.
   const hasFailed =
     row.state === 'called' && !quorum.holds && !items.some(({statement}) => isTakenUp(statement.outcome))
   return {meeting, hours, room, presiderId, quorum, items, hasFailed}
+}
+
+/** A noted item with tasks has a resolution that says so. While the item stays noted, that resolution stays too. */
+function keepingTasks({resolutions}: Proceedings, statement: ItemStatement): ItemStatement {
+  const hasNoting = resolutions.some((each) => each.itemId === statement.key && isNoting(each))
+  return hasNoting && statement.outcome === 'noted'
+    ? {...statement, outcome: 'resolved', text: notedWording}
+    : statement
 }
 
 type Setting = {room: Room; presiderId: string | null; away: ProceedingsInput['away']}

@@ -8,6 +8,10 @@ export type Wording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
 
 export const notedWording = 'ที่ประชุมรับทราบ'
 
+/** Whether a resolution says only that the meeting took note. */
+export const isNoting = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): boolean =>
+  way === 'assent' && text === notedWording
+
 /**
  * Whether a noted item can be given a task, for which its noting is stored as a resolution. A case, an order and
  * earlier minutes would take such a resolution for an approval.
