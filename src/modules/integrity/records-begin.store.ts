@@ -1,6 +1,7 @@
+import type {Reader} from '#core'
 import {firstYearDeleted} from '#services/disposal'
-import {firstDaysIn, type RecordSource} from '#services/settings'
-import {fiscalYearStart} from '#thai'
+import {firstDaysIn, type RecordSource, readSetting} from '#services/settings'
+import {bangkokDay, type Day, fiscalYearStart} from '#thai'
 import {giftSubject} from './gift/gift.ts'
 import {notClosed} from './statistics/statistics.store.ts'
 
@@ -10,6 +11,16 @@ export const complaintRecords: RecordSource = {
   async firstDays(db, today) {
     return firstDaysIn((await notClosed(db, today)).dockets.where('docket.kind', '=', 'complaint'), 'receivedOn')
   },
+}
+
+/** Returns the day on which the first docket was entered and, if it is set, the day on which the office's records begin. */
+export async function startsOfRecords(db: Reader, today: Day): Promise<Day[]> {
+  const first = await db
+    .selectFrom('docket')
+    .select(({fn}) => fn.min('recordedAt').as('at'))
+    .executeTakeFirstOrThrow()
+  const stated = await readSetting(db, 'records.office', today)
+  return [bangkokDay(first.at), ...(stated ? [stated] : [])]
 }
 
 export const giftRecords: RecordSource = {

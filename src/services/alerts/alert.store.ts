@@ -53,7 +53,7 @@ function alertsFor(db: Reader, ability: Ability, action: 'read' | 'acknowledge')
     .orderBy('id', 'desc')
 }
 
-type AlertDeps = Pick<Deps, 'db' | 'modules'>
+type AlertDeps = Pick<Deps, 'db' | 'modules' | 'clock'>
 
 /** `month`: as `YYYY-MM`. */
 type Filter = {isOpen?: boolean; month?: string}

@@ -146,7 +146,7 @@ async function checked(tx: Tx, deps: Deps, {decision, stake, signed, earliest}: 
   const isOwn = isOwnMatter(tx.actor, stake)
   // its second person would see the whole folder's scan
   if (isOwn && trip.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
-  if (!scan && (isOwn || signed.some(needsScan)))
+  if (!scan && (isOwn || stake.alert || signed.some(needsScan)))
     problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
   if (problems.length > 0) throw invalid(problems)
   return signatures

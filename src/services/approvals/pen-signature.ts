@@ -65,7 +65,10 @@ export async function listSignature(
     ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
     ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
   ]
-  const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document: wholeDocument(contentOf(decision))}
+  // an opinion, a refusal and a return put nothing in force
+  const alert = outcome === 'approve' ? stake.alert : undefined
+  const document = wholeDocument(contentOf(decision))
+  const power = {...stepPower(typingIn(tx, deps), step, stake), facts, document, alert}
   const holder = 'id' in signer ? {...signer, office} : undefined
   const paper = {doneOn, signer: signer.name, paperNumber: null}
   await noteSignature(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {

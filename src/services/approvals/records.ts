@@ -22,5 +22,10 @@ export const records: Record<string, RecordKind> = {
       const about = await decisionById(deps.db, id)
       return Boolean(about && (await recordKinds(deps).get(about.subject)?.isBarred?.(deps, ability, about.subjectId)))
     },
+    async concernsPerson(deps, person, id) {
+      const about = await decisionById(deps.db, id)
+      if (!about) return null
+      return (await recordKinds(deps).get(about.subject)?.concernsPerson?.(deps, person, about.subjectId)) ?? null
+    },
   },
 }

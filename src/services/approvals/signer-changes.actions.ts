@@ -64,7 +64,7 @@ export async function repeatPaperApproval(
   const {subject, subjectId, unitId, matter} = request
   const stake = await stakeIn(tx, deps, request)
   // A second person is shown only the files that are sent with the form.
-  if (!scan && stake.isOwnMatter) throw invalidField('scan', 'decision.problem.scan')
+  if (!scan && (stake.isOwnMatter || stake.alert)) throw invalidField('scan', 'decision.problem.scan')
   const step = orNotFound(currentStep(await stepsOf(tx.db, requestId)))
   const names = JSON.stringify({...namesOf(request), signedRequestId: signedRequestIdOf(withdrawn) ?? withdrawnId})
   await updateDecision(tx.db, request, {names, proposedOn: withdrawn.proposedOn})

@@ -46,10 +46,13 @@ const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: 
 /** Today, or the day on which a form that is being confirmed was first sent. */
 export const typedOn = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
+/** The name of the second person who is confirming this form, if there is one. */
+export const comparerOf = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
+
 /** Keeps the transaction from committing unless it was compared. @returns the name of who compared it */
 export function awaitComparison(tx: Tx, matter: OwnMatter): string | null {
   ownMatters.set(tx.db, [...(ownMatters.get(tx.db) ?? []), matter])
-  return confirmations.get(tx.actor)?.name ?? null
+  return comparerOf(tx)
 }
 
 /** A further correction would make the waiting one stale. @throws Refusal conflict, with a link if he may open it */

@@ -33,10 +33,10 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
 }
 
 /** The signer's changes may quote any part of the paper, so their text is shown only to those who may open its scan. */
-function signerChangesFacts(form: StoredForm | null, seesPaper: boolean, t: Translate) {
+function signerChangesFacts(form: StoredForm | null, seesScans: boolean, t: Translate) {
   const changes = form?.body.signerChanges
   if (typeof changes !== 'string' || changes.trim() === '') return []
-  return [fact(t('original.field.signerChanges'), seesPaper ? changes : t('print.withheld'))]
+  return [fact(t('original.field.signerChanges'), seesScans ? changes : t('print.withheld'))]
 }
 
 async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<string> {
@@ -50,13 +50,13 @@ async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<st
 }
 
 export async function comparisonPage(deps: Deps, row: Comparison, t: Translate) {
-  const {id, seesPaper, state} = row
+  const {id, seesPaper, seesScans, state} = row
   const form = await storedForm(deps, id)
-  const files = await Promise.all((form && seesPaper ? scanIds(form) : []).map((each) => fileById(deps.db, each)))
+  const files = await Promise.all((form && seesScans ? scanIds(form) : []).map((each) => fileById(deps.db, each)))
   const path = comparisonPath(id)
   const bare = {...row, unverified: false, paperNumber: null, facts: [], document: undefined, fileIds: []}
   const claims = (form?.claims ?? [bare]).map((claim) => ({facts: claimFacts(claim, seesPaper, t)}))
-  claims.at(-1)?.facts.push(...signerChangesFacts(form, seesPaper, t))
+  claims.at(-1)?.facts.push(...signerChangesFacts(form, seesScans, t))
   return {
     lead: t('paperRecord.panel.recorded', {day: row.recordedOn, name: row.recordedByName}),
     badge: comparisonBadge(row, t),
@@ -84,7 +84,7 @@ export async function comparisonTasks(deps: Deps, caller: Caller): Promise<Task[
   const recent = await recentComparisons(deps.db, {since: addDays(deps.clock.today(), -rejectionDays)})
   const rows = await withParts(deps, caller, recent)
   const task = (key: string, state: string, isOwnSide: boolean, more: Partial<Task>): Task[] => {
-    const [first, ...others] = rows.filter((row) => row.state === state && row.mayCompare !== isOwnSide)
+    const [first, ...others] = rows.filter((row) => row.state === state && (isOwnSide ? !row.mayCompare : row.isAsked))
     if (!first) return []
     const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
     const news = {latest: first.recordedAt, unlisted: first.secret === 1}

@@ -33,7 +33,7 @@ const comparisonList = (deps: Deps) =>
   })
 
 /** @throws Refusal not-found; forbidden without that part in it */
-async function load({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesPaper') {
+async function load({params: {id = ''}, state}: Ctx, deps: Deps, part?: 'mayCompare' | 'isTypist' | 'seesScans') {
   const rows = idPattern.test(id) ? await allComparisons(deps.db).where('id', '=', id).execute() : []
   const [row] = await withParts(deps, state.caller, rows)
   if (!row) throw notFound()
@@ -45,7 +45,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, comparisonList(deps))
   const one = comparisonPath(':id')
   router.get(`${one}/files/:file`, async (ctx) => {
-    const form = await storedForm(deps, (await load(ctx, deps, 'seesPaper')).id)
+    const form = await storedForm(deps, (await load(ctx, deps, 'seesScans')).id)
     const id = String(ctx.params.file)
     const file = form && scanIds(form).includes(id) && (await fileById(deps.db, id))
     if (!file) throw notFound()

@@ -3,7 +3,15 @@ import {actorOfAccount, holders} from '#services/accounts'
 import {isTrusted} from '#services/alerts'
 import {unlessUnreadable, wholeFile} from '#services/files'
 import {readableRecords} from '#services/history'
-import {type ComparisonTable, comparers, type Excluded, type StoredForm, usualComparers} from './comparison.ts'
+import {mentionsName} from '#thai'
+import {
+  type ComparisonTable,
+  comparers,
+  type Excluded,
+  lastComparer,
+  type StoredForm,
+  usualComparers,
+} from './comparison.ts'
 import {paperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
@@ -26,30 +34,85 @@ async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Pr
   return readsAbout?.(deps, caller, row.subjectId) ?? (await readableRecords(deps, caller.ability, [row])).size > 0
 }
 
-async function isSecondPerson({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
+/** Returns the first role by which the caller could be the second person, if he is outside the typist's unit and not concerned. */
+async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles}: Excluded = JSON.parse(excluded)
-  if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return false
-  if (!hasRole(actor, ...comparers.filter((role) => !roles.includes(role))) || !(await isTrusted(db, actor)))
-    return false
+  if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
+  const isInTeam = hasRole(actor, ...roles.filter((each) => each !== lastComparer))
+  const role = comparers.find(
+    (each) => hasRole(actor, each) && (each === lastComparer ? !isInTeam : !roles.includes(each)),
+  )
+  if (!role || !(await isTrusted(db, actor))) return undefined
   const unit = await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirst()
-  return !unit || can(ability, 'compare', 'PaperRecord', unit)
+  return !unit || can(ability, 'compare', 'PaperRecord', unit) ? role : undefined
+}
+
+const hidesScans = async (deps: Deps, {ability}: Caller, {subject, subjectId}: ComparisonTable) =>
+  (await recordKinds(deps).get(subject)?.hidesFiles?.(deps, ability, subjectId)) === true
+
+/**
+ * Says whether the caller comes into question as the second person; null if he does not. `isEntitled`: he may compare
+ * it without being asked. `rank`: 0 if he may also open its scans, and otherwise his place among those who stand by.
+ */
+async function candidacyOf(deps: Deps, caller: Caller, row: ComparisonTable) {
+  const role = await comparingRole(deps, caller, row)
+  if (!role) return null
+  const isClosed = row.secret === 1 && !(await readsRecord(deps, caller, row))
+  const kind = row.secret ? recordKinds(deps).get(row.subject) : undefined
+  if ((await kind?.concernsPerson?.(deps, caller.actor, row.subjectId)) ?? isClosed) return null
+  const {roles}: Excluded = JSON.parse(row.excluded)
+  const isEntitled = !isClosed && !roles.includes(role)
+  return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparers.indexOf(role)}
+}
+
+/** Yields the callers that the accounts with a comparer's role would be today. */
+async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): AsyncGenerator<Caller> {
+  const today = deps.clock.today()
+  const accounts = await deps.db
+    .selectFrom('account')
+    .select('id')
+    .where('id', 'in', holders(deps.db, comparers, today))
+    .$if(hasSignedIn, (query) => query.where('lastSignInAt', 'is not', null))
+    .orderBy('id')
+    .execute()
+  for (const {id} of accounts) {
+    const actor = await actorOfAccount(deps.db, id, today)
+    if (actor) yield {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
+  }
 }
 
 /**
- * What the reader may do with a comparison; null if he may not know of it. A second person sees a paper of a record that
- * is otherwise closed to him, but no secret one, and no scan with amounts or scores that he may not see.
+ * Somebody who stands by is asked only if nobody before him can be expected to answer, so that few people see a closed
+ * paper. The governor seldom signs in, and the signer must not be the only one who can confirm his own paper.
+ */
+async function isAskedAt(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
+  if (rank === 0) return true
+  if (row.state !== 'waiting') return row.closedByName === actor.name
+  for await (const other of comparingAccounts(deps, {hasSignedIn: true})) {
+    if (hasRole(other.actor, 'governor') || mentionsName(row.signer ?? '', other.actor.name)) continue
+    if (((await candidacyOf(deps, other, row))?.rank ?? rank) < rank) return false
+  }
+  return true
+}
+
+/**
+ * What the reader may do with a comparison; null if he may not know of it. Whoever is asked opens the scans while the
+ * entry waits. Typed amounts and scores that he may not see stay hidden, and so does the record itself.
  */
 async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
+  if (caller.actor.token) return null
   const isTypist = row.recordedBy === caller.actor.accountId
-  const mayCompare = await isSecondPerson(deps, caller, row)
+  const candidacy = await candidacyOf(deps, caller, row)
+  const isAsked = candidacy !== null && (await isAskedAt(deps, caller, row, candidacy.rank))
+  const mayCompare = isAsked || candidacy?.isEntitled === true
   // the head of the typist's unit follows it, since he may have to find the second person
   const {roles}: Excluded = JSON.parse(row.excluded)
   const isHead = hasRole(caller.actor, ...usualComparers.filter((role) => roles.includes(role)))
-  if (caller.actor.token || !(isTypist || mayCompare || isHead)) return null
+  if (!(isTypist || mayCompare || isHead)) return null
   const reads = await readsRecord(deps, caller, row)
-  if (!reads && (row.secret || !(isTypist || mayCompare))) return null
-  const isHidden = await recordKinds(deps).get(row.subject)?.hidesFiles?.(deps, caller.ability, row.subjectId)
-  return {isTypist, mayCompare, reads, seesPaper: (reads || mayCompare) && !isHidden}
+  if (!reads && !mayCompare && (row.secret || !isTypist)) return null
+  const seesPaper = (reads || mayCompare) && !(await hidesScans(deps, caller, row))
+  return {isTypist, isAsked, mayCompare, reads, seesPaper, seesScans: seesPaper || (isAsked && row.state === 'waiting')}
 }
 
 /** Those of these rows that the reader may know of. */
@@ -62,14 +125,10 @@ export async function withParts(deps: Deps, caller: Caller, rows: readonly Compa
   return found
 }
 
-/** The names of those who can compare it today. */
+/** The names of those who are asked to compare it today. */
 export async function secondPeople(deps: Deps, row: ComparisonTable): Promise<string[]> {
-  const today = deps.clock.today()
   const names: string[] = []
-  for (const {accountId} of await holders(deps.db, comparers, today).distinct().execute()) {
-    const actor = await actorOfAccount(deps.db, accountId, today)
-    const caller = actor && {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
-    if (caller && (await partIn(deps, caller, row))?.mayCompare) names.push(caller.actor.name)
-  }
+  for await (const caller of comparingAccounts(deps))
+    if ((await partIn(deps, caller, row))?.isAsked) names.push(caller.actor.name)
   return names
 }

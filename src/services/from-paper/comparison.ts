@@ -1,5 +1,5 @@
 // A form about the typist's own matter is kept as it was sent, and takes effect when a second person has compared its scan.
-import {type Role, withEvents} from '#core'
+import {type Deps, type Role, withEvents} from '#core'
 import {overseers} from '#services/alerts'
 import type {Day} from '#thai'
 import type {State} from '#web'
@@ -34,6 +34,13 @@ declare module '#core' {
   interface Database {
     paperComparison: ComparisonTable
   }
+  interface RecordKind {
+    /**
+     * Whether this secret record concerns the person; null if that cannot be told. A second person who does not read
+     * the record is shown one of its papers only if the answer is false.
+     */
+    concernsPerson?(deps: Pick<Deps, 'db' | 'modules' | 'clock'>, person: Person, id: string): Promise<boolean | null>
+  }
 }
 
 export const comparisonSubject = 'PaperComparison'
@@ -64,10 +71,18 @@ export const comparisons = withEvents('paperComparison', {
 
 export const usualComparers = [...overseers, 'deputy-governor'] as const satisfies Role[]
 
-/** In the smallest office nobody else is left when the chief auditor keeps a case against HR. She must admit him to it. */
+/** In the smallest office nobody else is left when one of its two overseers types a matter that concerns the other. */
 export const lastComparer = 'committee-secretary'
 
-export const comparers = [...usualComparers, lastComparer] as const
+/** In the order in which they are asked to compare a paper that is otherwise closed to them. */
+export const comparers = [
+  'chief-auditor',
+  'hr-head',
+  'head-of-office',
+  'deputy-governor',
+  'governor',
+  lastComparer,
+] as const satisfies Role[]
 
 /** The roles of one unit, whose head is no second person for its staff. */
 export const teams: Role[][] = [
@@ -75,7 +90,7 @@ export const teams: Role[][] = [
   ['chief-auditor', 'auditor'],
 ]
 
-/** Who cannot be the second person. */
+/** Who cannot be the second person. If `roles` has the last comparer, he is asked only when nobody else is left. */
 export type Excluded = {people: Person[]; roles: Role[]}
 
 /** What the typist says stands on the paper, for one signature. */

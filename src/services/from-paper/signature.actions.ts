@@ -1,9 +1,9 @@
 // The guards that every signature from paper passes, whichever form, import or correction brings it.
 
-import {type Deps, recordKinds, type Tx} from '#core'
+import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
 import {overseerAccounts} from '#services/accounts'
-import {awaitComparison, typedOn} from './comparison.actions.ts'
+import {awaitComparison, comparerOf, typedOn} from './comparison.actions.ts'
 import {actLabel, eventOf, type PaperRecordTable, paperAct} from './paper-record.ts'
 import {type Holder, identifySigner, isOwnMatter, type Power, type Typing} from './signer.ts'
 
@@ -26,12 +26,19 @@ export type SignerOptions = {
 
 const unknownPower: Power = {holders: async () => []}
 
-/** One paper may be about many records, such as a letter that answers several findings. It raises one alert. */
-const lastAlert = new WeakMap<Tx['db'], string>()
+const raisedAlerts = new WeakMap<Tx['db'], Set<string>>()
+
+/** One paper may be about many records, such as a letter that answers several findings. It raises each alert once. */
+function recordAlertOnce(tx: Tx, event: NewEvent): void {
+  const raised = raisedAlerts.get(tx.db) ?? new Set<string>()
+  const sentence = JSON.stringify({...event.alert, concerns: null})
+  if (!raised.has(sentence)) tx.record(event)
+  raisedAlerts.set(tx.db, raised.add(sentence))
+}
 
 /**
- * Checks the signer of an entry. An own matter makes the whole form wait for a second person, and an unverified name
- * raises an alert. @returns the columns that say so @throws Refusal invalid at the signer's field
+ * Checks the signer of an entry. An own matter makes the whole form wait for a second person. An unverified name raises
+ * an alert, and so does a power that has one. @returns the columns that say so @throws Refusal invalid at the signer's field
  */
 export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
@@ -49,13 +56,17 @@ export async function guardSignature(tx: Tx, deps: Deps, entry: PaperRecordTable
   const columns = {signerId: holder?.id ?? null, signerOffice: holder?.office ?? null, unverified: Number(unverified)}
   if (!isOwnMatter(tx.actor, power)) {
     const alert = {key: 'paperRecord.alert.unverified', values: {name: signer ?? '', act: {key: label}, day: doneOn}}
-    if (unverified && !isOutsider && lastAlert.get(tx.db) !== JSON.stringify(alert)) {
-      lastAlert.set(tx.db, JSON.stringify(alert))
+    if (unverified && !isOutsider) {
       const concerns =
         (await overseerAccounts(tx.db, tx.today)).find((each) => isOwnMatter(each, power))?.accountId ?? null
-      tx.record({...eventOf('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
+      recordAlertOnce(tx, {...eventOf('unverified', entry), after: {paperSigner: signer}, alert: {...alert, concerns}})
     }
-    return {...columns, comparedByName: null}
+    if (!power.alert) return {...columns, comparedByName: null}
+    // an entry that an earlier release left waiting is still compared
+    const comparedByName = comparerOf(tx)
+    const record = {...entry, ...power.about}
+    if (!comparedByName) recordAlertOnce(tx, {...eventOf('uncompared', record), alert: power.alert})
+    return {...columns, recordedOn: typedOn(tx), comparedByName}
   }
   const kind = recordKinds(deps).get(subject)
   const {about = {subject, subjectId, href: kind?.href?.(subjectId) ?? '/'}, concerned = [], document} = power

@@ -1,5 +1,5 @@
 // Whose signature may be recorded from paper. Every form that takes a signer's name asks here.
-import type {Actor, AlertValue, Deps, Office, Reader} from '#core'
+import type {Actor, Alert, AlertValue, Deps, Office, Reader} from '#core'
 import type {Message} from '#lib'
 import {withoutDeparted} from '#services/accounts'
 import {type Day, isSameName, mentionsName, nameLetters} from '#thai'
@@ -24,6 +24,8 @@ export type Stake = {
   listed?: readonly Person[]
   /** It is about the typist's pay or his own unit's duty, so it waits for a second person. */
   isOwnMatter?: boolean
+  /** Raised on the record if the paper counts without a second person. */
+  alert?: Alert | undefined
   /** What was typed beside signer and day. `label` is a message key. `isPublic`: shown even where the scan is not. */
   facts?: {label: string; value: AlertValue; isPublic?: boolean}[]
   /** The text that is said to be signed, as the model of `partials/paper/document`. */

@@ -7,11 +7,12 @@ import {readableOf} from './reach.store.ts'
 declare module '#core' {
   interface RecordKind {
     /** Whether this secret record concerns the reader, who must then not even learn that there is one. */
-    isBarred?(deps: Pick<Deps, 'db' | 'modules'>, ability: Ability, id: string): Promise<boolean>
+    isBarred?(deps: DisclosureDeps, ability: Ability, id: string): Promise<boolean>
   }
 }
 
 type RecordDeps = Pick<Deps, 'db' | 'modules'>
+type DisclosureDeps = Pick<Deps, 'db' | 'modules' | 'clock'>
 type RecordRef = {subject: string; subjectId: string}
 
 /** `nameless`: he learns its kind, but not which it is. Of a `secret` one he gets only days, so that all look alike. */
@@ -36,7 +37,7 @@ export async function readableRecords(
 }
 
 /** A complaint counts as secret if he reads others, since it would stand out. Null if he must not learn of it. */
-async function accessToClosed(deps: RecordDeps, ability: Ability, {subject, subjectId}: RecordRef) {
+async function accessToClosed(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
   const kind = recordKinds(deps).get(subject)
   const isDiscreet = deps.modules.some(({discreet, records}) => discreet && records?.[subject])
   const standsOut = isDiscreet && readableOf(deps.db, ability, kind) !== null
@@ -46,7 +47,11 @@ async function accessToClosed(deps: RecordDeps, ability: Ability, {subject, subj
 }
 
 /** Leaves out the rows of whose record the reader must not learn. */
-export async function withDisclosure<Row extends RecordRef>(deps: RecordDeps, ability: Ability, rows: readonly Row[]) {
+export async function withDisclosure<Row extends RecordRef>(
+  deps: DisclosureDeps,
+  ability: Ability,
+  rows: readonly Row[],
+) {
   const readable = await readableRecords(deps, ability, rows)
   const found: Disclosed<Row>[] = []
   for (const row of rows) {

@@ -7,7 +7,6 @@ import {correct, prefilled, reason, tryOut} from '../../support/integrity/docket
 import {docketOffice, refusedAt} from '../../support/integrity/dockets.ts'
 import {charge, inquiryOffice} from '../../support/integrity/inquiries.ts'
 import {scan} from '../../support/moving-in/case.ts'
-import {compared} from '../../support/personnel/comparison.ts'
 import {act, cut, decidingOffice, reduction, ruling, suspension} from '../../support/services/decided.ts'
 
 const ownMatter = async (accused: Client) => (await accused.getJson('/integrity/own')).json().matters[0]
@@ -163,7 +162,7 @@ test('a revocation takes no step that its paper does not list', async (t) => {
 })
 
 test('a revoked cancellation puts the penalty in force again', async (t) => {
-  const {governor, minor, file, notes} = await decidingOffice(t)
+  const {minor, file, notes} = await decidingOffice(t)
   const {take, page, fromPaper} = await minor()
   await take('penalty-ordered', reduction)
   const before = [(await file()).salary, await notes()]
@@ -171,7 +170,7 @@ test('a revoked cancellation puts the penalty in force again', async (t) => {
   await take('penalty-cancelled')
   const paper = {step: (await page()).steps[0].id, words: 'คนละคดี'}
   t.is((await fromPaper('revoked', {...paper, ...dated})).status, 422)
-  await compared(governor, await fromPaper('revoked', {...paper, onDay: '15/1/2570', letter: '3/2570'}))
+  t.is((await fromPaper('revoked', {...paper, onDay: '15/1/2570', letter: '3/2570'})).status, 303)
   t.deepEqual([(await file()).salary, await notes()], before)
 })
 
@@ -249,7 +248,7 @@ test('a step of an earlier version is corrected too, but no waiver is left stand
   t.is((await correct(officer, path, {onDay: '2/12/2569'})).status, 200)
 })
 
-test("a complainant's own words are not rewritten, and his name only by the custodian", async (t) => {
+test("a complainant's own words are not rewritten, and his name only by whoever opened the seal", async (t) => {
   const {docket, officer, head} = await docketOffice(t)
   const {write, address} = await docket()
   const id = await write({kind: 'added', details: {}, words: 'มีพยานอีกคน'})

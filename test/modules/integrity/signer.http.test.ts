@@ -1,90 +1,94 @@
 import test, {type ExecutionContext} from 'ava'
+import type {Client} from '../../support/app.ts'
 import {scan} from '../../support/audit/audit-paper.ts'
 import {read} from '../../support/audit/audit-plans.ts'
+import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
 import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
-import {correct as correctFile} from '../../support/personnel/official-form.ts'
-import {alertTexts} from '../../support/services/alerts.ts'
+import {asShown, correct as correctFile} from '../../support/personnel/official-form.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 import {fourAccounts} from '../../support/services/four-accounts.ts'
 
 const today = '25/1/2570'
-const dismissed = {end: 'closed', words: 'ไม่มีข้อกล่าวหา'}
 const takenUp = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'อยู่ในอำนาจ'}
 
-async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'hr') {
+async function withCase(t: ExecutionContext, against: 'secretary' | 'clerk' | 'hr' | 'auditor' | 'admin', typed = {}) {
   const office = await fourAccounts(t)
-  const {hr, auditor, governor} = office
-  const complaint = {
-    channel: 'commander',
-    sender: 'กรม',
-    receivedOn: '1/9/2569',
-    title: 'รับเงิน',
-    category: 'corruption',
-  }
-  const entered = await hr.client.post('/integrity/complaints/new', {
-    ...complaint,
-    accused: office[against].name,
-    what: 'รับเงินจากผู้รับจ้าง',
-    signed: 'no',
-  })
-  const path = entered.location?.replace(/\?.*/, '') ?? ''
-  const post = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial', source: 'ก.พ. 7'}
-  await hr.client.post(`${path}/steps/new/post-stated`, {...post, onDay: today})
-  return {
-    ...office,
-    path,
-    record: (kind: string, fields: object) =>
-      hr.client.upload(`${path}/steps/new/${kind}?paper=1`, {onDay: today, signer: governor.name, ...fields}, scan),
-    admit: () => hr.client.post(`${path}/readers/new`, {account: auditor.accountId, letter: '1/2570', untilOn: today}),
-    state: async () => (await office.deps.db.selectFrom('docket').select('state').executeTakeFirstOrThrow()).state,
-  }
+  return {...office, ...(await smallCase(office, office[against], typed))}
 }
 
-test('HR dismisses a complaint against a colleague only with a second person who may read the case', async (t) => {
-  const {hr, auditor, path, record, admit, state} = await withCase(t, 'secretary')
+/** Asserts that neither a page, a list nor Today tells this person of the comparison. */
+async function assertUnaware(t: ExecutionContext, {client}: {client: Client}, comparison: string) {
+  t.is((await client.get(comparison)).status, 404)
+  t.is((await client.post(comparison, {outcome: 'confirmed'})).status, 404)
+  t.deepEqual((await client.getJson('/recorded-later/comparisons')).json().items, [])
+  t.notRegex((await client.get('/')).text, /ตรวจเทียบการลงนาม/)
+}
+
+test('the chief auditor compares the dismissal of a case against HR’s colleague without reading the case', async (t) => {
+  const {hr, auditor, admin, secretary, path, record, state} = await withCase(t, 'secretary')
   const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
   const comparison = sent.location ?? ''
   t.is(await state(), 'received')
   t.true((await hr.client.get(path)).text.includes(comparison))
-  t.regex((await read(hr, comparison)).status.text, /^ยังไม่มีผู้ตรวจเทียบได้ เพราะเป็นเรื่องลับ/)
-  t.is((await auditor.client.get(comparison)).status, 404)
-  t.deepEqual((await read(auditor, '/recorded-later/comparisons')).items, [])
+  for (const other of [secretary, admin]) await assertUnaware(t, other, comparison)
 
-  await admit()
   t.regex((await auditor.client.get(comparison)).text, /ไม่มีข้อกล่าวหา/)
   await compared(auditor.client, sent)
 
+  t.is((await auditor.client.get(comparison)).status, 200)
+  t.is((await auditor.client.get(path)).status, 404)
   t.is(await state(), 'closed-no-accusation')
   t.is((await read(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${auditor.name}`)
   t.deepEqual((await read(auditor, '/recorded-later/print')).sections[0].rows[0][0].text, 'เรื่องลับ')
 })
 
-test('another agency’s case is entered and carried on alone, but not decided alone, not even by a correction', async (t) => {
-  const {hr, auditor, governor, path, record, admit, state} = await withCase(t, 'clerk')
+test('the decision of another agency’s case counts at once and raises one alert', async (t) => {
+  const {auditor, path, record, admit, state} = await withCase(t, 'clerk')
   t.is((await record('screened', takenUp)).location, path)
-  t.true(awaitsComparison(await record('grounds-decided', {grounds: 'none', words: 'ไม่มีมูล'})))
+  t.deepEqual(await alertTexts(auditor.client), [])
+  t.is((await record('grounds-decided', {grounds: 'none', words: 'ไม่มีมูล'})).location, path)
+  t.is(await state(), 'no-grounds')
+  t.like(await openAlerts(auditor.client), {length: 1, 0: {href: null}})
+  t.notRegex((await auditor.client.get('/alerts')).text, /เสมียน|ไม่มีมูล/)
+  await admit(auditor)
+  t.like(await openAlerts(auditor.client), [{href: path}])
+})
+
+test('a correction that makes a step the dismissal of a live case raises an alert, whatever its date', async (t) => {
+  const {hr, auditor, governor, path, record, state} = await withCase(t, 'clerk')
+  await record('screened', takenUp)
   const [{correct}] = (await read(hr, path)).steps
-  const sent = await hr.client.post(correct, {
-    ...dismissed,
-    onDay: today,
-    signer: governor.name,
-    reason: 'พิมพ์ผิด',
-    version: '1',
-  })
-  t.is(await state(), 'investigating')
-  await admit()
-  t.is((await read(auditor, sent.location ?? '')).files.length, 1)
-  await compared(auditor.client, sent)
-  t.is(await state(), 'closed-no-accusation')
+  for (const [index, onDay] of [today, '24/1/2570'].entries()) {
+    const {version} = (await read(hr, correct)).form
+    await hr.client.post(correct, {...dismissed, onDay, signer: governor.name, reason: 'ผิด', version: String(version)})
+    t.is(await state(), 'closed-no-accusation')
+    t.is((await alertTexts(auditor.client)).length, index + 1)
+  }
 })
 
 test('a dismissal from before the case was entered is the office’s ordinary past', async (t) => {
-  const {path, record, state} = await withCase(t, 'clerk')
+  const {auditor, path, record, state} = await withCase(t, 'clerk')
   t.is((await record('screened', {...dismissed, onDay: '4/9/2569'})).location, path)
   t.is(await state(), 'closed-no-accusation')
+  t.deepEqual(await alertTexts(auditor.client), [])
 })
 
-test('a dismissal that goes the route and is signed by pen needs its scan and a second person too', async (t) => {
-  const {hr, auditor, chief, governor, path, admit, state} = await withCase(t, 'clerk')
+test('moving the receipt to before the start of records raises an alert, and moving it forward does not', async (t) => {
+  const {hr, auditor, path, admit} = await withCase(t, 'clerk', {receivedOn: '20/1/2570'})
+  await admit(auditor)
+  for (const [receivedOn, alerts] of [
+    [today, 0],
+    ['1/9/2569', 1],
+  ] as const) {
+    const shown = asShown((await read(hr, `${path}/correction`)).form)
+    t.is((await hr.client.post(`${path}/correction`, {...shown, receivedOn, reason: 'พิมพ์ผิด'})).status, 303)
+    t.is((await alertTexts(auditor.client)).length, alerts)
+  }
+  t.regex((await alertTexts(auditor.client)).join(), /วันรับเรื่อง/)
+})
+
+test('a dismissal that is signed by pen on its route needs its scan, counts at once and raises one alert', async (t) => {
+  const {hr, auditor, chief, governor, path, state} = await withCase(t, 'clerk')
   await hr.client.post(`${path}/steps/new/screened`, dismissed)
   const [{decision}] = (await read(hr, path)).waiting
   const pens = {
@@ -97,27 +101,75 @@ test('a dismissal that goes the route and is signed by pen needs its scan and a 
     'signedOn-2': today,
   }
   t.is((await hr.client.post(`${decision}/paper`, pens)).status, 422)
-  const sent = await hr.client.upload(`${decision}/paper`, pens, {...scan, field: 'scan'})
-  t.is(await state(), 'screening')
-  await admit()
-  await compared(auditor.client, sent)
+  await hr.client.upload(`${decision}/paper`, pens, {...scan, field: 'scan'})
   t.is(await state(), 'closed-no-accusation')
+  t.is((await alertTexts(auditor.client)).length, 1)
 })
 
-test('an earlier date does not make the dismissal of a live case the office’s past', async (t) => {
-  const {hr, governor, path, record} = await withCase(t, 'clerk')
-  const yesterday = {...dismissed, onDay: '24/1/2570'}
-  await record('screened', takenUp)
-  const [{correct}] = (await read(hr, path)).steps
-  t.true(
-    awaitsComparison(await hr.client.post(correct, {...yesterday, signer: governor.name, reason: 'ผิด', version: '1'})),
-  )
+test('an auditor whom a case accuses or names sees none of its alerts', async (t) => {
+  const office = await fourAccounts(t)
+  const staff = async (name: string) => office.account('auditor', await office.official(name, office.treasury))
+  const [accused, named, other] = [await staff('ถูก กล่าวหา'), await staff('มีชื่อ ในคำร้อง'), await staff('อื่น ไม่เกี่ยว')]
+  const {record} = await smallCase(office, accused, {what: `รับเงินร่วมกับ ${named.name}`})
+  await record('screened', dismissed)
+  const counts = await Array.fromAsync([accused, named, other], async ({client}) => (await alertTexts(client)).length)
+  t.deepEqual(counts, [0, 0, 1])
 })
 
-test('nor does typing it again after it had to wait', async (t) => {
-  const {hr, record} = await withCase(t, 'clerk')
-  await hr.client.post(`${(await record('screened', dismissed)).location}/withdrawal`)
-  t.true(awaitsComparison(await record('screened', {...dismissed, onDay: '24/1/2570'})))
+test('the secretary compares the end of a case against the chief auditor, who learns nothing of it', async (t) => {
+  const {auditor, secretary, path, record, state} = await withCase(t, 'auditor')
+  const sent = await record('screened', dismissed)
+  await assertUnaware(t, auditor, sent.location ?? '')
+  await compared(secretary.client, sent)
+  t.is(await state(), 'closed-no-accusation')
+  t.is((await secretary.client.get(path)).status, 404)
+  t.deepEqual(await alertTexts(auditor.client), [])
+})
+
+test('the end of a case that only names the chief auditor waits too, since she would not read its alert', async (t) => {
+  const {auditor, secretary, record} = await withCase(t, 'clerk', {what: 'รับเงินร่วมกับ นายเที่ยง ตรวจดี'})
+  const sent = await record('screened', dismissed)
+  await assertUnaware(t, auditor, sent.location ?? '')
+  await compared(secretary.client, sent)
+})
+
+test('a secretary whom the complaint names is not asked, and an account for the Chief ends the wait', async (t) => {
+  const {hr, secretary, chief, account, record} = await withCase(t, 'auditor', {what: 'ร่วมกับ นายวาระ ประชุมดี'})
+  const sent = await record('screened', dismissed)
+  await assertUnaware(t, secretary, sent.location ?? '')
+  t.regex((await read(hr, sent.location ?? '')).status.text, /^ยังไม่มีผู้ตรวจเทียบได้/)
+  await compared((await account('head-of-office', chief)).client, sent)
+})
+
+test('the governor is not the only one who is asked to compare his own order, and nobody further is', async (t) => {
+  const {hr, auditor, secretary, governor, deputy, account, record} = await withCase(t, 'admin')
+  await account('governor', governor)
+  const second = await account('deputy-governor', deputy)
+  const comparison = (await record('screened', dismissed)).location ?? ''
+  t.true((await read(hr, comparison)).status.text.includes(auditor.name))
+  for (const other of [second, secretary]) await assertUnaware(t, other, comparison)
+})
+
+test('the keeper opens the complainant’s address with a logged reason, but no sealed file', async (t) => {
+  const {deps, hr, auditor} = await fourAccounts(t)
+  const letter = {channel: 'letter', receivedOn: today, title: 'ก', category: 'duty', what: 'ข', signed: 'yes'}
+  const file = {field: 'sealedFiles', name: 'หนังสือ.txt', bytes: Buffer.from('ลงชื่อ')}
+  const writer = {name: 'นางสมศรี ร้องจริง', phone: '0811111111'}
+  const path = (await hr.client.upload('/integrity/complaints/new', {...letter, ...writer}, file)).location ?? ''
+  const opening = `${path}/complainant/opening`
+  await hr.client.post(`${path}/readers/new`, {account: auditor.accountId, letter: '1/2570', untilOn: today})
+  t.true((await hr.client.get(path)).text.includes(opening))
+  t.is((await auditor.client.post(opening, {reason: 'อยากรู้'})).status, 403)
+  t.is((await hr.client.post(opening, {})).status, 422)
+
+  const {text} = await hr.client.post(opening, {reason: 'จ่าหน้าซองแจ้งผล'})
+
+  t.true(text.includes(writer.name) && text.includes(writer.phone))
+  const {id} = await deps.db.selectFrom('file').select('id').executeTakeFirstOrThrow()
+  t.false(text.includes(id))
+  t.is((await hr.client.get(`${path}/complainant/files/${id}`)).status, 403)
+  t.regex((await auditor.client.get(path)).text, /จ่าหน้าซองแจ้งผล/)
+  t.notRegex((await hr.client.get('/')).text, /รับทราบการเปิดผนึก/)
 })
 
 test('a colleague stays one when HR corrects his unit', async (t) => {
@@ -159,12 +211,9 @@ test('HR cannot make herself the chief auditor’s relative; another’s entry i
 })
 
 test('the chief auditor decides a case against HR only with the secretary, whatever its date', async (t) => {
-  const {deps, auditor, secretary, governor, state} = await withCase(t, 'hr')
-  const path = `/integrity/dockets/${(await deps.db.selectFrom('docket').select('id').executeTakeFirstOrThrow()).id}`
-  const paper = {...dismissed, onDay: '4/9/2569', signer: governor.name}
-  const sent = await auditor.client.upload(`${path}/steps/new/screened?paper=1`, paper, scan)
-  t.is((await secretary.client.get(sent.location ?? '')).status, 404)
-  await auditor.client.post(`${path}/readers/new`, {account: secretary.accountId, letter: '1/2570', untilOn: today})
+  const {hr, secretary, record, state} = await withCase(t, 'hr')
+  const sent = await record('screened', {...dismissed, onDay: '4/9/2569'})
+  await assertUnaware(t, hr, sent.location ?? '')
   await compared(secretary.client, sent)
   t.is(await state(), 'closed-no-accusation')
 })

@@ -1,4 +1,4 @@
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
 import {linePath, publicationPath} from '#modules/salary/round/round.ts'
@@ -70,7 +70,8 @@ test('the typist’s own leave and agreement wait for a second person', async (t
   await compared(auditor.client, await send(`${path}/from-paper`, {doneOn: '15/10/2569'}))
 })
 
-test('the chief auditor confirms scores and a salary round that list her and the typist, and sees no other amount', async (t) => {
+/** The chief auditor has compared the scores, and HR's proposal for a round that lists them both is ready. */
+async function withRound(t: ExecutionContext) {
   const office = await hrPapers(t, {untied: true})
   const {deps, client, scores, send, page, pen, hr, auditor, governor} = office
   const {admin, secretary, clerk, chief, treasurer, deputy} = office
@@ -105,20 +106,40 @@ test('the chief auditor confirms scores and a salary round that list her and the
     t.is((await send(`${linePath(id)}/answers`, {remark: 'ตรวจแล้ว'}, [])).status, status)
   }
   await save(`${round}/proposal`)
-  await save(`${round}/screening`, {screenedOn: '10/1/2570', screening: 'เห็นชอบ'})
-  await save(`${round}/orders`, {cites: 'กฎ ก.พ.'})
-  const [{href}] = (await page(round)).orders
-  t.true((await client.get(`${href}/print`)).text.includes(`(${governor.name})`))
+  async function signOrder() {
+    await save(`${round}/screening`, {screenedOn: '10/1/2570', screening: 'เห็นชอบ'})
+    await save(`${round}/orders`, {cites: 'กฎ ก.พ.'})
+    const [{href}] = (await page(round)).orders
+    t.true((await client.get(`${href}/print`)).text.includes(`(${governor.name})`))
+    return {href, signed: await pen(href, 'approve')}
+  }
+  return {...office, round, save, signOrder}
+}
 
-  const signed = await pen(href, 'approve')
+test('a round in which the typist’s increase follows her pool’s table counts at once, with one alert', async (t) => {
+  const {deps, client, auditor, governor, round, save, signOrder} = await withRound(t)
 
-  t.true(awaitsComparison(signed), problemsIn(signed.text))
-  t.like((await auditor.client.getJson(signed.location ?? '')).json(), {document: null, needsOriginal: true})
-  await compared(auditor.client, signed)
+  const {href, signed} = await signOrder()
+
+  t.deepEqual([signed.status, awaitsComparison(signed)], [303, false])
   await save(`${href}/issue`)
+  t.is((await alertTexts(auditor.client)).filter((text) => text.includes('ตามตารางร้อยละ')).length, 1)
   await runJobs(deps)
   for (const paper of [`${round}/letters/print`, publicationPath(round.split('/').at(-1) ?? '')])
     t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
+})
+
+test('a round that gives the typist a percentage of her own waits, and the chief auditor opens its scan', async (t) => {
+  const {deps, hr, auditor, signOrder} = await withRound(t)
+  await deps.db.updateTable('salaryLine').set({ownPercent: 100}).where('officialId', '=', hr.officialId).execute()
+
+  const {signed} = await signOrder()
+
+  t.true(awaitsComparison(signed), problemsIn(signed.text))
+  const {document, files} = (await auditor.client.getJson(signed.location ?? '')).json()
+  t.is(document, null)
+  t.is((await auditor.client.get(files[0].href)).status, 200)
+  await compared(auditor.client, signed)
 })
 
 test('a governor is not verified for a day before he took up the post', async (t) => {

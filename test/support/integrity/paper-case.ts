@@ -84,7 +84,7 @@ export async function paperCase(t: ExecutionContext, steps: CaseStep[], entry: P
   async function record(some: CaseStep[], onDay?: Day, firstHref?: string): Promise<void> {
     for (const [index, step] of some.entries()) {
       const answer = await submit(step, onDay, index === 0 ? firstHref : undefined)
-      // A second person compares a decision from paper with its scan.
+      // A second person compares the paper only if the case concerns a colleague or an overseer.
       if (awaitsComparison(answer)) await compared(office.governor, answer)
       const {status, text} = answer
       t.is(

@@ -3,6 +3,7 @@ import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, 
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {hiderOf, linesOf, phraseProblems} from '#thai'
+import {knownDocket} from '../docket/access.store.ts'
 import {dockets, stepRowsOf, steps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {lockDocketFor} from '../docket/lock.ts'
@@ -66,18 +67,21 @@ export async function nameCustodian(tx: Tx, docketId: string, accountId: string)
   await custodians.put(tx, there, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})
 }
 
-type Asker = Pick<Tx, 'actor'> & {db: Parameters<typeof custodianOf>[0]}
+type Asker = Pick<Tx, 'actor' | 'ability'> & {db: Reader}
 
-/** Of a docket that is open to him. @throws Refusal forbidden */
-export async function assertCustodian({db, actor}: Asker, docketId: string): Promise<string> {
-  const custodian = await custodianOf(db, docketId)
-  if (custodian?.accountId !== actor.accountId) throw forbidden('complainant.problem.notCustodian')
-  return custodian.accountId
+/** Says as what the reader of a docket may open its seal. Only the custodian gets its files. @throws Refusal forbidden */
+export async function requireOpener({db, actor, ability}: Asker, docketId: string) {
+  const {accountId} = actor
+  const isCustodian = (await custodianOf(db, docketId))?.accountId === accountId
+  const isKeeper = (await knownDocket(db, ability, docketId))?.allowed.assign === true
+  if (!accountId || !(isCustodian || isKeeper)) throw forbidden('complainant.problem.notCustodian')
+  return {accountId, isCustodian, isKeeper}
 }
 
-/** @throws Refusal forbidden, unless he is the custodian and has just opened the seal */
-export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: string): Promise<void> {
-  const accountId = await assertCustodian(asker, docketId)
+/** @throws Refusal forbidden, unless he is the custodian or the keeper and has just opened the seal */
+export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: string, {forFiles = false} = {}) {
+  const {accountId, isCustodian} = await requireOpener(asker, docketId)
+  if (forFiles && !isCustodian) throw forbidden('complainant.problem.filesForCustodian')
   const since = new Date(Date.parse(asker.now) - openMinutes * 60_000).toISOString()
   const openings = await unsealingsOf(asker.db, docketId)
   if (!openings.some((each) => each.accountId === accountId && each.recordedAt >= since))
@@ -86,8 +90,10 @@ export async function assertUnsealed(asker: Asker & Pick<Tx, 'now'>, docketId: s
 
 export async function unsealComplainant(tx: Tx, docketId: string, reason: string): Promise<void> {
   const {unitId} = (await lockDocketFor(tx, docketId, 'read')).docket
-  const accountId = await assertCustodian(tx, docketId)
-  await unsealings.add(tx, {docketId, accountId, reason}, 'complainant-opened', {unitId})
+  const {accountId, isKeeper} = await requireOpener(tx, docketId)
+  // the keeper need not take note of his own opening
+  const notedByName = isKeeper ? tx.actor.name : null
+  await unsealings.add(tx, {docketId, accountId, reason, notedByName}, 'complainant-opened', {unitId})
 }
 
 /** Takes note of the openings that he saw: those up to `latestId`. */

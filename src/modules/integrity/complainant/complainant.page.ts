@@ -1,4 +1,4 @@
-// The sealed side as the docket shows it, as its custodian sees it, and the receipt.
+// The sealed side as the docket shows it, as its custodian or keeper sees it, and the receipt.
 
 import type {Deps, Translate} from '#core'
 import {idsOf} from '#lib'
@@ -38,6 +38,7 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
   const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
   const hasDuty = opened.duties.some(({accountId}) => accountId === custodian?.accountId)
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)
+  const mayOpen = (isSigned && allowed.assign) || (holdsAny && custodian?.accountId === caller.actor.accountId)
   const model = {
     lines: [
       t(isSigned ? 'complainant.signed' : 'complainant.unsigned'),
@@ -52,7 +53,7 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
     receipt: uncoded ? sealedPath(docket.id, `${uncoded.id}/receipt`) : null,
     mask: allowed.edit ? sealedPath(docket.id, 'masking') : null,
     name: holdsAny && allowed.assign ? sealedPath(docket.id, 'custodian') : null,
-    open: holdsAny && custodian?.accountId === caller.actor.accountId ? sealedPath(docket.id, 'opening') : null,
+    open: mayOpen ? sealedPath(docket.id, 'opening') : null,
     openings: openings.map(({recordedByName: by, recordedAt: at, reason, notedByName}) => ({
       by,
       at,
@@ -65,7 +66,7 @@ export const complainantSection: Section = async ({deps: {db}, caller, opened, t
 }
 
 /** Each person once, however often he sent the letter. */
-export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Translate) {
+export async function unsealedPage({db, keys}: Deps, {docket}: Opened, withFiles: boolean, t: Translate) {
   const rows = await complainantsOf(db, docket.id)
   const files = await filesForMany({db, keys: complainantKeys(keys)}, complainantSubject, idsOf(rows), t)
   const read = rows.map((row) => ({...row, identity: identityOf(keys, row)}))
@@ -82,7 +83,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
       ),
       nobody: identity ? null : t(identitySealed === null ? 'complainant.unsigned' : 'complainant.keyLost'),
       files: own
-        .flatMap((row) => files.get(row.id) ?? [])
+        .flatMap((row) => (withFiles && files.get(row.id)) || [])
         .map((file) => ({...file, href: sealedPath(docket.id, `files/${file.id}`)})),
       correct: identity && sealedPath(docket.id, `${id}/correction`),
       replace: identity && confirmButton(replace, t),
@@ -90,7 +91,7 @@ export async function unsealedPage({db, keys}: Deps, {docket}: Opened, t: Transl
   })
   return {
     ...pageHead(t('complainant.unsealed.title'), ...docketCrumbs(docket, t)),
-    lead: t('complainant.unsealed.lead', {minutes: openMinutes}),
+    lead: t(withFiles ? 'complainant.unsealed.lead' : 'complainant.unsealed.leadOfKeeper', {minutes: openMinutes}),
     people,
     back: docketPath(docket.id),
   }

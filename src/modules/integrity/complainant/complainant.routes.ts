@@ -39,14 +39,16 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     path: at('opening'),
     async load(ctx) {
       const opened = await openDocket(ctx, deps)
-      await act.assertCustodian({db: deps.db, actor: ctx.state.caller.actor}, opened.docket.id)
+      await act.requireOpener({...ctx.state.caller, db: deps.db}, opened.docket.id)
       return opened
     },
     fields: {reason: field.textarea(1000, {label: 'docket.field.unsealedFor'})},
     page: (_, t) => ({verb: t('complainant.opening.title')}),
     run: (tx, {docket}, {reason}) => act.unsealComplainant(tx, docket.id, reason),
     async respond(_, __, ctx) {
-      const page = await unsealedPage(deps, await openDocket(ctx, deps), translatorFor(ctx))
+      const opened = await openDocket(ctx, deps)
+      const {isCustodian} = await act.requireOpener({...ctx.state.caller, db: deps.db}, opened.docket.id)
+      const page = await unsealedPage(deps, opened, isCustodian, translatorFor(ctx))
       show(ctx, deps, 'integrity/complainant/unsealed', page)
     },
   })
@@ -55,7 +57,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     path: at(':complainant/correction'),
     async load(ctx) {
       const opened = await openDocket(ctx, deps)
-      await act.assertUnsealed({db: deps.db, actor: ctx.state.caller.actor, now: deps.clock.now()}, opened.docket.id)
+      await act.assertUnsealed({...ctx.state.caller, db: deps.db, now: deps.clock.now()}, opened.docket.id)
       return opened
     },
     fields: {...identityFields, reason: correctionReason},
@@ -105,7 +107,7 @@ async function sendSealed(ctx: Ctx, deps: Deps): Promise<void> {
   const rows = await complainantsOf(deps.db, docket.id)
   if (file?.subject !== complainantSubject || !rows.some(({id}) => id === file.subjectId)) throw notFound()
   await transact(deps, ctx.state.caller, async (tx) => {
-    await act.assertUnsealed(tx, docket.id)
+    await act.assertUnsealed(tx, docket.id, {forFiles: true})
     dockets.tell(tx, docket, 'sealed-file-read', {after: {fileId: file.id}})
   })
   await sendFile(ctx, {...deps, keys: complainantKeys(deps.keys)}, file, true)

@@ -96,8 +96,8 @@ export async function correctStep(tx: Tx, deps: Deps, {id, docketId, kind: name}
   await attachAll(tx, step.uploads, {...record, subject: stepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === paperSigner(row)
   const power = at.fromPaper && (await stepPower(typingIn(tx, deps), kind, at, id))
-  // what a second person compared includes the step's content
-  if (power && (!isSamePaper || power.isOwnMatter || uploadsOf(sent.uploads, 'scans').length > 0)) {
+  // what a second person compared, or was alerted to, includes the step's content
+  if (power && (!isSamePaper || power.isOwnMatter || power.alert || uploadsOf(sent.uploads, 'scans').length > 0)) {
     // the new mark stores them again
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawMarks(tx, {subject: stepSubject, id}, reason)

@@ -1,6 +1,9 @@
 import {hash} from 'node:crypto'
-import {type Ability, type Reader, type RecordKind, rowById, withEvents} from '#core'
+import {type Ability, can, type Deps, type Reader, type RecordKind, rowById, withEvents} from '#core'
+import {holders} from '#services/accounts'
+import type {Person} from '#services/from-paper'
 import {docketsFor, maySome, notBarred} from './access.store.ts'
+import {concernsOf} from './concern.ts'
 import {docketPath, docketSubject, stepSubject} from './docket.ts'
 import type {Dossier, Step} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
@@ -28,10 +31,38 @@ export const steps = withEvents('docketStep', {
   say: {details: digest, said: digest, typed: digest, paper: digest, signature: digest},
 })
 
-async function isBarred({db}: {db: Reader}, ability: Ability, id: string): Promise<boolean> {
+type Source = Pick<Deps, 'db' | 'clock'>
+
+/** Bars name only office holders and people with a duty, so anybody else is checked when he would learn of the docket. */
+async function concernsPerson(deps: Source, person: Person, id: string): Promise<boolean> {
+  const {db, clock} = deps
+  const docket = await rowById(db, 'docket', id)
+  if (!docket) return true
+  const {accountId = null, officialId = null, name} = person
+  const [why] = await concernsOf({db, today: clock.today()}, await dossierOf(db, docket), [
+    {accountId, officialId, name},
+  ])
+  return Boolean(why) || (docket.joinedToId !== null && concernsPerson(deps, person, docket.joinedToId))
+}
+
+async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean> {
   const open = db.selectFrom('docket').select('joinedToId').where('id', '=', id).where(notBarred(ability))
   const docket = await open.executeTakeFirst()
-  return !docket || (docket.joinedToId !== null && isBarred({db}, ability, docket.joinedToId))
+  return !docket || (docket.joinedToId !== null && hasBar(db, ability, docket.joinedToId))
+}
+
+/** An auditor sees the days of secret records, although he holds no office that would get him a bar. */
+async function isBarred(deps: Source, ability: Ability, id: string): Promise<boolean> {
+  const {db, clock} = deps
+  if (await hasBar(db, ability, id)) return true
+  const auditors = await db
+    .selectFrom('account')
+    .select(['id as accountId', 'officialId', 'name'])
+    .where('id', 'in', holders(db, ['auditor'], clock.today()))
+    .execute()
+  // the reader is the account whose bar this ability would heed
+  const reader = auditors.find(({accountId}) => can(ability, 'heed', 'DocketBar', {accountId, liftedReason: null}))
+  return reader !== undefined && concernsPerson(deps, reader, id)
 }
 
 export const docketRecords: Record<string, RecordKind> = {
@@ -45,6 +76,7 @@ export const docketRecords: Record<string, RecordKind> = {
     href: docketPath,
     isSecret: async () => true,
     isBarred,
+    concernsPerson,
     readable: (db, ability) => (maySome(ability) ? docketsFor(db, ability).select('docket.id') : null),
     async names(db, ids) {
       const rows = await db.selectFrom('docket').select(['id', 'reference']).where('id', 'in', ids).execute()
@@ -55,9 +87,9 @@ export const docketRecords: Record<string, RecordKind> = {
     label: 'docket.stepRecord',
     href: (id) => `/integrity/steps/${id}`,
     isSecret: async () => true,
-    async isBarred({db}, ability, id) {
-      const step = await db.selectFrom('docketStep').select('docketId').where('id', '=', id).executeTakeFirst()
-      return !step || isBarred({db}, ability, step.docketId)
+    async isBarred(deps, ability, id) {
+      const step = await deps.db.selectFrom('docketStep').select('docketId').where('id', '=', id).executeTakeFirst()
+      return !step || isBarred(deps, ability, step.docketId)
     },
     confidential: true,
     readable: (db, ability) =>

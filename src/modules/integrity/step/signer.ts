@@ -2,12 +2,12 @@
 
 import {hasRole, type Office} from '#core'
 import {directoryOn} from '#modules/personnel'
-import {holders, overseerAccounts} from '#services/accounts'
+import {holders} from '#services/accounts'
+import {overseers} from '#services/alerts'
 import {officePower} from '#services/approvals'
 import {isSamePerson, type Person, type Power, type Stake, signerWidget, type Typing} from '#services/from-paper'
-import {readSetting} from '#services/settings'
-import {bangkokDay} from '#thai'
 import type {Ctx} from '#web'
+import {isBarred} from '../docket/concern.ts'
 import {docketById, dossierOf, stepById, stepRowsOf} from '../docket/docket.store.ts'
 import {
   type DocketState,
@@ -19,8 +19,10 @@ import {
   secondReader,
 } from '../docket/docket.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
+import {watchersOn} from '../docket/guard.store.ts'
 import {stateAfter} from '../docket/standing.ts'
 import {pastGovernor} from '../power/commander.ts'
+import {startsOfRecords} from '../records-begin.store.ts'
 import type {At, StepKind} from './step.ts'
 
 const concernedIn = ({bars, accused}: Dossier) =>
@@ -55,21 +57,26 @@ async function accusesColleague({db, actor, clock}: Typing, {accused}: Dossier):
 
 const decided: DocketState[] = ['no-grounds', 'discharged', 'ordered']
 
-/** All its papers were signed before the office's records begin and before its first docket, and no overseer is accused. */
-async function isOrdinaryPast({db, clock}: Typing, {docket: {id: docketId}, accused}: Dossier): Promise<boolean> {
-  const overseers = await overseerAccounts(db, clock.today())
-  if (accused.some((who) => overseers.some((each) => isSamePerson(each, who)))) return false
-  const recordsBegin = await readSetting(db, 'records.office', clock.today())
-  const first = await db
-    .selectFrom('docket')
-    .select(({fn}) => fn.min('recordedAt').as('at'))
-    .executeTakeFirstOrThrow()
+/** An overseer whom the case concerns gains by its end, and reads none of its alerts. */
+async function concernsOverseer({db, clock}: Typing, dossier: Dossier): Promise<boolean> {
+  const watchers = await watchersOn(db, clock.today())
+  return watchers
+    .filter(({holds}) => overseers.some((role) => holds.includes(role)))
+    .some((one) => isBarred(dossier, one) || dossier.accused.some((who) => isSamePerson(one, who)))
+}
+
+/** Whether all the case's papers were signed before the office's records begin and before its first docket. */
+async function isOrdinaryPast({db, clock}: Typing, {docket: {id: docketId}}: Dossier): Promise<boolean> {
+  const starts = await startsOfRecords(db, clock.today())
   const signed = (await stepRowsOf(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
-  if (signed.some(({onDay}) => onDay >= bangkokDay(first.at) || (recordsBegin && onDay >= recordsBegin))) return false
+  if (signed.some(({onDay}) => starts.some((start) => onDay >= start))) return false
   return !(await db.selectFrom('paperComparison').select('id').where('subjectId', '=', docketId).executeTakeFirst())
 }
 
-/** Deciding a case, or revoking a paper, needs a second person whoever is accused, since the keeper enters the accused. */
+/**
+ * Any paper against a colleague needs a second person, and so does one that decides a case that concerns an overseer.
+ * The decision of any other case raises an alert, since the keeper enters the accused. Revoking counts as deciding.
+ */
 export async function stepStake(typing: Typing, stepId: string): Promise<Stake> {
   const row = await stepById(typing.db, stepId)
   if (!row) return {}
@@ -78,9 +85,11 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
   const state = stateAfter({...row, details: JSON.parse(row.details)} as Step)
   const isFinal = row.kind === 'revoked' || (state !== null && (isEnd(state) || decided.includes(state)))
   const who = dossier.accused.find((each) => each.id === row.accusedId)
+  const alert = {key: 'dockets.alert.decidedOnPaper', values: {step: {key: `docket.step.${row.kind}`}}}
   return {
     concerned: concernedIn(dossier),
-    isOwnMatter: (isFinal && !(await isOrdinaryPast(typing, dossier))) || (await accusesColleague(typing, dossier)),
+    isOwnMatter: (isFinal && (await concernsOverseer(typing, dossier))) || (await accusesColleague(typing, dossier)),
+    alert: isFinal && !(await isOrdinaryPast(typing, dossier)) ? alert : undefined,
     about: {subject: docketSubject, subjectId: id, href: docketPath(id)},
     facts: [
       {label: 'docket.one', value: reference},

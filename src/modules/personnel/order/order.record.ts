@@ -37,7 +37,11 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
 }
 
 export const orderRecords: Record<string, RecordKind> = {
-  Order: {...(orders.record.Order as RecordKind), hidesFiles: hidesPay},
+  Order: {
+    ...(orders.record.Order as RecordKind),
+    hidesFiles: hidesPay,
+    concernsPerson: async (...args) => (await import('./signer.actions.ts')).orderConcerns(...args),
+  },
   /** A line of an order, as the results of rules name it. Its events are recorded with the order. */
   OrderLine: {
     label: 'order.oneLine',

@@ -10,6 +10,7 @@ import {
   isSamePerson,
   noteSignature,
   type PaperAct,
+  type Person,
   type Power,
   type Stake,
   type Typing,
@@ -20,7 +21,8 @@ import {nameLetters} from '#thai'
 import {namedOfficials} from '../official/signers.ts'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {unitsOfOrder} from './concerned-units.store.ts'
-import {linesOfFolder} from './folder.store.ts'
+import {folderOf, linesOfFolder} from './folder.store.ts'
+import {salaryRounds} from './increase/increase.ts'
 import {linesOf, orderById} from './order.store.ts'
 import {givesPower, orderMatter, undoes, writtenOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
@@ -37,6 +39,25 @@ async function peopleIn(db: Reader, order: OrderTable) {
   return {acting: await named(true), changed: await named(false)}
 }
 
+/** Whether each of the typist's own lines is an increase of a salary round that follows the table of its pool. */
+async function followTables(typing: Typing, order: OrderTable, own: readonly OrderLineTable[]): Promise<boolean> {
+  const folder = await folderOf(typing.db, order)
+  for (const {orderId, officialId} of own) {
+    const {salaryRoundId, terms, kind = order.kind} = folder.find(({id}) => id === orderId) ?? {}
+    if (!salaryRoundId || !terms || undoes(kind)) return false
+    if (!(await (await salaryRounds(typing)).followsTable(typing.db, salaryRoundId, officialId))) return false
+  }
+  return own.length > 0
+}
+
+/** A secret order concerns the people whom it names. That of a salary round names everybody, and so concerns nobody. */
+export async function orderConcerns({db}: Pick<Deps, 'db'>, person: Person, id: string): Promise<boolean | null> {
+  const order = await orderById(db, id)
+  if (!order) return null
+  const {acting, changed} = await peopleIn(db, order)
+  return !order.terms && isOwnMatter(person, {listed: [...acting, ...changed]})
+}
+
 /** A further duty gives the governor no power that he lacks, so he may sign that himself. */
 export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   const {db, clock} = typing
@@ -47,9 +68,11 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
   const own = changed.filter((each) => isSamePerson(each, typing.actor)).map(({officialId}) => officialId)
   const lines =
     own.length > 0 ? (await linesOfFolder(db, order)).filter(({officialId}) => own.includes(officialId)) : []
+  const listed = [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]
+  if (!(await followTables(typing, order, lines))) return {listed, facts: lines.map(ownLine)}
   return {
-    listed: [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))],
-    facts: lines.map(ownLine),
+    listed: listed.filter((each) => !isSamePerson(each, typing.actor)),
+    alert: {key: 'order.ownIncreaseAlert', values: {name: typing.actor.name}},
   }
 }
 

@@ -115,6 +115,11 @@ async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]
 export const salaryRounds: SalaryRounds = {
   amendmentLinks,
 
+  async followsTable(db, roundId, officialId) {
+    const editions = await linesOfPeople(db, roundId, [officialId])
+    return editions.length > 0 && editions.every(({ownPercent}) => ownPercent === null)
+  },
+
   async outdated(deps, db, orders) {
     const messages = (await outdatedOrders(deps, db, orders)).map(({message}) => message)
     return [...new Map(messages.map((each) => [JSON.stringify(each), each])).values()]

@@ -4,6 +4,8 @@ import {type Ability, can, type Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {noteLateEntry, restoreMark} from '#services/from-paper'
+import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
 import {problemAt} from '#web/fields'
 import {describeInTime, inTime} from '../../appeal/appeal.ts'
 import {takeOut} from '../../correction/correction.actions.ts'
@@ -11,6 +13,7 @@ import {followMembers} from '../../inquiry/follow.ts'
 import {within} from '../../inquiry/members.ts'
 import {kindOf} from '../../kinds.ts'
 import {lawNumbers} from '../../law.ts'
+import {startsOfRecords} from '../../records-begin.store.ts'
 import * as ask from '../../step/ask.ts'
 import {isOrder, orderNumberProblems, registerOrderNumber} from '../../step/order-number.ts'
 import {follow} from '../../step/step.actions.ts'
@@ -103,6 +106,7 @@ export const correction = peopleForm({
     await dockets.change(tx, at.docket, columns, 'corrected')
     if (columns.receivedOn)
       await noteLateEntry(tx, at.deps, 'docket-received', {subjectId: id, unitId}, columns.receivedOn)
+    if (columns.receivedOn) await alertEarlierReceipt(tx, at, columns.receivedOn)
     if (columns.receivedOn || originOn) await moveOrigin(tx, at, {...stored, ...changes})
     const summary = Object.entries(stored).flatMap(([name, was]) =>
       name in changes ? {label: `dockets.correction.${name}Was`, value: asks(at)[name]?.say(was) ?? '-'} : [],
@@ -111,6 +115,14 @@ export const correction = peopleForm({
     await requireEditable(tx, at)
   },
 })
+
+/** A case from before the start of records is decided without an alert, and its deadlines are not judged. */
+async function alertEarlierReceipt(tx: Tx, at: At, to: Day): Promise<void> {
+  const from = at.docket.receivedOn
+  const starts = [...(await startsOfRecords(tx.db, tx.today)), await readSetting(tx.db, 'records.complaints', tx.today)]
+  if (to < from && starts.some((start) => to < start))
+    await raiseAlert(tx, at, {key: 'dockets.alert.receiptMoved', values: {from, to}})
+}
 
 async function moveOrigin(tx: Tx, at: At, {receivedOn, originOn: day}: Facts): Promise<void> {
   const origin = originOf(at)

@@ -5,9 +5,10 @@ import {renewAbilities} from '#services/accounts'
 import {addYears} from '#thai'
 import * as ask from '../../step/ask.ts'
 import type {At} from '../../step/step.ts'
-import {concernsOf, isSame} from '../concern.ts'
+import {concernsOf, isBarred, isSame} from '../concern.ts'
 import {duties} from '../docket.store.ts'
 import {secondReader} from '../docket.ts'
+import {watchingAccounts} from '../guard.store.ts'
 import {endDuty, giveDuty, guard} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
 import type {DutyTable, Somebody} from '../tables.ts'
@@ -36,6 +37,11 @@ export const assignment = peopleForm({
   act: async (tx, at, input) => giveDuty(tx, at, (await whoIs(at, input)) as Somebody, 'officer'),
 })
 
+/** Where the chief auditor keeps the case or is barred from it, only the secretary may be left to compare an exception. */
+const needsLastComparer = async (at: At): Promise<boolean> =>
+  at.docket.desk === secondReader ||
+  (await watchingAccounts(at.db, at.today)).some((one) => one.holds.includes(secondReader) && isBarred(at, one))
+
 export const reader = peopleForm({
   name: 'reader',
   path: 'readers/new',
@@ -44,7 +50,7 @@ export const reader = peopleForm({
     ...(await askWhom(at, [
       'chief-auditor',
       'auditor',
-      ...(at.docket.desk === secondReader ? (['committee-secretary'] as const) : []),
+      ...((await needsLastComparer(at)) ? (['committee-secretary'] as const) : []),
     ])),
     letter: ask.text(120, {width: 'medium'}),
     untilOn: ask.day(),

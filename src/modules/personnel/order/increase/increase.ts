@@ -56,6 +56,8 @@ export type SalaryRounds = {
   outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
   /** Replaces the drafts that differ. `href`: the page to go to, if nothing can be submitted yet. */
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
+  /** Whether this official's increase in the round is the one that the table of his pool gives. */
+  followsTable(db: Reader, roundId: string, officialId: string): Promise<boolean>
   /** What is asked once before an order of this round is issued. */
   questions(db: Reader, roundId: string): Promise<Message[]>
   /** Returns the links by which this reader can amend the results that an issued order still determines. */
@@ -68,7 +70,7 @@ declare module '#core' {
   }
 }
 
-export function salaryRounds({modules}: Deps): Promise<SalaryRounds> {
+export function salaryRounds({modules}: Pick<Deps, 'modules'>): Promise<SalaryRounds> {
   const read = modules.find((module) => module.salaryRounds)?.salaryRounds
   if (!read) throw new Error('no module keeps salary rounds')
   return read()

@@ -172,12 +172,13 @@ test('a second person reads the signer’s changes only if the scan is open to t
   const fields = {...(asShown((await page(`${order}/issue`)).form) as Fields), ...typed}
   const sent = await typist.upload(`${order}/issue`, fields, scan)
   t.true(awaitsComparison(sent))
-  for (const [role, name, seesPay] of [
+  for (const [role, name, opensScan] of [
     ['governor', 'นางปราณี ปกครอง', true],
+    ['chief-auditor', 'นางเที่ยง ตรวจดี', true],
     ['head-of-office', 'นายมานะ ดูแล', false],
   ] as const) {
     const {text} = await (await as({roles: [role], name})).get(sent.location ?? '')
     t.regex(text, /ถ้อยคำที่ผู้ลงนามแก้ไข/)
-    t.is(text.includes(typed.signerChanges), seesPay, role)
+    t.is(text.includes(typed.signerChanges), opensScan, role)
   }
 })
