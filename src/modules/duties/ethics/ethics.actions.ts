@@ -1,6 +1,6 @@
 import {assertUnchanged, can, type Deps, type Reasoned, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {postsHeldOn} from '#modules/personnel'
+import {officialPath, postsHeldOn} from '#modules/personnel'
 import {headPower} from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {noteSignature, type Power, type Typing, typingIn, withdrawSignatures} from '#services/from-paper'
@@ -127,18 +127,22 @@ type Official = {officialId: string; unitId: string; name: string}
 export const superiorPower = (typing: Typing, {unitId, ...official}: Official): Power => ({
   concerned: [official],
   allowsTypist: true,
+  // a new breach gets another id when its form is sent again after the comparison
+  about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
     const [post] = await postsHeldOn(typing.db, [official.officialId], day)
     return (await headPower(typing, post?.agencyId ?? unitId, act, ['governor', 'deputy-governor'])).holders(day)
   },
 })
 
-type Order = {id: string; orderedBy: string; orderedOn: Day}
+type Order = {id: string; measure: string; orderedBy: string; orderedOn: Day}
 
 /** It takes the place of the one noted before. @throws Refusal invalid at `orderedBy` */
-export async function noteMeasure(tx: Tx, deps: Deps, official: Official, {id, orderedBy, orderedOn}: Order) {
+export async function noteMeasure(tx: Tx, deps: Deps, official: Official, order: Order) {
+  const {id, measure, orderedBy, orderedOn} = order
   const on = {subjectId: id, unitId: official.unitId}
-  const options = {power: superiorPower(typingIn(tx, deps), official), field: 'orderedBy'}
+  const facts = [{label: 'misconduct.field.measure', value: {key: `misconduct.measure.${measure}`}}]
+  const options = {power: superiorPower(typingIn(tx, deps), official), field: 'orderedBy', facts}
   await withdrawSignatures(tx, on)
   await noteSignature(tx, deps, act, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
 }

@@ -1,0 +1,323 @@
+// Every kind of act that can demand a comparison is typed and finished in the office with four accounts.
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {checkAll} from '#modules/compliance'
+import {linePath} from '#modules/salary/round/round.ts'
+import {approvalKinds} from '#services/approvals'
+import {runJobs} from '#services/jobs'
+import {changeOfficial} from '../../modules/compliance/support.ts'
+import {type Answer, type Client, testDeps} from '../../support/app.ts'
+import {fill, marksOf, scan} from '../../support/audit/audit-paper.ts'
+import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
+import {auditSigners} from '../../support/audit/audit-signers.ts'
+import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
+import {quick} from '../../support/marks.ts'
+import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
+import {type HrPapers, hrPapers} from '../../support/personnel/hr-papers.ts'
+import {roundsPath} from '../../support/salary/salary.ts'
+import {alertTexts} from '../../support/services/alerts.ts'
+import {auditUnderWay, controlYear, earlierFinding, record, today} from '../../support/services/paper-acts.ts'
+
+type Staff = 'admin' | 'hr' | 'auditor' | 'secretary'
+
+/** `kind`: a kind of approval or an act from paper. `second`: the one account that is asked. */
+type Row = {kind: string; about?: string; second: Staff; type(t: ExecutionContext, office: HrPapers): Promise<Answer>}
+
+const reason = 'พิมพ์ผิด'
+const signedBy = ({governor}: HrPapers) => ({doneOn: today, signer: governor.name})
+
+/** Records the governor's signature on the request that waits, after the Chief's opinion if its route has one. */
+async function signOpenRequest({deps, governor, chief}: HrPapers, {client}: {client: Client}, outcome = 'approve') {
+  const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
+  const path = `/decisions/${id}/paper`
+  const pens =
+    'signer-2' in (await client.getJson(path)).json().form.fields
+      ? {
+          signer: chief.officialId,
+          outcome: 'agree',
+          'signer-2': governor.officialId,
+          'outcome-2': outcome,
+          'signedOn-2': today,
+        }
+      : {signer: governor.officialId, outcome}
+  return fill(client, path, {...pens, signedOn: today}, [{...scan, field: 'scan'}])
+}
+
+async function reportedAudit(t: ExecutionContext, office: HrPapers) {
+  const engagement = await auditUnderWay(t, office)
+  const days = {fieldworkEndedOn: '30/11/2569', reportSubmittedOn: '15/12/2569'}
+  await record(t, office.auditor, `${engagement}/report/from-paper`, {...signedBy(office), ...days})
+  return engagement
+}
+
+const amendments = auditSigners
+  .filter(({via}) => via === 'amended')
+  .map(
+    ({act, open}): Row => ({
+      kind: act.replace('-approved', ''),
+      second: 'hr',
+      async type(t, office) {
+        const {typist, path} = await open(t, office)
+        return fill(typist.client, path, signedBy(office))
+      },
+    }),
+  )
+
+const cases = (
+  [
+    ['admin', 'auditor'],
+    ['secretary', 'auditor'],
+    ['chief', 'auditor'],
+    ['hr', 'secretary'],
+    ['auditor', 'secretary'],
+  ] as const
+).map(
+  ([about, second]): Row => ({
+    ...{kind: 'discipline', about, second},
+    type: async (_, office) => (await smallCase(office, office[about])).record('screened', dismissed),
+  }),
+)
+
+const exceptions = (
+  [
+    ['clerk', 'auditor'],
+    ['secretary', 'auditor'],
+    ['auditor', 'secretary'],
+  ] as const
+).map(
+  ([about, second]): Row => ({
+    ...{kind: 'rule-exception', about, second},
+    async type(_, office) {
+      const {deps, hr} = office
+      await changeOfficial(deps, office[about].officialId, {retiresOn: '2060-10-01'})
+      await checkAll(deps)
+      const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', office[about].officialId)
+      const {id} = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
+      const exception = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือ', untilOn: '15/2/2570', ...signedBy(office)}
+      return hr.client.upload(`/compliance/results/${id}/exception/from-paper`, exception, scan)
+    },
+  }),
+)
+
+/** Records the signature on an order that raises the pay of HR, and perhaps of another. */
+async function ownOrder(
+  {deps, order, post, pen, hr}: HrPapers,
+  columns: {secret: number},
+  other?: {officialId: string},
+) {
+  const path = await order({}, hr, '/personnel/orders')
+  if (other) await post(`${path}/lines`, {officialId: other.officialId, toSalary: '26000'})
+  await deps.db.updateTable('personnelOrder').set(columns).execute()
+  return pen(path, 'approve')
+}
+
+const rows: Row[] = [
+  ...amendments,
+  ...cases,
+  ...exceptions,
+  {
+    kind: 'engagement-report',
+    second: 'hr',
+    async type(t, office) {
+      const engagement = await reportedAudit(t, office)
+      const report = `${engagement}/report`
+      // a report from paper cannot be amended, so this one stands for a report that was written and decided in Mukda
+      const {deps, auditor} = office
+      const {id: engagementId, unitId} = await deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
+      const recorded = {recordedAt: deps.clock.now(), recordedByName: auditor.name, version: 1}
+      const first = {
+        id: newId(),
+        engagementId,
+        unitId,
+        edition: 1,
+        summary: 'สรุป',
+        state: 'noted',
+        ...recorded,
+      } as const
+      await deps.db.updateTable('engagement').set({atReport: null}).execute()
+      await deps.db.updateTable('engagementObjective').set({conclusion: 'ถูกต้อง'}).execute()
+      await deps.db.insertInto('engagementReport').values(first).execute()
+      await record(t, office.auditor, `${report}/revision`, {reason}, [])
+      await record(t, office.auditor, `${report}/edit`, {summary: 'สรุปฉบับแก้ไข', rating: ''}, [])
+      await send(t, office.auditor, `${report}/proposal`, {route: 'governor', note: ''})
+      return signOpenRequest(office, office.auditor, 'note')
+    },
+  },
+  {
+    kind: 'finding-edition',
+    second: 'hr',
+    async type(t, office) {
+      const {deps, auditor} = office
+      const engagementId = idIn(await reportedAudit(t, office))
+      const finding = `/audit/findings/${await earlierFinding(t, office)}`
+      await deps.db.updateTable('finding').set({engagementId}).execute()
+      const {location} = await record(t, auditor, `${finding}/editions/withdrawal`, {reason}, [])
+      await send(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
+      return signOpenRequest(office, auditor)
+    },
+  },
+  {
+    kind: 'risk-plan',
+    second: 'auditor',
+    async type(t, office) {
+      // internal control has a role of its own, which this office gives to a further account
+      const {typist, plan} = await controlYear(t, office)
+      await record(t, typist, `${plan}/from-paper`, signedBy(office))
+      await record(t, typist, (await marksOf(typist.client, plan))[0]?.withdraw ?? '', {reason}, [])
+      return fill(typist.client, `${plan}/from-paper`, signedBy(office))
+    },
+  },
+  {
+    kind: 'rule-change',
+    second: 'auditor',
+    async type(t, office) {
+      const rule = '/compliance/rules/civil-service/probation-evaluated'
+      const change = await send(t, office.hr, `${rule}/end`, {fromDay: '1/1/2568', reason: 'เลิกใช้'})
+      await runJobs(office.deps)
+      await send(t, office.hr, `${change}/proposal`, {route: 'governor'})
+      return signOpenRequest(office, office.hr)
+    },
+  },
+  {
+    kind: 'disposal-list',
+    second: 'auditor',
+    async type(t, office) {
+      const {deps, hr, clerk} = office
+      const {path, record: recordStep} = await smallCase(office, clerk)
+      await recordStep('screened', dismissed)
+      await deps.db.updateTable('docket').set({receivedOn: '2010-01-04', closedOn: '2010-02-01'}).execute()
+      await send(t, hr, '/duties/privacy/retention/docket/list', {records: idIn(path)})
+      return signOpenRequest(office, hr)
+    },
+  },
+  {
+    kind: 'decoration-list',
+    second: 'auditor',
+    async type(t, office) {
+      const {deps, client, hr, clerk} = office
+      const list = await office.post('/duties/development/documents/new?matter=decoration-list&year=2570', {})
+      await send(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
+      // nobody proposes herself, so this stands for the entry of a colleague who has left
+      await deps.db.updateTable('decorationProposal').set({officialId: hr.officialId}).execute()
+      return fill(client, `${list}/from-paper`, signedBy(office))
+    },
+  },
+  {kind: 'personnel-order', second: 'auditor', type: (_, office) => ownOrder(office, {secret: 0})},
+  {kind: 'personnel-order', about: 'a secret', second: 'auditor', type: (_, office) => ownOrder(office, {secret: 1})},
+  {
+    kind: 'personnel-order',
+    about: 'a secret of both overseers',
+    second: 'secretary',
+    type: (_, office) => ownOrder(office, {secret: 1}, office.auditor),
+  },
+  {
+    kind: 'performance-agreement',
+    second: 'auditor',
+    async type(_, {agreement, send: sendForm, home, hr}) {
+      const path = await agreement({kind: 'agency.person', unitId: home, official: hr.name})
+      return sendForm(`${path}/from-paper`, {doneOn: '15/10/2569'})
+    },
+  },
+  {
+    kind: 'gift-ruled',
+    second: 'auditor',
+    async type(t, office) {
+      const {client, hr, governor} = office
+      const gift = {what1: 'ผ้าไหม', value1: '900', giver: 'ผู้รับจ้าง', giverIs: 'connected', occasion: 'ปีใหม่'}
+      const report = `/integrity/gifts/officials/${hr.officialId}/from-paper`
+      const path = await send(t, {client}, report, {...gift, receivedOn: today, doneOn: today})
+      return fill(
+        client,
+        `${path}/paper-decision`,
+        {ruling: 'returned', decidedOn: today, decidedByName: governor.name},
+        [],
+      )
+    },
+  },
+  {
+    kind: 'misconduct-ordered',
+    second: 'auditor',
+    type(_, {client, hr, chief}) {
+      const breach = {standard: 'มุ่งผลสัมฤทธิ์ของงาน', what: 'ละเลยงาน', measure: 'warning', orderedOn: today}
+      return fill(client, `/duties/ethics/breaches/of/${hr.officialId}`, {...breach, orderedBy: chief.name}, [])
+    },
+  },
+  {
+    kind: 'agreement-reported',
+    second: 'auditor',
+    async type(_, {agreement, send: sendForm, page, post, home, hr, auditor}) {
+      const path = await agreement({kind: 'agency.person', fiscalYear: '2569', unitId: home, official: hr.name})
+      await compared(auditor.client, await sendForm(`${path}/from-paper`, {doneOn: '15/10/2568'}))
+      for (const item of (await page(`${path}/reports/6`)).items)
+        await post(item.record.href, {note: 'ไม่มีข้อมูล', version: '0'})
+      return sendForm(`${path}/reports/6/from-paper`, {doneOn: '10/4/2569', achievements: 'ตามหนังสือ', signer: hr.name})
+    },
+  },
+  {kind: 'leave-decided', second: 'auditor', type: (_, {leave, hr}) => leave({}, hr)},
+  {
+    kind: 'appraisal-scores',
+    second: 'auditor',
+    type: async (_, office) => office.send(await office.scores(office.hr, office.auditor), {doneOn: '15/10/2569'}),
+  },
+  {
+    kind: 'own-increase-answered',
+    second: 'auditor',
+    async type(_, {deps, send: sendForm, page, hr}) {
+      await sendForm(`${roundsPath}/tables/new`, {validFrom: '1/10/2560', source: 'ตารางของสำนักงาน'}, [])
+      await sendForm(`${roundsPath}/new`, {round: '2026-10-01-officials'}, [])
+      const own = deps.db.selectFrom('salaryLine').select('id').where('officialId', '=', hr.officialId)
+      return sendForm((await page(linePath((await own.executeTakeFirstOrThrow()).id))).answer, {score: '88.5'}, [])
+    },
+  },
+]
+
+/** An account that is tied to its owner's file cannot type these about her, so they are typed by one that only bears her name. */
+const byUntiedAccount = [
+  'agreement-reported',
+  'personnel-order',
+  'performance-agreement',
+  'leave-decided',
+  'appraisal-scores',
+  'gift-ruled',
+  'misconduct-ordered',
+]
+
+const withoutScan = ['leave-decided', 'own-increase-answered', 'gift-ruled', 'misconduct-ordered']
+
+for (const {kind, about, second, type} of rows)
+  test(`${kind}${about ? ` about ${about}` : ''} is compared by the ${second} account`, async (t) => {
+    const office = await hrPapers(t, {untied: byUntiedAccount.includes(kind)})
+    const sent = await type(t, office)
+    t.true(awaitsComparison(sent), `${sent.status} ${problemsOf(sent.text)}`)
+    const path = sent.location ?? ''
+    const {client} = office[second]
+    t.regex((await client.get('/')).text, /ตรวจเทียบการลงนามกับไฟล์สแกน/)
+    const {files} = await read(office[second], path)
+    t.is(files.length, withoutScan.includes(kind) ? 0 : 1)
+    for (const {href} of files) t.is((await client.get(href)).status, 200)
+    const unasked: Staff[] = ['admin', second === 'secretary' ? 'auditor' : 'secretary']
+    for (const other of unasked) t.not((await office[other].client.post(path, {outcome: 'confirmed'})).status, 303)
+    await compared(client, sent)
+  })
+
+quick(test)('every kind of approval that can demand a comparison is in the list', async (t) => {
+  const kinds = [...(await approvalKinds((await testDeps(t)).modules))]
+  // whoever a matter of the centre concerns cannot open it, and so types none of its letters; a risk report
+  // only shares its code with the plan
+  const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
+  t.deepEqual(
+    kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
+    [],
+  )
+})
+
+test('an entry that waits is still confirmed when it would count alone by now, and then raises no alert', async (t) => {
+  const office = await hrPapers(t)
+  const {deps, hr, auditor, secretary, clerk} = office
+  const {path, record: recordStep} = await smallCase(office, clerk, {what: `ร่วมกับ ${auditor.name}`})
+  const sent = await recordStep('screened', dismissed)
+  await deps.db.updateTable('docketBar').set({liftedReason: 'ชื่อพ้อง'}).where('why', '=', 'named').execute()
+  await compared(secretary.client, sent)
+  t.is((await read(hr, path)).steps[0].fromPaper.note, `ตรวจเทียบโดย ${secretary.name}`)
+  t.deepEqual(await alertTexts(auditor.client), [])
+})
