@@ -134,7 +134,7 @@ const rows: Row[] = [
         state: 'noted',
         ...recorded,
       } as const
-      await deps.db.updateTable('engagement').set({atReport: null}).execute()
+      await deps.db.updateTable('engagement').set({atReport: null, conclusion: 'ถูกต้อง'}).execute()
       await deps.db.updateTable('engagementObjective').set({conclusion: 'ถูกต้อง'}).execute()
       await deps.db.insertInto('engagementReport').values(first).execute()
       await record(t, office.auditor, `${report}/revision`, {reason}, [])
