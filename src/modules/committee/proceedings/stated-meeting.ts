@@ -11,7 +11,7 @@ import {awayKey, type ItemStatement, type MemberStatement, type ProceedingsInput
 import type {Proceedings} from './proceedings.store.ts'
 import {isTakenUp} from './proceedings.ts'
 
-export type Hours = {openedAt: string; endedAt: string}
+type Hours = {openedAt: string; endedAt: string}
 
 /** The form has no seconds. A time that is left as it was recorded keeps its seconds, and so its order among others. */
 function instantOf({row}: Proceedings, hour: string, recorded: string | null): string {
