@@ -35,9 +35,9 @@ test('the letter of invitation is written for the secretary, with its number onc
 })
 
 quick(test)('a paper says where a meeting is, in a room or online', (t) => {
-  const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30'}
+  const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30', electronic: 0}
   t.is(documentHead({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
-  t.is(documentHead({...held, place: null}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')
+  t.is(documentHead({...held, place: null, electronic: 1}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')
 })
 
 test('who may read an item prints what the minutes say of it alone, and whether they were confirmed', async (t) => {

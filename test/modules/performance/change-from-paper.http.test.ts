@@ -10,7 +10,7 @@ async function changing(t: ExecutionContext, {isProvince = false} = {}) {
   const office = await hrPapers(t)
   const {agreement, send, page, post, provinceId, client} = office
   const path = await agreement({fiscalYear: '2569', ...(isProvince && {kind: 'ministry.province', unitId: provinceId})})
-  const signer = isProvince ? {signer: 'นายปลัด กระทรวงดี'} : {}
+  const signer: Record<string, string> = isProvince ? {signer: 'นายปลัด กระทรวงดี'} : {}
   t.is((await send(`${path}/from-paper`, {doneOn: '15/10/2568', ...signer})).status, 303)
   await post(`${(await page(path)).indicators[0].href}/results/12`, {value: '70', version: '0'})
   await send(`${path}/change`, {reason}, [])

@@ -147,8 +147,12 @@ test('a round is finished in nine forms', async (t) => {
   await office.issue((await model(hr, round)).orders[0].href)
   const notification = `${round}/notification`
   t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])
-  for (const wrong of [{}, {number: '30/2570', letterSentOn: '20/5/2570'}, {sentToPayerOn: '19/5/2570'}])
-    t.is((await typeOver(hr, notification, wrong)).status, 422)
+  const wrongs: Record<string, string>[] = [
+    {},
+    {number: '30/2570', letterSentOn: '20/5/2570'},
+    {sentToPayerOn: '19/5/2570'},
+  ]
+  for (const wrong of wrongs) t.is((await typeOver(hr, notification, wrong)).status, 422)
   const day = '20/5/2570'
   await save(notification, {publishedOn: day, number: '30/2570', letterSentOn: day, sentToPayerOn: day})
   t.is((await model(hr, round)).next, null)

@@ -30,7 +30,7 @@ const signedBy = ({governor}: HrPapers) => ({doneOn: today, signer: governor.nam
 async function signOpenRequest({deps, governor, chief}: HrPapers, {client}: {client: Client}, outcome = 'approve') {
   const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
   const path = `/decisions/${id}/paper`
-  const pens =
+  const pens: Record<string, string> =
     'signer-2' in (await client.getJson(path)).json().form.fields
       ? {
           signer: chief.officialId,

@@ -128,10 +128,12 @@ export function signingRoutesOf(router: Routes, deps: Deps): void {
     },
     fields: {
       ...approvalFields,
-      makerName: field.text(255, {
-        label: 'agreement.changeFromPaper.makerName',
-        help: 'agreement.changeFromPaper.makerNameHelp',
-      }),
+      makerName: field.omissible(
+        field.text(255, {
+          label: 'agreement.changeFromPaper.makerName',
+          help: 'agreement.changeFromPaper.makerNameHelp',
+        }),
+      ),
       makerSignedOn,
     },
     adapt: ({officialId}) => (officialId === null ? {} : {makerName: null}),
