@@ -86,7 +86,17 @@ async function amend(office: Office, person: Person, from: Day) {
   if (!canDraft) return
   const order = await office.fill('hr', amendments, {people: optionsOf(form.fields.people)})
   await issue(office, order)
-  await office.file('hr', `${order}/print`, [person.name, bahtOn(person, from)])
+  // An earlier round may wait for an amendment too, and then the folder has an order for each round.
+  const {id} = await office.db
+    .selectFrom('personnelOrder')
+    .innerJoin('personnelOrderLine as line', 'line.orderId', 'personnelOrder.id')
+    .select('personnelOrder.id')
+    .where('line.officialId', '=', person.officialId)
+    .where('personnelOrder.effectiveOn', '=', from)
+    .where('personnelOrder.salaryRoundId', 'is not', null)
+    .orderBy('personnelOrder.id', 'desc')
+    .executeTakeFirstOrThrow()
+  await office.file('hr', `/personnel/orders/${id}/print`, [person.name, bahtOn(person, from)])
   for (const {href} of await office.items('hr', roundsPath))
     if (JSON.stringify((await office.read('hr', href)).next).includes(`${href}/letters`))
       await office.fill('hr', `${href}/letters`)
