@@ -94,6 +94,7 @@ const ownActivities = {
   committees: {
     committee_member: himself,
     item_: 'meetings',
+    proceedings_draft: 'meetings',
     keeper_recusal: 'meetings',
     agenda_offer: 'meetings',
     agenda_change_seen: 'logs',
