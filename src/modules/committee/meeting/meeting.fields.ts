@@ -73,7 +73,10 @@ export const noticeCorrectionFields = {
   ...hourAndPlace,
   /** A program that leaves this out changes neither the manner of meeting, nor its controls or link. */
   manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
-  controls: field.parsedBy(meetingFields.controls, z.preprocess((sent) => sent || null, meetingFields.controls.schema)),
+  controls: field.parsedBy(
+    meetingFields.controls,
+    z.preprocess((sent) => sent || null, meetingFields.controls.schema),
+  ),
   link,
   letter: field.text(120, {optional: true}),
   sentOn: field.actDay({optional: true}),

@@ -139,7 +139,11 @@ export const noticeCorrection = meetings.correction({
     const online = input.manner === null ? {} : electronicColumns({...input, electronic})
     const aboutLink = input.link === row.link ? [] : linkProblems({link: input.link, electronic})
     const isMoved = differs(row, {heldOn, startsAt, place, electronic: electronic ? 1 : 0})
-    if (!isMoved && aboutLink.length === 0 && !differs(row, {...letter, ...online, urgentReason: urgentReason ?? row.urgentReason}))
+    if (
+      !isMoved &&
+      aboutLink.length === 0 &&
+      !differs(row, {...letter, ...online, urgentReason: urgentReason ?? row.urgentReason})
+    )
       throw conflict('meeting.problem.unchanged')
     const notice = {sentOn: letter.noticeSentOn, urgentReason, announcedBefore: row.announcedBefore === 1}
     const problems = [
