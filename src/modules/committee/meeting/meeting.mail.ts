@@ -7,7 +7,7 @@ import {drawnEnclosure, issuedEnclosure, lastEdition} from '#services/documents'
 import {allItems, visibleItems} from '../agenda/agenda-item.store.ts'
 import {itemNumbers} from '../agenda/agenda-item.ts'
 import {mismatchedVotes} from '../correction/mismatched-votes.ts'
-import {sealOfMinutes} from '../minutes/minutes.paper.ts'
+import {confirmationStatus, sealOfMinutes} from '../minutes/minutes.paper.ts'
 import {timesReopened, visibleMinutes} from '../minutes/minutes.store.ts'
 import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {confirmedMinutes} from '../minutes/minutes-document.ts'
@@ -79,6 +79,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
   const minutes = await visibleMinutes(db, sender, row.id)
   if (!minutes?.document || minutes.state === 'draft' || !can(sender, 'edit', minutesSubject, minutes)) return null
   const {document, state} = minutes
+  const status = confirmationStatus(minutes)
   const seal = () => sealOfMinutes(deps, minutes)
   const label = thai(`dispatch.paper.minutes.${state}`)
   async function contentFor(reader: Ability | null): Promise<Content | null> {
@@ -101,6 +102,7 @@ async function minutesOf(deps: Deps, row: MeetingRow, sender: Ability): Promise<
     const subject = `${label} ${meetingName(row, thai)}`
     const sheet = {
       ...confirmed,
+      ...status,
       parts: agenda,
       heading: confirmed.title,
       title: subject,

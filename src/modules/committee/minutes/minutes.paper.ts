@@ -14,10 +14,16 @@ export async function sealOfMinutes(deps: Deps, {id, state}: MinutesTable) {
 }
 
 /** Says in printed minutes whether a meeting has confirmed them. */
-export const confirmationSentence = ({confirmedOn}: MinutesTable): string =>
+const confirmationSentence = ({confirmedOn}: MinutesTable): string =>
   confirmedOn
     ? `ที่ประชุมรับรองรายงานการประชุมนี้แล้วเมื่อวันที่ ${formatDay(confirmedOn, 'th', 'long')}`
     : 'ที่ประชุมยังไม่ได้รับรองรายงานการประชุมนี้'
+
+/** What the print of the minutes needs in order to mark a draft. */
+export const confirmationStatus = (minutes: MinutesTable) => ({
+  isDraft: minutes.state !== 'confirmed',
+  confirmation: confirmationSentence(minutes),
+})
 
 // รายงานการประชุมเฉพาะเรื่อง: an extract of the minutes about one item, for those whom it concerns.
 

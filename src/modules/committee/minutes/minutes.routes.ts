@@ -33,7 +33,7 @@ import {
   withdrawRemark,
 } from './minutes.actions.ts'
 import {itemsOf, minutesPage} from './minutes.page.ts'
-import {confirmationSentence, extractSheet, sealOfMinutes} from './minutes.paper.ts'
+import {confirmationStatus, extractSheet, sealOfMinutes} from './minutes.paper.ts'
 import {ballotsOfMany, laterMeetings, tasksOfMany, visibleComments, visibleMinutes} from './minutes.store.ts'
 import {completionPath, minutesPath, minutesSubject} from './minutes.ts'
 import {confirmedMinutes, copyFor, drawMinutes} from './minutes-document.ts'
@@ -214,8 +214,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {meeting, minutes, document, items} = await readMinutes(ctx, deps)
   // the title names the file; the number comes first, because long names are cut
   const title = document.title.replace(/^รายงานการประชุม\s*/, `รายงานการประชุม ${document.number} `)
-  const status = {isDraft: minutes.state !== 'confirmed', confirmation: confirmationSentence(minutes)}
-  const shown = {...document, ...status, heading: document.title, title}
+  const shown = {...document, ...confirmationStatus(minutes), heading: document.title, title}
   const secrecy = secrecyMark(items)
   const secretTitle = secretTitleOf('รายงานการประชุม', secrecy, meeting)
   const page = {...shown, secrecy, secretTitle, crumbs: [], back: minutesPath(meeting.id)}
