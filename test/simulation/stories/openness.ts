@@ -158,20 +158,16 @@ export const disclosure: Story = async function* (office, dice, year) {
 
 const dismissal = {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'}
 
-/** The governor cannot read a case that was never submitted, so HR admits the chief auditor to compare the paper. */
+/** The case concerns no overseer, so its dismissal counts without a second person. */
 async function dismissOnPaper(office: Office, docket: string) {
   const {model, typedToday} = office
-  const admission = {account: model.holder('chiefAuditor').accountId, untilOn: typed(office.typingDay)}
-  await office.post('hr', `${docket}/readers/new`, {...admission, letter: office.nextLetter()})
   const paper = {...dismissal, onDay: typedToday, proposedOn: typedToday, signer: `นาย${model.holder('governor').name}`}
-  const hr = await office.client('hr')
-  const {location} = await hr.upload(
+  await office.post(
+    'hr',
     `${docket}/steps/new/screened?paper=1`,
     {...paper, letter: office.nextLetter(), taken: '0'},
     scan,
   )
-  assert(location, 'the dismissal on paper was refused')
-  await office.post('chiefAuditor', location.replace(/[?#].*/, ''), {outcome: 'confirmed'})
 }
 
 /** Anonymous letters that name nobody are closed at once. Their number decides what next year's statistics may show. */
