@@ -22,7 +22,7 @@ export type Heading = {
   isOfDay: boolean
   /** What it means here says nothing about the next file. */
   isVague: boolean
-  /** It names another year, period or agency than the table was sent for. The values are those of the messages. */
+  /** Set if the heading names a year, period or agency other than the import's. Holds the values for the question about that. */
   otherTarget?: Record<string, string>
 }
 

@@ -13,7 +13,7 @@ import type {Values} from './recorded-values.ts'
 
 type FieldModel = FormModel['list'][number]
 
-/** The long texts of an item. The browser leaves them out of a request while they are unchanged. */
+/** The names of an item's long text fields. The browser omits an unchanged field from the request, to keep the request small. */
 export const longTexts = ['discussion', 'text'] as const
 
 const rowOf = <const Name extends string>({fields}: FormModel, key: string, names: readonly Name[]) =>

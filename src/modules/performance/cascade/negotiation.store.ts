@@ -41,9 +41,9 @@ export async function readDeviations(db: Reader, id: string, t: Translate): Prom
     .orderBy('indicator.agreementId')
     .orderBy('indicator.number')
     .execute()
-  const asked = parents.map((parent) => ({
+  const cascadedIndicators = parents.map((parent) => ({
     ...parent,
     askedWeight: weights.find(({parentId}) => parentId === parent.id)?.weight ?? null,
   }))
-  return listDeviations(asked, offer, t)
+  return listDeviations(cascadedIndicators, offer, t)
 }

@@ -21,16 +21,16 @@ type Term = Omit<Deviation, 'name'>
 
 function compareTargets(asked: Asked, offered: IndicatorTable, agreement: AgreementTable, t: Translate): Term[] {
   const compare = (period: number): Term => {
-    const wanted = targetsOnScale(targetsIn(asked, period), asked.scale, agreement.scale)
-    const given = targetsIn(offered, period)
+    const cascadedTargets = targetsOnScale(targetsIn(asked, period), asked.scale, agreement.scale)
+    const offeredTargets = targetsIn(offered, period)
     const sign = asked.direction === 'falling' ? -1 : 1
     return {
       term: period === wholeYear ? t('agreement.field.targets') : t('cascade.negotiation.periodTargets', {period}),
-      asked: targetsText({...asked, targets: JSON.stringify(wanted)}, t),
-      offered: targetsText({...offered, targets: JSON.stringify(given)}, t),
+      asked: targetsText({...asked, targets: JSON.stringify(cascadedTargets)}, t),
+      offered: targetsText({...offered, targets: JSON.stringify(offeredTargets)}, t),
       isEasier:
         asked.direction === offered.direction &&
-        given.some((target, level) => (target - (wanted[level] ?? target)) * sign < 0),
+        offeredTargets.some((target, level) => (target - (cascadedTargets[level] ?? target)) * sign < 0),
     }
   }
   if (asked.direction !== 'yes-no' && targetsOf(asked).length === 0) return []

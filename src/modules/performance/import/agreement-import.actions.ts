@@ -68,7 +68,7 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
   }
 }
 
-/** Every period begins with the fiscal year. */
+/** Returns the year, agency and period that an import is for. Every reporting period starts on 1 October. */
 async function targetOf(db: Reader, agreement: AgreementTable, what: string): Promise<Target> {
   const {fiscalYear, unitId} = agreement
   const target = {fiscalYear, agency: await agencyTarget(db, unitId)}

@@ -9,7 +9,7 @@ import {cycleOf} from './cycle.ts'
 
 type Recommendation = Pick<ImprovementActionTable, 'id' | 'assessmentId' | 'sameAsId'>
 
-/** Counts the open recommendations that an external assessor made, or under which such a one is followed up. */
+/** Counts the open recommendations that an external assessor made, or under which an external recommendation is followed up. */
 function countExternal(open: readonly Recommendation[], linked: readonly Recommendation[], externalIds: Set<string>) {
   // A link with a later date does not apply yet, so its recommendation is still among the open ones.
   const duplicates = linked.filter(({id}) => !open.some((each) => each.id === id))

@@ -37,7 +37,7 @@ export const assignment = peopleForm({
   act: async (tx, at, input) => giveDuty(tx, at, (await whoIs(at, input)) as Somebody, 'officer'),
 })
 
-/** Where the chief auditor keeps the case or is barred from it, only the secretary may be left to compare an exception. */
+/** Whether the committee secretary may be needed to compare scans, because the chief auditor keeps the case or is barred from it. */
 const needsLastComparer = async (at: At): Promise<boolean> =>
   at.docket.desk === secondReader ||
   (await watchingAccounts(at.db, at.today)).some((one) => one.holds.includes(secondReader) && isBarred(at, one))
