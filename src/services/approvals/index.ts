@@ -63,6 +63,16 @@ export {holderName, holderOn, likelySigner, type Signer, signersOf} from './sign
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withCorrection} from './text-correction.routes.ts'
+export {addYearlyProposalForms} from './yearly-document.routes.ts'
+export {
+  describeDocumentRequests,
+  findPaperApproval,
+  readDocumentRequests,
+  validateAmendmentDay,
+  validateAmendmentReason,
+  type YearlyProposal,
+  yearlyDocumentRoutes,
+} from './yearly-document.ts'
 
 const inboxTasks: ReadTasks = async ({db, modules}, {ability, actor}) => {
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))

@@ -1,17 +1,17 @@
 import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
-import {conflict, invalid, invalidField} from '#lib'
+import {conflict, invalid} from '#lib'
 import {
-  type approvalFields,
   approvalPower,
   correctEarlierApproval,
+  findPaperApproval,
   propose,
-  type Routing,
+  validateAmendmentDay,
+  validateAmendmentReason,
   withdrawEarlierApproval,
+  type YearlyProposal,
 } from '#services/approvals'
 import {archiveIssued} from '#services/documents'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
-import type {Input} from '#web'
-import {problemAt} from '#web/fields'
 import {listedProposals} from '../decoration/decoration.store.ts'
 import {yearPlanOf} from '../year/year.store.ts'
 import {documentTemplate} from './document.paper.ts'
@@ -33,25 +33,19 @@ async function assertHasContent(db: Reader, {unitId, matter, year}: DocumentKey)
     throw conflict('developmentDocument.problem.nobody')
 }
 
-/** `earlier` is the paper on which the document was already signed. */
-type Proposal = Routing & {earlier?: Input<typeof approvalFields>}
-
 /**
  * Proposes the document as its records stand. After an approval this is an amendment, and `note` must give the reason.
  * @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
+export async function proposeDocument(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
   const document = await documents.lockForUpdate(tx, id, 'propose', null)
-  const {open, approved} = await readRequests(tx.db, document)
-  if (open) throw conflict('decision.problem.onItsWay')
+  const requests = await readRequests(tx.db, document)
+  if (requests.open) throw conflict('decision.problem.onItsWay')
   await assertHasContent(tx.db, document)
   const {earlier, note} = input
-  const day = approved[0]?.closedOn
   const problems = [
-    ...(day && !note ? [problemAt('note', 'form.required')] : []),
-    ...(day && earlier && earlier.doneOn < day
-      ? [problemAt('doneOn', 'developmentDocument.problem.early', {day})]
-      : []),
+    ...validateAmendmentReason(requests, input),
+    ...(earlier ? validateAmendmentDay('doneOn', earlier.doneOn, requests.approved[0]?.closedOn) : []),
   ]
   if (problems.length > 0) throw invalid(problems)
   documents.tell(tx, document, 'proposed', note ? {reason: note} : {})
@@ -70,11 +64,7 @@ export async function restoreApproval(tx: Tx, deps: Deps, id: string): Promise<v
 /** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const document = await documents.locked(tx, entry.subjectId, null)
-  const {all, open, approved} = await readRequests(tx.db, document)
-  // Ids ascend, and a paper entry is written just before its request.
-  const request = all.findLast(({id}) => id > entry.id)
-  if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
-  return {document, decisionId: request.id, previousDay: approved[1]?.closedOn}
+  return {document, ...findPaperApproval(await readRequests(tx.db, document), entry)}
 }
 
 export const documentSigned: PaperAct = {
@@ -90,8 +80,9 @@ export const documentSigned: PaperAct = {
   },
   mayKeep: async (db, ability, {subjectId}) => Boolean(await documents.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
-    const {document, decisionId, previousDay: day} = await lockPaperApproval(tx, entry)
-    if (day && facts.doneOn < day) throw invalidField('doneOn', 'developmentDocument.problem.early', {day})
+    const {document, decisionId, previousDay} = await lockPaperApproval(tx, entry)
+    const problems = validateAmendmentDay('doneOn', facts.doneOn, previousDay)
+    if (problems.length > 0) throw invalid(problems)
     await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
     documents.tell(tx, document, 'approved')
   },

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {namedOfficials} from '#modules/personnel'
-import type {ApprovalKind} from '#services/approvals'
+import {type ApprovalKind, yearlyDocumentRoutes} from '#services/approvals'
 import {isSamePerson} from '#services/from-paper'
 import {listedProposals} from '../decoration/decoration.store.ts'
 import {citation} from '../decoration/reach.ts'
@@ -13,19 +13,10 @@ import {drawDocument} from './document.text.ts'
 import {documentPath, documentSubject, documents, listMatter, type Matter, planMatter} from './document.ts'
 import {readDocumentWarnings} from './warnings.ts'
 
-const governor = {office: 'governor', kind: 'decision'} as const
-
 const approvalKind = (matter: Matter): ApprovalKind => ({
   label: `developmentDocument.matter.${matter}`,
   subject: documentSubject,
-  routes: [
-    {
-      id: 'head-of-office',
-      label: 'developmentDocument.route.head',
-      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
-    },
-    {id: 'governor', label: 'developmentDocument.route.governor', steps: [governor]},
-  ],
+  routes: yearlyDocumentRoutes,
   href: documentPath,
   draw: drawDocument,
   propose: proposeDocument,

@@ -1,12 +1,11 @@
 import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
 import {
-  decisionPath,
+  describeDocumentRequests,
   differencesOf,
   drawRequest,
   requestDocumentName,
   shownDocument,
-  stateBadge,
 } from '#services/approvals'
 import {wordingPath} from '#services/documents'
 import {timelineFor} from '#services/history'
@@ -40,7 +39,8 @@ export async function documentPage(deps: Deps, caller: Caller, document: YearDoc
   const {id, matter} = document
   const t = translator(lang)
   const path = documentPath(id)
-  const {all, open, approved} = await readRequests(db, document)
+  const requests = await readRequests(db, document)
+  const {open, approved} = requests
   const current = open ?? approved[0]
   const text = current ? readFrozenText(current) : await drawDraft(db, document)
   const differences = current && !open ? await differencesOf(deps, db, current) : []
@@ -52,20 +52,13 @@ export async function documentPage(deps: Deps, caller: Caller, document: YearDoc
   ]
   return {
     ...pageHead(documentTitle(document, t), ...documentCrumbs(document, t)),
-    status: current ? stateBadge(current.state, t) : {label: t('developmentDocument.draft'), tone: 'neutral'},
-    next: open
-      ? {label: t('developmentDocument.openRequest'), href: decisionPath(open.id)}
-      : {
-          label: t(current ? 'developmentDocument.amend' : 'developmentDocument.form.proposal.title'),
-          href: `${path}/proposal`,
-        },
+    ...describeDocumentRequests(requests, path, t),
     more: [
       {label: t('developmentDocument.print'), href: `${path}/print`, icon: 'printer'},
       ...(open ? [] : draftLinks),
     ],
     changes: items.length > 0 ? {...callout('attention', null, t('developmentDocument.changed')), items} : null,
     document: shownDocument(text.document),
-    requests: all.map(({id, title, state}) => ({title, href: decisionPath(id), badge: stateBadge(state, t)})),
     panels: await panelsOf(deps, caller, {subject: documentSubject, id}, lang),
     history: history.events,
     allHistory: history.all,

@@ -1,5 +1,5 @@
 import {type Ability, can, type Reader, type Translate} from '#core'
-import {decisionsOf} from '#services/approvals'
+import {readDocumentRequests} from '#services/approvals'
 import {type DocumentKey, documentPath, documentSubject, newDocumentPath} from './document.ts'
 
 export const findDocument = (db: Reader, key: DocumentKey | {id: string}) =>
@@ -10,10 +10,8 @@ export const findDocument = (db: Reader, key: DocumentKey | {id: string}) =>
     .executeTakeFirst()
 
 /** Reads a document's approval requests, latest first. A document that was not begun has none. */
-export async function readRequests(db: Reader, document: {id: string} | undefined) {
-  const all = document ? await decisionsOf(db, documentSubject, document.id) : []
-  return {all, open: all.find(({state}) => state === 'open'), approved: all.filter(({state}) => state === 'approved')}
-}
+export const readRequests = (db: Reader, document: {id: string} | undefined) =>
+  readDocumentRequests(db, documentSubject, document?.id)
 
 /** Returns the link from a year's page to its document, or null if the reader may not propose the document. */
 export async function linkToDocument(db: Reader, ability: Ability, key: DocumentKey, t: Translate) {

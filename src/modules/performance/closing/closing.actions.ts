@@ -1,17 +1,18 @@
 import {type Deps, insertOrRefuse, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {
-  type approvalFields,
   approvalPower,
   correctEarlierApproval,
+  findPaperApproval,
   proposalDay,
   propose,
-  type Routing,
+  validateAmendmentDay,
+  validateAmendmentReason,
   withdrawEarlierApproval,
+  type YearlyProposal,
 } from '#services/approvals'
 import {markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
-import type {Input} from '#web'
 import {problemAt} from '#web/fields'
 import {findClosing, readRequests} from './closing.store.ts'
 import {buildNotice, readAgencyScores} from './closing.text.ts'
@@ -27,28 +28,25 @@ export async function beginClosing(tx: Tx, key: ClosingKey): Promise<string> {
 
 /** A sheet cannot be dated before the last day of its year, nor an amendment before the previous approval. */
 function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previous?: Day | null): Problem[] {
-  const day = previous ?? fiscalYearEnd(fiscalYear)
-  const key = previous ? 'agreementClosing.problem.beforePrevious' : 'agreementClosing.problem.beforeEnd'
-  return stated < day ? [problemAt(field, key, {day})] : []
+  if (previous) return validateAmendmentDay(field, stated, previous)
+  const day = fiscalYearEnd(fiscalYear)
+  return stated < day ? [problemAt(field, 'agreementClosing.problem.beforeEnd', {day})] : []
 }
-
-/** `earlier` is the paper on which the sheet was already signed. */
-type Proposal = Routing & {earlier?: Input<typeof approvalFields>}
 
 /**
  * Proposes the scores as they stand, and freezes them with their notices. After an approval this is an amendment, and
  * `note` must give the reason. @returns the id of the request @throws Refusal not-found, forbidden, invalid, conflict
  */
-export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: Proposal): Promise<string> {
+export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
   const closing = await closings.lockForUpdate(tx, id, 'propose', null)
-  const {open, approved} = await readRequests(tx.db, id)
-  if (open) throw conflict('decision.problem.onItsWay')
+  const requests = await readRequests(tx.db, id)
+  if (requests.open) throw conflict('decision.problem.onItsWay')
   const {agencies} = await readAgencyScores(tx.db, closing)
   if (agencies.length === 0) throw conflict('agreementClosing.problem.noAgreements')
   const {earlier, note} = input
-  const previous = approved[0]?.closedOn
+  const previous = requests.approved[0]?.closedOn
   const problems = [
-    ...(previous && !note ? [problemAt('note', 'form.required')] : []),
+    ...validateAmendmentReason(requests, input),
     ...validateDay(earlier ? 'doneOn' : 'proposedOn', earlier?.doneOn ?? proposalDay(tx, input), closing, previous),
   ]
   if (problems.length > 0) throw invalid(problems)
@@ -68,11 +66,7 @@ export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: Prop
 /** Finds the approval of a paper entry. @throws Refusal conflict if an amendment has followed that approval */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const closing = await closings.locked(tx, entry.subjectId, null)
-  const {all, open, approved} = await readRequests(tx.db, closing.id)
-  // Ids ascend, and a paper entry is written just before its request.
-  const request = all.findLast(({id}) => id > entry.id)
-  if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
-  return {closing, decisionId: request.id, previous: approved[1]?.closedOn}
+  return {closing, ...findPaperApproval(await readRequests(tx.db, closing.id), entry)}
 }
 
 export const closingSigned: PaperAct = {
@@ -81,8 +75,8 @@ export const closingSigned: PaperAct = {
   power: approvalPower(closingMatter),
   mayKeep: async (db, ability, {subjectId}) => Boolean(await closings.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
-    const {closing, decisionId, previous} = await lockPaperApproval(tx, entry)
-    const problems = validateDay('doneOn', facts.doneOn, closing, previous)
+    const {closing, decisionId, previousDay} = await lockPaperApproval(tx, entry)
+    const problems = validateDay('doneOn', facts.doneOn, closing, previousDay)
     if (problems.length > 0) throw invalid(problems)
     await correctEarlierApproval(tx, deps, {...entry, decisionId}, facts)
     closings.tell(tx, closing, 'approved')

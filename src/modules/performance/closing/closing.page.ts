@@ -1,6 +1,6 @@
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {contentOf, decisionPath, differencesOf, drawRequest, shownDocument, stateBadge} from '#services/approvals'
+import {contentOf, describeDocumentRequests, differencesOf, drawRequest, shownDocument} from '#services/approvals'
 import {timelineFor} from '#services/history'
 import type {Lang} from '#thai'
 import {callout, pageHead, panelsOf} from '#web'
@@ -23,7 +23,8 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Closing, 
   const {id} = closing
   const t = translator(lang)
   const path = closingPath(id)
-  const {all, open, approved} = await readRequests(db, id)
+  const requests = await readRequests(db, id)
+  const {open, approved} = requests
   const current = open ?? approved[0]
   const document = current ? contentOf(current) : orNotFound(await drawRequest(db, closingApproval, id)).document
   const differences = current ? await differencesOf(deps, db, current) : []
@@ -31,13 +32,7 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Closing, 
   const history = await timelineFor(deps, caller, closingSubject, id, lang)
   return {
     ...pageHead(closingTitle(closing, t), ...closingCrumbs(closing, t)),
-    status: current ? stateBadge(current.state, t) : {label: t('agreement.state.draft'), tone: 'neutral'},
-    next: open
-      ? {label: t('agreementClosing.openRequest'), href: decisionPath(open.id)}
-      : {
-          label: t(current ? 'agreementClosing.amend' : 'agreementClosing.form.proposal.title'),
-          href: `${path}/proposal`,
-        },
+    ...describeDocumentRequests(requests, path, t),
     fromPaper: open ? null : `${path}/from-paper`,
     callouts: [
       ...attention(
@@ -48,7 +43,6 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Closing, 
     ],
     document: shownDocument(document),
     notices: agencies.map(({agreement, name}) => ({name, href: noticePath(agreement.id)})),
-    requests: all.map(({id, title, state}) => ({title, href: decisionPath(id), badge: stateBadge(state, t)})),
     panels: await panelsOf(deps, caller, {subject: closingSubject, id}, lang),
     history: history.events,
     allHistory: history.all,

@@ -1,6 +1,6 @@
 // The closing sheet on the approval route, and the printed notice of an agency.
 import {type Reader, translator} from '#core'
-import {type ApprovalKind, shownDocument, stepsOf} from '#services/approvals'
+import {type ApprovalKind, shownDocument, stepsOf, yearlyDocumentRoutes} from '#services/approvals'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {proposeClosing} from './closing.actions.ts'
@@ -28,19 +28,10 @@ export async function readSignedNotice(db: Reader, {agreementId, decisionId, clo
   )
 }
 
-const governor = {office: 'governor', kind: 'decision'} as const
-
 export const closingApproval: ApprovalKind = {
   label: 'agreementClosing.one',
   subject: closingSubject,
-  routes: [
-    {
-      id: 'head-of-office',
-      label: 'agreementClosing.route.head',
-      steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
-    },
-    {id: 'governor', label: 'agreementClosing.route.governor', steps: [governor]},
-  ],
+  routes: yearlyDocumentRoutes,
   href: closingPath,
   draw: drawClosing,
   propose: proposeClosing,

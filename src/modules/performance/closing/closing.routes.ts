@@ -1,18 +1,16 @@
-import {can, type Deps, type Translate} from '#core'
+import {can, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {provinceUnit} from '#modules/compliance'
-import {approvalFields, proposalFor, requestDocumentName} from '#services/approvals'
+import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
 import {draftCallout, showDocument, showDraft} from '#services/documents'
-import {offerSigners} from '#services/from-paper'
-import {type Ctx, type DefinePages, field, formGroup, loadById, show} from '#web'
+import {type Ctx, type DefinePages, formGroup, loadById, show} from '#web'
 import {agreementOf} from '../agreement/agreement-of.routes.ts'
 import {yearReader} from '../dashboard/reading.ts'
 import {scoredAgreements} from '../dashboard/standing.ts'
 import {readAgreements} from '../dashboard/year.store.ts'
 import {beginClosing, proposeClosing} from './closing.actions.ts'
 import {closingCrumbs, closingPage} from './closing.page.ts'
-import {buildNoticeSheet, closingApproval, noticeView, readSignedNotice} from './closing.paper.ts'
-import {readRequests} from './closing.store.ts'
+import {buildNoticeSheet, noticeView, readSignedNotice} from './closing.paper.ts'
 import {buildNotice, readClosingWarnings} from './closing.text.ts'
 import {
   type Closing,
@@ -50,7 +48,17 @@ export const closingRoutes: DefinePages = (router, deps) => {
     show(ctx, deps, 'performance/closing/show', page)
   })
   router.get(noticePath(':id'), (ctx) => showNotice(ctx, deps))
-  proposalRoutes(router, deps)
+  addYearlyProposalForms<Closing>(router, deps, {
+    path,
+    messages,
+    subject: closingSubject,
+    signedAct: closingAct,
+    load: loadById(deps, closings, 'propose'),
+    above: (row, t) => [...closingCrumbs(row, t), {label: closingTitle(row, t), href: closingPath(row.id)}],
+    draftLinks: ({id}, t) => draftCallout(t, requestDocumentName(closingMatter), id),
+    warnings: ({id}, t) => readClosingWarnings(deps.db, id, t),
+    propose: proposeClosing,
+  })
 }
 
 /** Prints the signed notice for whoever may read the agreement, or a draft until the closing sheet is signed. */
@@ -62,37 +70,4 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   if (scored.final)
     return showDocument(ctx, deps, noticeView, orNotFound(await readSignedNotice(deps.db, scored.final)))
   await showDraft(ctx, deps, noticeView, buildNoticeSheet(id, buildNotice({...scored, name: unitName}), []))
-}
-
-const proposalRoutes: DefinePages = (router, deps) => {
-  const form = formGroup<Closing>(router, deps, {
-    messages,
-    load: loadById(deps, closings, 'propose'),
-    above: (row, t) => [...closingCrumbs(row, t), {label: closingTitle(row, t), href: closingPath(row.id)}],
-  })
-  const proposal = proposalFor(closingApproval.routes, 'agreementClosing.field')
-  const reason = field.textarea(2000, {label: 'agreementClosing.field.reason'})
-  const shared = {
-    adapt: async ({id}: Closing) => ((await readRequests(deps.db, id)).approved.length > 0 ? {note: reason} : {}),
-    async page({id}: Closing, t: Translate) {
-      const links = draftCallout(t, requestDocumentName(closingMatter), id)
-      const warnings = (await readClosingWarnings(deps.db, id, t)).map((text) => ({text, href: null}))
-      return {
-        callout: warnings.length > 0 ? {...links, tone: 'attention', items: [...warnings, ...links.items]} : links,
-      }
-    },
-  }
-  form('proposal', {
-    path: `${path}/proposal`,
-    ...proposal,
-    ...shared,
-    run: (tx, {id}, input) => proposeClosing(tx, deps, id, input),
-  })
-  form('paper', {
-    path: `${path}/from-paper`,
-    fields: {...approvalFields, note: proposal.fields.note},
-    ...shared,
-    widgets: offerSigners(deps, closingAct),
-    run: (tx, {id}, {note, ...earlier}) => proposeClosing(tx, deps, id, {route: null, note, earlier}),
-  })
 }

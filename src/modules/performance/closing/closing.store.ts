@@ -1,6 +1,6 @@
 import {type Ability, can, canSome, type Reader} from '#core'
 import {provinceUnit} from '#modules/compliance'
-import {decisionsOf} from '#services/approvals'
+import {readDocumentRequests} from '#services/approvals'
 import type {AgreementTable} from '../tables.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath} from './closing.ts'
 
@@ -14,10 +14,7 @@ export const findClosing = (db: Reader, key: ClosingKey | {id: string}) =>
     .executeTakeFirst()
 
 /** Reads the approval requests of a closing sheet, latest first. */
-export async function readRequests(db: Reader, closingId: string) {
-  const all = await decisionsOf(db, closingSubject, closingId)
-  return {all, open: all.find(({state}) => state === 'open'), approved: all.filter(({state}) => state === 'approved')}
-}
+export const readRequests = (db: Reader, closingId: string) => readDocumentRequests(db, closingSubject, closingId)
 
 /** Reads the scores of these agreements from the latest approved edition of their year's closing sheet. */
 export async function readFinalScores(

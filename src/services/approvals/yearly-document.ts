@@ -1,0 +1,66 @@
+// What the yearly documents have in common, such as the development plan and the closing sheet of the agreements.
+// The row of such a document only identifies it. Its approval requests hold the texts, states, dates and signatures,
+// and each request after the first approval is an amendment.
+import type {Reader, Translate} from '#core'
+import {conflict, type Problem} from '#lib'
+import type {Day} from '#thai'
+import type {Input} from '#web'
+import {problemAt} from '#web/fields'
+import type {approvalFields} from './approved-earlier.ts'
+import {stateBadge} from './decision.page.ts'
+import {decisionsOf} from './decision.store.ts'
+import {decisionPath} from './decision.ts'
+import type {ApprovalKind, Routing} from './paper.ts'
+
+/** `earlier` is the paper on which the document was already signed. */
+export type YearlyProposal = Routing & {earlier?: Input<typeof approvalFields>}
+
+const governor = {office: 'governor', kind: 'decision'} as const
+
+export const yearlyDocumentRoutes: ApprovalKind['routes'] = [
+  {
+    id: 'head-of-office',
+    label: 'decision.yearly.route.head',
+    steps: [{office: 'head-of-office', kind: 'opinion'}, governor],
+  },
+  {id: 'governor', label: 'decision.yearly.route.governor', steps: [governor]},
+]
+
+/** Reads the approval requests of a document, latest first. A document that was not begun has no id and no requests. */
+export async function readDocumentRequests(db: Reader, subject: string, id: string | undefined) {
+  const all = id ? await decisionsOf(db, subject, id) : []
+  return {all, open: all.find(({state}) => state === 'open'), approved: all.filter(({state}) => state === 'approved')}
+}
+
+export type DocumentRequests = Awaited<ReturnType<typeof readDocumentRequests>>
+
+/** An amendment cannot be dated before the approval that it amends. */
+export const validateAmendmentDay = (field: string, stated: Day, previousDay?: Day | null): Problem[] =>
+  previousDay && stated < previousDay ? [problemAt(field, 'decision.yearly.beforePrevious', {day: previousDay})] : []
+
+/** An amendment must give its reason in the note. The first proposal needs no note. */
+export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: Routing): Problem[] =>
+  approved.length > 0 && !note ? [problemAt('note', 'form.required')] : []
+
+/**
+ * Finds the approval that an entry from paper recorded, and the date of the approval before it.
+ * @throws Refusal conflict if an amendment has followed that approval
+ */
+export function findPaperApproval({all, open, approved}: DocumentRequests, entry: {id: string}) {
+  // Ids ascend, and a paper entry is written just before its request.
+  const request = all.findLast(({id}) => id > entry.id)
+  if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
+  return {decisionId: request.id, previousDay: approved[1]?.closedOn}
+}
+
+/** Returns the status, the main action and the list of requests for the page of the document at `path`. */
+export function describeDocumentRequests({all, open, approved}: DocumentRequests, path: string, t: Translate) {
+  const current = open ?? approved[0]
+  return {
+    status: current ? stateBadge(current.state, t) : {label: t('decision.yearly.draft'), tone: 'neutral'},
+    next: open
+      ? {label: t('decision.yearly.openRequest'), href: decisionPath(open.id)}
+      : {label: t(current ? 'decision.yearly.amend' : 'decision.yearly.propose'), href: `${path}/proposal`},
+    requests: all.map(({id, title, state}) => ({title, href: decisionPath(id), badge: stateBadge(state, t)})),
+  }
+}
