@@ -1,5 +1,5 @@
 import type {DefineAbilities} from '#core'
-import {barredItems, barredOrigins, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
+import {barredItems, barredOrigins, barredProjects, entrustedItems, entrustedMeetings, secretCopies} from './ties.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -9,7 +9,8 @@ declare module '#core' {
     /** `follow` is needed, beside `read`, for a resolution's tasks and their answers. */
     Resolution: 'read' | 'edit' | 'follow'
     Minutes: 'read' | 'edit' | 'comment'
-    OversightProject: 'read' | 'edit'
+    /** `follow` is needed, beside `read`, for the answers to a project's letters. */
+    OversightProject: 'read' | 'edit' | 'follow'
     OversightVisit: 'read' | 'edit'
     AgendaOffer: 'place'
     MemberProposal: 'read'
@@ -64,11 +65,13 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('read', 'Reading', {subject: 'AgendaItem', subjectId: {$in: entrusted}})
     allow(['read', 'edit'], 'Resolution', {itemId: {$in: entrusted}})
   }
-  if (has('committee-secretary', 'committee-member')) allow('follow', 'Resolution')
+  if (has('committee-secretary', 'committee-member'))
+    for (const subject of ['Resolution', 'OversightProject'] as const) allow('follow', subject)
   const barred = tied(barredItems)
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
   // A follow-up reports the answers to the tasks of an earlier resolution, which itself stays readable.
   forbid('follow', 'Resolution', {itemId: {$in: tied(barredOrigins)}})
+  forbid('follow', 'OversightProject', {id: {$in: tied(barredProjects)}})
 }

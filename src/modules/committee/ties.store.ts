@@ -102,6 +102,18 @@ const followedUpBy = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =
 export const itemsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await followedUpBy(db, {ids})).flatMap(({sourceId}) => sourceId ?? [])
 
+const projectsOfFollowUps = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
+  db
+    .selectFrom('agendaItem')
+    .innerJoin('oversightLetter', 'oversightLetter.id', 'agendaItem.sourceId')
+    .select('oversightLetter.projectId')
+    .where('agendaItem.id', 'in', ids),
+)
+
+/** The projects under oversight whose letters these items follow up. */
+export const projectsFollowedUpBy = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
+  ids.length === 0 ? [] : (await projectsOfFollowUps(db, {ids})).map(({projectId}) => projectId)
+
 const originsOf = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db.selectFrom('agendaItem').select('carriedFrom').where('id', 'in', ids),
 )

@@ -7,6 +7,7 @@ import {
   itemsBarred,
   itemsEntrusted,
   itemsFollowedUpBy,
+  projectsFollowedUpBy,
   seatsOfActor,
   secretCopiesOf,
   withFollowUps,
@@ -16,6 +17,7 @@ declare module '#core' {
   interface TieLists {
     'committee.barred-items': string[]
     'committee.barred-origins': string[]
+    'committee.barred-projects': string[]
     'committee.entrusted-items': string[]
     'committee.entrusted-meetings': string[]
     'committee.secret-copies': string[]
@@ -24,6 +26,7 @@ declare module '#core' {
 
 export const barredItems = 'committee.barred-items'
 export const barredOrigins = 'committee.barred-origins'
+export const barredProjects = 'committee.barred-projects'
 export const entrustedItems = 'committee.entrusted-items'
 export const entrustedMeetings = 'committee.entrusted-meetings'
 export const secretCopies = 'committee.secret-copies'
@@ -43,6 +46,7 @@ export const committeeTies: TiesOf = async (db, actor): Promise<Ties> => {
   return {
     [barredItems]: await withFollowUps(db, barred),
     [barredOrigins]: await itemsFollowedUpBy(db, barred),
+    [barredProjects]: await projectsFollowedUpBy(db, barred),
     [secretCopies]: await withFollowUps(db, idsOf(secret)),
     [entrustedItems]: idsOf(entrusted),
     [entrustedMeetings]: [...new Set(entrusted.map(({meetingId}) => meetingId))],

@@ -1,7 +1,8 @@
-import test from 'ava'
-import {resolvedMeeting, task} from '../../support/committee/assignments.ts'
+import test, {type ExecutionContext} from 'ava'
+import {resolvedMeeting, task, treasury} from '../../support/committee/assignments.ts'
 import {room} from '../../support/committee/meeting-room.ts'
 import {committeeOf, matter, send} from '../../support/committee/meetings.ts'
+import {samples} from '../../support/services/files.ts'
 
 const link = 'https://meet.example/j/123?pwd=secret'
 const called = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
@@ -93,4 +94,66 @@ test('a member who is recused from a follow-up reads the resolution, but the ans
     t.notRegex((await members[2]?.client.get(page))?.text ?? '', /พบของหาย/, page)
   }
   t.regex((await members[2]?.client.get(item))?.text ?? '', /เห็นชอบแผนจำหน่ายพัสดุ/)
+})
+
+/** A letter of oversight that is followed up on the agenda of a meeting that is called for today. */
+async function followedLetter(t: ExecutionContext) {
+  const office = await resolvedMeeting(t, {}, 'good-governance')
+  const {secretary, members, committeeId, treasuryId, plan, followUps} = office
+  const chosen = {fiscalYear: '2570', name: 'ถนนสายหลัก', agency: treasury}
+  const project = await send(t, secretary, `/committees/${committeeId}/oversight`, chosen)
+  const letter = {addressee: 'agency', ownerUnitId: treasuryId, letter: 'มห 1/1', sentOn: '5/1/2570', text: 'ให้ติดป้าย'}
+  await send(t, secretary, `${project}/advice`, letter)
+  const {id, href: path} = (await secretary.getJson(project)).json().letters[0]
+  const next = await plan('15/1/2570')
+  const followUp = (await followUps(next))[0]?.path ?? ''
+  await send(t, secretary, `${followUp}/recusals`, {memberId: members[2]?.id ?? '', way: 'declared', ground: 'kin'})
+  return {...office, project, path, next, followUp, answerForm: `${project}/letters/${id}/answer`}
+}
+
+test('a member who is recused from the follow-up of a letter reads the letter, but its answer nowhere', async (t) => {
+  const {deps, secretary, head, members, committeeId, project, path} = await followedLetter(t)
+  const scan = {field: 'files', name: 'ป้ายหาย.pdf', bytes: samples.pdf}
+  t.is((await head.upload(`${path}/answer`, {answer: 'ป้ายหายไป', version: '1'}, scan)).status, 303)
+  const events = deps.db.selectFrom('event').select('id')
+  const event = await events.where('type', '=', 'committee.oversight.answered').executeTakeFirstOrThrow()
+  const report = `/committees/${committeeId}/oversight/report?year=2570&half=1`
+  for (const page of [project, path, report, `/trail/${event.id}`]) {
+    t.regex((await members[3]?.client.get(page))?.text ?? '', /ป้ายหาย/, page)
+    t.notRegex((await members[2]?.client.get(page))?.text ?? '', /ป้ายหาย/, page)
+  }
+  for (const page of [project, path, report])
+    t.regex((await members[2]?.client.get(page))?.text ?? '', /ให้ติดป้าย[\s\S]*ไม่แสดงคำตอบ/, page)
+  const [file] = (await secretary.getJson(path)).json().files
+  t.is((await members[3]?.client.get(file.href))?.status, 200)
+  t.is((await members[2]?.client.get(file.href))?.status, 404)
+})
+
+test('a secretary whom the follow-up of a letter concerns cannot open the forms of its answer', async (t) => {
+  const {deps, secretary, followUp, answerForm} = await followedLetter(t)
+  await send(t, secretary, answerForm, {answeredOn: '14/1/2570', answer: 'ป้ายหายไป', version: '1'})
+  t.is((await secretary.get(answerForm)).status, 200)
+  const {version} = (await secretary.getJson(`${followUp}/edit`)).json().form
+  await secretary.post(`${followUp}/edit`, {
+    ...matter({part: '3', kind: '', parties: 'เลขา ถนัดจด'}),
+    version: String(version),
+  })
+  t.is((await deps.db.selectFrom('keeperRecusal').select('id').execute()).length, 1)
+  for (const page of [answerForm, `${answerForm}/withdrawal`]) t.is((await secretary.get(page)).status, 404)
+})
+
+test('a recusal from one follow-up passes to the next follow-up of the same letter', async (t) => {
+  const {secretary, members, next, followUp, plan, followUps} = await followedLetter(t)
+  const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
+  await send(t, secretary, `${next}/notice`, notice)
+  for (const {id} of members) await send(t, secretary, `${next}/arrivals`, {memberId: id})
+  await send(t, secretary, `${next}/opening`)
+  await send(t, secretary, `${followUp}/opening`)
+  await send(t, secretary, `${followUp}/closing`, {as: 'noted'})
+  await send(t, secretary, `${next}/ending`)
+  const later = await plan()
+  await send(t, secretary, `${later}/notice`, {...notice, letter: 'มห 0017/ว 14'})
+  const again = (await followUps(later))[0]?.path ?? ''
+  t.is((await members[3]?.client.get(again))?.status, 200)
+  t.is((await members[2]?.client.get(again))?.status, 404)
 })

@@ -10,7 +10,9 @@ import {type Ctx, formGroup, type PageReader, type Routes, readerOf, show} from 
 import {partiesOf} from '../agenda/agenda-item.store.ts'
 import {itemById} from '../agenda/papers.store.ts'
 import {isDiscreet} from '../follow-up/follow-up.ts'
+import {withoutAnswer} from '../oversight/letter.page.ts'
 import {withDocument} from '../oversight/letter-document.ts'
+import {readsAnswers} from '../oversight/oversight.store.ts'
 import {projectSubject} from '../oversight/oversight.ts'
 import {visibleTask} from '../register/register.store.ts'
 import {decidedIn} from '../resolution/decided.ts'
@@ -99,15 +101,16 @@ async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate
   const own = await ownLetter(deps.db, ability, id)
   const inProject = await visibleLetter(deps.db, ability, id)
   const letter = orNotFound(own ?? inProject)
-  const canEdit = can(ability, 'edit', projectSubject, letter)
+  const canEdit = can(ability, 'edit', projectSubject, letter) && readsAnswers(ability, letter.projectId)
+  const isAnswerWithheld = !own && !readsAnswers(ability, letter.projectId)
   const {ownerUnitId} = letter
   const people = canEdit && ownerUnitId ? await holdersOver(deps, [...unitRoles, 'governor'], ownerUnitId) : []
   return {
-    letter: await withDocument(deps.db, letter),
+    letter: await withDocument(deps.db, isAnswerWithheld ? withoutAnswer(letter, t) : letter),
     isOwner: own !== undefined,
     readsRecord: inProject !== undefined,
     reached: canEdit ? await whoFinds(deps, people, (theirs) => ownLetter(deps.db, theirs, id)) : null,
-    files: await filesFor(deps, letterSubject, id, t),
+    files: isAnswerWithheld ? [] : await filesFor(deps, letterSubject, id, t),
   }
 }
 

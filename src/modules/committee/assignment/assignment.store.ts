@@ -100,7 +100,7 @@ const lettersWhere = (db: Reader, rows: SqlCondition) =>
     .where(rows)
 
 const addressed = (ability: Ability) => visible(ability, 'answer', letterSubject, 'oversightLetter')
-const ofProjects = (ability: Ability, action: 'read' | 'edit') =>
+const ofProjects = (ability: Ability, action: 'read' | 'edit' | 'follow') =>
   visible(ability, action, 'OversightProject', 'oversightProject')
 
 export const ownLetter = (db: Reader, ability: Ability, id: string) =>
@@ -162,7 +162,9 @@ export const assignmentRecords: Record<string, RecordKind> = {
       canSome(ability, 'answer', letterSubject) || canSome(ability, 'read', 'OversightProject')
         ? allLetters(db)
             .select('oversightLetter.id')
-            .where((where) => where.or([addressed(ability), ofProjects(ability, 'read')]))
+            .where((where) =>
+              where.or([addressed(ability), where.and([ofProjects(ability, 'read'), ofProjects(ability, 'follow')])]),
+            )
         : null,
   },
 }

@@ -101,7 +101,10 @@ const isDropped = ({state, background}: AgendaItemTable): boolean => state === '
 async function add(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
   const source = {sourceSubject: origin ? itemSubject : letterSubject, sourceId: id}
   const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
+  const previous = (await successorsOf(tx.db, id)).at(-1)
   const item = await insertItem(tx, meeting, matter, [], 'added')
+  // Whoever was recused from the previous follow-up must not read the answers in this one.
+  if (previous) await keepRecusals(tx, meeting, await items.locked(tx, previous.id, null), item)
   if (origin) await keepRecusals(tx, meeting, origin, item)
 }
 

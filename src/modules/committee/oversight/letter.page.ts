@@ -2,7 +2,7 @@ import {type Translate, translator} from '#core'
 import {assignedLetterPath} from '../assignment/assignment.ts'
 import {type LetterWithDocument, letterPrintPath, oversightLetterPath} from './letter.ts'
 import {projectPath} from './oversight.ts'
-import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
+import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 export const agencyHead = ({agency}: {agency: string}, t: Translate): string =>
   `${t('oversight.addressee.agency')} (${agency})`
@@ -20,6 +20,12 @@ export function addresseeName(
 /** Returns the sentence that must accompany the recorded text if the signer changed the letter by hand. */
 export const signerCaveat = ({document}: LetterWithDocument, t: Translate): string | null =>
   document?.signerChanges ? t('original.note.changed', {changes: document.signerChanges}) : null
+
+/** Replaces a letter's answer with a notice, for a reader who is recused. The date of the answer remains. */
+export const withoutAnswer = <Letter extends OversightLetterTable>(letter: Letter, t: Translate): Letter =>
+  letter.answeredOn === null
+    ? letter
+    : {...letter, answer: t('oversight.answerWithheld'), answerLetter: null, answeredByName: null}
 
 /** A letter as the project's page shows it. */
 export function letterShown(row: LetterWithDocument, project: OversightProjectTable, canEdit: boolean, t: Translate) {

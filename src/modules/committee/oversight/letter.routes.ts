@@ -23,7 +23,7 @@ import {addressees, isDraftLetter, letterPrintPath} from './letter.ts'
 import {wasReaddressed} from './letter-document.ts'
 import {answerFields, type LetterInput, letterFields} from './oversight.fields.ts'
 import {editableProjectOf, projectForms} from './oversight.routes.ts'
-import {visibleProject, visitsOf} from './oversight.store.ts'
+import {readsAnswers, visibleProject, visitsOf} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
 
@@ -83,7 +83,11 @@ export function letterRoutes(router: Routes, deps: Deps): void {
       flash: (key) => key,
     })
   router.get(`${one}/letters/:letter/print`, (ctx) => printLetter(ctx, deps))
-  const editable = (ctx: Ctx) => editableProjectOf(ctx, deps)
+  async function editable(ctx: Ctx) {
+    const project = await editableProjectOf(ctx, deps)
+    if (!readsAnswers(ctx.state.caller.ability, project.id)) throw notFound()
+    return project
+  }
   const sentLetter = loadEntry(deps, editable, (db, id) => lettersOf(db, [id]), 'letter')
   form('answer', {
     path: `${one}/letters/:letter/answer`,

@@ -6,7 +6,7 @@ import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {draftShown, dutyOf, letterShown} from './letter.page.ts'
 import {type LetterWithDocument, untold} from './letter.ts'
-import {remarkSubject, remarksOf} from './oversight.store.ts'
+import {readsAnswers, remarkSubject, remarksOf} from './oversight.store.ts'
 import {namesIn, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
 import {mayTakeBack} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
@@ -152,7 +152,10 @@ export function projectPage(read: ProjectRead, reader: PageReader) {
       edit: canEdit ? `${path}/visits/${visit.id}` : null,
     })),
     drafts: drafts.map((draft) => draftShown(draft, project, canEdit, t)),
-    letters: letters.map((letter) => letterShown(letter, project, canEdit, t)),
+    letters: letters.map((letter) => ({
+      ...letterShown(letter, project, canEdit, t),
+      ...(!readsAnswers(reader.ability, project.id) && {reply: null}),
+    })),
     reason: project.reason,
     facts: [
       fact(t('oversight.field.fiscalYear'), String(project.fiscalYear)),

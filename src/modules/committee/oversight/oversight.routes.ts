@@ -1,4 +1,4 @@
-import {can, type Deps, type Translate} from '#core'
+import {type Ability, can, type Deps, type Translate, translator} from '#core'
 import {forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDocument} from '#services/documents'
@@ -25,6 +25,7 @@ import {committeeCrumbs} from '../committee/committee.ts'
 import {membersOn} from '../committee/member.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {type Half, halfYearSheet} from './half-year.paper.ts'
+import {withoutAnswer} from './letter.page.ts'
 import {draftWithDocument} from './letter.paper.ts'
 import {lettersAndDraftsOf, lettersOf} from './letter.store.ts'
 import {isDraftLetter} from './letter.ts'
@@ -41,8 +42,9 @@ import {
 } from './oversight.actions.ts'
 import {checkVisit, membersField, projectFields, visitFields} from './oversight.fields.ts'
 import {mayEditOversight, openProjects, planPage, projectPage, remarksShown} from './oversight.page.ts'
-import {plannedYears, projectsOf, visibleProject, visitsOf} from './oversight.store.ts'
+import {plannedYears, projectsOf, readsAnswers, visibleProject, visitsOf} from './oversight.store.ts'
 import {namesIn, oversees, planPath, projectPath, projectSubject, visitSubject, yearPath} from './oversight.ts'
+import type {OversightLetterTable} from './tables.ts'
 
 const plan = planPath(':id')
 const one = projectPath(':id')
@@ -175,6 +177,9 @@ async function loadPlan(ctx: Ctx, deps: Deps) {
   return {...planPage({committee, year, years, ...plan}, reader), earlier}
 }
 
+const lettersAsReadBy = (ability: Ability, letters: readonly OversightLetterTable[], t: Translate) =>
+  letters.map((letter) => (readsAnswers(ability, letter.projectId) ? letter : withoutAnswer(letter, t)))
+
 async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
   const committee = await overseerOf(ctx, deps)
   const {ability} = ctx.state.caller
@@ -189,7 +194,7 @@ async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
     today: deps.clock.today(),
     projects,
     visits: await visitsOf(deps.db, ability, ids),
-    letters: await withDocuments(deps.db, await lettersOf(deps.db, ids)),
+    letters: await withDocuments(deps.db, lettersAsReadBy(ability, await lettersOf(deps.db, ids), translator('th'))),
     chair: members.find(({capacity}) => capacity === 'chair')?.name ?? null,
   }
   await showDocument(ctx, deps, 'committee/oversight/half-year', halfYearSheet(details))
@@ -220,7 +225,7 @@ async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = readerOf(ctx, deps)
   const visits = await visitsOf(deps.db, reader.ability, [project.id])
   const ids = idsOf(visits)
-  const written = await lettersAndDraftsOf(deps.db, [project.id])
+  const written = lettersAsReadBy(reader.ability, await lettersAndDraftsOf(deps.db, [project.id]), reader.t)
   const details = {
     project,
     committee,

@@ -1,6 +1,7 @@
 import {
   type Ability,
   cachedQuery,
+  can,
   canSome,
   entity,
   type Reader,
@@ -14,12 +15,25 @@ import {draftNumber} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
+/** False for a reader of the project who is recused from the follow-up of one of its letters. */
+export const readsAnswers = (ability: Ability, projectId: string): boolean =>
+  can(ability, 'follow', projectSubject, {id: projectId})
+
 /** Projects taken out of the plan still have a history. */
 export const projects = entity('oversightProject', {
   subject: projectSubject,
   event: 'committee.oversight',
   name: 'name',
-  page: {label: 'oversight.project.one', messages: 'oversight', table: 'oversight_project', href: projectPath},
+  page: {
+    label: 'oversight.project.one',
+    messages: 'oversight',
+    table: 'oversight_project',
+    href: projectPath,
+    fields:
+      (ability, {subjectId}) =>
+      (field) =>
+        !['answer', 'answerLetter'].includes(field) || readsAnswers(ability, subjectId),
+  },
   // its committee never changes, and it is removed on the day of the event
   unlogged: ['committeeId', 'removedOn'],
 })
