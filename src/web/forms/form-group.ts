@@ -44,6 +44,16 @@ const rewordUnseen = (problems: Problem[], fields: Present, changes: WidgetChang
     return {field, message: isUnseen && message.key.startsWith('form.') ? {key: 'form.pageIncomplete'} : message}
   })
 
+/**
+ * A form that comes back with field errors or questions has not told the person of a change that somebody else made
+ * meanwhile. Such a form keeps the version that was sent, so that the next submission still meets the conflict.
+ */
+function versionToShow({values, problems, refused, detail}: FormState, current: number | undefined) {
+  const isConflictUntold = (refused === null && problems.length > 0) || Array.isArray(detail.questions)
+  const sent = String(values?.version)
+  return current !== undefined && isConflictUntold && /^\d{1,15}$/.test(sent) ? Number(sent) : current
+}
+
 const filledIn = (path: string, {params}: Ctx) =>
   path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
 
@@ -92,7 +102,7 @@ export const formGroup =
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
       const values = typedValues([...visible, ...hidden], {...stored, ...suggested}, ctx.state.lang)
       const shownValues = state.values ?? values
-      const version = await form.version?.(record)
+      const version = versionToShow(state, await form.version?.(record))
       const versioned = version === undefined ? {} : {version}
       const mayAsk = form.follows || form.questions || hasUsualDays(fields) || hasProse(fields)
       const askBack = mayAsk ? confirmation(state) : {}
