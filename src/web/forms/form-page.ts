@@ -20,6 +20,8 @@ export type FormPlace = {
   version?: number
   /** Hidden fields. */
   hidden?: {name: string; value: string}[]
+  /** Names the row to which a field belongs, where rows have equal labels. It is shown in the list of conflicts. */
+  rowLabelOf?(fieldName: string): string | undefined
   /** The action cannot be undone. */
   grave?: true
   /** What to know before filling it in. */
@@ -35,7 +37,7 @@ export function formPage(
   values: FormValues | null = {},
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
-  const others = meanwhile(version, fields, formState, values ?? {}, t)
+  const others = meanwhile(place, fields, formState, values ?? {}, t)
   const remedy = formState.detail.remedy as Remedy | undefined
   const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
   return {
@@ -64,7 +66,7 @@ export function formPage(
  * person typed. Nothing is lost, and whoever submits again sees both before deciding.
  */
 function meanwhile(
-  version: number | undefined,
+  {version, rowLabelOf}: FormPlace,
   fields: readonly FieldDefinition[],
   formState: FormState,
   now: FormValues,
@@ -77,10 +79,12 @@ function meanwhile(
       .flat()
       .map((each) => options.find((option) => option.value === each)?.label ?? each)
       .join(', ') || t('layout.none')
+  const labelOf = (field: FieldDefinition) =>
+    [rowLabelOf?.(field.name), t(field.label, field.values)].filter(Boolean).join(' ')
   return fields
     .filter(({name}) => name in now && String(now[name] ?? '') !== String(typed[name] ?? ''))
     .map((field) => ({
-      text: `${t(field.label, field.values)}${t('layout.colon')}${formatValue(field, now[field.name])}`,
+      text: `${labelOf(field)}${t('layout.colon')}${formatValue(field, now[field.name])}`,
       href: null,
     }))
 }

@@ -10,7 +10,7 @@ declare module '#core' {
   }
 }
 
-/** `values` are the form's fields as they were typed. `version` is that of the record from which the typing began. */
+/** `values` are the fields that differed from the record, as they were typed. `version` is that of the record from which the typing began. */
 const draftSchema = z.object({
   version: z.number(),
   values: z.record(z.string(), z.union([z.string(), z.array(z.string())])),

@@ -6,6 +6,7 @@ import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {baselineOf} from './baseline.ts'
 import {awayKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
@@ -64,17 +65,18 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
   }
 }
 
-/** Every item and member has the same labels, so the summary of errors says whose field is meant. */
-function summaryOf({editable, numbers, seats}: Proceedings, form: FormModel, problems: readonly Problem[]) {
+/** Every item and member has the same labels, so lists of errors and conflicts add the item's number or the name. */
+export function rowLabelOf({editable, numbers, seats}: Proceedings, fieldName: string): string | undefined {
+  const item = editable.find(({id}) => fieldName.includes(id))
+  if (item) return numbers.get(item.id)
+  return fieldName.includes('attendance') ? undefined : seats.find(({id}) => fieldName.includes(id))?.name
+}
+
+function summaryOf(proceedings: Proceedings, form: FormModel, problems: readonly Problem[]) {
   if (problems.length === 0 || !form.summary) return form.summary
-  const ownerOf = (href: string | null) => {
-    const item = editable.find(({id}) => href?.includes(id))
-    if (item) return numbers.get(item.id)
-    return href?.includes('attendance') ? undefined : seats.find(({id}) => href?.includes(id))?.name
-  }
   const items = form.summary.items.map(({href, text}) => ({
     href,
-    text: [ownerOf(href), text].filter(Boolean).join(' '),
+    text: [rowLabelOf(proceedings, href ?? ''), text].filter(Boolean).join(' '),
   }))
   return {...form.summary, items}
 }
@@ -87,6 +89,7 @@ export function proceedingsPage(proceedings: Proceedings, {form, problems, value
   const withheldNumbers = withheld.map(({number}) => number).join(', ')
   return {
     form: {...form, summary: summaryOf(proceedings, form, problems)},
+    baseline: baselineOf(values),
     isSecretary,
     needsReason: 'reason' in form.fields,
     members: isSecretary ? seats.map((seat) => memberOf(proceedings, form, seat, t)) : [],

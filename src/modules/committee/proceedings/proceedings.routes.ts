@@ -3,10 +3,11 @@ import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
+import {changedValues, untouchedValues} from './baseline.ts'
 import {deleteDrafts, readDraft, saveDraft} from './draft.store.ts'
 import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
 import {fieldsFor, proceedingsFields} from './proceedings.fields.ts'
-import {longTexts, proceedingsPage} from './proceedings.page.ts'
+import {longTexts, proceedingsPage, rowLabelOf} from './proceedings.page.ts'
 import {readProceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 import {proceedingsQuestions} from './questions.ts'
@@ -20,18 +21,21 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
   const proceedings = await readProceedings(db, await editableMeetingOf(ctx, {db}), ability)
   const values = proceedingsValues(proceedings, actor.name)
   const owner = {meetingId: proceedings.row.id, accountId: actor.accountId ?? ''}
-  // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
-  if (ctx.method === 'POST')
+  if (ctx.method === 'POST') {
+    // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
     for (const name of proceedings.editable.flatMap(({id}) => longTexts.map((text) => field.rowField(text, id))))
       ctx.state.body[name] ??= values[name] ?? ''
+    // A field that was not touched follows the record, which somebody else may have changed since the page was drawn.
+    Object.assign(ctx.state.body, untouchedValues(ctx.state.body, values))
+  }
   return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await readDraft(db, keys, owner)}
 }
 
-/** What was typed into the page's fields. A box that is not ticked is not sent, and is stored as empty. */
+/** What was changed in the page's fields. A box that is not ticked is not sent, and is stored as empty. */
 function typedValues({state: {body}}: Ctx, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
   const names = [...Object.keys(values), ...unprefilled, 'reason']
-  return Object.fromEntries(names.map((name) => [name, body[name] ?? '']))
+  return changedValues(Object.fromEntries(names.map((name) => [name, body[name] ?? ''])), values)
 }
 
 export function proceedingsRoutes(router: Routes, deps: Deps): void {
@@ -51,7 +55,10 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     // A draft keeps the version from which it began, so that it cannot overwrite a later change unseen.
     version: (proceedings) => proceedings.draft?.version ?? proceedingsVersion(proceedings),
     lead: ({row}) => ({day: row.heldOn}),
-    page: ({row}, t) => (row.state === 'ended' ? {title: t('proceedings.correct'), verb: t('correction.submit')} : {}),
+    page: (proceedings, t) => ({
+      rowLabelOf: (name) => rowLabelOf(proceedings, name),
+      ...(proceedings.row.state === 'ended' && {title: t('proceedings.correct'), verb: t('correction.submit')}),
+    }),
     view: 'committee/proceedings/form',
     async model(proceedings, {page, state}, ctx) {
       const whole = await page()
