@@ -16,9 +16,10 @@ import {removeWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {meetingAfter} from '../meeting/meeting.store.ts'
 import {confirmAsResolved} from '../minutes/minutes.actions.ts'
 import {checkedDecision, type Decision} from '../resolution/decision.ts'
-import {addResolution} from '../resolution/resolution.actions.ts'
+import {addResolution, letStay} from '../resolution/resolution.actions.ts'
 import {isUndecided} from '../room/sitting.ts'
 import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
+import {recordedChallenges} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, isTakenUp, recordedOutcome} from './proceedings.ts'
 import {recordedRoom} from './recorded-values.ts'
@@ -44,7 +45,10 @@ export async function recordItem(tx: Tx, deps: Deps, change: ItemChange): Promis
     await removeWithTasks(tx, resolution, reason)
   }
   if (item.state === 'deferred' && state !== 'deferred') await carryBack(tx, item, before.seats, reason)
-  if (isTakenUp(outcome)) await recordRecusals(tx, change)
+  if (isTakenUp(outcome)) {
+    await recordRecusals(tx, change)
+    await recordChallenges(tx, change)
+  }
   await recordCourse(tx, change, state)
 
   const updated = await items.locked(tx, item.id, null)
@@ -121,6 +125,24 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   await renewAbilities(tx)
 }
 
+/** Stores the secret ballots that let challenged members stay. A corrected ballot replaces the recorded one. */
+async function recordChallenges(tx: Tx, {item, challenges, before, reason}: ItemChange): Promise<void> {
+  const named = (memberId: string) => ({
+    unitId: item.unitId,
+    after: {name: before.seats.find(({id}) => id === memberId)?.name ?? ''},
+    ...(reason && {reason}),
+  })
+  for (const recusal of recordedChallenges(before, item.id))
+    if (!challenges.some(({recorded}) => recorded?.id === recusal.id))
+      await recusals.remove(tx, recusal, 'recusal-lifted', named(recusal.memberId))
+  for (const {seat, challengeGround: ground, keepVotesFor, unchallenged, recorded} of challenges) {
+    if (recorded || !seat || ground === null) continue
+    const member = {itemId: item.id, memberId: seat.id, personId: personOf(seat)}
+    const ballot = {way: 'challenged', ground, keepVotesFor, keepVotesOf: unchallenged, kept: 1} as const
+    await recusals.add(tx, {...member, ...ballot}, 'kept-after-challenge', named(seat.id))
+  }
+}
+
 async function addFirstResolution(tx: Tx, deps: Deps, {row, room, item, statement}: ItemChange, decision: Decision) {
   const subjectId = await addResolution(tx, {row, room, item, recusals: await recusalsOf(tx.db, [item.id])}, decision)
   await items.update(tx, item, {resolution: decision.wording.text})
@@ -142,8 +164,10 @@ async function correctResolution(tx: Tx, change: ItemChange, resolution: Resolut
     ({memberId, choice}) =>
       !idsOf(participants).includes(memberId) || (way === 'by-name' && choices.get(memberId) !== choice),
   )
+  const stayed = letStay(await recusalsOf(tx.db, [item.id]), idsOf(participants))
   if (
     hasOtherVoters ||
+    differs(resolution, stayed) ||
     differs(resolution, {way, ...wording, ...counts, present: quorum.present, entitled: quorum.entitled})
   )
     await correctVote(tx, row.id, item.id, {...vote, ...wording, reason, version: item.version})

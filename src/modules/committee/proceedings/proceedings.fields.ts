@@ -10,6 +10,7 @@ import {grounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
 import {countFields, insteadField, voteFields} from '../resolution/resolution.fields.ts'
+import {challengeRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {attendanceKinds, outcomes} from './proceedings.ts'
 
@@ -100,13 +101,34 @@ const awayPart = (name: string) => ({
   ),
 })
 
+const challengePart = (members: readonly Seat[]) => ({
+  challenged: field.custom(
+    {
+      kind: 'select',
+      label: label('challenged'),
+      blank: label('challengedNone'),
+      optional: true,
+      options: seatOptions(members),
+    },
+    optionalChoice(idsOf(members)),
+  ),
+  challengeGround: field.select(grounds, 'meeting.ground', {label: label('challengeGround'), optional: true}),
+  keepVotesFor: field.integer(0, 200, {label: 'room.recuse.keepVotesFor', help: help('keepVotesFor'), optional: true}),
+})
+
 export const awayKey = (itemId: string, memberId: string): string => `${itemId}-${memberId}`
 
 /** The fields for these seats and items. The meeting and its attendance are left out for a chair who keeps single items. */
-function rowsFor({seats, editable, isSecretary}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary'>) {
+function rowsFor({
+  seats,
+  editable,
+  isSecretary,
+  recusals,
+}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary' | 'recusals'>) {
   const members = seats.filter(({counts}) => counts)
   const nameOf = (key: string) => seats.find(({id}) => key.endsWith(id))?.name ?? ''
   const itemFields = itemPart(members)
+  const challengeFields = challengePart(members)
   return {
     meeting: field.rows({
       keys: isSecretary ? ['meeting'] : [],
@@ -119,13 +141,17 @@ function rowsFor({seats, editable, isSecretary}: Pick<Proceedings, 'seats' | 'ed
       keys: editable.flatMap((item) => members.map(({id}) => awayKey(item.id, id))),
       fieldsOf: (key) => awayPart(nameOf(key)),
     }),
+    challenges: field.rows({
+      keys: editable.flatMap(({id}) => challengeRows({recusals}, id).map(({key}) => key)),
+      fieldsOf: () => challengeFields,
+    }),
   }
 }
 
 const reason = field.textarea(2000, {label: 'correction.reason', help: help('reason'), rows: 2})
 
 export const proceedingsFields = {
-  ...rowsFor({seats: [], editable: [], isSecretary: false}),
+  ...rowsFor({seats: [], editable: [], isSecretary: false, recusals: []}),
   reason: field.omissible(reason),
 }
 

@@ -7,6 +7,7 @@ import {meetingPath} from '../meeting/meeting.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {baselineOf} from './baseline.ts'
+import {challengeFieldNames, challengeRows} from './challenges.ts'
 import {awayKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
@@ -47,6 +48,7 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
     ...(['casting', 'instead', 'order', 'presider'] as const),
   ])
   const away = seats.flatMap(({id}) => rowOf(form, awayKey(item.id, id), ['away']).away ?? [])
+  const challenges = challengeRows(proceedings, item.id).map(({key}) => rowOf(form, key, challengeFieldNames))
   const isDecided = resolutions.some(({itemId}) => itemId === item.id)
   const isRecorded = (text: FieldModel | null) =>
     text !== null && text.value.replaceAll('\r\n', '\n') === values[text.name]
@@ -60,6 +62,11 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
     // Nobody searches among the grounds, and a search box for each member at each item would slow the page.
     away: away.map((each) => ({...each, searchable: false})),
+    challenges: challenges.map((each) => ({
+      ...each,
+      challenged: each.challenged && {...each.challenged, searchable: false},
+    })),
+    hasChallenge: challenges.some((each) => Object.values(each).some(isUsed)),
     isUnfolded: [...away, row.presider].some(isUsed),
     unchangedTexts: longTexts.flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : [])).join(' '),
   }

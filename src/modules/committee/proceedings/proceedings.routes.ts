@@ -4,6 +4,7 @@ import {meetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {changedValues, untouchedValues} from './baseline.ts'
+import {challengeNames} from './challenges.ts'
 import {deleteDrafts, readDraft, saveDraft} from './draft.store.ts'
 import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
 import {fieldsFor, proceedingsFields} from './proceedings.fields.ts'
@@ -24,6 +25,9 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
   if (ctx.method === 'POST') {
     // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
     for (const name of proceedings.editable.flatMap(({id}) => longTexts.map((text) => field.rowField(text, id))))
+      ctx.state.body[name] ??= values[name] ?? ''
+    // A program that does not know the fields of secret ballots leaves those ballots as they are.
+    for (const name of proceedings.editable.flatMap(({id}) => challengeNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
     // A field that was not touched follows the record, which somebody else may have changed since the page was drawn.
     Object.assign(ctx.state.body, untouchedValues(ctx.state.body, values))

@@ -10,6 +10,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import {draftOf} from '../resolution/resolution.page.ts'
 import {attendanceOf, inOrderTaken, openingPresider, presiderDuring, roomDuring, takingPart} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
+import {challengeRows} from './challenges.ts'
 import type {Draft} from './draft.store.ts'
 import {awayKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
@@ -124,7 +125,14 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Values {
     instead: resolution?.instead,
     presider: presiderId === meetingPresiderId(proceedings) ? null : presiderId,
   })
-  return Object.assign(own, ...away)
+  const challenges = challengeRows(proceedings, item.id).map(({key, recusal}) =>
+    rowValues(key, {
+      challenged: recusal?.memberId,
+      challengeGround: recusal?.ground,
+      keepVotesFor: recusal?.keepVotesFor,
+    }),
+  )
+  return Object.assign(own, ...away, ...challenges)
 }
 
 /** What is recorded of the meeting and of these items. */

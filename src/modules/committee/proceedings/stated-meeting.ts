@@ -7,6 +7,7 @@ import {isNoting, notedWording} from '../resolution/decided.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
 import {attendanceOf, presiderOf, quorumIn, type Room, roomAt, roomDuring, takingPart} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
+import {recordedChallenges} from './challenges.ts'
 import {awayKey, type ItemStatement, type MemberStatement, type ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {isTakenUp} from './proceedings.ts'
@@ -54,7 +55,14 @@ export function statedMeeting(proceedings: Proceedings, input: ProceedingsInput)
   const items = proceedings.editable.flatMap((item) => {
     const statement = input.items.find(({key}) => key === item.id)
     return statement
-      ? [statedItem(proceedings, {room, presiderId, away: input.away}, item, keepingTasks(proceedings, statement))]
+      ? [
+          statedItem(
+            proceedings,
+            {room, presiderId, away: input.away, challenges: input.challenges},
+            item,
+            keepingTasks(proceedings, statement),
+          ),
+        ]
       : []
   })
   // Too few members came, and those who came dealt with nothing.
@@ -71,7 +79,7 @@ function keepingTasks({resolutions}: Proceedings, statement: ItemStatement): Ite
     : statement
 }
 
-type Setting = {room: Room; presiderId: string | null; away: ProceedingsInput['away']}
+type Setting = {room: Room; presiderId: string | null} & Pick<ProceedingsInput, 'away' | 'challenges'>
 
 export type StatedItem = ReturnType<typeof statedItem>
 
@@ -94,8 +102,23 @@ function statedItem(proceedings: Proceedings, setting: Setting, item: AgendaItem
   const recusals = recused.map(({seat}) => ({memberId: seat.id, kept: 0, liftedAt: null}))
   const participants = takingPart(during, recusals)
   const presiderId = statement.presider ?? setting.presiderId
+  const challenges = setting.challenges
+    .filter(
+      (row) => row.key.startsWith(item.id) && (row.challenged ?? row.challengeGround ?? row.keepVotesFor) !== null,
+    )
+    .map((row) => ({
+      ...row,
+      seat: members.find(({id}) => id === row.challenged),
+      unchallenged: members.length - recused.length - 1,
+      /** The recorded ballot, if the row states it unchanged. */
+      recorded: recordedChallenges(proceedings, item.id).find(
+        ({memberId, ground, keepVotesFor}) =>
+          memberId === row.challenged && ground === row.challengeGround && keepVotesFor === row.keepVotesFor,
+      ),
+    }))
   return {
     item,
+    challenges,
     statement,
     absentees,
     recused,

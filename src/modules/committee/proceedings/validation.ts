@@ -2,7 +2,9 @@
 import {idsOf, type Problem, Refusal} from '#lib'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
+import {isOut} from '../agenda/recusal.ts'
 import {placeProblems} from '../meeting/meeting.actions.ts'
+import {staysAfterChallenge} from '../meeting/procedure.ts'
 import {checkedDecision} from '../resolution/decision.ts'
 import {presiderOf, roomAt, takingPart} from '../room/sitting.ts'
 import type {MeetingStatement, MemberStatement, ProceedingsInput} from './proceedings.fields.ts'
@@ -64,6 +66,30 @@ function voterProblems({item, statement, participants, vote}: StatedItem, procee
   ]
 }
 
+/** A ballot that is recorded already is not judged again, because the member may have left the room after it. */
+function challengeProblems({item, challenges, participants}: StatedItem, {recusals}: Proceedings): Problem[] {
+  return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {
+    const at = (name: string, message: string, values = {}) => [problemAt(field.rowField(name, key), message, values)]
+    if (seat && challenges.slice(0, index).some(({challenged}) => challenged === seat.id))
+      return at('challenged', 'proceedings.problem.challengedTwice')
+    if (recorded) return []
+    if (!seat || challengeGround === null || votes === null)
+      return [
+        ...(seat ? [] : at('challenged', 'form.required')),
+        ...(challengeGround === null ? at('challengeGround', 'form.required') : []),
+        ...(votes === null ? at('keepVotesFor', 'form.required') : []),
+      ]
+    if (!idsOf(participants).includes(seat.id)) return at('challenged', 'proceedings.problem.presiderAway')
+    const own = recusals.filter((each) => each.itemId === item.id && each.memberId === seat.id && isOut(each))
+    if (own.some(({way, ground}) => way === 'found' && ground === 'party'))
+      return at('challenged', 'room.problem.concernsHim', {name: seat.name})
+    const present = participants.length - 1
+    if (votes > present) return at('keepVotesFor', 'room.problem.moreVotesThanMembers', {votes, present})
+    if (staysAfterChallenge(votes, unchallenged)) return []
+    return at('keepVotesFor', 'proceedings.problem.ballotLost', {unchallenged})
+  })
+}
+
 /** `hasPresider`: somebody presided when the meeting began. Otherwise that error stands for those of all items. */
 function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated
@@ -71,7 +97,7 @@ function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider:
   if (!isTakenUp(statement.outcome))
     return statement.discussion === null ? [] : [at('outcome', 'proceedings.problem.wasDiscussed')]
   if (participants.length === 0) return [at('outcome', 'proceedings.problem.nobodyTookPart')]
-  const problems: Problem[] = []
+  const problems = challengeProblems(stated, proceedings)
   if (statement.presider !== null && statement.presider !== presider?.id)
     problems.push(at('presider', presider ? 'room.problem.chairThere' : 'proceedings.problem.presiderAway'))
   else if (!presider && hasPresider && hasResolution(statement.outcome))
@@ -87,7 +113,7 @@ function itemProblems(stated: StatedItem, proceedings: Proceedings, hasPresider:
 
 /** Returns every problem that can be found although other fields are wrong. */
 export function validateProceedings(input: Partial<ProceedingsInput>, proceedings: Proceedings): Problem[] {
-  const {meeting: meetings = [], members = [], items = [], away = []} = input
+  const {meeting: meetings = [], members = [], items = [], away = [], challenges = []} = input
   const [meeting] = meetings
   const problems = meeting
     ? [...meetingProblems(meeting), ...members.flatMap((each) => memberProblems(each, meeting))]
@@ -100,6 +126,7 @@ export function validateProceedings(input: Partial<ProceedingsInput>, proceeding
     members,
     items: items.filter(isComplete),
     away,
+    challenges: challenges.filter(isComplete),
     reason: null,
   })
   const aboutPresider = hasHours ? presiderProblems(stated) : []

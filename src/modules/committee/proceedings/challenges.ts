@@ -1,0 +1,18 @@
+// Secret ballots by which a meeting let a challenged member stay (Administrative Procedure Act, section 15). An item has
+// one row of fields for each recorded ballot, and one empty row.
+import {field} from '#web'
+import type {RecusalTable} from '../tables.ts'
+
+type Recorded = {recusals: readonly RecusalTable[]}
+
+export const challengeFieldNames = ['challenged', 'challengeGround', 'keepVotesFor'] as const
+
+export const recordedChallenges = ({recusals}: Recorded, itemId: string): RecusalTable[] =>
+  recusals.filter((each) => each.itemId === itemId && each.kept === 1 && each.liftedAt === null)
+
+export const challengeRows = (recorded: Recorded, itemId: string) =>
+  [...recordedChallenges(recorded, itemId), null].map((recusal, index) => ({key: `${itemId}-${index}`, recusal}))
+
+/** The names under which an item's ballots are sent. */
+export const challengeNames = (recorded: Recorded, itemId: string): string[] =>
+  challengeRows(recorded, itemId).flatMap(({key}) => challengeFieldNames.map((name) => field.rowField(name, key)))
