@@ -65,6 +65,7 @@ function itemOf(proceedings: Proceedings, form: FormModel, item: AgendaItemTable
     challenges: challenges.map((each) => ({
       ...each,
       challenged: each.challenged && {...each.challenged, searchable: false},
+      challengeGround: each.challengeGround && {...each.challengeGround, searchable: false},
     })),
     hasChallenge: challenges.some((each) => Object.values(each).some(isUsed)),
     isUnfolded: [...away, row.presider].some(isUsed),
