@@ -23,6 +23,7 @@ import {appraisalRuleSubject} from './calibration/rule-subject/index.ts'
 import {scoresSheet} from './calibration/scores/index.ts'
 import {spreadSheet} from './calibration/spread/index.ts'
 import {waitingSheet} from './calibration/waiting/index.ts'
+import {closingTasks} from './closing/closing.tasks.ts'
 import {closingAct, closingMatter, closings} from './closing/closing.ts'
 import {briefingNews} from './dashboard/briefing.ts'
 import {overview} from './dashboard/dashboard.page.ts'
@@ -103,6 +104,7 @@ export const performance: Module = {
   },
   tasks: [
     tasksFor(anyOf(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
+    tasksFor(whoCan('report', 'Agreement'), closingTasks),
     tasksFor(
       anyOf(
         whoCan('assess', 'AppraisalShare'),

@@ -1,10 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {setToday} from '../../duties/scenarios.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
+import {partOf} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {markOf, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {html, inWord, resultsOffice} from '../../support/performance/period-results.ts'
+import {download, html, inWord, resultsOffice} from '../../support/performance/period-results.ts'
 import {sign} from '../../support/services/paper-office.ts'
 
 const reason = 'หลักฐานรองรับเพียงร้อยละ 80'
@@ -135,4 +136,83 @@ test('an agency whose report was returned is on the sheet without a score', asyn
   t.regex(JSON.stringify((await pageOf(hr, closing)).callouts), /ไม่ได้ส่งรายงาน/)
   t.is(await approve(), 303)
   t.regex(await notice(), /ไม่มีคะแนนสิ้นปี/)
+})
+
+test('an amended sheet and its notices name the approval that they replace and the score that it gave', async (t) => {
+  const {deps, hr, head, path, closing, assess, approve} = await reportedYear(t)
+  const latestSheet = async () => inWord(hr, (await pageOf(hr, closing)).requests[0].href)
+  const notice = () => inWord(head, `${path}/notice`)
+  await approve()
+  t.notRegex(`${await latestSheet()} ${await notice()}`, /ฉบับแก้ไข|ฉบับที่อนุมัติ/)
+  setToday(deps, '2027-11-12')
+  await assess('80')
+  t.is(await approve({note: reason}), 303)
+  t.regex(await latestSheet(), /แก้ไขจากฉบับที่อนุมัติเมื่อวันที่ 5 พฤศจิกายน.*คะแนนเดิม.*5\.004\.20/)
+  t.regex(await notice(), /ฉบับแก้ไข ครั้งที่ 1.*ใช้แทนฉบับที่อนุมัติเมื่อวันที่ 5 พฤศจิกายน พ.ศ. 2570 ซึ่งได้คะแนนสิ้นปี 5\.00/)
+  t.deepEqual((await pageOf(hr, closing)).callouts, [], 'the amendment is not compared with itself')
+  t.is(await approve({note: 'แก้ถ้อยคำ'}), 303)
+  t.regex(await latestSheet(), /12 พฤศจิกายน พ.ศ. 2570 โดยคะแนนสิ้นปีของทุกหน่วยงานคงเดิม/)
+  t.regex(await notice(), /ครั้งที่ 2.*12 พฤศจิกายน พ.ศ. 2570 โดยคะแนนสิ้นปีคงเดิม/)
+})
+
+test('a signed score is not shown with the period of a report that was sent afterwards', async (t) => {
+  const {hr, head, path, report, step, send, approve} = await reportedYear(t)
+  const sources = async () => [
+    (await pageOf(hr, '/agreements?year=2570')).items[0].period,
+    (await pageOf(hr, '/agreements/dashboard?year=2570')).shown.source,
+    (await pageOf(head, path)).standing.text,
+    (await pageOf(head, `${path}/years`)).years[0].period,
+  ]
+  const namesPeriod = async () => (await sources()).map((text) => /รอบ 12 เดือน/.test(text ?? ''))
+  await step(hr, report, 'reopening', {reason})
+  await approve()
+  await send(head, report)
+  t.deepEqual(await namesPeriod(), [false, false, false, false])
+  await approve({note: 'หน่วยงานส่งรายงานแล้ว'})
+  t.deepEqual(await namesPeriod(), [true, true, true, true])
+})
+
+test('the workbook of the dashboard gives the signed score and says that the records have changed', async (t) => {
+  const {hr, assess, approve} = await reportedYear(t)
+  await assess('80')
+  await approve()
+  await assess('85')
+  const sheet = await partOf(
+    await download(hr, '/agreements/dashboard/export.xlsx?year=2570'),
+    'xl/worksheets/sheet1.xml',
+  )
+  t.regex(sheet, /<v>4\.2<\/v>.{0,200}ข้อมูลปัจจุบันได้ 4\.60/)
+})
+
+test('Today asks HR to close the year, and later to amend a sheet whose scores have changed', async (t) => {
+  const office = await reportedYear(t)
+  const {deps, hr, head, report, step, send, assess, propose} = office
+  const asked = async (reader = hr) =>
+    /(?:เสนอ|แก้ไข)ใบสรุปผลสิ้นปีตามคำรับรอง/.exec(await html(reader, '/'))?.[0].slice(0, 4)
+  await step(hr, report, 'reopening', {reason})
+  t.is(await asked(), undefined, 'no result of the whole year is in')
+  await send(head, report)
+  t.deepEqual([await asked(), await asked(head)], ['เสนอ', undefined])
+  setToday(deps, '2027-09-30')
+  t.is(await asked(), undefined, 'the year is not over')
+  setToday(deps, '2027-11-05')
+  const request = (await propose()).location?.split('?')[0] ?? ''
+  t.is(await asked(), undefined, 'the sheet waits for the governor')
+  await sign(office, office.governor, request, {outcome: 'approve'})
+  t.is(await asked(), undefined)
+  await assess('80')
+  t.is(await asked(), 'แก้ไ')
+})
+
+test('after the approval Today tells the agency of its notice, and the governor finds the sheet in the list', async (t) => {
+  const {deps, hr, head, governor, path, approve} = await reportedYear(t)
+  const isNotified = async (reader = head) => (await html(reader, '/')).includes(`${path}/notice/print`)
+  const link = async (reader: Staff) => (await pageOf(reader, '/agreements?year=2570')).closing
+  t.deepEqual([await isNotified(), await link(governor)], [false, null])
+  await approve()
+  t.deepEqual([await isNotified(), await isNotified(hr), await isNotified(governor)], [true, false, false])
+  t.regex(await html(governor, await link(governor)), /คะแนนสิ้นปี/)
+  t.is(await link(head), null)
+  setToday(deps, '2028-02-01')
+  t.false(await isNotified())
 })

@@ -46,7 +46,7 @@ export function agreementsPage(
   const isNarrowed = framework !== null || state !== null || text !== ''
   const scoreCell = (found: ScoredAgreement | undefined) => ({
     score: scoreShown(found?.score),
-    period: periodShown(found?.period ?? undefined, t),
+    period: periodShown(found?.scorePeriod ?? undefined, t),
     notDue: notDueShown(found?.notDue ?? 0, t),
     outdated: found?.outdated ? outdatedText(found.outdated, t) : null,
     scoreNotes: found ? scoreNotes(found, t) : [],

@@ -14,8 +14,9 @@ import {
 import {markFromPaper, type PaperAct} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import {problemAt} from '#web/fields'
+import {amendNotice, readEdition} from './amendment.ts'
 import {findClosing, readRequests} from './closing.store.ts'
-import {buildNotice, readAgencyScores} from './closing.text.ts'
+import {buildNotice, printedScore, readAgencyScores} from './closing.text.ts'
 import {type ClosingKey, closingAct, closingMatter, closingSubject, closings} from './closing.ts'
 
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
@@ -53,11 +54,17 @@ export async function proposeClosing(tx: Tx, deps: Deps, id: string, input: Year
   closings.tell(tx, closing, 'proposed', note ? {reason: note} : {})
   if (earlier) await markFromPaper(tx, deps, closingAct, {subjectId: id, unitId: closing.unitId}, earlier)
   const decisionId = await propose(tx, deps, {...input, matter: closingMatter, subjectId: id})
+  const {approved} = requests
+  const replaced = approved[0] && previous ? await readEdition(tx.db, approved[0].id, previous) : null
   const scores = agencies.map((agency) => ({
     agreementId: agency.agreement.id,
     decisionId,
     score: agency.calculatedScore,
-    notice: JSON.stringify(buildNotice(agency)),
+    notice: JSON.stringify(
+      replaced
+        ? amendNotice(buildNotice(agency), printedScore(agency), replaced, approved.length)
+        : buildNotice(agency),
+    ),
   }))
   await tx.db.insertInto('finalScore').values(scores).execute()
   return decisionId

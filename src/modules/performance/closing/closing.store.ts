@@ -1,6 +1,7 @@
-import {type Ability, can, canSome, type Reader} from '#core'
+import {type Ability, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
 import {provinceUnit} from '#modules/compliance'
-import {readDocumentRequests} from '#services/approvals'
+import {decisionPath, knownDecision, readDocumentRequests} from '#services/approvals'
+import type {Day} from '#thai'
 import type {AgreementTable} from '../tables.ts'
 import {type ClosingKey, closingPath, closingSubject, newClosingPath} from './closing.ts'
 
@@ -43,10 +44,32 @@ export async function readFinalScores(
 export const readFrozenNotices = (db: Reader, decisionId: string) =>
   db.selectFrom('finalScore').selectAll().where('decisionId', '=', decisionId).orderBy('agreementId').execute()
 
-/** Returns the address of a year's closing sheet, or null if the reader may not propose the sheet. */
+const noticesSince = cachedQuery((db: Reader, {rows, since}: {rows: SqlCondition; since: Day}) =>
+  db
+    .selectFrom('finalScore')
+    .innerJoin('decision', 'decision.id', 'finalScore.decisionId')
+    .innerJoin('agreement', 'agreement.id', 'finalScore.agreementId')
+    .select(['finalScore.agreementId', 'finalScore.decisionId', 'agreement.fiscalYear'])
+    .where('decision.state', '=', 'approved')
+    .where('decision.closedOn', '>=', since)
+    .where(rows)
+    .orderBy('finalScore.decisionId', 'desc'),
+)
+
+/** Reads the notices approved since a day for the agreements on which the reader may report, latest first. */
+export const readRecentNotices = (db: Reader, ability: Ability, since: Day) =>
+  noticesSince(db, {rows: visible(ability, 'report', 'Agreement', 'agreement'), since})
+
+/**
+ * Returns the address of a year's closing sheet for a reader who may propose it. Other readers get the address of its
+ * approved request if they may read that request, and otherwise null.
+ */
 export async function findClosingLink(db: Reader, ability: Ability, fiscalYear: number): Promise<string | null> {
-  const unitId = canSome(ability, 'propose', closingSubject) ? await provinceUnit(db) : null
-  if (unitId === null || !can(ability, 'propose', closingSubject, {unitId})) return null
+  const unitId = await provinceUnit(db)
+  if (unitId === null) return null
   const closing = await findClosing(db, {unitId, fiscalYear})
-  return closing ? closingPath(closing.id) : newClosingPath(fiscalYear)
+  if (can(ability, 'propose', closingSubject, {unitId}))
+    return closing ? closingPath(closing.id) : newClosingPath(fiscalYear)
+  const request = closing && (await readRequests(db, closing.id)).approved[0]
+  return request && (await knownDecision(db, ability, request.id))?.readable ? decisionPath(request.id) : null
 }

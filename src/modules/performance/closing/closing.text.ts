@@ -13,6 +13,7 @@ import {type ScoredAgreement, scoredAgreements} from '../dashboard/standing.ts'
 import {readAgreements} from '../dashboard/year.store.ts'
 import {formatWeight, onePoint, wholeWeight} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
+import {buildScoreChanges, type Edition, readEdition} from './amendment.ts'
 import {findClosing, readRequests} from './closing.store.ts'
 import {type ClosingKey, closingMatter, closingTitle, type Notice} from './closing.ts'
 
@@ -64,6 +65,12 @@ export async function readClosingWarnings(db: Reader, id: string, t: Translate):
 
 const fullScore = ({agreement}: AgencyScore): string => String(highestScore(agreement.scale) / onePoint)
 
+export const printedScore = ({agreement, name, calculatedScore}: AgencyScore) => ({
+  agreementId: agreement.id,
+  name,
+  score: scoreShown(calculatedScore),
+})
+
 const indicatorResults = ({measured}: AgencyScore) =>
   measured.map(({indicator, results}) => {
     const last = results.at(-1)
@@ -97,7 +104,7 @@ export function buildNotice(agency: AgencyScore): Notice {
   }
 }
 
-function buildTables(agencies: readonly AgencyScore[]) {
+function buildTables(agencies: readonly AgencyScore[], previous: Edition | null) {
   const scores = agencies.map((agency) => [
     agency.name,
     fullScore(agency),
@@ -112,9 +119,12 @@ function buildTables(agencies: readonly AgencyScore[]) {
   )
   const head = ['หน่วยงาน', 'ตัวชี้วัด', 'ผลที่รายงาน', 'ผลที่ประเมิน', 'เหตุผล']
   return {
-    คะแนนรายหน่วยงาน: toDocumentBlocks([
-      {table: {head: ['หน่วยงาน', 'คะแนนเต็ม', 'ประเมินตนเอง', 'คะแนนสิ้นปี', 'หมายเหตุ'], rows: scores}},
-    ]),
+    คะแนนรายหน่วยงาน: [
+      ...toDocumentBlocks([
+        {table: {head: ['หน่วยงาน', 'คะแนนเต็ม', 'ประเมินตนเอง', 'คะแนนสิ้นปี', 'หมายเหตุ'], rows: scores}},
+      ]),
+      ...(previous ? buildScoreChanges(previous, agencies.map(printedScore)) : []),
+    ],
     ผลที่ปรับ: toDocumentBlocks(
       adjustments.length > 0 ? [{heading: 'ผลที่ประเมินต่างจากที่รายงาน', table: {head, rows: adjustments}}] : [],
     ),
@@ -128,6 +138,13 @@ export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => 
   const {say: freezeName, usedNames: names} = nameFreezer(frozenNames)
   const province = freezeName(unitId, (await directoryOn(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
+  const {approved} = await readRequests(db, id)
+  // The replaced edition is frozen with the request. A request that was frozen without it keeps its text.
+  const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
+  const previousId = freezeName('amends', replaced?.id ?? '')
+  const previous = previousId
+    ? await readEdition(db, previousId, freezeName('amendsOn', replaced?.closedOn ?? ''))
+    : null
   const body = shippedBody({
     kind: closingMatter,
     unitId,
@@ -136,11 +153,14 @@ export const drawClosing: ApprovalKind['draw'] = async (db, id, frozenNames) => 
       {คะแนนรายหน่วยงาน}
       {ผลที่ปรับ}
       จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติคะแนนสิ้นปี และแจ้งผลให้หน่วยงานทราบ`,
-    required: buildTables(agencies.map((each) => ({...each, name: freezeName(each.agreement.id, each.name)}))),
+    required: buildTables(
+      agencies.map((each) => ({...each, name: freezeName(each.agreement.id, each.name)})),
+      previous,
+    ),
     optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
   })
   // The number is frozen so that a request does not count its own approval.
-  const amendment = freezeName('amendment', String((await readRequests(db, id)).approved.length))
+  const amendment = freezeName('amendment', String(approved.length))
   const title = markAmendment(closingTitle(closing), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}
 }

@@ -83,11 +83,13 @@ function dashboardCards(chosen: ScoredAgreement, scored: readonly ScoredAgreemen
   const own = {...agreementCard(chosen, '#indicators', t), note: {label: weight, href: null}}
   const agencies = scored.filter((each) => each.agreement.level !== 'province' && each !== chosen)
   if (agencies.length === 0) return [own]
-  const periods = new Set(agencies.flatMap(({period}) => period ?? []))
+  const periods = new Set(
+    agencies.flatMap(({score, scorePeriod}) => (score === null ? (scorePeriod ?? []) : [scorePeriod])),
+  )
   // the period is named once if all have the same, and otherwise beside each name
   const [shared = null] = periods.size === 1 ? periods : []
   const rows = agencies
-    .map(({agreement, score, period, outdated, notDue}) => ({
+    .map(({agreement, score, scorePeriod: period, outdated, notDue}) => ({
       label: [
         nameOf(agreement),
         period && !shared && t('dashboard.period', {period}),

@@ -12,7 +12,7 @@ import {targetsIn, targetsOf, wholeYear} from '../indicator/measurement.ts'
 import {highestScore, levelPoints} from '../indicator/score.ts'
 import {verificationOf} from '../report/report.ts'
 import {type DashboardRead, shownOf} from './dashboard.page.ts'
-import {indicatorRow, standingText, targetText, valueText} from './indicator-row.ts'
+import {indicatorRow, sourceText, standingText, targetText, valueText} from './indicator-row.ts'
 import {dashboardPath, type YearReader} from './reading.ts'
 import type {Measured, ScoredAgreement} from './standing.ts'
 
@@ -30,7 +30,7 @@ export function dashboardSheet(
   const {t, year} = reader
   const title = `${t('dashboard.title')} ${year}`
   const of = (key: string) => t(`dashboard.${key}`)
-  // the last columns are those that an import of indicators needs
+  // The targets and the four columns before them are those that an import of indicators needs.
   const points = [...new Set(scored.flatMap(({agreement}) => levelPoints[agreement.scale]))].sort((a, b) => a - b)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (const each of scored) {
@@ -47,6 +47,8 @@ export function dashboardSheet(
           row?.evidence ?? null,
           owners.get(row?.ownerOfficialId ?? '') ?? null,
           ...points.map((level) => targets[levelPoints[each.agreement.scale].indexOf(level)] ?? null),
+          each.score === null ? null : figure(scoreInHundredths(each.score), 100),
+          sourceText(each, t),
         ]
       }
     }
@@ -70,8 +72,10 @@ export function dashboardSheet(
       of('reportTitle'),
       ...['direction', 'dataSource', 'evidence', 'owner'].map((name) => t(`agreementImport.column.${name}`)),
       ...points.map((level) => t('agreementImport.target', {points: level / onePoint})),
+      of('agreementScore'),
+      of('scoreSource'),
     ],
-    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20, 20, 22, 30, 30, 30, ...points.map(() => 16)],
+    widths: [40, 14, 40, 6, 60, 12, 16, 14, 12, 14, 10, 20, 20, 22, 30, 30, 30, ...points.map(() => 16), 16, 60],
     rows: rows(),
     count: scored.reduce((sum, {measured}) => sum + measured.length, 0),
     eventOf: (count) => ({
@@ -134,7 +138,7 @@ export function dashboardDocument({scored}: DashboardRead, chosen: ScoredAgreeme
     summary:
       score === null
         ? 'ยังไม่มีผลการดำเนินงานให้คิดคะแนน'
-        : `ได้คะแนน ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน ตามรายงาน${shown.source} (${shown.ended})`,
+        : `ได้คะแนน ${formatScore(score)} จาก ${highestScore(agreement.scale) / 100_000} คะแนน ${chosen.scorePeriod === null ? 'เป็น' : 'ตามรายงาน'}${shown.source} (${shown.ended})`,
     changes: shown.outdated?.items ?? [],
     endangering: shown.endangering,
     items: measured.map((each) => indicatorRow(each, agreement.scale, thai)),

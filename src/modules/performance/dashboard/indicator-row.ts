@@ -59,14 +59,13 @@ export function valueText(value: number | null, {direction}: Pick<YearIndicator,
 }
 
 /** Says that a score is final, and why it differs from the reported score or from the present records. */
-export function scoreNotes({final, calculatedScore, sentScore, measured}: ScoredAgreement, t: Translate): string[] {
+export function scoreNotes(scored: ScoredAgreement, t: Translate): string[] {
+  const {final, isChangedSinceClosing, calculatedScore, sentScore, measured} = scored
   const isAssessed = measured.some(({results}) => results.at(-1)?.assessment)
   const now = calculatedScore === null ? '–' : formatScore(calculatedScore)
   return [
     ...(final ? [t('dashboard.final', {day: final.closedOn ?? ''})] : []),
-    ...(final && now !== (final.score === null ? '–' : formatScore(final.score))
-      ? [t('dashboard.changedSinceClosing', {score: now})]
-      : []),
+    ...(isChangedSinceClosing ? [t('dashboard.changedSinceClosing', {score: now})] : []),
     ...(sentScore !== null && sentScore !== calculatedScore
       ? [t(isAssessed ? 'dashboard.assessed' : 'dashboard.rescored', {score: formatScore(sentScore)})]
       : []),
@@ -82,7 +81,7 @@ export const cautionsOf = (scored: ScoredAgreement, t: Translate): string[] => [
 
 /** Which report a score comes from and whether HR's verification holds for it; null if none was sent. */
 export function sourceText(scored: ScoredAgreement, t: Translate): string | null {
-  const {period, verification, outdated} = scored
+  const {scorePeriod: period, verification, outdated} = scored
   const key = outdated ? 'dashboard.period' : `dashboard.source.${verification}`
   return [...(period === null ? [] : [t(key, {period})]), ...cautionsOf(scored, t)].join(' · ') || null
 }

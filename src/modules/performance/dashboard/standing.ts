@@ -3,7 +3,7 @@
 
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {FinalScore} from '../closing/closing.store.ts'
-import {timesOver, wholeWeight} from '../decimal.ts'
+import {scoreInHundredths, timesOver, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {weightsTotal} from '../indicator/indicator.ts'
 import {highestScore, levelPoints, lowestScore, weightedScore} from '../indicator/score.ts'
@@ -77,6 +77,10 @@ export type ScoredAgreement = {
   /** The score of the latest sent results, as HR has assessed them and by the targets that hold now. */
   calculatedScore: number | null
   final: FinalScore | null
+  /** Whether the records now give another score than the signed closing sheet. */
+  isChangedSinceClosing: boolean
+  /** The period to name beside `score`. It is null if the latest report no longer gives the signed score. */
+  scorePeriod: number | null
   /** The latest period whose report was sent, in months. */
   period: number | null
   verification: VerificationState
@@ -92,6 +96,8 @@ export type ScoredAgreement = {
 }
 
 const none: readonly never[] = []
+
+const rounded = (score: number | null) => (score === null ? null : scoreInHundredths(score))
 
 /** Scores agreements by their latest results, in the given order. */
 export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreement[] {
@@ -127,7 +133,9 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
     const notDue = weightsTotal(agreed.filter((indicator) => lastOf(indicator)?.score === null))
     const source = {period, verification: verificationOf(latest ?? {}), outdated, sentScore, notDue}
     const final = read.finalScores?.find(({agreementId}) => agreementId === agreement.id) ?? null
-    const scores = {score: final ? final.score : score, calculatedScore: score, final}
+    const isChangedSinceClosing = final !== null && rounded(final.score) !== rounded(score)
+    const closing = {final, isChangedSinceClosing, scorePeriod: isChangedSinceClosing ? null : period}
+    const scores = {score: final ? final.score : score, calculatedScore: score, ...closing}
     return {agreement, ended, measured, reported, awaited, ...scores, ...source}
   })
 }

@@ -51,7 +51,7 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
       year: each.agreement.fiscalYear,
       href: agreementPath(each.agreement.id),
       score: each.score === null ? null : formatScore(each.score),
-      period: each.period === null ? null : t('dashboard.period', {period: each.period}),
+      period: each.scorePeriod === null ? null : t('dashboard.period', {period: each.scorePeriod}),
       share: share === null ? 0 : share / 100,
       shareSaid: share === null ? t('dashboard.notScored') : `${formatDecimal(share, 2)}%`,
     }

@@ -1,0 +1,58 @@
+// What an amended closing sheet and its notices say about the approved edition that they replace.
+import type {Reader} from '#core'
+import {type DocumentBody, markAmendment, toDocumentBlocks} from '#services/approvals'
+import {type Day, formatDay} from '#thai'
+import {scoreShown} from '../agreement/agreements.page.ts'
+import {readFrozenNotices} from './closing.store.ts'
+import type {Notice} from './closing.ts'
+
+/** An agency's score as it is printed, or null if the agency has no score. */
+type PrintedScore = {agreementId: string; name: string; score: string | null}
+export type Edition = {approvedOn: Day; scores: PrintedScore[]}
+
+/** Reads the scores that were frozen with an approved request. */
+export async function readEdition(db: Reader, decisionId: string, approvedOn: Day): Promise<Edition> {
+  const scores = (await readFrozenNotices(db, decisionId)).map(({agreementId, score, notice}) => ({
+    agreementId,
+    name: (JSON.parse(notice) as Notice).agency,
+    score: scoreShown(score),
+  }))
+  return {approvedOn, scores}
+}
+
+const editionName = ({approvedOn}: Edition) => `ฉบับที่อนุมัติเมื่อวันที่ ${formatDay(approvedOn, 'th', 'long')}`
+
+const scoreIn = (scores: readonly PrintedScore[], id: string) =>
+  scores.find(({agreementId}) => agreementId === id)?.score ?? null
+
+/** Lists the agencies whose score differs from the previous edition, including those that only one edition has. */
+export function buildScoreChanges(previous: Edition, scores: readonly PrintedScore[]): DocumentBody['blocks'] {
+  const names = new Map([...previous.scores, ...scores].map(({agreementId, name}) => [agreementId, name]))
+  const rows = [...names].flatMap(([id, name]) => {
+    const [before, after] = [scoreIn(previous.scores, id), scoreIn(scores, id)]
+    return before === after ? [] : [[name, before ?? '-', after ?? '-']]
+  })
+  return toDocumentBlocks([
+    rows.length > 0
+      ? {heading: `คะแนนที่แก้ไขจาก${editionName(previous)}`, table: {head: ['หน่วยงาน', 'คะแนนเดิม', 'คะแนนใหม่'], rows}}
+      : {text: `ฉบับนี้ใช้แทน${editionName(previous)} โดยคะแนนสิ้นปีของทุกหน่วยงานคงเดิม`},
+  ])
+}
+
+/** Marks a notice as the amendment with this number. The first notice of an agency stays unmarked. */
+export function amendNotice(
+  notice: Notice,
+  {agreementId, score}: Omit<PrintedScore, 'name'>,
+  previous: Edition,
+  number: number,
+): Notice {
+  const before = previous.scores.find((each) => each.agreementId === agreementId)
+  if (!before) return notice
+  const formerScore = before.score === null ? 'ซึ่งไม่มีคะแนนสิ้นปี' : `ซึ่งได้คะแนนสิ้นปี ${before.score}`
+  const text = `แบบแจ้งผลนี้ใช้แทน${editionName(previous)} ${score && score === before.score ? 'โดยคะแนนสิ้นปีคงเดิม' : formerScore}`
+  return {
+    ...notice,
+    title: markAmendment(notice.title, String(number)),
+    document: {...notice.document, blocks: [...notice.document.blocks, ...toDocumentBlocks([{text}])]},
+  }
+}

@@ -1,0 +1,60 @@
+import {type Ability, cached, can, canSome, type Reader} from '#core'
+import {provinceUnit} from '#modules/compliance'
+import type {ReadTasks, Task} from '#services/tasks'
+import {addDays, type Day, fiscalYearOf} from '#thai'
+import {agreementsPath, periodsOf} from '../agreement/agreement.ts'
+import {findClosing, readRecentNotices, readRequests} from './closing.store.ts'
+import {readAgencyScores} from './closing.text.ts'
+import {type ClosingKey, closingPath, closingSubject, newClosingPath, noticePath} from './closing.ts'
+
+/** For how many days after its approval a notice stays on the agency's Today. */
+const noticeDays = 60
+
+/** Asks for a closing sheet once an agency has reported on the whole year, and for an amendment once a score differs. */
+const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[]> => {
+  const closing = await findClosing(db, key)
+  const requests = closing && (await readRequests(db, closing.id))
+  if (requests?.open) return []
+  const {agencies} = await readAgencyScores(db, key)
+  const href = closing ? closingPath(closing.id) : newClosingPath(key.fiscalYear)
+  const task = (label: string, about: string, count: number): Task[] =>
+    count > 0
+      ? [
+          {
+            label: {key: label},
+            about: {key: about, values: {year: key.fiscalYear, count, total: agencies.length}},
+            href,
+            count: 1,
+          },
+        ]
+      : []
+  if (requests?.approved.length) {
+    const changed = agencies.filter(({final, isChangedSinceClosing}) => !final || isChangedSinceClosing)
+    return task('agreementClosing.tile.amend', 'agreementClosing.tile.amendAbout', changed.length)
+  }
+  const reported = agencies.filter(({agreement, period}) => period === periodsOf(agreement).at(-1))
+  return task('agreementClosing.tile.propose', 'agreementClosing.tile.proposeAbout', reported.length)
+})
+
+async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promise<Task[]> {
+  const notices = await readRecentNotices(db, ability, addDays(today, -noticeDays))
+  return notices.slice(0, 1).map(({agreementId, fiscalYear, decisionId}) => ({
+    label: {key: 'agreementClosing.tile.notice'},
+    about: {key: 'agreementClosing.tile.noticeAbout', values: {year: fiscalYear}},
+    href: notices.every((each) => each.agreementId === agreementId)
+      ? noticePath(agreementId)
+      : `${agreementsPath}?year=${fiscalYear}`,
+    count: new Set(notices.map((each) => each.agreementId)).size,
+    latest: decisionId,
+    isReminder: true,
+  }))
+}
+
+/** Reminds the province's HR of last fiscal year's closing sheet, and tells an agency that its notice is ready. */
+export const closingTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  const today = clock.today()
+  const unitId = canSome(ability, 'propose', closingSubject) ? await provinceUnit(db) : null
+  if (unitId !== null && can(ability, 'propose', closingSubject, {unitId}))
+    return [...(await readSheetTasks(db, {unitId, fiscalYear: fiscalYearOf(today) - 1}))]
+  return readNoticeTasks(db, ability, today)
+}
