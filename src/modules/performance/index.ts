@@ -104,7 +104,8 @@ export const performance: Module = {
   },
   tasks: [
     tasksFor(anyOf(whoCan('read', 'Agreement'), anyOfficial), agreementTasks),
-    tasksFor(whoCan('report', 'Agreement'), closingTasks),
+    // An official without a role reports only on a personal agreement, which has no closing sheet.
+    tasksFor(({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'), closingTasks),
     tasksFor(
       anyOf(
         whoCan('assess', 'AppraisalShare'),

@@ -29,7 +29,8 @@ const scoreIn = (scores: readonly PrintedScore[], id: string) =>
 export function buildScoreChanges(previous: Edition, scores: readonly PrintedScore[]): DocumentBody['blocks'] {
   const names = new Map([...previous.scores, ...scores].map(({agreementId, name}) => [agreementId, name]))
   const rows = [...names].flatMap(([id, name]) => {
-    const [before, after] = [scoreIn(previous.scores, id), scoreIn(scores, id)]
+    const before = scoreIn(previous.scores, id)
+    const after = scoreIn(scores, id)
     return before === after ? [] : [[name, before ?? '-', after ?? '-']]
   })
   return toDocumentBlocks([
