@@ -102,13 +102,20 @@ export const pendingItemsAbout = (db: Reader, subject: string, id: string): Prom
     .where('state', 'in', ['waiting', 'open'])
     .execute()
 
-/** Deferred items that are not on a later agenda yet. */
-export const leftUndecided = (db: Reader, committeeId: string): Promise<AgendaItemTable[]> =>
+/** Deferred items that are not on a later agenda yet. Items of a meeting that was held after `day` are left out. */
+export const leftUndecided = (db: Reader, committeeId: string, day: string): Promise<AgendaItemTable[]> =>
   db
     .selectFrom('agendaItem')
     .selectAll('agendaItem')
     .where('committeeId', '=', committeeId)
     .where('state', '=', 'deferred')
+    .where('meetingId', 'not in', ({selectFrom}) =>
+      selectFrom('meeting')
+        .select('id')
+        .where('committeeId', '=', committeeId)
+        .where('openedAt', 'is not', null)
+        .where('heldOn', '>', day),
+    )
     .where(({not, exists, selectFrom}) =>
       not(
         exists(

@@ -35,7 +35,7 @@ export const placeProblems = ({place, electronic}: Pick<MeetingInput, 'place' | 
 
 /**
  * Plans a meeting, with the next number of its year unless one is given. Its agenda begins with the minutes to be
- * confirmed and the items left undecided.
+ * confirmed and the items left undecided. The date may have passed, if the meeting is typed afterwards.
  * @returns its id
  */
 export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<string> {
@@ -46,8 +46,7 @@ export async function planMeeting(tx: Tx, input: NewMeetingInput): Promise<strin
     throw invalidField('heldOn', 'meeting.problem.committeeClosed', {day: committee.closedOn})
   const failed = input.recallOf === null ? null : await failedMeeting(tx, input.recallOf, committee.id)
   const problems = [...placeProblems(input), ...linkProblems(input)]
-  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.heldAlready'}})
-  else if (failed && input.heldOn <= failed.heldOn)
+  if (failed && input.heldOn <= failed.heldOn)
     problems.push({field: 'heldOn', message: {key: 'meeting.problem.beforeFailed', values: {day: failed.heldOn}}})
   const year = meetingYearOf(input.heldOn)
   const number = input.number ?? (await lastNumber(tx.db, committee.id, year)) + 1
@@ -71,7 +70,7 @@ async function failedMeeting(tx: Tx, id: string, committeeId: string): Promise<M
 /** Puts unconfirmed minutes and the undecided items on a new agenda. */
 async function firstItems(tx: Tx, row: MeetingTable): Promise<void> {
   await addConfirmations(tx, row)
-  await carryOver(tx, row, await leftUndecided(tx.db, row.committeeId))
+  await carryOver(tx, row, await leftUndecided(tx.db, row.committeeId, row.heldOn))
 }
 
 /**
@@ -81,7 +80,6 @@ export async function changeMeeting(tx: Tx, id: string, input: MeetingInput & {v
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
   const problems = [...placeProblems(input), ...linkProblems(input)]
-  if (input.heldOn < tx.today) problems.push({field: 'heldOn', message: {key: 'meeting.problem.past'}})
   const year = meetingYearOf(input.heldOn)
   const typed = input.number ?? row.number
   // the old number belongs to the old year

@@ -77,6 +77,10 @@ async function planning(ctx: Ctx, {db}: Deps) {
   return {committees, recall, lastDay: recall && lastRecallDay(recall.heldOn, lawOf(recall))}
 }
 
+/** A date that has passed may be mistyped, or may be that of a meeting which the secretary types afterwards. */
+const pastDayQuestions = ({clock}: Deps, day: string) =>
+  day < clock.today() ? [{key: 'meeting.problem.heldAlready', values: {day}}] : []
+
 function newMeetingRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'meeting', keyOf: () => 'meeting.new'})('new', {
     path: `${meetingsPath}/new`,
@@ -95,6 +99,7 @@ function newMeetingRoutes(router: Routes, deps: Deps): void {
       back: recall ? meetingPath(recall.id) : meetingsPath,
       ...(lastDay && {title: t('meeting.recall.title'), lead: t('meeting.recall.lead', {last: lastDay})}),
     }),
+    questions: (_, {heldOn}) => pastDayQuestions(deps, heldOn),
     run: (tx, _, input) => planMeeting(tx, input),
     redirect: meetingPath,
     flash: 'meeting.said.planned',
@@ -115,6 +120,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     fields: meetingFields,
     values: (row) => ({...row, controls: JSON.parse(row.electronicControls ?? '[]')}),
     version: (row) => row.version,
+    questions: (row, {heldOn}) => (heldOn === row.heldOn ? [] : pastDayQuestions(deps, heldOn)),
     run: (tx, {id}, input, {version}) => changeMeeting(tx, id, {...input, version}),
     flash: 'meeting.said.changed',
   })
