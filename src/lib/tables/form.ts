@@ -110,6 +110,8 @@ export type KnownLayout<F extends string = string> = {
 export type Target = {
   /** By default it is the fiscal year in which the period ends. */
   fiscalYear?: number
+  /** A table of the fiscal year before is expected too, as an audit often examines that year's books. */
+  orYearBefore?: boolean
   /** `round` is its number in the year. By default it is that of the half-year in which the period ends. */
   period?: {from: Day; to: Day; round?: number}
   /** `own` and `others` are the `wordKey`s of the names by which this agency and all others are called. */

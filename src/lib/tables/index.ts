@@ -23,7 +23,7 @@ export {
   rowsNamed,
 } from './reading.ts'
 export type {TableRow} from './rows.ts'
-export {isOfOtherTarget, targetOfDays, unattended} from './target.ts'
+export {isOfOtherTarget, periodSheetName, targetOfAudit, targetOfDays, unattended} from './target.ts'
 export {cleanCell, isNothing, shown, wordKey} from './texts.ts'
 export {unbroken} from './values.ts'
 export {nearestFirst, vocabularyOf} from './words.ts'

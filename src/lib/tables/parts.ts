@@ -22,7 +22,7 @@ export type Part = Found &
   }
 
 /** @returns the tables that have all needed columns; if there is none, what the likeliest one lacks */
-export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking) {
+export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Asking, fileName = '') {
   const needed = form.columns.filter((column) => column.needed)
   const found = findTables(sheets, headingReader(form, asking.answers), Math.min(2, needed.length))
   const all = found.map((each): Part => {
@@ -35,7 +35,7 @@ export function partsOf(sheets: readonly Sheet[], form: TableForm, asking: Askin
   const likely = all.filter(({missing}) => missing.length <= Math.max(fewest, needed.length / 3))
   const isSeveral = likely.some(({sheet}) => sheet !== likely[0]?.sheet)
   const chosen = likely.filter((part) => !isSeveral || isWanted(part, asking))
-  const ofOtherTargets = chosen.filter((part) => !isForTarget(part, form, asking))
+  const ofOtherTargets = chosen.filter((part) => !isForTarget(part, form, asking, fileName))
   const wanted = chosen.filter((part) => !ofOtherTargets.includes(part))
   for (const part of wanted) {
     Object.assign(part, recordsOf(part, form, asking))

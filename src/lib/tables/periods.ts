@@ -17,6 +17,8 @@ export type StatedPeriods = {
   ranges: {from: Month; to: Month}[]
   /** The months up to which figures are given: `ณ 30 มิ.ย.`, `ไตรมาส 3`. */
   ends: Month[]
+  /** The text calls its table that of one month: `ประจำเดือนมีนาคม`. */
+  isMonthly: boolean
   /** The text without these phrases. */
   rest: string
 }
@@ -79,7 +81,14 @@ const isBoundary = (day: number, month: number): boolean =>
   day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)
 
 export function periodsIn(text: string): StatedPeriods {
-  const stated: StatedPeriods = {years: [], lengths: [], halves: [], rounds: [], ranges: [], ends: [], rest: ''}
+  const stated: Omit<StatedPeriods, 'isMonthly' | 'rest'> = {
+    years: [],
+    lengths: [],
+    halves: [],
+    rounds: [],
+    ranges: [],
+    ends: [],
+  }
   let rest = arabicDigits(cleanText(text.slice(0, maxLength)))
     .toLowerCase()
     .replace(/[‐-―−~]/g, '-')
@@ -99,6 +108,7 @@ export function periodsIn(text: string): StatedPeriods {
   take(patterns.range, ([, first, firstYear, , last, lastYear]) => {
     stated.ranges.push({from: monthIn(first, firstYear), to: monthIn(last, lastYear)})
   })
+  const isMonthly = stated.ranges.length === 0 && rest.includes('ประจำเดือน')
   take(patterns.length, ([months, which]) => {
     if (which && months === '6') stated.halves.push(which === 'แรก' ? 1 : 2)
     else stated.lengths.push(Number(months))
@@ -119,5 +129,5 @@ export function periodsIn(text: string): StatedPeriods {
     if (!day || isBoundary(Number(day), end.month)) stated.ends.push(end)
   })
   take(patterns.year, ([marked, bare]) => addYear(marked ?? bare))
-  return {...stated, rest: cleanText(rest.replace(/\( *\)/g, ''))}
+  return {...stated, isMonthly, rest: cleanText(rest.replace(/\( *\)/g, ''))}
 }

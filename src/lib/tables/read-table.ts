@@ -30,11 +30,11 @@ export type PlainTable = {
 export function readTable<F extends string>(
   workbook: readonly Sheet[],
   declared: TableForm<F>,
-  {answers = {}, today}: {answers?: Answers; today: Day},
+  {answers = {}, today, fileName = ''}: {answers?: Answers; today: Day; fileName?: string},
 ): Table<F> {
   const form = declared as TableForm
   const params = asking(answers)
-  const {parts, sheets, problems} = partsOf(workbook, form, params)
+  const {parts, sheets, problems} = partsOf(workbook, form, params, fileName)
   const {mostRows = Number.POSITIVE_INFINITY} = form
   if (parts.reduce((sum, {records}) => sum + records.length, 0) > mostRows) throw tooManyRows(mostRows)
   const days = daysOf(parts, today, params, ({records}, columns) =>

@@ -1,12 +1,12 @@
 // Compares the year, period and agency that a table names with those for which the table was sent.
-import {addDays, addMonths, type Day, fiscalYearOf, monthOf, yearOf} from '#thai'
+import {addDays, addMonths, type Day, fiscalYearOf, formatMonth, monthOf, yearOf} from '#thai'
 import {type Asking, message, methodChoices} from './asking.ts'
 import type {Found} from './find-tables.ts'
 import type {TableForm, Target} from './form.ts'
 import {answeredColumn, answeredRank, type Heading, unread, vagueRank} from './headings.ts'
 import {type Month, periodsIn, type StatedPeriods} from './periods.ts'
 import type {Answers, Remark} from './reading.ts'
-import {shown, wordKey} from './texts.ts'
+import {cleanCell, shown, wordKey} from './texts.ts'
 
 /** A program cannot answer questions. With these answers its table is read despite a disagreement, with a remark. */
 export const unattended: Answers = {target: 'readAnyway'}
@@ -23,7 +23,7 @@ const isMonthOf = (day: Day, {month, year}: Month): boolean =>
 
 /** For each kind of statement, whether each one agrees. */
 function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Target['period']>) {
-  const {lengths, halves, rounds, ranges, ends} = stated
+  const {lengths, halves, rounds, ranges, ends, isMonthly} = stated
   const length = ((monthOf(to) - monthOf(from) + 12) % 12) + 1
   const isHalf = (half: number) => monthOf(to) === (half === 1 ? 3 : 9)
   return [
@@ -33,12 +33,30 @@ function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Tar
     ranges.map((range) => isMonthOf(from, range.from) && isMonthOf(to, range.to)),
     // offices also name a period after the month in which they report on it
     ends.map((end) => isMonthOf(to, end) || isMonthOf(addDays(to, 1), end)),
+    // a monthly report has the cumulative results of a reporting round, but not the totals of a half-year
+    isMonthly && round === undefined && halves.length + rounds.length + lengths.length === 0 ? [false] : [],
   ]
 }
 
 /** The target of a half-year's table. That of a whole year may have columns for both halves. */
 export const targetOfDays = (from: Day, to: Day): Target =>
   addMonths(from, 6) > to ? {period: {from, to}} : {fiscalYear: fiscalYearOf(to)}
+
+/** Names the sheet of a workbook that Mukda writes for a period, so that the import notices a copy sent for another. */
+export const periodSheetName = (target: Target | undefined): string | undefined =>
+  target?.period && [target.period.from, target.period.to].map((day) => formatMonth(day, 'th', 'short')).join(' - ')
+
+/** Returns the fiscal years that a text names, alone or by the end of a range of months. */
+const yearsOf = ({years, ranges}: StatedPeriods): number[] => [
+  ...years,
+  ...ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0))),
+]
+
+/** The target of an audit's table: the one year that the auditor's name for it gives, or the audit's and the one before. */
+export function targetOfAudit(fiscalYear: number, name = ''): Target {
+  const [named, other] = new Set(yearsOf(periodsIn(name)))
+  return named !== undefined && other === undefined ? {fiscalYear: named} : {fiscalYear, orYearBefore: true}
+}
 
 /** Of names that contain one another, only the longest counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด. */
 function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']>): boolean[] {
@@ -50,7 +68,8 @@ function agencyMatches(text: string, {own, others}: NonNullable<Target['agency']
 }
 
 /** Texts that name several years, periods or agencies agree if the target's is among them. */
-function compareWithTarget(texts: readonly string[], {fiscalYear, period, agency}: Target): Verdict {
+function compareWithTarget(texts: readonly string[], target: Target): Verdict {
+  const {fiscalYear, orYearBefore, period, agency} = target
   const text = texts.map((each) => each.slice(0, 250)).join(' | ')
   const stated = periodsIn(text)
   const checks: {matches: boolean[]; other: Record<string, string>}[] = []
@@ -59,20 +78,43 @@ function compareWithTarget(texts: readonly string[], {fiscalYear, period, agency
       checks.push({matches, other: {respect: 'period', from: period.from, to: period.to}})
   const year = fiscalYear ?? (period && fiscalYearOf(period.to))
   if (year !== undefined) {
-    const ofRanges = stated.ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0)))
+    const expected = orYearBefore ? [year, year - 1] : [year]
     const other = {respect: 'year', year: String(year)}
-    checks.push({matches: [...stated.years, ...ofRanges].map((each) => each === year), other})
+    checks.push({matches: yearsOf(stated).map((each) => expected.includes(each)), other})
   }
   if (agency) checks.push({matches: agencyMatches(text, agency), other: {respect: 'agency', agency: agency.name}})
   const made = checks.filter(({matches}) => matches.length > 0)
   return made.find(({matches}) => !matches.includes(true)) ?? (made.length > 0 ? 'agrees' : 'silent')
 }
 
-/** Whether a table is read. One whose title or sheet disagrees with the target waits for the sender's answer. */
-export function isForTarget({sheet, titles, head, rows}: Found, {target}: TableForm, asking: Asking): boolean {
+const agencyHeading = /^(?:หน่วยงาน|ส่วนราชการ|หน่วยรับตรวจ|agency)$/
+const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|การประเมิน)?|ครั้งที่|งวด)$/
+
+/** Returns the text of each column that gives all rows the same agency, year or period, as a title would. */
+function constantColumns({headings, rows}: Found, {agency, period}: Target): string[] {
+  return headings.flatMap(({at, label, meanings}) => {
+    const key = wordKey(label)
+    // an import that reads a column of periods judges each row itself
+    const isOfPeriod = period && meanings.length === 0 && periodHeading.test(key)
+    if (!isOfPeriod && !(agency && agencyHeading.test(key))) return []
+    const [text, other] = new Set(rows.map(({cells}) => cleanCell(cells[at])).filter((cell) => cell && cell !== label))
+    return text === undefined || other !== undefined ? [] : `${label} ${text}`
+  })
+}
+
+/** Returns a file's name as a title, unless the table itself agrees with the target where the name does not. */
+function nameAsTitle({titles, sheet, headings}: Found, target: Target, fileName: string): string[] {
+  const name = fileName.replace(/\.[a-z]+$/i, '').replaceAll('_', ' ')
+  const texts = [name, sheet.name, ...titles, ...headings.map(({label}) => label)]
+  return typeof compareWithTarget(texts, target) === 'string' ? [] : [name]
+}
+
+/** Whether a table is read. A table that names another year, period or agency waits for the sender's answer. */
+export function isForTarget(table: Found, {target}: TableForm, asking: Asking, fileName: string): boolean {
   if (!target) return true
+  const {sheet, titles, head, rows} = table
   // sheets are often copied with their title, so the sheet's name is judged apart
-  for (const texts of [titles, [sheet.name]]) {
+  for (const texts of [titles, [sheet.name], constantColumns(table, target), nameAsTitle(table, target, fileName)]) {
     const verdict = compareWithTarget(texts, target)
     if (typeof verdict === 'string') continue
     const text = texts.find((each) => typeof compareWithTarget([each], target) !== 'string') ?? texts.join(' ')

@@ -1,7 +1,7 @@
 // The table that an upload form offers for download: its headings, and perhaps a row to imitate.
 import {langs, translator} from '#core'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
-import type {Column} from '#lib/tables'
+import {type Column, periodSheetName, type Target} from '#lib/tables'
 import {type Ctx, sendWorkbook, translatorFor} from '#web'
 
 /** The headings that an export writes for a message, in every language. Give them as a column's `fallback`. */
@@ -13,10 +13,12 @@ export async function sendExample(
   title: string,
   columns: readonly Pick<Column, 'heading' | 'field'>[],
   row?: Record<string, WrittenCell>,
+  target?: Target,
 ) {
   const t = translatorFor(ctx)
   const headings = columns.map(({heading}) => heading)
   const rows = row ? [columns.map(({field}) => row[field] ?? null)] : []
-  const bytes = await writeWorkbook({sheet: t('table.example'), headings, widths: headings.map(() => 24), rows})
+  const sheet = periodSheetName(target) ?? t('table.example')
+  const bytes = await writeWorkbook({sheet, headings, widths: headings.map(() => 24), rows})
   sendWorkbook(ctx, t(title), bytes)
 }

@@ -5,6 +5,7 @@ import {indicators, pageOf, sent} from '../../support/performance/agreements.ts'
 import {cases, resultsOffice} from '../../support/performance/period-results.ts'
 import {previewAfter, previewOf, sendOnForm} from '../../support/services/sent-tables.ts'
 
+const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const spending = indicators[0]?.name
 
 async function importing(t: ExecutionContext) {
@@ -44,6 +45,43 @@ test('the latest results in the workbook of the dashboard are read', async (t) =
   }
 })
 
+test('the template of one period raises a question in another period', async (t) => {
+  const {clerk, path, applied} = await importing(t)
+  await applied(['ตัวชี้วัด,ผล', `${spending},72`])
+  const address = `${clerk.client.url}${path}/imports/6/template.xlsx`
+  const bytes = await (await fetch(address, {headers: {cookie: clerk.cookie}})).bytes()
+  const upload = async (period: number) =>
+    previewAfter(
+      clerk.client,
+      await clerk.client.upload(`${path}/imports/${period}`, {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes}),
+    )
+  t.like(await upload(6), {questions: {length: 0}, rows: {known: [2]}})
+  const {html} = await upload(9)
+  t.regex(html, /ตารางนี้ระบุว่า “ต.ค. 2569 - มี.ค. 2570”/)
+  t.notRegex(html, /อ่าน 0 จาก 0/)
+})
+
+test('a table whose rows all name another agency raises a question', async (t) => {
+  const {clerk, path} = await importing(t)
+  const preview = (agency: string) =>
+    previewOf(clerk.client, `${path}/imports/6`, ['ตัวชี้วัด,ผล,หน่วยงาน', `${spending},72,${agency}`])
+  t.like(await preview(treasury), {questions: {length: 0}})
+  t.like(await preview('สำนักงานสาธารณสุขจังหวัดมุกดาหาร'), {questions: {length: 1}})
+})
+
+test('of rows for several periods, only the row of the period is read', async (t) => {
+  const {applied} = await importing(t)
+  const lines = ['ตัวชี้วัด,รอบ,ผล', `${spending},6 เดือน,72`, `${spending},9 เดือน,88`]
+  t.like(await applied(lines, 9), [{value: '88 (ร้อยละ)'}])
+})
+
+test('the preview shows each result and the result that it replaces', async (t) => {
+  const {preview, applied} = await importing(t)
+  t.like(await preview(['ตัวชี้วัด,ผล', `${spending},72`]), {items: [{figure: '72'}]})
+  await applied(['ตัวชี้วัด,ผล', `${spending},72`])
+  t.like(await preview(['ตัวชี้วัด,ผล', `${spending},75`]), {items: [{figure: '75 (เดิม 72)'}]})
+})
+
 test('the choice of a column for six months is not used for nine', async (t) => {
   const {clerk, path} = await importing(t)
   const lines = ['ตัวชี้วัด,ทำได้ 6 เดือน,ทำได้ 9 เดือน', `${spending},72,88`]
@@ -70,10 +108,10 @@ test('a name may follow a number, and a value may have the unit of its indicator
 test('the template takes a numerator and a denominator, and whichever figure was changed in it counts', async (t) => {
   const {preview, applied, template} = await importing(t)
   const [headings = ''] = await template()
-  t.regex(headings, /ตัวตั้ง,ตัวหาร$/)
+  t.regex(headings, /ตัวตั้ง,ตัวหาร,หน่วยงาน$/)
   t.like(await applied([headings, `1,${spending},,,206,250`]), [{value: '82.4 (ร้อยละ)', basis: '206 ÷ 250'}])
   const [, filled = ''] = await template()
-  t.is(filled, `1,${spending},82.4,,206,250`)
+  t.is(filled, `1,${spending},82.4,,206,250,${treasury}`)
   t.is((await preview([headings, filled])).apply, null)
   t.like(await applied([headings, filled.replace('206', '200')]), [{value: '80 (ร้อยละ)', basis: '200 ÷ 250'}])
   t.like(await applied([headings, `1,${spending},85,,200,250`]), [{value: '85 (ร้อยละ)', basis: null}])

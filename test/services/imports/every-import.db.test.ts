@@ -3,6 +3,7 @@
 
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
+import {readSheets} from '#lib/sheets'
 import {readTable} from '#lib/tables'
 import {leaveTotalsPath} from '#modules/personnel'
 import {sentOf} from '#services/imports'
@@ -254,6 +255,7 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
     for (const title of titles.others) {
       const asked = await preview(title)
       t.like(asked, {taken: null, confirms: false, questions: {length: 1}}, title)
+      t.notRegex(asked.html, /ไม่พบคอลัมน์/)
       t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่กำลังนำเข้าข้อมูลของ`))
       const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
       await runJobs(deps)
@@ -263,6 +265,13 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
     }
   })
 }
+
+for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])
+  once(`the example workbook of the import ${kind} names its half-year`, async (t) => {
+    const {client, path} = await samples[kind]!(t)
+    const file = await fetch(`${client.url}${path}/example.xlsx`, {headers: {cookie: client.cookie ?? ''}})
+    t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
+  })
 
 once('a program is not asked about a title, and gets a remark', async (t) => {
   const {client, path, lines} = await samples['leave-totals']!(t)

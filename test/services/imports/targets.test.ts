@@ -2,7 +2,15 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {Cell, Sheet} from '#lib/sheets'
-import {type Answers, openQuestions, readTable, type TableForm, type Target, unattended} from '#lib/tables'
+import {
+  type Answers,
+  openQuestions,
+  readTable,
+  type TableForm,
+  type Target,
+  targetOfAudit,
+  unattended,
+} from '#lib/tables'
 
 const nineMonths = {period: {from: '2026-10-01', to: '2027-06-30', round: 2}}
 
@@ -12,7 +20,7 @@ const sheetOf = (rows: Cell[][], name = 'Sheet1'): Sheet => ({
   rows: rows.map((cells, at) => ({row: at + 1, cells})),
 })
 
-function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {}) {
+function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {}, fileName = '') {
   const form: TableForm = {
     name: 'results',
     target,
@@ -21,7 +29,7 @@ function read(sheets: Sheet[], target: Target = nineMonths, answers: Answers = {
       {field: 'value', heading: 'ผล', fallback: ['รวม'], kind: 'number', needed: true},
     ],
   }
-  const {rows, reading} = readTable(sheets, form, {answers, today: '2027-07-05'})
+  const {rows, reading} = readTable(sheets, form, {answers, today: '2027-07-05', fileName})
   return {values: rows.map(({values}) => values.value), open: openQuestions(reading), remarks: reading.remarks}
 }
 
@@ -144,6 +152,41 @@ test('a sheet for another period waits for an answer while the sheet for the tar
   const sheets = [sheetOf(plain, '6 เดือน'), sheetOf([plain[0]!, ['การเบิกจ่าย', 95]], '9 เดือน')]
   t.like(read(sheets), {values: ['95'], open: [{id: 'target:6 เดือน:1'}]})
   t.like(read(sheets, nineMonths, {'target:6 เดือน:1': 'unread'}), {values: ['95'], open: {length: 0}})
+})
+
+test('the name of a file raises a question unless the table itself names the target', (t) => {
+  const questions = (sheets: Sheet[], name: string) => read(sheets, nineMonths, {}, name).open.length
+  t.is(questions([sheetOf(plain)], 'ผล_รอบ_6_เดือน.xlsx'), 1)
+  t.is(questions([sheetOf([['ปีงบประมาณ 2570'], ...plain])], 'ผลรอบ 6 เดือน.xlsx'), 1)
+  t.is(questions([sheetOf(plain)], 'ผลรอบ 9 เดือน 2569.xlsx'), 1)
+  t.is(questions([sheetOf(plain)], 'ผลรอบ 9 เดือน 2570 (2).xlsx'), 0)
+  t.is(questions(withColumns('ผล 6 เดือน', 'ผล 9 เดือน'), 'ผลรอบ 6 เดือน.xlsx'), 0)
+})
+
+test('a column that gives all rows one year is compared like a title', (t) => {
+  const questions = (year: number) =>
+    read([
+      sheetOf([
+        ['ตัวชี้วัด', 'ผล', 'ปีงบประมาณ'],
+        ['การเบิกจ่าย', 80, year],
+      ]),
+    ]).open.length
+  t.deepEqual([questions(2569), questions(2570)], [1, 0])
+})
+
+test('a monthly table raises a question for a half-year, but not for cumulative results', (t) => {
+  const halfYear = {period: {from: '2026-10-01', to: '2027-03-31'}}
+  t.true(isAsked('ประจำเดือนมีนาคม 2570', halfYear))
+  t.false(isAsked('ประจำเดือนตุลาคม 2569 - มีนาคม 2570', halfYear))
+  t.false(isAsked('ประจำเดือนมิถุนายน 2570'))
+})
+
+test('an audit expects the year that the auditor named, or else its own year and the year before', (t) => {
+  const askedYears = (name?: string) =>
+    [2568, 2569, 2570].filter((year) => isAsked(`ปีงบประมาณ ${year}`, targetOfAudit(2570, name)))
+  t.deepEqual(askedYears(), [2568])
+  t.deepEqual(askedYears('รายการจ่ายเงิน ต.ค. 2569 – มี.ค. 2570'), [2568, 2569])
+  t.deepEqual(askedYears('รายการจ่ายเงิน ปี 2568'), [2569, 2570])
 })
 
 const april = {'column:results:ทำได้6เดือน': 'value', 'column:results:ทำได้9เดือน': 'unread'}

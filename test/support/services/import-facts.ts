@@ -9,6 +9,7 @@ type Facts = {
 
 const year = (own: number) => ({own: `ประจำปีงบประมาณ พ.ศ. ${own}`, others: [`ประจำปีงบประมาณ พ.ศ. ${own - 1}`]})
 const agency = {own: 'สำนักงานคลังจังหวัดมุกดาหาร', others: ['สำนักงานสาธารณสุขจังหวัดมุกดาหาร']}
+const audited = {own: `${agency.own} ปีงบประมาณ 2569`, others: [...agency.others, 'ปีงบประมาณ 2566']}
 const firstHalf = {own: 'รอบที่ 1 (1 ต.ค. 2569 - 31 มี.ค. 2570)', others: ['เมษายน - กันยายน 2570', 'ครั้งที่ 1/2569']}
 const ofRows = 'Each row gives its own agency or date.'
 const example = {':form/example.xlsx': 'all'}
@@ -33,7 +34,10 @@ export const importFacts: Record<string, Facts> = {
   units: {titles: ofRows, exports: {':form/example.csv': 'all'}},
   annex: {titles: ofRows, exports: example},
   decorations: {titles: ofRows, exports: example},
-  'leave-totals': {titles: {...firstHalf, others: [...firstHalf.others, ...agency.others]}, exports: example},
+  'leave-totals': {
+    titles: {...firstHalf, others: [...firstHalf.others, ...agency.others, 'ประจำเดือนมีนาคม 2570']},
+    exports: example,
+  },
   'plan-items': {titles: year(2570), exports: example},
   universe: {
     titles: year(2571),
@@ -48,11 +52,11 @@ export const importFacts: Record<string, Facts> = {
     exports: {
       ...example,
       '/audit/findings/export.xlsx':
-        'agencyId title sourceLetter severity issuedOn respondedOn dueOn followedOn toReturn',
+        'agencyId title sourceLetter severity issuedOn respondedOn dueOn followedOn toReturn conditionFound recommendation',
     },
   },
-  ledger: {titles: agency, exports: 'Ledgers come from the agencies.'},
-  population: {titles: agency, exports: 'The sender names its one column.'},
+  ledger: {titles: audited, exports: 'Ledgers come from the agencies.'},
+  population: {titles: audited, exports: 'The sender names its one column.'},
   ticks: {titles: 'A code in each row names its sample.', exports: 'Its sample is made of the exported sheet.'},
   'committee-members': {titles: 'A committee has no period, and members of many agencies.', exports: example},
   'committee-resolutions': {titles: ofRows, exports: example},

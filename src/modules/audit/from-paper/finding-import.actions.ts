@@ -11,7 +11,7 @@ import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingsPath} from '../follow-up/finding/finding.ts'
 import {saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
 import {checkDays, otherFindingFields} from '../follow-up/finding/others/others.fields.ts'
-import {earlierFindings} from '../follow-up/finding/others/others.store.ts'
+import {earlierFindings, findingsOfOtherSources} from '../follow-up/finding/others/others.store.ts'
 import {severitiesOn} from '../follow-up/finding/severity.ts'
 import {ownAuditUnit} from '../own-unit.ts'
 import type {AuditUnit} from '../planning/auditor/auditor.store.ts'
@@ -41,6 +41,8 @@ const exportedColumns: Record<string, string> = {
   dueOn: 'dueOn',
   followedOn: 'lastFollowedUpOn',
   toReturn: 'toReturn',
+  conditionFound: 'conditionFound',
+  recommendation: 'recommendation',
 }
 
 function withExportedHeading(column: Column): Column {
@@ -91,9 +93,15 @@ export async function findingsIntake(deps: Deps, {ability}: Caller) {
 const keyOf = (row: {agencyId: string; sourceLetter: string | null; title: string}) =>
   `${row.agencyId} ${row.sourceLetter} ${row.title}`
 
+/** Identifies a row of the export of findings. A finding of an engagement has no letter there. */
+const exportedKeyOf = (row: Partial<Record<'agencyId' | 'sourceLetter' | 'title' | 'recommendation', string | null>>) =>
+  [row.agencyId, row.sourceLetter, row.title, row.recommendation].map((text) => searchText(text ?? '')).join('|')
+
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: Table, columns: Column[]) {
   const known = Map.groupBy(await earlierFindings(tx.db, unitId), keyOf)
+  const ofOtherSources = new Set((await findingsOfOtherSources(tx.db, unitId)).map(exportedKeyOf))
   const fresh = await wholeTable(table, columns, (values) => {
+    if (ofOtherSources.has(exportedKeyOf(values))) return {known: true}
     const {data, error} = findingRow.safeParse(values)
     if (!data) return {data, problems: zodProblems(error)}
     const problems = (['issuedOn', 'respondedOn', 'followedOn'] as const).flatMap((name) => {

@@ -25,7 +25,7 @@ async function sentList(ctx: Ctx, deps: Deps) {
   if (sent?.kind !== 'duty-list' || sent.about.id !== year.duty.id) throw notFound()
   if (!can(year.caller.ability, 'read', 'SentTable', sent)) throw notFound()
   const {bytes, answers} = await storedTable(deps, id)
-  const table = await tableIn(deps, bytes, listForm(year.context), answers)
+  const table = await tableIn(deps, bytes, listForm(year.context), answers, sent.name)
   try {
     return {...year, sent, table, list: await listInTable(table, year.context), problems: null}
   } catch (error) {

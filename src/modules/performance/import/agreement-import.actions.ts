@@ -69,7 +69,7 @@ export async function agreementIntake({db}: Deps, {ability}: Caller, about: Abou
 }
 
 /** Returns the year, agency and period that an import is for. Every reporting period starts on 1 October. */
-async function targetOf(db: Reader, agreement: AgreementTable, what: string): Promise<Target> {
+export async function targetOf(db: Reader, agreement: AgreementTable, what: string): Promise<Target> {
   const {fiscalYear, unitId} = agreement
   const target = {fiscalYear, agency: await agencyTarget(db, unitId)}
   if (what === ofIndicators) return target
@@ -79,15 +79,17 @@ async function targetOf(db: Reader, agreement: AgreementTable, what: string): Pr
   return {...target, period: {from, to: addDays(addMonths(from, months), -1), round}}
 }
 
-/** Leaves out what the workbook of a year says of other agreements. The indicators of a single one suit any draft. */
+/** Leaves out the rows of other agreements and periods. The indicators of a single one suit any draft. */
 async function ownRows(db: Reader, agreement: AgreementTable, what: string, table: Table): Promise<Table> {
   const sideOf = ({maker, framework}: TableRow['values']) => (maker && framework ? wordKey(maker + framework) : null)
   const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
-  if (sides.size <= (what === ofIndicators ? 1 : 0)) return table
+  if (what === ofIndicators && sides.size <= 1) return table
   const maker = shortName(agreement, (await directoryOn(db)).get(agreement.unitId)?.label)
   const own = langs.map((lang) => sideOf({maker, framework: frameworkName(agreement.framework, lang)}))
+  const monthsOf = ({period = ''}: TableRow['values']) =>
+    /^(?:รอบ)?(3|6|9|12)(?:เดือน)?$/.exec(bare(period))?.[1] ?? what
   const isOwn = ({values}: TableRow) =>
-    [null, ...own].includes(sideOf(values)) && (what === ofIndicators || bare(values.period || what) === what)
+    [null, ...own].includes(sideOf(values)) && (what === ofIndicators || monthsOf(values) === what)
   for (const {place, values} of table.rows.filter((row) => !isOwn(row)))
     noteRow(table.reading, 'skipped', {place, name: values.name ?? '', message: {key: 'agreementImport.ofAnother'}})
   return {...table, rows: table.rows.filter(isOwn)}

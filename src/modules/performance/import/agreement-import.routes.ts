@@ -1,6 +1,7 @@
 import {can, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import {type WrittenCell, writeWorkbook} from '#lib/sheets'
+import {periodSheetName, type Target} from '#lib/tables'
 import {problemText, readingPanel, receiving, sentOf, tableUpload, versionSeen} from '#services/imports'
 import {
   type Ctx,
@@ -16,6 +17,7 @@ import {
 import type {NamedAgreement} from '../agreement/agreement.store.ts'
 import {crumbsTo} from '../agreement/agreement-crumbs.ts'
 import {agreementOf, agreementTo} from '../agreement/agreement-of.routes.ts'
+import {valueText} from '../dashboard/indicator-row.ts'
 import {oneUnit, wholeWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {asDraft, draftOf} from '../indicator/indicator.actions.ts'
@@ -24,10 +26,10 @@ import {isDropped, targetNames} from '../indicator/indicator.ts'
 import {fractionOf, targetsOf} from '../indicator/measurement.ts'
 import {resultsOf} from '../indicator/result.store.ts'
 import type {AgreementImportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {applyImport, discardImport, importPlace} from './agreement-import.actions.ts'
+import {applyImport, discardImport, importPlace, targetOf} from './agreement-import.actions.ts'
 import {importOf} from './agreement-import.store.ts'
 import {contentOf, countRows, importsPath, ofIndicators} from './agreement-import.ts'
-import {type Column, fractionColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
+import {agencyColumn, type Column, fractionColumns, indicatorColumns, mostRows, resultColumns} from './columns.ts'
 import type {ReadRow} from './read-rows.ts'
 
 const titleOf = (what: string, t: PageReader['t']): string =>
@@ -35,6 +37,14 @@ const titleOf = (what: string, t: PageReader['t']): string =>
 
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
 const order = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
+
+/** The result that a row would store, with the result that it replaces. */
+function figureText({figures}: ReadRow<unknown>, t: PageReader['t']): string | null {
+  if (!figures) return null
+  const value = valueText(figures.value, figures, t)
+  if (figures.before === null || figures.before === figures.value) return value
+  return t('agreementImport.replaces', {value, before: valueText(figures.before, figures, t)})
+}
 
 /** Shows what the workbook would change, before anything is changed. */
 function previewPage(agreement: NamedAgreement, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
@@ -90,6 +100,7 @@ function previewPage(agreement: NamedAgreement, row: AgreementImportTable, write
         sheet: each.sheet ?? null,
         name: each.name || '–',
         badge: {tone: tones[each.outcome], label: t(`agreementImport.outcome.${each.outcome}`)},
+        figure: figureText(each, t),
         problems: each.problems.map((problem) => problemText(problem, t)),
         doubts: doubtsOf(each),
         emptied: each.emptied?.length ? t('agreementImport.emptied', {columns: each.emptied.join(', ')}) : null,
@@ -128,7 +139,11 @@ const indicatorsTemplate = (indicators: readonly IndicatorTable[], owners: Reado
     })),
   )
 
-function resultsTemplate(indicators: readonly IndicatorTable[], results: readonly IndicatorResultTable[]) {
+function resultsTemplate(
+  indicators: readonly IndicatorTable[],
+  results: readonly IndicatorResultTable[],
+  target: Target,
+) {
   const resultOf = new Map(results.map((each) => [each.indicatorId, each]))
   const reached = ({direction}: IndicatorTable, value: number | null): WrittenCell => {
     if (value === null) return null
@@ -139,8 +154,12 @@ function resultsTemplate(indicators: readonly IndicatorTable[], results: readonl
     return typeof figure === 'number' ? figure / oneUnit : null
   }
   return workbook(
-    'ผลการดำเนินงาน',
-    [...resultColumns, ...(indicators.some((row) => fractionOf(row)) ? fractionColumns : [])],
+    periodSheetName(target) ?? '',
+    [
+      ...resultColumns,
+      ...(indicators.some((row) => fractionOf(row)) ? fractionColumns : []),
+      ...(target.agency ? [agencyColumn] : []),
+    ],
     indicators.map((row) => ({
       number: row.number,
       name: row.name,
@@ -148,6 +167,7 @@ function resultsTemplate(indicators: readonly IndicatorTable[], results: readonl
       note: resultOf.get(row.id)?.note ?? null,
       numerator: part(row, 'numerator'),
       denominator: part(row, 'denominator'),
+      maker: target.agency?.name ?? null,
     })),
   )
 }
@@ -214,7 +234,8 @@ async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
   const {agreement, what} = await importAt(ctx, deps)
   const indicators = (await indicatorsOf(db, agreement.id)).filter((each) => !isDropped(each))
   const results = (await resultsOf(db, agreement.id)).filter(({period}) => String(period) === what)
-  sendWorkbook(ctx, t('agreementImport.results', {period: what}), await resultsTemplate(indicators, results))
+  const bytes = await resultsTemplate(indicators, results, await targetOf(db, agreement, what))
+  sendWorkbook(ctx, t('agreementImport.results', {period: what}), bytes)
 }
 
 async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {

@@ -125,9 +125,20 @@ export const fractionColumns = ['numerator', 'denominator'].map(
   }),
 )
 
+const dashboardColumn = (field: string, key: string, ...also: string[]): Column => ({
+  field,
+  heading: thai(key),
+  also: [english(key), ...also],
+  kind: 'any',
+  width: 40,
+})
+
+/** The last column of the template for results. It lets the import notice the template of another agency. */
+export const agencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
+
 /** In the workbook of a whole year, these say whose row it is, and of which period its result is. */
-export const dashboardColumns = Object.entries({
-  maker: 'dashboard.agency.title',
-  framework: 'dashboard.frameworks',
-  period: 'dashboard.periodTitle',
-}).map(([field, key]): TableColumn => ({field, heading: thai(key), also: [english(key)], kind: 'any'}))
+export const dashboardColumns = [
+  agencyColumn,
+  dashboardColumn('framework', 'dashboard.frameworks'),
+  dashboardColumn('period', 'dashboard.periodTitle', 'รอบ', 'รอบการรายงาน'),
+]

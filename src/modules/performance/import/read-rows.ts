@@ -5,6 +5,7 @@ import type {TableRow} from '#lib/tables'
 import type {AtColumn} from '#services/imports'
 import {arabicDigits, cleanText} from '#thai'
 import {type Fields, parseFields} from '#web'
+import type {IndicatorTable} from '../tables.ts'
 import type {Column} from './columns.ts'
 
 /** A row and what will happen to it. `empty`: a result that is not filled in yet. */
@@ -15,6 +16,8 @@ export type ReadRow<Input> = {
   problems: AtColumn[]
   emptied?: string[]
   doubts?: Message[]
+  /** The result that was read and the stored result, for the preview. */
+  figures?: Pick<IndicatorTable, 'direction'> & {value: number | null; before: number | null}
 } & ({outcome: 'new' | 'changed' | 'same'; input: Input} | {outcome: 'refused' | 'empty'; input: null})
 
 export const bare = (text: string): string => arabicDigits(cleanText(text)).replace(/\s/g, '')

@@ -43,7 +43,11 @@ function changedParts({values}: TableRow, known: GridRow | undefined) {
     const noFormula = {field: 'numerator', message: {key: 'agreementImport.noFormula'}}
     return {parts: null, problems: values.value ? [] : [noFormula]}
   }
-  const {data, problems} = parseRow(fractionFields(fraction), values)
+  // the name of a part ends with its unit: เงินที่เบิกจ่ายแล้ว (ล้านบาท)
+  const figureOf = (part: 'numerator' | 'denominator') =>
+    withoutMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
+  const typed = {numerator: figureOf('numerator'), denominator: figureOf('denominator')}
+  const {data, problems} = parseRow(fractionFields(fraction), typed)
   const isStored = data?.numerator === known.result?.numerator && data?.denominator === known.result?.denominator
   return {parts: isStored && values.value ? null : data, problems}
 }
@@ -99,6 +103,7 @@ export function readResults({rows, reading}: Table, grid: Grid): ReadRow<Importe
     const outcome = !before ? 'new' : isSame ? 'same' : 'changed'
     const doubts = doubtsAbout(indicator, grid.period, input, grid.results)
     const emptied = emptiedBy(row, resultColumns, {...before, ...(parts && {value: null})})
-    return {...payload, problems: [], outcome, input, doubts, emptied}
+    const shown = {direction: indicator.direction, value: reached, before: before?.value ?? null}
+    return {...payload, problems: [], outcome, input, doubts, emptied, ...(!notDue && {figures: shown})}
   })
 }

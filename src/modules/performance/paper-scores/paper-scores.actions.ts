@@ -52,7 +52,7 @@ export async function scoresIntake({db, clock}: Deps, {ability}: Caller, {id = '
   return {
     office: {area: 'performance', unitId: round.unitId},
     from: {label: 'paperScores.form.upload.title', href},
-    form: scoresFormOf(round),
+    form: await scoresFormOf(db, round),
     take: async (_, table) => ({location: `${href}/${table.id}`}),
   }
 }

@@ -63,10 +63,10 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'appraisal-scores', ({id}: AppraisalRoundTable) => ({id})),
   })
   router.get(`${paperScoresPath(':id')}/example.xlsx`, async (ctx) => {
-    await editable(ctx)
+    const {target} = await scoresFormOf(deps.db, await editable(ctx))
     // the whole name stands in one column
     const columns = scoresForm.columns.filter((column) => column.field !== 'surname')
-    await sendExample(ctx, 'paperScores.form.upload.title', columns)
+    await sendExample(ctx, 'paperScores.form.upload.title', columns, undefined, target)
   })
   form('apply', {
     path: `${paperScoresPath(':id')}/:table`,
@@ -77,7 +77,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       if (sent?.kind !== 'appraisal-scores' || sent.about.id !== round.id) throw notFound()
       if (!can(ctx.state.caller.ability, 'read', 'SentTable', sent)) throw notFound()
       const {bytes, answers} = await storedTable(deps, id)
-      return {...round, sent, table: await tableIn(deps, bytes, scoresFormOf(round), answers)}
+      return {...round, sent, table: await tableIn(deps, bytes, await scoresFormOf(deps.db, round), answers, sent.name)}
     },
     fields: {
       ...paperFields,

@@ -1,10 +1,11 @@
 // The results of a round that was appraised on paper, as a workbook gives them.
 
+import type {Reader} from '#core'
 import type {Message} from '#lib'
 import {type TableForm, targetOfDays} from '#lib/tables'
-import {personColumns} from '#modules/personnel'
+import {agencyTarget, personColumns} from '#modules/personnel'
 import type {AtColumn} from '#services/imports'
-import type {AppraisalTable} from '../appraisal/tables.ts'
+import type {AppraisalRoundTable, AppraisalTable} from '../appraisal/tables.ts'
 import {roundPath} from '../round/round.ts'
 import {gradeColumn, scoreColumn} from '../score-column.ts'
 
@@ -19,9 +20,12 @@ export const scoresForm: TableForm = {
   columns: [...personColumns, scoreColumn, gradeColumn],
 }
 
-export const scoresFormOf = ({startsOn, endsOn}: {startsOn: string; endsOn: string}): TableForm => ({
+export const scoresFormOf = async (
+  db: Reader,
+  {startsOn, endsOn, unitId}: AppraisalRoundTable,
+): Promise<TableForm> => ({
   ...scoresForm,
-  target: targetOfDays(startsOn, endsOn),
+  target: {...targetOfDays(startsOn, endsOn), agency: await agencyTarget(db, unitId)},
 })
 
 type Result = Pick<AppraisalTable, 'officialId' | 'grade'> & {score: number; before: AppraisalTable | undefined}

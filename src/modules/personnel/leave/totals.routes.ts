@@ -122,10 +122,9 @@ export function totalsRoutes(router: Routes, deps: Deps): void {
     ...receiving(deps, 'leave-totals', ({from}: Period) => ({halfYear: from})),
   })
   router.get(`${base}/import/example.xlsx`, (ctx) => {
-    const shown = totalsForm(halfToRecord(ctx).from).columns.filter(
-      (each) => each.field !== 'surname' && !partColumns.includes(each),
-    )
-    return sendExample(ctx, 'leaveTotal.one', shown)
+    const {from, to} = halfToRecord(ctx)
+    const shown = totalsForm(from).columns.filter((each) => each.field !== 'surname' && !partColumns.includes(each))
+    return sendExample(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
   })
   form('statement', {
     path: `${base}/statement`,

@@ -168,8 +168,9 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     })),
   })
   router.get(`${one}/scores/example.xlsx`, async (ctx) => {
-    const columns = scoresForm(await load(ctx)).columns.filter(({field}) => field !== 'surname')
-    await sendExample(ctx, 'salaryRound.field.file', columns)
+    const {columns, target} = scoresForm(await load(ctx))
+    const shown = columns.filter(({field}) => field !== 'surname')
+    await sendExample(ctx, 'salaryRound.field.file', shown, undefined, target)
   })
   form('changes', {
     path: `${one}/changes`,

@@ -49,7 +49,7 @@ export async function receiveTable(ctx: Ctx, deps: Deps, kind: string, about: Ab
   const isPerson = canBeAsked(ctx) && !wantsJson(ctx)
   const ownAnswers: Answers = isPerson ? {} : unattended
   const answers = {...(await answersOf(deps.db, intake.office)), ...ownAnswers}
-  const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers)) : null
+  const table = 'form' in intake ? await atFile(() => tableIn(deps, file.bytes, intake.form, answers, name)) : null
   const asks = table !== null && !wantsJson(ctx) && needsLook(table, 'atOnce' in intake)
   if (table && !asks) refuseUnread(table)
   const id = newId()
@@ -114,7 +114,8 @@ export async function answerTable(
   const intake = await intakeOf(deps, caller, sent)
   const byId = (some: readonly Question[]) => Object.fromEntries(some.map(({id, answer}) => [id, answer ?? '']))
   const {bytes, answers} = await storedTable(deps, sent.id)
-  const table = 'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}) : null
+  const table =
+    'form' in intake ? await tableIn(deps, bytes, intake.form, {...answers, ...byId(answered)}, sent.name) : null
   const isTried = table && sent.reading?.trial
   const refusal = isTried && (await tryOut(deps, caller, table, (tx) => take(tx, intake, sent, table)))
   // only what the sender has seen is taken, whether his answers or the records have changed since
@@ -173,12 +174,13 @@ export async function tableIn<F extends string>(
   bytes: Uint8Array,
   form: TableForm<F>,
   answers: Answers,
+  fileName = '',
 ): Promise<Table<F>> {
   const {mostRows = limits.rows} = form
   const sheets = await readSheets(bytes, {rows: Math.min(limits.rows, mostRows + rowsBeside)}).catch((error) => {
     throw error instanceof Refusal && error.reason.key === 'sheet.tooManyRows' ? tooManyRows(mostRows) : error
   })
-  return readTable(sheets, form, {answers, today: clock.today()})
+  return readTable(sheets, form, {answers, today: clock.today(), fileName})
 }
 
 /** Stores how a job read the file. */

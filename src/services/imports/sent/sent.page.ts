@@ -90,6 +90,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
     asked: t('table.questions', {count: openQuestions(sent.reading).length}),
     columns,
     settled: all.filter(({answer, samples}) => answer !== null && !samples),
+    hasChoices: all.some(({answer}) => answer !== null),
     summary: t('table.columns', {read: columns.filter(({answer}) => answer !== 'unread').length, all: columns.length}),
     unfolded:
       may && ((isFirstLook && !columns.every(isPlain)) || Object.keys(draft).length > 0 || sent.location === null),

@@ -3,6 +3,7 @@ import {textOf} from '../../../support/answers.ts'
 import {idIn, problemsOf, read, send} from '../../../support/audit/audit-plans.ts'
 import {auditedAgency} from '../../../support/audit/follow-up.ts'
 import {letter, upload} from '../../../support/others.ts'
+import {previewAfter} from '../../../support/services/sent-tables.ts'
 
 const others = '/audit/findings/others'
 
@@ -116,4 +117,18 @@ test('on paper a finding of others names its letter and its replies, and the gov
     await textOf(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
   )
+})
+
+test('the export of findings is read again, and findings of letters and engagements are known', async (t) => {
+  const {auditor, agency, issued} = await auditedAgency(t)
+  await send(t, auditor, others, letter(agency))
+  await issued()
+  const {client} = auditor
+  const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
+  const sent = await client.upload(
+    '/audit/findings/import',
+    {confirmed: ''},
+    {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()},
+  )
+  t.like(await previewAfter(client, sent), {taken: 0, questions: {length: 0}, rows: {known: [2, 3]}})
 })

@@ -1,5 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
+import {readSheets} from '#lib/sheets'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {send} from '../../../support/committee/meetings.ts'
@@ -187,6 +188,8 @@ test('the pages over a round are for whoever needs them, valid, and cost the sam
   t.deepEqual(await may(admin), Array(6).fill(false))
   const sheet = await hr.get(`/appraisal/scores/export.xlsx?${query}`)
   t.is(sheet.status, 200)
+  const file = await fetch(`${hr.url}/appraisal/scores/export.xlsx?${query}`, {headers: {cookie: hr.cookie ?? ''}})
+  t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   t.is((await hr.get(`/appraisal/waiting/export.xlsx?${query}`)).status, 200)
   t.is((await hr.get(`/appraisal/calibration/export.xlsx?${query}&by=assessor`)).status, 200)
   t.is((await clerk.get(`/appraisal/scores/export.xlsx?${query}`)).status, 403)

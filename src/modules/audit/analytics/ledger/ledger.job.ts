@@ -3,7 +3,7 @@ import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
 import {orNotFound, Refusal, releasableBytes, release} from '#lib'
 import {inWorker, unpack} from '#lib/sheets'
-import {type CellProblem, openQuestions, type Remark} from '#lib/tables'
+import {type CellProblem, openQuestions, type Remark, targetOfAudit} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
 import {saveImportReading, storedTable} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
@@ -104,12 +104,12 @@ export const readLedger: JobRunner = async (deps, run) => {
   return conclude(deps, run, ledger, isWhole ? figures : null, {...read.reading, problems, remarks})
 }
 
-async function readFile(deps: Deps, {id, kind, engagementId}: LedgerTable) {
-  const {agencyId} = orNotFound(await engagementById(deps.db, engagementId))
-  const agency = await agencyTarget(deps.db, agencyId)
+async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable) {
+  const {agencyId, fiscalYear} = orNotFound(await engagementById(deps.db, engagementId))
+  const target = {...targetOfAudit(fiscalYear, title), agency: await agencyTarget(deps.db, agencyId)}
   const {bytes, answers} = await storedTable(deps, id, releasableBytes)
   const fileHash = hash('sha256', bytes)
-  const task = {bytes, kind, agency, answers, today: deps.clock.today()}
+  const task = {bytes, kind, target, answers, today: deps.clock.today()}
   return {
     fileHash,
     ...(await inWorker<RowsParams, never, RowsRead>(worker, task, undefined, {
@@ -119,11 +119,13 @@ async function readFile(deps: Deps, {id, kind, engagementId}: LedgerTable) {
   }
 }
 
-function problemsOf({reading: {problems}, fields, pieces}: RowsRead): CellProblem[] {
-  if (problems.length > 0) return problems
+function problemsOf({reading, fields, pieces}: RowsRead): CellProblem[] {
+  // while a table waits for an answer about its title, its columns are not known
+  const isWaiting = reading.sheets.length === 0 && openQuestions(reading).length > 0
+  if (reading.problems.length > 0 || isWaiting) return reading.problems
   const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')
   if (hasAmounts && pieces.length > 0) return []
-  const key = hasAmounts ? 'table.problem.empty' : 'ledger.problem.noAmounts'
+  const key = hasAmounts || reading.sheets.length === 0 ? 'table.problem.empty' : 'ledger.problem.noAmounts'
   return [{row: 0, column: '', value: '', problem: {key}, hint: null}]
 }
 

@@ -20,7 +20,7 @@ import type {NewLedgerRow} from './tables.ts'
 
 export type RowRead = Omit<NewLedgerRow, 'ledgerId' | 'line'>
 
-export type RowsParams = {kind: LedgerKind; agency?: Target['agency']; answers: Answers; today: Day}
+export type RowsParams = {kind: LedgerKind; target?: Target; answers: Answers; today: Day}
 
 /** `pieces` are packed `RowRead`. `turned`: columns that are written as negative throughout, which no row mends. */
 export type RowsRead = {
@@ -32,10 +32,10 @@ export type RowsRead = {
 }
 
 /** @throws Refusal too-large */
-export function readRows(sheets: readonly Sheet[], {kind: chosen, agency, answers, today}: RowsParams): RowsRead {
+export function readRows(sheets: readonly Sheet[], {kind: chosen, target = {}, answers, today}: RowsParams): RowsRead {
   // the form that asks for the file begins with payments
   const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerForm('contracts')) ? 'contracts' : chosen
-  const form = {...ledgerForm(kind), target: {agency}}
+  const form = {...ledgerForm(kind), target}
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []
   const stow = sharedBuffer()

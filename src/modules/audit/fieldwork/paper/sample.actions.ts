@@ -1,5 +1,6 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {targetOfAudit} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
 import type {About, Intake} from '#services/imports'
 import {plannedSize} from '../../analytics/sampling/plan.fields.ts'
@@ -22,11 +23,11 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
   const {id = '', paperId = '', column = '', drawing = ''} = about
   const paper = orNotFound(await visiblePaper(db, ability, id, paperId))
   if (!can(ability, 'work', 'WorkingPaper', paper)) throw forbidden()
-  const {agencyId} = orNotFound(await engagementById(db, id))
+  const {agencyId, fiscalYear} = orNotFound(await engagementById(db, id))
   return {
     office: {area: 'audit', unitId: paper.unitId},
     from: {label: 'paper.sample.draw', href: `${paperPath(paper)}/sample`},
-    form: {...populationForm(column), target: {agency: await agencyTarget(db, agencyId)}},
+    form: {...populationForm(column), target: {...targetOfAudit(fiscalYear), agency: await agencyTarget(db, agencyId)}},
     atOnce: true,
     async take(tx, {name}, table) {
       await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})

@@ -2,6 +2,7 @@
 
 import {translator} from '#core'
 import {forbidden} from '#lib'
+import {periodSheetName, targetOfDays} from '#lib/tables'
 import {postName, unitDirectory} from '#modules/personnel'
 import type {SheetOf} from '#services/lists'
 import {fullName} from '#thai'
@@ -42,7 +43,7 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
       t,
       more: grade === null ? {} : {grade},
     }),
-    sheet: t('calibration.scores.tab'),
+    sheet: (round && periodSheetName(targetOfDays(round.startsOn, round.endsOn))) ?? t('calibration.scores.tab'),
     headings: columns.map((name) => t(`calibration.column.${name}`)),
     widths: [32, 40, 48, 14, 14, 14, 16],
     rows: rows((row) => [

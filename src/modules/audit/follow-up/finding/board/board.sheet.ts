@@ -41,6 +41,8 @@ const headings = [
   'tortRecovered',
   'tortOutstanding',
   'outstanding',
+  'conditionFound',
+  'recommendation',
 ] as const
 
 /** Reads the rows in batches. @throws Refusal forbidden */
@@ -63,7 +65,7 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
     headings: headings.map((name) => t(`followUp.column.${name}`)),
-    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18],
+    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18, 60, 60],
     rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db), t),
     count: null,
     eventOf: (count) => ({
@@ -124,5 +126,7 @@ function cellsOf(
     money(tort?.recovered ?? null),
     money(tort ? assessedOutstanding(tort) : null),
     money(balanceOf({...row, recovered: tort?.recovered ?? null}).outstanding),
+    row.conditionFound,
+    row.recommendation,
   ]
 }

@@ -35,6 +35,8 @@ const all = {
   receivedOn: 'received_on',
   respondedOn: 'responded_on',
   lastFollowedUpOn: 'last_followed_up_on',
+  conditionFound: 'condition_found',
+  recommendation: 'recommendation',
 } as const
 
 type Columns = Readonly<Partial<Record<keyof FindingTable, string>>>

@@ -99,3 +99,14 @@ export const earlierFindings = (db: Reader, unitId: string) =>
     .where('source', '=', 'own')
     .where('state', '<>', 'withdrawn')
     .execute()
+
+/** The unit's issued findings that came from an engagement or from another auditing body. */
+export const findingsOfOtherSources = (db: Reader, unitId: string) =>
+  db
+    .selectFrom('finding')
+    .select(['agencyId', 'sourceLetter', 'title', 'recommendation'])
+    .where('unitId', '=', unitId)
+    .where((eb) => eb.or([eb('engagementId', 'is not', null), eb('source', '<>', 'own')]))
+    .where('issuedOn', 'is not', null)
+    .where('state', '<>', 'withdrawn')
+    .execute()
