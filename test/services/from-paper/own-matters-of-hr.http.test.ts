@@ -61,6 +61,15 @@ test('an order that pays the typist waits for a second person, and cannot be cha
   t.is((await client.post(correction, typed)).status, 422)
 })
 
+test('the second person sees the unit and the last day of the typist’s own secondment', async (t) => {
+  const {post, pen, hr, auditor, treasury} = await hrPapers(t, {untied: true})
+  const path = await post('/personnel/orders', {kind: 'second', subject: 'ให้ช่วยราชการ', effectiveOn: '1/2/2570'})
+  await post(`${path}/lines`, {officialId: hr.officialId, toUnitId: treasury, untilOn: '31/3/2570'})
+  const comparison = (await pen(path, 'approve')).location ?? ''
+  const {claims} = (await auditor.client.getJson(comparison)).json()
+  t.regex(JSON.stringify(claims), /สำนักงานคลังจังหวัดมุกดาหาร, ถึง 31 มี\.ค\. 2570/)
+})
+
 test('the typist’s own leave and agreement wait for a second person', async (t) => {
   const {deps, leave, agreement, send, hr, home, auditor} = await hrPapers(t, {untied: true})
   await compared(auditor.client, await leave({}, hr))
