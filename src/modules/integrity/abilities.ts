@@ -8,8 +8,11 @@ import {barredDecisionsTie, dutiesHeld, lapsedDuties, ownDecisionsTie} from './t
 
 declare module '#core' {
   interface Permissions {
-    /** `count`: the public figures. `tally`: exact figures of the dockets that he reads. */
-    Docket: 'read' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
+    /**
+     * `count`: the public figures. `tally`: exact figures of the dockets that he reads. `review`: to read a docket
+     * that has an alert.
+     */
+    Docket: 'read' | 'review' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
     /** No duty gives `assign`, but every action on a docket is also asked of its duties. */
     DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
     /** The rules of law judge the accused, but access follows their docket. */
@@ -41,6 +44,8 @@ export const abilities: DefineAbilities = (define) => {
   for (const desk of desks)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: commanded(define)}, state: {$ne: 'received'}})
+  // the chief auditor sees only the day of an alert, and nothing if the docket concerns her
+  allow('review', docketSubject, {unitId: {$in: provinces('governor')}})
   // a keeper withdraws a docket alone, so others must be able to look into it and bring it back
   const reviewing = [...commanded(define), ...provinces(secondReader)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})

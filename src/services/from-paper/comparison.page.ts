@@ -45,7 +45,8 @@ async function statusText(deps: Deps, row: Comparison, t: Translate): Promise<st
     return t(`paperComparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
   if (row.mayCompare) return t('paperComparison.howTo')
   const names = await secondPeople(deps, row)
-  if (names.length > 0) return t('paperComparison.waitsFor', {names: names.join(', ')})
+  if (names.length > 0)
+    return t(row.secret ? 'paperComparison.secretWaitsFor' : 'paperComparison.waitsFor', {names: names.join(', ')})
   return t(row.secret ? 'paperComparison.nobodyReads' : 'paperComparison.nobody')
 }
 

@@ -1,10 +1,10 @@
 // What passes between the office and the complainant after the first letter.
 
 import {lines} from '#services/approvals'
-import {isEnd} from '../docket/docket.ts'
+import {type DocketState, docketStates, isEnd} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {guard} from '../docket/guard.ts'
-import {alertNewBars} from '../docket/oversight.ts'
+import {alertNewBars, raiseAlert} from '../docket/oversight.ts'
 import {ever} from '../docket/standing.ts'
 import * as ask from '../step/ask.ts'
 import {letterSigners} from '../step/letter-signers.ts'
@@ -21,6 +21,10 @@ export function owedWord(dossier: Dossier): 'receipt' | 'result' | null {
   if (isEnd(state) && state !== 'joined') return told.includes('result') ? null : 'result'
   return told.length > 0 ? null : 'receipt'
 }
+
+/** Whether the case has a result that can be told: a decision, or the order to send it to another authority. */
+const hasResult = (state: DocketState): boolean =>
+  state === 'to-send-on' || docketStates.indexOf(state) >= docketStates.indexOf('no-grounds')
 
 const sentence = 400
 
@@ -65,6 +69,11 @@ export const told = stepKind({
       required: {วันที่รับเรื่อง: longDay(at.docket.receivedOn), ข้อความที่แจ้ง: lines(text)},
     }),
   }),
+  // a complainant who believes that the case is over stops asking, so a keeper could bury it this way
+  async done(tx, at, {details}) {
+    if (details.what === 'result' && !hasResult(at.docket.state))
+      await raiseAlert(tx, at, {key: 'dockets.alert.earlyResult'})
+  },
   aside: true,
 })
 

@@ -34,8 +34,16 @@ export const notBarred = (ability: Ability, scope: Scope = {table: 'docket', few
     ? always
     : condition`not (${has(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
 
+/** The dockets that a role opens. A reviewer also reads those with an alert, even if they are not submitted yet. */
+function openByRole(ability: Ability, action: Action, {table}: Scope): SqlCondition {
+  const usual = visible(ability, action, docketSubject, table)
+  if (action !== 'read' || !canSome(ability, 'review', docketSubject)) return usual
+  const reviewed = visible(ability, 'review', docketSubject, table)
+  return condition`(${usual} or (${reviewed} and ${table}.id in (select subject_id from alert)))`
+}
+
 function byItself(ability: Ability, action: Action, scope: Scope): SqlCondition {
-  const byRole = visible(ability, action, docketSubject, scope.table)
+  const byRole = openByRole(ability, action, scope)
   if (!canSome(ability, action, 'DocketDuty')) return condition`(${byRole} and ${notBarred(ability, scope)})`
   const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
   const byDuty = has(scope, 'docket_duty', duties)

@@ -50,6 +50,10 @@ export const reader = peopleForm({
     ...(await askWhom(at, [
       'chief-auditor',
       'auditor',
+      // one of these compares a scan while the person who is asked is away
+      'head-of-office',
+      'deputy-governor',
+      'governor',
       ...((await needsLastComparer(at)) ? (['committee-secretary'] as const) : []),
     ])),
     letter: ask.text(120, {width: 'medium'}),

@@ -1,0 +1,72 @@
+// What a keeper does alone reaches somebody else, also when the case concerns the chief auditor.
+import test, {type ExecutionContext} from 'ava'
+import {read} from '../../support/audit/audit-plans.ts'
+import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
+import {compared} from '../../support/personnel/comparison.ts'
+import {hrPapers} from '../../support/personnel/hr-papers.ts'
+import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
+
+async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'governor') {
+  const office = await hrPapers(t)
+  const governor = await office.account('governor', office.governor)
+  const docket = await smallCase(office, office[against])
+  const moveReceipt = () => office.send(`${docket.path}/correction`, {receivedOn: '1/3/2559', reason: 'พิมพ์ผิด'}, [])
+  const tell = (what: string) => office.send(`${docket.path}/steps/new/told`, {what, words: 'ยุติเรื่องแล้ว'}, [])
+  return {...office, ...docket, governor, moveReceipt, tell}
+}
+
+test('the governor reads a case that is not submitted yet once it has an alert, and acknowledges the alert', async (t) => {
+  const {governor, auditor, path, moveReceipt} = await withCase(t, 'auditor')
+  t.is((await governor.client.get(path)).status, 404)
+  t.is((await moveReceipt()).status, 303)
+
+  const alerts = await openAlerts(governor.client)
+  t.like(alerts, {length: 1, 0: {href: path}})
+  t.truthy(alerts[0]?.id)
+  t.is((await governor.client.get(path)).status, 200)
+  t.not((await governor.client.get(`${path}/correction`)).status, 200)
+  t.deepEqual(await alertTexts(auditor.client), [])
+  t.is((await auditor.client.get(path)).status, 404)
+})
+
+test('an alert does not open a case to a governor whom the case concerns', async (t) => {
+  const {governor, auditor, path, moveReceipt} = await withCase(t, 'governor')
+  t.is((await moveReceipt()).status, 303)
+  t.is((await openAlerts(auditor.client)).length, 1)
+  t.deepEqual(await alertTexts(governor.client), [])
+  t.is((await governor.client.get(path)).status, 404)
+})
+
+const earlyResult = 'แจ้งผลการพิจารณาแก่ผู้ร้องเรียน ทั้งที่ยังไม่มีการบันทึกคำวินิจฉัย'
+
+test('telling the complainant a result before any decision raises an alert, and telling progress does not', async (t) => {
+  const {governor, tell} = await withCase(t, 'auditor')
+  t.is((await tell('progress')).status, 303)
+  t.deepEqual(await alertTexts(governor.client), [])
+  t.is((await tell('result')).status, 303)
+  t.deepEqual(await alertTexts(governor.client), [earlyResult])
+})
+
+test('correcting news of progress into a result raises the same alert', async (t) => {
+  const {governor, hr, path, send, tell} = await withCase(t, 'clerk')
+  await tell('progress')
+  const [{correct}] = (await read(hr, path)).steps
+  t.is((await send(correct, {what: 'result', reason: 'เลือกผิด'}, [])).status, 303)
+  t.deepEqual(await alertTexts(governor.client), [earlyResult])
+})
+
+test('telling the result of a decided case raises no alert', async (t) => {
+  const {governor, record, tell} = await withCase(t, 'clerk')
+  await record('screened', dismissed)
+  t.is((await tell('result')).status, 303)
+  t.false((await alertTexts(governor.client)).includes(earlyResult))
+})
+
+test('while the second person is away, the keeper admits the governor, who then compares the scan', async (t) => {
+  const {governor, hr, record, admit, state} = await withCase(t, 'auditor')
+  const sent = await record('screened', dismissed)
+  t.regex((await read(hr, sent.location ?? '')).status.text, /ให้อ่านตามคำสั่ง/)
+  t.is((await admit(governor)).status, 303)
+  await compared(governor.client, sent)
+  t.is(await state(), 'closed-no-accusation')
+})
