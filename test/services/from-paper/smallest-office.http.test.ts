@@ -12,6 +12,8 @@ import {idIn, problemsOf, read, send} from '../../support/audit/audit-plans.ts'
 import {auditSigners} from '../../support/audit/audit-signers.ts'
 import {dismissed, smallCase} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
+import {endRoles} from '../../support/people.ts'
+import {doJobs, formOf, indicators, levels, sendNow} from '../../support/performance/appraisals.ts'
 import {awaitsComparison, compared} from '../../support/personnel/comparison.ts'
 import {type HrPapers, hrPapers} from '../../support/personnel/hr-papers.ts'
 import {roundsPath} from '../../support/salary/salary.ts'
@@ -160,8 +162,10 @@ const rows: Row[] = [
     kind: 'risk-plan',
     second: 'auditor',
     async type(t, office) {
-      // internal control has a role of its own, which this office gives to a further account
-      const {typist, plan} = await controlYear(t, office)
+      // this office gives the role for internal control to its committee secretary
+      const {deps, secretary: typist, provinceId} = office
+      await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
+      const {plan} = await controlYear(t, office, office.treasury, typist)
       await record(t, typist, `${plan}/from-paper`, signedBy(office))
       await record(t, typist, (await marksOf(typist.client, plan))[0]?.withdraw ?? '', {reason}, [])
       return fill(typist.client, `${plan}/from-paper`, signedBy(office))
@@ -260,6 +264,34 @@ const rows: Row[] = [
     type: async (_, office) => office.send(await office.scores(office.hr, office.auditor), {doneOn: '15/10/2569'}),
   },
   {
+    kind: 'appraisal-reviewed',
+    second: 'auditor',
+    async type(t, office) {
+      const {deps, hr} = office
+      const round = await office.round()
+      await office.announce(round)
+      await office.post(`${round}/forms`, {})
+      await doJobs(t, deps)
+      const {address, share} = await formOf(deps, hr.officialId)
+      // nobody types her own scores, so a colleague did that before leaving
+      const colleague = await office.account('hr-officer', await office.official('ช่วย งานคน'))
+      await sendNow(t, colleague.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+      await sendNow(t, colleague.client, `${share()}/scores`, levels('4'))
+      await endRoles(deps, colleague.accountId)
+      return office.send(`${address}/review/paper`, {agrees: 'yes', on: today}, [])
+    },
+  },
+  {
+    kind: 'individual-plan-signed',
+    second: 'auditor',
+    async type(t, {client, post, send: sendForm, hr}) {
+      const plan = await post('/duties/development/plans/new', {names: hr.name})
+      const activity = {need: 'การทำงานเป็นทีม', way: 'ร่วมคณะทำงาน', method: 'work', startsOn: today, endsOn: today}
+      await sendNow(t, client, `${plan}/activities/new`, activity)
+      return sendForm(`${plan}/paper`, {signedOn: today}, [])
+    },
+  },
+  {
     kind: 'own-increase-answered',
     second: 'auditor',
     async type(_, {deps, send: sendForm, page, hr}) {
@@ -278,11 +310,20 @@ const byUntiedAccount = [
   'performance-agreement',
   'leave-decided',
   'appraisal-scores',
+  'appraisal-reviewed',
+  'individual-plan-signed',
   'gift-ruled',
   'misconduct-ordered',
 ]
 
-const withoutScan = ['leave-decided', 'own-increase-answered', 'gift-ruled', 'misconduct-ordered']
+const withoutScan = [
+  'leave-decided',
+  'appraisal-reviewed',
+  'individual-plan-signed',
+  'own-increase-answered',
+  'gift-ruled',
+  'misconduct-ordered',
+]
 
 for (const {kind, about, second, type} of rows)
   test(`${kind}${about ? ` about ${about}` : ''} is compared by the ${second} account`, async (t) => {

@@ -66,8 +66,13 @@ export async function earlierFinding(t: ExecutionContext, {deps, auditor}: FourA
 }
 
 /** Internal control has a secretary of its own. His report calls on one agency. */
-export async function controlYear(t: ExecutionContext, office: FourAccounts, agency = office.treasury) {
-  const typist = await office.account('control-secretary', await office.official('ควบคุม ภายในดี'))
+export async function controlYear(
+  t: ExecutionContext,
+  office: FourAccounts,
+  agency = office.treasury,
+  keeper?: FourAccounts['hr'],
+) {
+  const typist = keeper ?? (await office.account('control-secretary', await office.official('ควบคุม ภายในดี')))
   const call = {fiscalYear: '2569', dueOn: '30/11/2569', agencies: [agency]}
   const report = await send(t, typist, '/duties/control/reports/new', call)
   const {id} = await office.deps.db.selectFrom('controlAssessment').select('id').executeTakeFirstOrThrow()
