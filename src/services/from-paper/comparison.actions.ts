@@ -77,8 +77,13 @@ class NotCompared extends Error {
 }
 
 /** A name may be verified in the meantime without changing what was typed. */
-const digestOf = (matters: readonly OwnMatter[]): string =>
-  hash('sha256', JSON.stringify(matters.map(({act, subjectId, claim}) => [act, subjectId, {...claim, unverified: 0}])))
+function digestOf(matters: readonly OwnMatter[]): string {
+  const typed = matters.map(({act, subjectId, claim}) => {
+    const facts = claim.facts.filter(({repeatsDocument}) => !repeatsDocument)
+    return [act, subjectId, {...claim, unverified: 0, facts}]
+  })
+  return hash('sha256', JSON.stringify(typed))
+}
 
 /** A listener, because it runs when the form has passed all its own checks. */
 export const requireComparison: Listener = {

@@ -28,7 +28,9 @@ function claimFacts({signer, unverified, doneOn, paperNumber, facts}: Claim, see
       : []),
     fact(t('paperRecord.field.doneOn'), t('paperComparison.day', {day: doneOn})),
     ...(paperNumber ? [fact(t('paperRecord.field.paperNumber'), paperNumber)] : []),
-    ...facts.filter(({isPublic}) => isPublic || seesPaper).map(({label, value}) => fact(t(label), valueText(value, t))),
+    ...facts
+      .filter(({isPublic, value}) => (isPublic || seesPaper) && !(Array.isArray(value) && value.length === 0))
+      .map(({label, value}) => fact(t(label), valueText(value, t))),
   ]
 }
 

@@ -26,8 +26,16 @@ export type Stake = {
   isOwnMatter?: boolean
   /** Raised on the record if the paper counts without a second person. */
   alert?: Alert | undefined
-  /** What was typed beside signer and day. `label` is a message key. `isPublic`: shown even where the scan is not. */
-  facts?: {label: string; value: AlertValue; isPublic?: boolean}[]
+  /** What was typed beside signer and day. */
+  facts?: {
+    /** A message key. */
+    label: string
+    value: AlertValue
+    /** The fact is shown even where the scan is not. */
+    isPublic?: boolean
+    /** The fact only repeats a part of `document`, so a release may add it without invalidating waiting comparisons. */
+    repeatsDocument?: boolean
+  }[]
   /** The text that is said to be signed, as the model of `partials/paper/document`. */
   document?: object
   /** Where the form creates the signed record: one that exists without it. Its files are as secret as the scan. */

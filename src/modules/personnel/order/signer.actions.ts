@@ -70,7 +70,7 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
     own.length > 0 ? (await linesOfFolder(db, order)).filter(({officialId}) => own.includes(officialId)) : []
   const listed = [...changed, ...acting.filter((each) => !governor || !isSamePerson(each, governor))]
   if (!(await followTables(typing, order, lines)))
-    return {listed, facts: await Promise.all(lines.map((line) => ownLine(db, line)))}
+    return {listed, facts: (await Array.fromAsync(lines, (line) => ownLineFacts(db, line))).flat()}
   return {
     listed: listed.filter((each) => !isSamePerson(each, typing.actor)),
     alert: {key: 'order.ownIncreaseAlert', values: {name: typing.actor.name}},
@@ -78,13 +78,17 @@ export async function orderStake(typing: Typing, id: string): Promise<Stake> {
 }
 
 /** The second person sees this line, though no other pay: otherwise a genuine order would cover any figure. */
-async function ownLine(db: Reader, line: OrderLineTable) {
+async function ownLineFacts(db: Reader, line: OrderLineTable) {
   const {toPositionTitle, toPositionLevel, toSalary, toUnitId, otherOffice = null, untilOn} = line
   const unit = toUnitId === null ? otherOffice : ((await directoryOn(db)).get(toUnitId)?.name ?? null)
   const until = untilOn === null ? null : {key: 'order.changeOf.until', values: {day: untilOn}}
   const pay = toSalary === null ? null : {key: 'order.ownSalary', values: {amount: toSalary}}
-  const value = [toPositionTitle, toPositionLevel, unit, until, pay].filter((each) => each !== null)
-  return {label: 'order.ownLine', value, isPublic: true}
+  const post = [toPositionTitle, toPositionLevel, pay].filter((each) => each !== null)
+  const place = [unit, until].filter((each) => each !== null)
+  return [
+    {label: 'order.ownLine', value: post, isPublic: true},
+    ...(place.length > 0 ? [{label: 'order.ownPlace', value: place, isPublic: true, repeatsDocument: true}] : []),
+  ]
 }
 
 /** What `orderStake` refuses to a pen is refused on screen too. @throws Refusal forbidden */
