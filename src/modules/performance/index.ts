@@ -45,7 +45,13 @@ export {yearlyIndicators} from './indicator/yearly.store.ts'
 export {openForScores} from './paper-scores/paper-scores.actions.ts'
 export {renewalProgress} from './renewal/renewal.store.ts'
 export {areFinalReportsSent} from './report/report.store.ts'
-export {appraisalsEndingOn, appraisedIn, scoresForPay, screeningCommittees} from './round/results.store.ts'
+export {
+  appraisalsEndingOn,
+  appraisedIn,
+  replaceableScore,
+  scoresForPay,
+  screeningCommittees,
+} from './round/results.store.ts'
 export {ownBands} from './round/round.actions.ts'
 export {publishedGrades} from './round/scheme.ts'
 export {gradeColumn, scaleRemarks, scoreColumn} from './score-column.ts'

@@ -115,7 +115,7 @@ export {
 export {citeResolution} from './order/draft/draft.actions.ts'
 export {draftToCite} from './order/draft/draft.offer.ts'
 export type {IncreaseOrder} from './order/increase/increase.actions.ts'
-export {discardIncrease, draftIncrease} from './order/increase/increase.actions.ts'
+export {discardIncrease, draftIncrease, restateBudget} from './order/increase/increase.actions.ts'
 export {arrearsText, monthsText} from './order/increase/increase.paper.ts'
 export {
   figuresOf,

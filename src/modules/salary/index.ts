@@ -5,6 +5,7 @@ import {tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {planRecheck, recheck} from './amendment/amendment.actions.ts'
 import {sourceSubjects} from './amendment/amendment.store.ts'
+import {followBudgets} from './amendment/budget.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {lines} from './line/line.store.ts'
 import {scoresIntake} from './line/scores.actions.ts'
@@ -28,9 +29,10 @@ export const salary: Module = {
   imports: {'salary-scores': scoresIntake},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).publication],
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableLetters],
-  listeners: [
+  listeners: (deps) => [
     {hears: ['Order'], listen: followOrders},
-    {hears: ['AppraisalRound'], listen: followScreening},
+    {hears: ['Order'], listen: followBudgets(deps)},
+    {hears: ['AppraisalRound'], listen: followScreening(deps)},
     {hears: [...sourceSubjects, 'Order'], listen: planRecheck},
   ],
   jobs: {[recheckJob]: recheck},

@@ -1,4 +1,4 @@
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
 import {send} from '../../support/committee/meetings.ts'
 import {amendments, lateOffice} from '../../support/late-papers.ts'
@@ -83,4 +83,48 @@ test('a resignation that is ordered for 1 April counts before that day has come'
   const {round, row} = await begin()
   await save(`${round}/conditions`, {postsDeclared: 'yes'})
   t.deepEqual([(await row('เอก')).verdict, (await row('โท')).verdict], ['left', 'unanswered'])
+})
+
+/** After the order of October was sent to the payer, เอก is found to have moved out and โท to have moved in. */
+async function lateMoves(t: ExecutionContext) {
+  const office = await lateOffice(t)
+  const {id, people, ordered, save} = office
+  await ordered(people.โท.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})
+  const {round, pool, order} = await office.draft('10')
+  await office.issue(order)
+  await save(`${round}/notification`, {sentToPayerOn: '20/11/2570'})
+  await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'นครพนม'})
+  await ordered(people.โท.id, 'move-in', '16/8/2570', {toUnitId: id(energy), toPositionNumber: '55'})
+  const ofLeaver = await save(amendments, {people: [people.เอก.id]})
+  const {next} = (await model(office.hr, amendments)).items.find(({name}: {name: string}) => name.includes('โท'))
+  const ofNewcomer = await save(next.href, {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0', remark: 'ย้ายมา'})
+  const budgetIn = async (draft: string) =>
+    (await office.text(`${draft}/print`)).match(/วงเงินของ\S+ (\S+) บาท ใช้ทั้งสิ้น (\S+) บาท/)?.slice(1)
+  return {...office, round, pool, ofLeaver, ofNewcomer, budgetIn}
+}
+
+test('amendments of one department that are drafted apart print the budget that holds after all of them', async (t) => {
+  const {pool, ofLeaver, ofNewcomer, budgetIn, issue, text} = await lateMoves(t)
+  const [budget, used] = (await budgetIn(ofNewcomer)) ?? []
+  t.deepEqual(await budgetIn(ofLeaver), [budget, used])
+  await issue(ofLeaver)
+  t.regex(await text(pool), new RegExp(`วงเงิน${budget}ร้อยละ.*ใช้ไป${used}ร้อยละ`))
+})
+
+test('a draft amendment no longer counts another one that was discarded', async (t) => {
+  const {ofLeaver, ofNewcomer, budgetIn, save} = await lateMoves(t)
+  const before = await budgetIn(ofNewcomer)
+  await save(`${ofLeaver}/discard`, {reason: 'รอหนังสือจากกรม'})
+  t.notDeepEqual(await budgetIn(ofNewcomer), before)
+})
+
+test('the payer is told to stop an increase of somebody who had moved out, and a first letter replaces none', async (t) => {
+  const {round, ofLeaver, issue, payerList, text} = await lateMoves(t)
+  await issue(ofLeaver)
+  const row = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล.includes('เอก'))
+  t.regex(row.หมายเหตุ, /เดือนละ 490 บาท.*เรียกคืน/)
+  t.notRegex(row.หมายเหตุ, /โปรดแจ้งเงินเดือนใหม่/)
+  const letters = (await text(`${round}/letters/print`)).split('เรียน ')
+  const isReplacement = (name: string) => letters.find((each) => each.startsWith(name))?.includes('ใช้แทนฉบับก่อน')
+  t.deepEqual(['นายเอก', 'นายโท'].map(isReplacement), [true, false])
 })

@@ -121,6 +121,8 @@ test('the file corrects a result that was scored on screen, and removes only an 
   await sendNow(t, governor, `${address}/review`, {agrees: 'yes'})
   await send(t, hr, `${path}/results`)
   await office.score(['มานะ อดทน,80'])
+  const {html} = await previewOf(hr, `${path}/paper-scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70', 'มานะ อดทน,81'])
+  t.regex(html, /มีคะแนนในแบบประเมินและแจ้งผลแล้ว/)
   const entry = (await entryOf(office, official.id)).path
   const typed = {appraisalScore: '75', reason: 'ผลการร้องทุกข์'}
   t.not((await clerk.post(`${entry}/correction`, {...typed, version: '1'})).status, 303)

@@ -123,7 +123,7 @@ test('both addresses remark on scores of another scale, and leave out a score th
   t.deepEqual({taken, ...rows}, {taken: 3, noted: [2, 3], skipped: [5]})
 })
 
-test('the preview shows the score of a form that is not told yet beside that of the list', async (t) => {
+test('the preview names the total of an unreleased form, or of an earlier list, that a score replaces', async (t) => {
   const {deps, hr, head, official, colleague, path, confirmTable, begin} = await salaryOffice(t)
   await send(t, hr, `${path}/forms`)
   await doJobs(t, deps)
@@ -132,8 +132,9 @@ test('the preview shows the score of a form that is not told yet beside that of 
   await sendNow(t, head.client, `${(await formOf(deps, official.id)).share()}/scores`, levels('4'))
   await confirmTable()
   const {round} = await begin()
-  await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,70')
+  await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'มานะ อดทน,70')
   const {html} = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
-  t.regex(html, /แทนคะแนนเดิม 70.00 · ไฟล์ระบุ 91.00 ส่วนแบบประเมินมีคะแนน 80.00/)
+  t.regex(html, /วีระ ขยันยิ่ง: ผู้ประเมินให้คะแนนในแบบประเมินไว้ 80.00/)
+  t.regex(html, /มานะ อดทน: แทนคะแนนเดิม 70.00/)
   t.notRegex(html, /มานะ อดทน: [^<]*ใช้เฉพาะการเลื่อนรอบนี้/)
 })

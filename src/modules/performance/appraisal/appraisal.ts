@@ -32,6 +32,10 @@ export const isFromPaper = ({state, acknowledgedOn, resultsScore, behaviourScore
     ? resultsScore === null && behaviourScore === null
     : state === 'acknowledged' && acknowledgedOn === null
 
+/** Whether a result was scored on its form and told to the official. A signed total no longer replaces such a result. */
+export const isToldFromForm = (form: Progress): boolean =>
+  (form.state === 'told' || form.state === 'acknowledged') && !isFromPaper(form)
+
 export const stateTones = {
   'under-way': 'info',
   scored: 'attention',

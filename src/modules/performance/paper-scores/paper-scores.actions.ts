@@ -15,7 +15,7 @@ import {
 import type {About, Intake} from '#services/imports'
 import {modulesOff} from '#services/settings'
 import type {Day} from '#thai'
-import {sharesOfForm} from '../appraisal/appraisal.store.ts'
+import {deleteReviews, sharesOfForm} from '../appraisal/appraisal.store.ts'
 import {isFromPaper, resultSubject} from '../appraisal/appraisal.ts'
 import {fileResults, unfileResult} from '../appraisal/file-results.actions.ts'
 import {dropShares, formsOfRound, openRoundsAllTold} from '../appraisal/forms.store.ts'
@@ -127,7 +127,12 @@ export async function openForScores(tx: Tx, deps: Deps, roundIds: readonly strin
   const scoringFor = (officialId: string) => scorings.find(({obstacle}) => obstacle(officialId) === null)
   return {
     exists: scorings.length > 0,
-    takes: (officialId: string) => scoringFor(officialId) !== undefined,
+    /** A form that its assessor gave the same total keeps its reviews, and is released as usual. */
+    takes(officialId: string, score: number) {
+      const scoring = scoringFor(officialId)
+      const form = scoring?.known.get(officialId)
+      return scoring !== undefined && !(form?.score === score && !isFromPaper(form))
+    },
     /** Released or not, if the sender may read it. */
     scoreOnForm: (officialId: string) => onForms.get(officialId) ?? null,
     /** `bands` hold for whoever is taken by no round. */
@@ -173,7 +178,12 @@ async function recordResults(tx: Tx, deps: Deps, scoring: Scoring, taken: Scored
       const own = sharesByOfficial.get(officialId) ?? []
       const unused = await closeShares(tx, own)
       dropped.push(...unused)
-      const changes = {...result, ...(unused.length === own.length && noSuperiors)}
+      const changes = {
+        ...result,
+        resultsScore: null,
+        behaviourScore: null,
+        ...(unused.length === own.length && noSuperiors),
+      }
       await results.change(tx, await results.locked(tx, before.id, before.version), changes, 'recorded-from-paper')
     } else if (person) added.push({...termsOf(round, person), ...result, unitId: person.unitId})
   }
@@ -191,7 +201,11 @@ export async function withdrawScore(tx: Tx, {id, roundId}: {id: string; roundId:
   if (!isFromPaper(form)) throw conflict('paperScores.problem.notFromPaper')
   const own = await sharesOfForm(tx.db, id)
   if (own.length > 0) {
-    for (const share of own) if (share.scoredAt === null) await shareRecords.update(tx, share, {state: 'under-way'})
+    // The total may have replaced scores that were given on screen. Their levels stay for the assessor to send again.
+    const reopened = {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0} as const
+    const closedByTotal = own.filter(({scoredAt}) => scoredAt === null)
+    for (const share of closedByTotal.length > 0 ? closedByTotal : own) await shareRecords.update(tx, share, reopened)
+    await deleteReviews(tx.db, id)
     const unscored = {state: 'under-way', score: null, grade: null, scoredAt: null, toldOn: null} as const
     await results.change(tx, form, unscored, 'withdrawn', {reason})
   } else {

@@ -6,7 +6,7 @@ import {nameInRow, officialFinder, provinceOfUnit} from '#modules/personnel'
 import {atColumns} from '#services/imports'
 import {field} from '#web'
 import {problemAt} from '#web/fields'
-import {appraisalSubject, isFromPaper} from '../appraisal/appraisal.ts'
+import {appraisalSubject, isToldFromForm} from '../appraisal/appraisal.ts'
 import {appraisedElsewhere, formsOfRound, peopleIn, sharesOfRound} from '../appraisal/forms.store.ts'
 import {houseDuring, unitsUnder} from '../appraisal/house.store.ts'
 import {gradeOf} from '../appraisal/score.ts'
@@ -49,7 +49,7 @@ export async function scoringOf({db, ability}: Sight, round: AppraisalRoundTable
     if (!unitId) return 'outside'
     if (!can(ability, 'edit', appraisalSubject, {officialId, unitId})) return 'own'
     if (!form && isElsewhere(officialId)) return 'elsewhere'
-    return form && form.score !== null && !isFromPaper(form) ? 'scored' : null
+    return form && isToldFromForm(form) ? 'scored' : null
   }
 
   return {round, people, known, shares, obstacle}
@@ -86,7 +86,7 @@ export async function checkScores({db, ability}: Sight, keys: Keys, round: Appra
     }
     if (typeof who !== 'string' || !data || problems.length > 0) return {...about, outcome: 'refused', result: null}
     const before = scoring.known.get(who)
-    const outcome = !before || !isFromPaper(before) ? 'new' : before.score === data.score ? 'same' : 'changed'
+    const outcome = !before || before.score === null ? 'new' : before.score === data.score ? 'same' : 'changed'
     return {...about, outcome, result: {officialId: who, score: data.score, grade, before}}
   })
   return {rows, scoring}

@@ -1,8 +1,8 @@
 // The results of the rounds of a period, for the salary increase that rests on them.
-import type {Ability, Reader} from '#core'
+import {type Ability, can, type Reader} from '#core'
 import {committeesOfKind} from '#modules/committee'
 import type {Day} from '#thai'
-import {isFromPaper} from '../appraisal/appraisal.ts'
+import {appraisalSubject, isFromPaper, isToldFromForm} from '../appraisal/appraisal.ts'
 import {screeningKind} from '../calibration/screening/index.ts'
 import {bandsOf, roundPath} from './round.ts'
 import {schemeOn} from './scheme.ts'
@@ -44,6 +44,18 @@ export async function scoresForPay(db: Reader, roundIds: readonly string[], offi
     .where('state', 'in', ['reviewed', 'told', 'acknowledged'])
     .execute()
   return new Map(rows.filter((row) => row.state !== 'reviewed' || isFromPaper(row)).map((row) => [row.officialId, row]))
+}
+
+/** Returns the total on an official's form in these rounds, if this reader can replace it by a signed total. */
+export async function replaceableScore(db: Reader, ability: Ability, roundIds: readonly string[], officialId: string) {
+  const form = await db
+    .selectFrom('appraisal')
+    .selectAll()
+    .where('roundId', 'in', ['', ...roundIds])
+    .where('officialId', '=', officialId)
+    .executeTakeFirst()
+  if (!form || form.score === null || isToldFromForm(form) || !can(ability, 'edit', appraisalSubject, form)) return null
+  return {score: form.score, isFromPaper: isFromPaper(form)}
 }
 
 /** Everybody who has a form in these rounds, and whose name is therefore published there. */

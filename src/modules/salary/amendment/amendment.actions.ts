@@ -5,8 +5,9 @@ import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/
 import {type JobRunner, planJob} from '#services/jobs'
 import {lawOf} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
-import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
+import {changeLines, editionsOf, lines, linesInOrders} from '../line/line.store.ts'
 import {type Answers, answersOf, reasonsOf} from '../line/line.ts'
+import {recordTypedScore} from '../line/typed-score.actions.ts'
 import {orderDrafter} from '../order/draft.actions.ts'
 import {isIssued} from '../order/order.ts'
 import {orderedLines, salariesBeingAmended} from '../order/pay.store.ts'
@@ -18,6 +19,7 @@ import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {mayChangeResults, officialsOf, orderedRounds, outdatedLines, setFlags} from './amendment.store.ts'
 import {changedResults, isReady, needsAmending, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
+import {figuresAfterDrafts} from './budget.actions.ts'
 import {followNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
@@ -25,9 +27,15 @@ const t = translator('th')
 /** `funding`: where money beyond a budget comes from. Without it such an amendment is refused. */
 type Grounds = {remark: string; funding: string | null}
 
-async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: Ruling[] = []) {
+/** @returns the ids of the ordered rounds that the caller keeps */
+async function lockOrderedRounds(tx: Tx): Promise<string[]> {
   const own = idsOf((await orderedRounds(tx.db)).filter((round) => can(tx.ability, 'edit', 'SalaryRound', round)))
   for (const id of own) await rounds.lockForUpdate(tx, id, 'edit', null)
+  return own
+}
+
+async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: Ruling[] = []) {
+  const own = await lockOrderedRounds(tx)
   return (await resultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) => own.includes(round.id))
 }
 
@@ -37,7 +45,7 @@ async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[]) {
   const pool = await pools.locked(tx, line.poolId, null)
   const law = await lawOf(deps, tx.db, round)
   const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
-  const all = await figuresIn(tx.db, 'poolId', pool.id)
+  const all = await figuresAfterDrafts(tx.db, pool)
   const {budget, used} = totalsOf(
     all.map((each) => amended.get(each.id) ?? each),
     termsOf(pool),
@@ -116,15 +124,17 @@ export async function amendResults(tx: Tx, deps: Deps, officialIds: string[], gr
 type Amendment = Grounds & {answers: Answers; ownPercent: number | null}
 
 /** With new answers or a new percentage, as after a grievance. @returns the id of the first draft */
-export async function amendLine(tx: Tx, deps: Deps, {id, roundId, officialId}: SalaryLineTable, input: Amendment) {
+export async function amendLine(tx: Tx, deps: Deps, shown: SalaryLineTable, input: Amendment) {
+  const {id, roundId, officialId} = shown
   const {ownPercent, remark} = input
-  const ruling = {roundId, officialId, answers: JSON.stringify(input.answers), ownPercent, remark}
-  const found = await lockedResults(tx, deps, [officialId], [ruling])
+  await lockOrderedRounds(tx)
   const line = await lines.lockForUpdate(tx, id, 'edit', null)
   if (await isOwnFile(tx, officialId)) throw forbidden('salaryLine.problem.own')
-  const {state} = await rounds.lockForUpdate(tx, roundId, 'edit', null)
-  if (line.state !== 'ordered' && (line.state !== 'open' || state !== 'ordered'))
+  const round = await rounds.lockForUpdate(tx, roundId, 'edit', null)
+  if (line.state !== 'ordered' && (line.state !== 'open' || round.state !== 'ordered'))
     throw conflict('salaryLine.problem.notOrdered')
+  const {answers} = await recordTypedScore(tx, deps, {...shown, round}, input.answers)
+  const found = await lockedResults(tx, deps, [officialId], [{roundId, officialId, answers, ownPercent, remark}])
   const result = found.find(({was}) => was.id === id)
   if (!result) throw invalidField('', 'salaryLine.problem.same')
   if (result.waitsFor) throw conflict('salaryLine.problem.beingAmended')

@@ -122,13 +122,15 @@ export async function lettersOf(deps: Deps, round: SalaryRoundTable, lines: read
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)
     const amendments = line.edition > 1 ? owed(issued).filter(({isAmendment}) => isAmendment) : []
+    // Somebody who joined the round by an amendment has no earlier letter.
+    const hadResult = issued.ever.some((each) => each.order.kind === 'salary' && each.orderId !== line.orderId)
     return {
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
       name: fullName(line),
       post: postName(recordedOf(line)),
       unit: units.get(line.unitId)?.label ?? '',
-      opening: t(line.edition > 1 ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
+      opening: t(line.edition > 1 && hadResult ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
         issuer: order?.issuer ?? '',
         number: (order && writtenOrder(order)) ?? '',
       }),

@@ -11,6 +11,7 @@ import {poolsOf} from '../round/round.store.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {lines} from './line.store.ts'
 import {type Answers, answersOf, judged} from './line.ts'
+import {recordTypedScore} from './typed-score.actions.ts'
 
 // Nobody answers for his own increase. Where HR is one person she must, or no round could be ordered.
 
@@ -64,9 +65,12 @@ export async function answerLine(
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await poolsOf(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
-  const next = {...line, answers: JSON.stringify(answers)}
+  // Nobody records her own appraisal, so her own score stays an answer.
+  const next = isOwn
+    ? {answers: JSON.stringify(answers), recorded: line.recorded}
+    : await recordTypedScore(tx, deps, {...line, round}, answers)
   const {before, after} = answerChanges(answersOf(line), answers)
-  const changes = {answers: next.answers, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
+  const changes = {...next, poolId, remark, ...judged(next, await judgingOf(deps, tx.db, round))}
   const changed = {...after, ...(poolId !== line.poolId && {poolId: pool.name})}
   await lines.change(tx, line, changes, 'changed', {before, after: changed})
   if (isOwn) await compareOwnAnswers(tx, deps, line, changed)

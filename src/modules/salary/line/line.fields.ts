@@ -42,14 +42,15 @@ const names = Object.keys(answerFields) as (keyof Answers)[]
 const ofEmployees: readonly string[] = ['firstScore', 'payGroup']
 const ofAll: readonly string[] = ['isHere', 'score', 'monthsServed']
 
-export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable) {
+export function fieldsLeftOut(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
   const recorded = recordedOf(line)
   const isAsked = (name: keyof Answers) => {
     if (name === 'isHere') return recorded.isHere !== false
     if (recorded.leaveContradictions?.some(({figure}) => figure === name)) return false
     if (answersOverRecord(recorded, answersOf(line)).includes(name)) return true
     const concerns = ofAll.includes(name) || ofEmployees.includes(name) === isOfEmployees(round)
-    return concerns && recorded[name === 'firstScore' ? 'score' : name] === null
+    if (name === 'firstScore' || name === 'score') return concerns && (recorded.score === null || canCorrectScore)
+    return concerns && recorded[name] === null
   }
   return Object.fromEntries(names.filter((name) => !isAsked(name)).map((name) => [name, null]))
 }
@@ -62,7 +63,9 @@ export function answerValues(line: SalaryLineTable) {
     if (typeof value === 'boolean') return [name, value ? 'yes' : 'no']
     return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
   }
-  return {...Object.fromEntries(Object.entries(answersOf(line)).map(shown)), poolId: line.poolId}
+  // A score that was answered before the appraisal had a result must not be sent back as a correction of that result.
+  const answers = {...answersOf(line), ...(recordedOf(line).score !== null && {firstScore: null, score: null})}
+  return {...Object.fromEntries(Object.entries(answers).map(shown)), poolId: line.poolId}
 }
 
 export const amendmentFields = {

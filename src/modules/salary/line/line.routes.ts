@@ -30,6 +30,7 @@ import {answerLine, answersOwnLine} from './line.actions.ts'
 import {amendmentFields, answerFields, answersIn, answerValues, fieldsLeftOut} from './line.fields.ts'
 import {editionsOf, type NamedLine, namedLine} from './line.store.ts'
 import {answersOf, reasonsOf, recordedOf, standingOf} from './line.ts'
+import {hasCorrectableScore, scoreQuestions} from './typed-score.actions.ts'
 import {reasonTexts, verdictBadge, workingOf} from './working.ts'
 
 type LineRead = NamedLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
@@ -178,6 +179,8 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => editableLine(ctx, deps),
     above: lineCrumbs,
   })
+  const leftOut = async (line: LineRead, {state}: Ctx) =>
+    fieldsLeftOut(line, line.round, await hasCorrectableScore(deps.db, state.caller.ability, line))
   form('answer', {
     path: `${one}/answers`,
     load: (ctx: Ctx) => editableLine(ctx, deps, {orOwn: true}),
@@ -187,7 +190,8 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       poolId: field.reference({blank: null}),
       remark: field.textarea(500, {optional: true, rows: 2, help: true}),
     },
-    adapt: (line) => fieldsLeftOut(line, line.round),
+    adapt: leftOut,
+    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, answersIn(input)),
     widgets: async ({roundId}) => ({
       poolId: {options: (await poolsOf(deps.db, roundId)).map(({id, name}) => ({value: id, label: name}))},
     }),
@@ -212,8 +216,9 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       ownPercent: hundredths(wholePercent, {help: true}),
       ...amendmentFields,
     },
-    adapt: async (line) => ({
-      ...fieldsLeftOut(line, line.round),
+    questions: (line, input, {state}) => scoreQuestions(deps.db, state.caller.ability, line, answersIn(input)),
+    adapt: async (line, ctx) => ({
+      ...(await leftOut(line, ctx)),
       ownPercent: hundredths((await lawOf(deps, deps.db, line.round)).most, {help: true}),
     }),
     values: (line) => ({

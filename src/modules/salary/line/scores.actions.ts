@@ -12,13 +12,14 @@ import {hundredthsText} from '../increase.ts'
 import {judgingOf} from '../round/changes.ts'
 import {assertOpen, openRound} from '../round/round.actions.ts'
 import {rounds} from '../round/round.store.ts'
-import {daysOf, gradesOf, isOfEmployees, roundPath} from '../round/round.ts'
+import {daysOf, gradesOf, roundPath} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {answerChanges} from './line.actions.ts'
 import {answerFields} from './line.fields.ts'
 import {allEditions, changeLines, lines} from './line.store.ts'
 import {type Answers, answersOf, judged, meanScore, recordedOf, standingOf} from './line.ts'
 import {scoresForm} from './scores.ts'
+import {isWholeScore, replacesFormMessage} from './typed-score.actions.ts'
 
 const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
 
@@ -72,16 +73,18 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: Table, toldOn
     const scores = parseFields(scoreFields, values)
     const score = meanScore(scores)
     if (score === null && standingOf(line, round).score === null) return skip('salaryRound.form.scores.empty')
-    const isWhole = scores.score !== null && (scores.firstScore !== null || !isOfEmployees(round))
-    const checked = checkRow(line, scores, released.get(who)?.score ?? null, isWhole && appraisal.takes(who))
+    const isResult = score !== null && isWholeScore(scores, round) && appraisal.takes(who, score)
+    const checked = checkRow(line, scores, released.get(who)?.score ?? null, isResult)
     const isOwn = !can(tx.ability, 'edit', 'SalaryLine', line) || own.some(({officialId}) => officialId === who)
     if (checked.known) return checked
     hasOwn ||= isOwn
     if (isOwn) return skip('paperScores.problem.own')
     const skipped = score !== null && appraisal.gradeProblem(who, gradesOf(round), score, values.grade)
     if (skipped) return {skipped}
-    const onlyHere = checked.data?.result === undefined ? whyOnlyHere(appraisal, who, score) : []
-    return {...checked, noted: [scaleRemarks(scores.firstScore, scores.score), checked.noted ?? [], onlyHere].flat()}
+    const onForm = released.has(who) ? null : appraisal.scoreOnForm(who)
+    const replaced = score === null || onForm === null ? [] : [replacesFormMessage(onForm, score)]
+    const remarks = checked.data?.result === undefined ? whyOnlyHere(appraisal, who, score) : replaced
+    return {...checked, noted: [scaleRemarks(scores.firstScore, scores.score), checked.noted ?? [], remarks].flat()}
   })
   await appraisal.record(
     rows.flatMap(({line: {officialId}, result}) => (result === undefined ? [] : {officialId, score: result})),
@@ -101,11 +104,12 @@ function whyOnlyHere(
 ): Message[] {
   if (score === null) return []
   const other = appraisal.scoreOnForm(who)
+  if (other === score) return []
   if (other !== null)
     return [
       {key: 'salaryRound.form.scores.unreleased', values: {score: hundredthsText(score), other: hundredthsText(other)}},
     ]
-  if (appraisal.takes(who)) return [{key: 'salaryRound.form.scores.halfYear'}]
+  if (appraisal.takes(who, score)) return [{key: 'salaryRound.form.scores.halfYear'}]
   return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
 }
 

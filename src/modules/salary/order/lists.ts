@@ -16,7 +16,7 @@ import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {arrearsTexts, issuedResults, owedByOrders} from './issued.ts'
 import {isOrderedHere, remarkOf} from './order.ts'
 import {nextPay} from './pay-plan.ts'
-import {payerNews} from './payer-news.ts'
+import {payerNews, sentPapers} from './payer-news.ts'
 
 /** Other offices and programs read these, so they are Thai for every reader. */
 const t = translator('th')
@@ -47,6 +47,7 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
     shown.map(({officialId}) => officialId),
   )
   const news = await payerNews(deps.db, [...orders.values()])
+  const sentIds = new Set(sentPapers(round))
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
     const issued = issuedTo(line.officialId)
@@ -60,7 +61,11 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
     const salary = (line.salary ?? 0) + increase.raised
     const next = forPayer ? nextPay(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
     const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
+    // Arrears stop with a move or an exit, but an earlier list may have made the payer pay beyond that day.
+    const isWithdrawn = forPayer && exit && !isOrderedHere(line) && amounts.length > 0
+    const sent = isWithdrawn ? issued.lines.findLast((each) => each.raised > 0 && sentIds.has(each.orderId)) : undefined
     const warnings = [
+      sent && t('salaryLine.stopPaying', {amount: sent.raised, number: writtenOrder(sent.order) ?? ''}),
       forPayer && round.sentToPayerOn && t('salaryLine.alreadySent', {day: round.sentToPayerOn}),
       ...cancellations,
       ends && !signed.includes(ends) && ends,
@@ -68,7 +73,12 @@ async function rowsOf(deps: Deps, round: SalaryRoundTable, poolId: string | unde
         (next.salary ?? 0) < salary &&
         t('salaryLine.later.lower', {day: next.validFrom ?? '', due: next.salary ?? 0}),
       line.toAmend && t('salaryLine.toAmend.one'),
-      exit && !line.retires && t(exit.key, exit.values),
+      exit &&
+        !line.retires &&
+        t(
+          line.verdict === 'elsewhere' && exit.key === 'salaryLine.movedOn' ? 'salaryLine.movedBefore' : exit.key,
+          exit.values,
+        ),
     ]
     const remark = [...warnings, signed].filter(Boolean).join(' ')
     return {

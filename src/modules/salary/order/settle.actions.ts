@@ -64,7 +64,9 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading, fun
   const round = await openRound(tx, id)
   const {pools, problems} = await readOpen(tx, deps, round, funding)
   if (problems.length > 0) return problems
-  const isAsScreened = [null, await figuresMark(deps, tx.db, round)].includes(round.screenedFigures)
+  const figures = await figuresMark(deps, tx.db, round)
+  const screenedFigures = round.screenedFigures ?? figures
+  const isAsScreened = screenedFigures === figures
   const screening = `${screeningText(round)}${isAsScreened ? '' : ` ${t('salaryRound.changedSinceScreening')}`}`
   const draft = await orderDrafter(tx, round)
   const changes: [SalaryLineTable, Partial<SalaryLineTable>][] = []
@@ -83,7 +85,7 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: Heading, fun
     }
   }
   await changeLines(tx.db, changes)
-  await rounds.change(tx, round, {state: round.orderedOn ? 'ordered' : 'settled'}, 'settled')
+  await rounds.change(tx, round, {state: round.orderedOn ? 'ordered' : 'settled', screenedFigures}, 'settled')
   return []
 }
 

@@ -118,8 +118,15 @@ export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Scr
   await screenAppraisals(tx, ids, main?.id, input)
 }
 
+/** Without percentages the committee saw only scores. The first draft of the orders then fixes the amounts to compare with. */
+async function screenedFiguresOf(tx: Tx, deps: Deps, round: SalaryRoundTable, screenedOn: Day | null) {
+  if (round.state !== 'open') return round.screenedFigures
+  const hasAmounts = (await poolsOf(tx.db, round.id)).some(({rates}) => rates !== undecided.rates)
+  return screenedOn && hasAmounts ? figuresMark(deps, tx.db, round) : null
+}
+
 /** Keeps the screening that the orders print equal to that of the appraisal round, when it is recorded there. */
-export async function followScreening(tx: Tx, events: readonly Recorded[]): Promise<void> {
+export const followScreening = (deps: Deps) => async (tx: Tx, events: readonly Recorded[]) => {
   const ids = events.flatMap(({type, subjectId}) => (type.endsWith('.screening-recorded') ? subjectId : []))
   if (ids.length === 0) return
   for (const {id, ...key} of await roundKeys(tx.db)) {
@@ -128,8 +135,9 @@ export async function followScreening(tx: Tx, events: readonly Recorded[]): Prom
     const round = await rounds.locked(tx, id, null)
     const next = {screenedOn: main.screenedOn ?? null, screening: main.screening ?? null}
     // Drafted orders cite their screening, so it can be corrected but not removed.
-    if (differs(round, next) && (next.screenedOn || round.state === 'open'))
-      await rounds.change(tx, round, next, 'screened')
+    if (!differs(round, next) || (!next.screenedOn && round.state !== 'open')) continue
+    const screenedFigures = await screenedFiguresOf(tx, deps, round, next.screenedOn)
+    await rounds.change(tx, round, {...next, screenedFigures}, 'screened')
   }
   await tx.flush()
 }

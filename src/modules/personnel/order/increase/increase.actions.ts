@@ -9,7 +9,7 @@ import {insertLines, orders} from '../order.store.ts'
 import type {LineProblem} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {replacedOrder} from './increase.store.ts'
-import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, roundVariant} from './increase.ts'
+import {folderMemoKind, type IncreaseFigures, type IncreaseTerms, roundVariant, termsOf} from './increase.ts'
 
 export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
   Partial<
@@ -61,6 +61,13 @@ async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Pr
   const {id, unitId} = order
   for (const kind of [`order-${roundVariant(order)}`, folderMemoKind])
     await copyWording(tx, {kind, unitId}, replacedId, id, {subject: 'Order', subjectId: id, unitId})
+}
+
+/** Replaces the figures of its pool that a draft prints. An order that was proposed stays as it is. */
+export async function restateBudget(tx: Tx, id: string, figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>) {
+  const order = await orders.locked(tx, id, null)
+  const terms = JSON.stringify({...termsOf(order), ...figures})
+  if (order.state === 'draft' && terms !== order.terms) await orders.change(tx, order, {terms})
 }
 
 /** Gives up an order that binds nobody yet, or no longer. @throws Refusal conflict: it is with the governor, or issued */

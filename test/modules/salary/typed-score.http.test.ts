@@ -1,0 +1,110 @@
+// A score that reaches a salary round by any way becomes the result of the appraisal round.
+import test, {type ExecutionContext} from 'ava'
+import {problemsIn, send} from '../../support/committee/meetings.ts'
+import {amendments} from '../../support/late-papers.ts'
+import {doJobs, formOf, indicators, levels, sendNow, treasury} from '../../support/performance/appraisals.ts'
+import {orderedRound} from '../../support/salary/ordered-round.ts'
+import {model, salaryOffice, typeOver} from '../../support/salary/salary.ts'
+import {previewOf} from '../../support/services/sent-tables.ts'
+
+const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}
+
+/** The assessor has given วีระ and มานะ 80 on screen, and neither result is released. */
+async function scoredForms(t: ExecutionContext) {
+  const office = await salaryOffice(t)
+  const {deps, hr, head, official, colleague, path} = office
+  await send(t, hr, `${path}/forms`)
+  await doJobs(t, deps)
+  for (const {id} of [official, colleague]) {
+    const {share} = await formOf(deps, id)
+    await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
+    await sendNow(t, head.client, `${share()}/scores`, levels('4'))
+  }
+  await office.confirmTable()
+  const {round, poolOf} = await office.begin()
+  const pool = await poolOf(treasury)
+  const row = async (name: string) =>
+    (await model(hr, pool)).items.find((each: {name: string}) => each.name.includes(name))
+  return {...office, round, row}
+}
+
+test('a score that is typed on a salary result enters the appraisal, and is corrected where it was typed', async (t) => {
+  const {deps, hr, people, save, confirmTable, begin} = await salaryOffice(t)
+  await confirmTable()
+  const {round, row} = await begin()
+  const answers = `${(await row('เอก')).href}/answers`
+  await save(answers, {score: '98.42'})
+  t.like((await formOf(deps, people.เอก.id)).form, {score: 9842, toldOn: null})
+  await save(answers, {score: '89.42'})
+  await save(answers, {leaveDays: '2'})
+  t.is((await row('เอก')).grade, 'ดีมาก')
+  t.notRegex((await hr.get(`${round}/changes`)).text, /เอก ทดสอบ/)
+  await save(`${round}/screening`, screening)
+  const {items} = await model(people.เอก.client, `/personnel/officials/${people.เอก.id}/entries/appraisal`)
+  t.like(items, {length: 1, 0: {values: {appraisalScore: '89.42'}}})
+})
+
+test('a typed score does not replace a result that the salary round has not loaded yet', async (t) => {
+  const {deps, hr, people, score, save, confirmTable, begin} = await salaryOffice(t)
+  await confirmTable()
+  const answers = `${(await (await begin()).row('เอก')).href}/answers`
+  await score(['เอก ทดสอบ,91'])
+  t.regex(problemsIn((await typeOver(hr, answers, {score: '70'})).text), /91\.00/)
+  await save(answers, {score: '91'})
+  t.is((await formOf(deps, people.เอก.id)).form.score, 9100)
+})
+
+test('a score that is typed into an amendment changes the appraisal too', async (t) => {
+  const {deps, hr, people, line, save, issue} = await orderedRound(t)
+  await issue(await save(`${line}/amendment`, {score: '75', remark: 'คะแนนพิมพ์ผิด'}))
+  t.like((await formOf(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})
+  t.deepEqual((await model(hr, amendments)).items, [])
+})
+
+test('a list replaces another total of an unreleased form, and leaves a form with the same total alone', async (t) => {
+  const {deps, hr, head, official, colleague, round, row} = await scoredForms(t)
+  const preview = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
+  t.regex(preview.html, /วีระ ขยันยิ่ง: [^<]*80\.00[^<]*91\.00/)
+  await preview.confirm()
+  const {form, address, share} = await formOf(deps, official.id)
+  t.like(form, {score: 9100, grade: 'ดีเด่น', resultsScore: null, toldOn: null})
+  t.like((await formOf(deps, colleague.id)).form, {score: 8000, state: 'scored'})
+  t.is((await row('วีระ')).grade, 'ดีเด่น')
+  t.is((await hr.get(`${address}/print`)).status, 200)
+  await send(t, hr, `${address}/withdrawal`, {reason: 'ผิดคน'})
+  await sendNow(t, head.client, `${share()}/scores`, levels('5'))
+  t.is((await formOf(deps, official.id)).form.score, 10_000)
+})
+
+test('HR is asked before a typed score replaces the total of an assessor', async (t) => {
+  const {deps, hr, official, row, save} = await scoredForms(t)
+  const answers = `${(await row('วีระ')).href}/answers`
+  t.regex((await typeOver(hr, answers, {score: '91', confirmed: 'none'})).text, /80\.00[^<]*91\.00/)
+  t.is((await formOf(deps, official.id)).form.score, 8000)
+  await save(answers, {score: '91'})
+  t.is((await formOf(deps, official.id)).form.score, 9100)
+})
+
+const changedAmounts = /จำนวนเงินเปลี่ยนไปหลังจาก/
+
+test('amounts that change after a screening in the appraisal round are warned of', async (t) => {
+  const {hr, path, save, answered} = await salaryOffice(t)
+  const {round, pool} = await answered()
+  await save(`${round}/proposal`)
+  await save(`${path}/screening/result`, screening)
+  t.notRegex((await hr.get(round)).text, changedAmounts)
+  await save(pool, {'rate-วิชาการ-พอใช้': '1'})
+  t.regex((await hr.get(round)).text, changedAmounts)
+})
+
+test('after a screening of scores alone, amounts are compared with the first draft of the orders', async (t) => {
+  const {hr, path, save, answered} = await salaryOffice(t)
+  const {round, pool} = await answered()
+  await save(`${path}/screening/result`, screening)
+  await save(`${round}/proposal`)
+  t.notRegex((await hr.get(round)).text, changedAmounts)
+  await save(`${round}/orders`)
+  await save(`${round}/reopening`, {reason: 'ปรับร้อยละ'})
+  await save(pool, {'rate-วิชาการ-พอใช้': '1'})
+  t.regex((await hr.get(round)).text, changedAmounts)
+})
