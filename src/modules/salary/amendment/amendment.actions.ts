@@ -5,7 +5,7 @@ import {discardIncrease, isOwnFile, type OrderTable, orderTerms} from '#modules/
 import {type JobRunner, planJob} from '#services/jobs'
 import {lawOf} from '../law.ts'
 import {answerChanges} from '../line/line.actions.ts'
-import {changeLines, editionsOf, lines, linesInOrders} from '../line/line.store.ts'
+import {changeLines, editionsOf, figuresIn, lines, linesInOrders} from '../line/line.store.ts'
 import {type Answers, answersOf, reasonsOf} from '../line/line.ts'
 import {recordTypedScore} from '../line/typed-score.actions.ts'
 import {orderDrafter} from '../order/draft.actions.ts'
@@ -19,7 +19,6 @@ import {amendmentsPath, recheckJob} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {mayChangeResults, officialsOf, orderedRounds, outdatedLines, setFlags} from './amendment.store.ts'
 import {changedResults, isReady, needsAmending, type Ruling, resultsToAmend, type ToAmend} from './amendment.ts'
-import {figuresAfterDrafts} from './budget.actions.ts'
 import {followNewcomers} from './newcomers.actions.ts'
 
 const t = translator('th')
@@ -45,7 +44,7 @@ async function budgetWith(tx: Tx, deps: Deps, results: ToAmend[]) {
   const pool = await pools.locked(tx, line.poolId, null)
   const law = await lawOf(deps, tx.db, round)
   const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
-  const all = await figuresAfterDrafts(tx.db, pool)
+  const all = await figuresIn(tx.db, 'poolId', pool.id)
   const {budget, used} = totalsOf(
     all.map((each) => amended.get(each.id) ?? each),
     termsOf(pool),

@@ -11,7 +11,7 @@ import type {SalaryPoolTable} from '../tables.ts'
 const isDraftAmendment = (order: OrderTable) => order.state === 'draft' && Boolean(orderTerms(order)?.arrearsUntil)
 
 /** Returns the results of a pool as they will be once its draft amendments are issued. */
-export async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
+async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
   const drafts = (await ordersOfRound(db, roundId)).filter(isDraftAmendment)
   const editions = await linesInOrders(db, ['', ...idsOf(drafts)])
   const drafted = new Map(editions.map((line) => [line.officialId, line.id]))
