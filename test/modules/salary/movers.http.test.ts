@@ -95,7 +95,7 @@ async function lateMoves(t: ExecutionContext) {
   await save(`${round}/notification`, {sentToPayerOn: '20/11/2570'})
   await ordered(people.เอก.id, 'move-out', '16/8/2570', {otherOffice: 'นครพนม'})
   await ordered(people.โท.id, 'move-in', '16/8/2570', {toUnitId: id(energy), toPositionNumber: '55'})
-  const ofLeaver = await save(amendments, {people: [people.เอก.id]})
+  const ofLeaver = await save(amendments, {people: people.เอก.id})
   const {next} = (await model(office.hr, amendments)).items.find(({name}: {name: string}) => name.includes('โท'))
   const ofNewcomer = await save(next.href, {score: '85', leaveDays: '0', unexcusedAbsenceDays: '0', remark: 'ย้ายมา'})
   const budgetIn = async (draft: string) =>
