@@ -11,7 +11,20 @@ import {tokens, tokensPath} from './token.ts'
 export {bearer} from './bearer.ts'
 export type {DescribedList} from './programs.ts'
 export {areasOf} from './reach.ts'
-export {badge, day, href, id, linkTo, maybeText, part, parts, text, usualFields, year} from './shapes.ts'
+export {
+  arrangementQuery,
+  badge,
+  day,
+  href,
+  id,
+  linkTo,
+  maybeText,
+  part,
+  parts,
+  text,
+  usualFields,
+  year,
+} from './shapes.ts'
 export {makeToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
 export {usualLastDay} from './token.ts'

@@ -73,7 +73,15 @@ const listFields = {
   clear: href.describe('The path of the list without filters.'),
   tabs: parts.describe('The tabs above the list.'),
   export: part.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
+  arrangement: part.describe('The links that sort and count the list.'),
+  counts: part.nullable().describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
   add: linkTo('the form for a new record'),
+}
+
+/** The parameters of a list that can be sorted and counted. */
+export const arrangementQuery = {
+  sort: text.describe('A key of `arrangement.headings`. A minus sign before the key reverses the order.'),
+  countBy: text.describe('One or two keys of `arrangement.headings`, separated by a comma.'),
 }
 
 export const usualFields = (...names: (keyof typeof listFields)[]) =>

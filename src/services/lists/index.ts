@@ -1,4 +1,8 @@
-// Lists: the page, its filters, its paging and its export, served from one declaration.
+// Lists: the page, its filters, its paging, its sorting, its counts and its export, served from one declaration.
+export type {ListSource} from './arrange-rows.ts'
+export {arrangeList} from './arranged-list.ts'
+export {arrangeSheet} from './arranged-sheet.ts'
 export {listRoutes, sendSheet, takeSheet} from './list.routes.ts'
+export {hiddenValue, type ListColumn} from './list-column.ts'
 export {plainList} from './plain-list.ts'
 export {mediaTypes, mostDirect, piecesOf, type Sheet, type SheetForm, type SheetOf, type SheetQuery} from './sheet.ts'

@@ -6,11 +6,13 @@ import {
   filtersPage,
   isFetched,
   type Page,
+  queryOf,
   type Routes,
   sendWorkbook,
   show,
   translatorFor,
 } from '#web'
+import {isArrangementParameter} from './arrangement.ts'
 import {piecesOf, type Sheet, type SheetForm} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
@@ -40,7 +42,9 @@ export function listRoutes(router: Routes, deps: Deps, {path, view = 'list', pag
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {
       const {filters: fields, ...place} = await filters(ctx)
-      const model = filtersPage({...place, action: path, fetched: isFetched(ctx)}, fields, translatorFor(ctx))
+      const arranged = Object.entries(queryOf(ctx)).filter(([name]) => isArrangementParameter(name))
+      const keep = [...place.keep, ...arranged.map(([name, value]) => ({name, value}))]
+      const model = filtersPage({...place, keep, action: path, fetched: isFetched(ctx)}, fields, translatorFor(ctx))
       show(ctx, deps, 'filters', model)
     })
   if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))

@@ -18,12 +18,18 @@ import {
   rowsBefore,
   withQuery,
 } from '#web'
+import type {ListSource} from './arrange-rows.ts'
+import {arrangeList} from './arranged-list.ts'
+import {arrangeSheet} from './arranged-sheet.ts'
 import type {List} from './list.routes.ts'
+import type {ListColumn} from './list-column.ts'
 
 /** `isDay`: `of` gives a stored day, which the page writes out and the workbook keeps as a date. */
-type PlainColumn<Item> = Omit<Column<Item>, 'of'> & {
+type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
   of(item: Item, reader: PageReader): ReturnType<Column<Item>['of']>
   isDay?: true
+  /** Lets the reader sort and count by the column. Without `value`, the cell's text or date is used. */
+  arranged?: Omit<ListColumn<Item>, 'label' | 'value'> & Partial<Pick<ListColumn<Item>, 'value'>>
 }
 
 type PlainList<Item extends Named> = {
@@ -56,8 +62,9 @@ type PlainList<Item extends Named> = {
 
 const everything = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
 
-const onPage = <Item>({of, isDay, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
+const onPage = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
   ...column,
+  ...(arranged && {name: arranged.name}),
   of(item) {
     const value = of(item, reader)
     return isDay && value ? formatDay(String(value), reader.lang, 'short') : value
@@ -70,6 +77,14 @@ function inSheet<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageR
   return isDay ? {date: value} : value
 }
 
+function listColumn<Item>({label, of, isDay, arranged}: PlainColumn<Item>, reader: PageReader): ListColumn<Item>[] {
+  function value(item: Item) {
+    const cell = of(item, reader)
+    return typeof cell === 'string' ? cell : (cell?.label ?? null)
+  }
+  return arranged ? [{label: reader.t(label), value, ...(isDay && {kind: 'day'}), ...arranged}] : []
+}
+
 export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>): List {
   const {path, messages, head = `${messages}.one`, lead, todo, columns, perPage, add, exportEvent} = list
   const titleKey = list.title ?? `${messages}.many`
@@ -79,11 +94,21 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
     return readerOf(ctx, deps)
   }
 
+  const canBeArranged = columns.some(({arranged}) => arranged)
+  function sourceFor(reader: PageReader, ctx: Ctx): ListSource<Item> {
+    const byName: ListColumn<Item> = {name: 'name', label: reader.t(head), value: ({name}) => name, sortOnly: true}
+    return {
+      columns: canBeArranged ? [byName, ...columns.flatMap((column) => listColumn(column, reader))] : [],
+      readAll: () => list.items(reader, everything, ctx),
+    }
+  }
+
   async function page(ctx: Ctx) {
     const reader = allowedReader(ctx)
     const {ability, t} = reader
     const offset = rowsBefore(ctx)
-    const found = await list.items(reader, perPage ? {offset, limit: perPage + 1} : everything, ctx)
+    const arranged = await arrangeList(ctx, sourceFor(reader, ctx), {pageSize: perPage, pagingParameters: ['from']})
+    const found = arranged.rows ?? (await list.items(reader, perPage ? {offset, limit: perPage + 1} : everything, ctx))
     const items = found.slice(0, perPage)
     const at = (end: string, from: number | null) => withQuery(path + end, {...queryOf(ctx), from})
     const next = found.length > items.length ? at('', offset + items.length) : null
@@ -97,21 +122,24 @@ export function plainList<Item extends Named>(deps: Deps, list: PlainList<Item>)
       ...list.place?.(reader, items, ctx),
     }
     const shown = columns.map((column) => onPage(column, reader))
-    return listPage(place, head, items, shown, t)
+    const model = listPage(place, head, items, shown, t)
+    return canBeArranged ? arranged.complete(model) : model
   }
 
   async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
     const reader = allowedReader(ctx)
-    const items = await list.items(reader, everything, ctx)
     const name = reader.t(titleKey)
-    return {
-      name,
-      sheet: name,
-      headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
-      rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item, reader))]),
-      count: items.length,
-      eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
-    }
+    return arrangeSheet(sourceFor(reader, ctx), {query: queryOf(ctx), lang: reader.lang}, async (arranged) => {
+      const items = arranged ?? (await list.items(reader, everything, ctx))
+      return {
+        name,
+        sheet: name,
+        headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
+        rows: items.map((item) => [item.name, ...columns.map((column) => inSheet(column, item, reader))]),
+        count: items.length,
+        eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
+      }
+    })
   }
 
   return {path, page, ...(exportEvent && {sheet: (ctx: Ctx) => sheet(ctx, exportEvent)})}

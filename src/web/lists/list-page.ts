@@ -5,8 +5,15 @@ import type {Crumb} from '../rendering/page.ts'
 type Badge = {tone: string; label: string}
 export type Named = {href: string; name: string; under?: string | null}
 
-/** `label` is a message key. `of` returns the content of a row's cell, or null if there is none yet. */
-export type Column<Item> = {label: string; of: (item: Item) => string | Badge | null; as?: 'nowrap' | 'number'}
+export type Column<Item> = {
+  /** The message key of the heading. */
+  label: string
+  /** Returns the content of a row's cell, or null if there is none yet. */
+  of: (item: Item) => string | Badge | null
+  as?: 'nowrap' | 'number'
+  /** In a list that can be sorted, the name of the `ListColumn` by which a click on the heading sorts. */
+  name?: string
+}
 
 export type ListPlace = {
   title: string
@@ -35,6 +42,9 @@ const nothing = {
   tabsAreYears: false,
   next: null,
   pager: null,
+  arrangement: null,
+  counts: null,
+  headSort: null,
 }
 
 /** `head` is the message key of the first column's heading. Items keep their own fields, for the JSON answer. */
@@ -48,7 +58,12 @@ export const listPage = <P extends ListPlace, Item extends Named>(
   ...nothing,
   ...place,
   head: t(head),
-  columns: columns.map(({label, as}) => ({label: t(label), as: as === 'number' ? as : null})),
+  columns: columns.map(({label, as, name = null}) => ({
+    label: t(label),
+    as: as === 'number' ? as : null,
+    name,
+    sort: null,
+  })),
   items: items.map((item) => ({
     ...item,
     under: item.under ?? null,

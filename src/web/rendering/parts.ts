@@ -106,16 +106,32 @@ function table(this: Row, rows: Row[] | undefined, {fn, hash}: HelperOptions): s
   return values.card ? `<div class="card">${html}</div>` : html
 }
 
+/** One of `arrangement.headings`. `direction` is null unless the list is sorted by the column. */
+type SortLink = {href: string; direction: string | null}
+
+function columnHeading(html: string, isNumber: boolean, sort: SortLink | null): string {
+  const attributes = attribute('class', isNumber ? 'number' : null) + attribute('aria-sort', sort?.direction ?? null)
+  const content = sort ? `<a${attribute('href', sort.href)} rel="nofollow">${html}</a>` : html
+  return `<th scope="col"${attributes}>${content}</th>`
+}
+
 function column(title: string | undefined, {fn, hash}: HelperOptions): string {
   const {columns} = tables.piecesFor('column')
   const text = present(title, '#column')
   const head: boolean = hash.head ?? columns.length === 0
-  const defaults = {class: '', from: '', head, hidden: false, label: head || hash.hidden ? null : text}
-  const {class: classes, from, hidden, label} = valuesOf('column', defaults, hash)
+  const defaults = {
+    class: '',
+    from: '',
+    head,
+    hidden: false,
+    label: head || hash.hidden ? null : text,
+    sort: null as SortLink | null,
+  }
+  const {class: classes, from, hidden, label, sort} = valuesOf('column', defaults, hash)
   const escaped = runtime.escapeExpression(text)
   const heading = hidden
     ? `<th scope="col"><span class="visually-hidden">${escaped}</span></th>`
-    : `<th scope="col"${classes?.split(' ').includes('number') ? ' class="number"' : ''}>${escaped}</th>`
+    : columnHeading(escaped, classes?.split(' ').includes('number'), sort)
   const startTag = (cellClass = classes) =>
     `<${head ? 'th scope="row"' : 'td'}${attribute('class', cellClass)}${attribute('data-label', label)}>`
   const start = startTag()

@@ -1,6 +1,18 @@
 // The board of findings, as programs are told of it.
 import {z} from 'zod'
-import {badge, type DescribedList, day, href, id, linkTo, maybeText, parts, text, usualFields} from '#services/api'
+import {
+  arrangementQuery,
+  badge,
+  type DescribedList,
+  day,
+  href,
+  id,
+  linkTo,
+  maybeText,
+  parts,
+  text,
+  usualFields,
+} from '#services/api'
 import {findingsPath} from '../finding.ts'
 import {boardStates, orders, whats} from './board.ts'
 
@@ -21,6 +33,7 @@ export const lists: Record<string, DescribedList> = {
       state: z.enum(boardStates),
       origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
       order: z.enum(orders),
+      ...arrangementQuery,
     },
     item: {
       id,
@@ -45,8 +58,9 @@ export const lists: Record<string, DescribedList> = {
       extension: maybeText.describe('A note while a request for more time waits; else null.'),
     },
     page: {
-      ...usualFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export'),
+      ...usualFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export', 'arrangement', 'counts'),
       tiles: parts.describe('Counts by what the findings wait for.'),
+      quickFilters: parts.describe('The tiles that count at least one finding.'),
       cards: parts.describe('Charts, on the first page without filters.'),
       orders: parts.describe('The ways to sort the list.'),
       print: href.describe('The path of the follow-up report.'),

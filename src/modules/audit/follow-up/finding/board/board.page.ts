@@ -77,10 +77,12 @@ export function boardPage(read: BoardRead, {ability, today, t}: PageReader) {
       ? boardPath([...fields, ['after', cursorOf({rank: last.place, day: day ?? null, id: last.id})]])
       : null
   const narrowed = fields.some(([key]) => key !== 'order')
+  const tiles = tilesOf(read, t)
   return {
     ...pageHead(t('followUp.board.title')),
     lead: t('followUp.board.lead', {count: counts.all, overdue: counts.overdue}),
-    tiles: tilesOf(read, t),
+    tiles,
+    quickFilters: tiles.filter(({tone}) => tone !== 'neutral'),
     orders: orders.map((order) => ({
       label: t(`followUp.order.${order}`),
       href: boardPath(boardFields({...filter, order})),

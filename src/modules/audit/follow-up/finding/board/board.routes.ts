@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {type Ctx, queryOf, type Routes, readerOf, translatorFor} from '#web'
 import {agencies, agenciesById} from '../../../agencies.ts'
 import {loadOwnUnit} from '../../../load-own-unit.ts'
@@ -13,6 +13,7 @@ import {findingCounts} from './board.counts.store.ts'
 import {owedFor} from './board.owed.ts'
 import {boardFilters, boardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
+import {findingsSource} from './board.source.ts'
 import {boardPageSize, listBoard, unitsInspected} from './board.store.ts'
 import {exportFindingsJob, readBoardFilter, readCursor} from './board.ts'
 
@@ -50,7 +51,11 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const filter = readBoardFilter(query)
   const from = readCursor(query.after)
   const severities = await severitiesOn(db, reader.today)
-  const rows = await listBoard(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities})
+  const list = await arrangeList(ctx, await findingsSource(db, reader, units, filter, listBoard), {
+    pageSize: boardPageSize,
+  })
+  const rows =
+    list.rows ?? (await listBoard(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}))
   const read = {
     rows,
     owed: await owedFor(db, reader.ability, rows, reader.today),
@@ -65,11 +70,11 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   }
   const page = boardPage(read, reader)
   // whoever has narrowed the list or turned its page wants the rows
-  const isWhole = page.total !== null && from === null
+  const isWhole = page.total !== null && from === null && list.rows === null
   const cards = isWhole
     ? [await findingsCard(db, units, reader), ...lateAgenciesCards(read.counts, read.agencies, reader.t)]
     : []
-  return {...page, cards}
+  return list.complete({...page, cards})
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {

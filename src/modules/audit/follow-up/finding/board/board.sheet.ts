@@ -3,18 +3,14 @@
 import {type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import type {SheetOf} from '#services/lists'
+import {arrangeSheet, type SheetOf} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {balanceOf} from '../balance.ts'
-import {severitiesOn} from '../severity.ts'
 import {assessedOutstanding, type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
-import {type BoardRow, boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
+import {findingsSource, inBatches, readFindingBatches} from './board.source.ts'
+import {boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
 import {boardFields, readBoardFilter} from './board.ts'
-
-const stretch = 1000
-
-type Fetch = (after: ExportedFinding | null, limit: number) => Promise<ExportedFinding[]>
 
 const headings = [
   'agency',
@@ -53,20 +49,22 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
   const t = translator(lang)
   const today = clock.today()
   const filter = readBoardFilter(query)
-  const severities = await severitiesOn(db, today)
-  const placeOf = (row: BoardRow) => ({
-    rank: row.place,
-    day: filter.order === 'age' ? row.issuedOn : row.dueOn,
-    id: row.id,
-  })
-  const fetch: Fetch = (after, limit) =>
-    boardToExport(db, units, filter, {today, from: after && placeOf(after), limit, severities})
-  return {
+  const agencies = await agenciesById(db)
+  const source = await findingsSource(db, {ability, today, lang, t}, units, filter, boardToExport)
+  async function* cellRows(arranged: ExportedFinding[] | null) {
+    for await (const batch of arranged
+      ? inBatches(arranged)
+      : readFindingBatches(db, units, filter, today, boardToExport)) {
+      const owed = await owedFor(db, ability, batch, today)
+      for (const row of batch) yield cellsOf(row, owed(row.id), agencies, t)
+    }
+  }
+  return arrangeSheet(source, {query, lang}, (arranged) => ({
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
     headings: headings.map((name) => t(`followUp.column.${name}`)),
     widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18, 60, 60],
-    rows: rowsOf(fetch, (rows) => owedFor(db, ability, rows, today), await agenciesById(db), t),
+    rows: cellRows(arranged),
     count: null,
     eventOf: (count) => ({
       type: 'audit.findings.exported',
@@ -75,22 +73,7 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
       unitId,
       after: {rows: count, ...Object.fromEntries(boardFields(filter))},
     }),
-  }
-}
-
-async function* rowsOf(
-  fetch: Fetch,
-  owedOf: (rows: BoardRow[]) => Promise<Owed>,
-  agencies: ReadonlyMap<string, Agency>,
-  t: Translate,
-) {
-  for (let after: ExportedFinding | null = null; ; ) {
-    const some: ExportedFinding[] = await fetch(after, stretch)
-    const owed = await owedOf(some)
-    for (const row of some) yield cellsOf(row, owed(row.id), agencies, t)
-    after = some.at(-1) ?? null
-    if (some.length < stretch) return
-  }
+  }))
 }
 
 function cellsOf(

@@ -1,0 +1,97 @@
+// The columns by which the list of findings can be sorted and counted.
+import type {Reader} from '#core'
+import type {ListSource} from '#services/lists'
+import type {PageReader} from '#web'
+import {agenciesById} from '../../../agencies.ts'
+import {balanceOf} from '../balance.ts'
+import {severitiesOn} from '../severity.ts'
+import {owedFor} from './board.owed.ts'
+import {standingBadge} from './board.page.ts'
+import type {BoardRow, listBoard} from './board.store.ts'
+import type {BoardFilter} from './board.ts'
+
+/** `outstanding` is the money that is still owed. It is read only when the list is sorted by it, or counted. */
+type Listed<Row> = Row & {outstanding?: number | null}
+
+/** Reads one page of findings. The workbook reads more columns than the page. */
+type ReadPage<Row> = (...query: Parameters<typeof listBoard>) => Promise<Row[]>
+
+const batchSize = 1000
+
+/** Reads the findings that pass a filter in batches, in the order of the filter. */
+export async function* readFindingBatches<Row extends BoardRow>(
+  db: Reader,
+  units: readonly string[],
+  filter: BoardFilter,
+  today: string,
+  readPage: ReadPage<Row>,
+) {
+  const severities = await severitiesOn(db, today)
+  for (let last: Row | undefined; ; ) {
+    const from = last ? {rank: last.place, day: filter.order === 'age' ? last.issuedOn : last.dueOn, id: last.id} : null
+    const batch: Row[] = await readPage(db, units, filter, {today, from, limit: batchSize, severities})
+    yield batch
+    if (batch.length < batchSize) return
+    last = batch.at(-1)
+  }
+}
+
+export function* inBatches<Row>(rows: readonly Row[]) {
+  for (let start = 0; start < rows.length; start += batchSize) yield rows.slice(start, start + batchSize)
+}
+
+export async function findingsSource<Row extends BoardRow>(
+  db: Reader,
+  {ability, today, t}: PageReader,
+  units: readonly string[],
+  filter: BoardFilter,
+  readPage: ReadPage<Row>,
+): Promise<ListSource<Listed<Row>>> {
+  const agencies = await agenciesById(db)
+  async function withOutstanding(rows: Row[]): Promise<Listed<Row>[]> {
+    const owed = await owedFor(db, ability, rows, today)
+    return rows.map((row) => {
+      const {outstanding} = balanceOf({...row, recovered: owed(row.id).tort?.recovered ?? null})
+      return {...row, outstanding}
+    })
+  }
+  return {
+    columns: [
+      {name: 'title', label: t('followUp.column.title'), value: (row) => row.title, sortOnly: true},
+      {
+        name: 'agency',
+        label: t('followUp.column.agency'),
+        value: (row) => row.agencyId,
+        valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
+      },
+      {
+        name: 'severity',
+        label: t('followUp.column.severity'),
+        value: (row) => row.severity,
+        order: await severitiesOn(db, today),
+      },
+      {name: 'issuedOn', label: t('followUp.column.issuedOn'), kind: 'day', value: (row) => row.issuedOn},
+      {name: 'dueOn', label: t('followUp.column.dueOn'), kind: 'day', value: (row) => row.dueOn},
+      {name: 'state', label: t('followUp.column.state'), value: (row) => standingBadge(row, t).label},
+      {
+        name: 'from',
+        label: t('followUp.column.from'),
+        value: (row) => row.engagementTitle ?? t(`followUp.source.${row.source}`),
+      },
+      {
+        name: 'outstanding',
+        label: t('followUp.column.outstanding'),
+        kind: 'money',
+        value: (row) => row.outstanding ?? null,
+        sortOnly: true,
+        summed: true,
+      },
+    ],
+    async readAll(columnNames) {
+      const rows: Listed<Row>[] = []
+      for await (const batch of readFindingBatches(db, units, filter, today, readPage))
+        rows.push(...(columnNames.includes('outstanding') ? await withOutstanding(batch) : batch))
+      return rows
+    },
+  }
+}

@@ -1,0 +1,63 @@
+// Selects, sorts and counts the rows of a list in memory. The rows are already limited to what the reader may see.
+import {type Arrangement, columnsInUse} from './arrangement.ts'
+import {groupKey, hiddenValue, isKnownKey, type ListColumn, sortValues} from './list-column.ts'
+
+/** What a list declares so that it can be sorted and counted. */
+export type ListSource<Row> = {
+  columns: readonly ListColumn<Row>[]
+  /**
+   * Reads all rows that pass the list's own filters, in the list's usual order. Only an arranged list calls it.
+   * `columnNames` are the columns whose values will be read, so data for other columns need not be loaded.
+   */
+  readAll(columnNames: string[]): Promise<readonly Row[]> | readonly Row[]
+}
+
+/** Returns the selected rows in the order asked for, or null if the reader has not arranged the list. */
+export async function readArrangedRows<Row>(source: ListSource<Row>, arrangement: Arrangement<Row>) {
+  const {sort, countBy, selections} = arrangement
+  const inUse = columnsInUse(arrangement)
+  if (inUse.length === 0) return null
+  const summed = countBy.length > 0 ? summedColumns(source) : []
+  const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
+  const rows = all.filter((row) => selections.every(({column, key}) => groupKey(column, row) === key))
+  return sort && countBy.length === 0 ? sortRows(rows, sort.column, sort.isDescending) : rows
+}
+
+export const summedColumns = <Row>({columns}: ListSource<Row>) => columns.filter(({summed}) => summed)
+
+/** Rows with equal values keep their order. Rows whose value is hidden or not recorded come last in both directions. */
+export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isDescending: boolean): Row[] {
+  const byValue = Map.groupBy(rows, (row) => {
+    const value = column.value(row)
+    return value === hiddenValue || value === '' ? null : value
+  })
+  const values = sortValues(
+    column,
+    byValue.keys().filter((value) => value !== null),
+  )
+  if (isDescending) values.reverse()
+  return [...values, null].flatMap((value) => byValue.get(value) ?? [])
+}
+
+/** `sums` has one number for each summed column. `groups` divides the group by the next counted column. */
+export type CountedGroup = {key: string; count: number; sums: number[]; groups: CountedGroup[]}
+
+/** Counts rows by up to two columns. The returned group stands for all rows, and its key is empty. */
+export function countRows<Row>(
+  rows: readonly Row[],
+  [column, ...further]: readonly ListColumn<Row>[],
+  summed: readonly ListColumn<Row>[],
+): CountedGroup {
+  const sums = summed.map(({value}) => rows.map(value).reduce(addNumber, 0))
+  if (!column) return {key: '', count: rows.length, sums, groups: []}
+  const byKey = Map.groupBy(rows, (row) => groupKey(column, row))
+  const countKey = (key: string) => ({...countRows(byKey.get(key) ?? [], further, summed), key})
+  const keys = [...byKey.keys()]
+  const known = sortValues(column, keys.filter(isKnownKey)).map(countKey)
+  // Values without an order of their own, such as agencies, are listed with the largest group first.
+  if (!column.kind && !column.order) known.sort((one, other) => other.count - one.count)
+  const unknown = keys.filter((key) => !isKnownKey(key)).map(countKey)
+  return {key: '', count: rows.length, sums, groups: [...known, ...unknown]}
+}
+
+const addNumber = (sum: number, value: unknown): number => (typeof value === 'number' ? sum + value : sum)

@@ -1,0 +1,110 @@
+// Adds sorting and counting to the page of a list.
+import {type Ctx, pagerOf, queryOf, translatorFor, withQuery} from '#web'
+import {type ListSource, readArrangedRows} from './arrange-rows.ts'
+import {arrangementChips, arrangementModel, countsModel} from './arrangement.page.ts'
+import {type Arrangement, arrangementParameters, isArrangementParameter, readArrangement} from './arrangement.ts'
+
+type Paging = {
+  /** The number of rows on a page. Without it, all rows are on one page. */
+  pageSize?: number | undefined
+  /** The list's own paging parameters, which mean nothing in another order. The default is `after` and `before`. */
+  pagingParameters?: readonly string[]
+}
+
+type Link = {href: string}
+type HiddenField = {name: string; value: string}
+
+/** The parts of a page that must keep the arrangement, in the shapes of the partials in `views/partials/list`. */
+type ListModel = {
+  lead?: string | null
+  chips?: readonly (Link & {label: string})[]
+  clear?: string | null
+  tabs?: readonly object[] | null
+  search?: {keep: readonly HiddenField[]} | null
+  filters?: Link | {keep: readonly HiddenField[]} | null
+  export?: Link | null
+  /** The headings of a table whose columns come from the model. A heading with a `name` becomes a link that sorts. */
+  columns?: readonly {name?: string | null}[]
+}
+
+/** The parameter that pages through an arranged list. Its value is the number of rows before the page. */
+const skipParameter = 'skip'
+
+/**
+ * Reads the arrangement that the address asks for. `rows` is the page to show, or null if nothing was asked for: the
+ * list then reads its page as usual. In both cases the finished view model must pass through `complete`.
+ */
+export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging: Paging = {}) {
+  const {pageSize = Number.POSITIVE_INFINITY, pagingParameters = ['after', 'before']} = paging
+  const {path} = ctx
+  const query = queryOf(ctx)
+  const t = translatorFor(ctx)
+  const arrangement = readArrangement(query, source.columns)
+  const all = await readArrangedRows(source, arrangement)
+  const ownParameters = Object.entries(query).filter(
+    ([name]) => !isArrangementParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
+  )
+  const linkTo = (change: Partial<Arrangement<Row>>, ...more: [string, string][]) =>
+    withQuery(path, [...ownParameters, ...arrangementParameters({...arrangement, ...change}), ...more])
+  const view = {source, arrangement, linkTo, t}
+  const skipped = /^\d{1,9}$/.test(query[skipParameter] ?? '') ? Number(query[skipParameter]) : 0
+  const isCounted = arrangement.countBy.length > 0
+
+  function arrangedParts(page: ListModel, total: number): object {
+    const hasNext = !isCounted && skipped + pageSize < total
+    const next = hasNext ? linkTo({}, [skipParameter, String(skipped + pageSize)]) : null
+    const carried = carryParameters(page, path, arrangementParameters(arrangement))
+    return {
+      ...carried,
+      ...(arrangement.selections.length > 0 && {lead: t('list.selected', {count: total})}),
+      chips: [...carried.chips, ...arrangementChips(view)],
+      export: carried.export && {...carried.export, count: isCounted ? null : total},
+      total,
+      next,
+      pager: pagerOf(skipped > 0 ? linkTo({}) : null, next),
+    }
+  }
+
+  return {
+    rows: all?.slice(skipped, skipped + pageSize) ?? null,
+    /** Adds `arrangement` and `counts` to the page. An arranged list also gets another pager, and more chips. */
+    complete<Page extends ListModel>(page: Page) {
+      const model = arrangementModel(view)
+      const {columns} = page
+      const sortLinks: object | undefined = columns && {
+        headSort: model.headings.name ?? null,
+        columns: columns.map((column) => ({...column, sort: model.headings[column.name ?? ''] ?? null})),
+      }
+      return {
+        chips: [] as NonNullable<ListModel['chips']>,
+        clear: path,
+        ...page,
+        ...sortLinks,
+        ...(all && arrangedParts(page, all.length)),
+        arrangement: model,
+        counts: isCounted && all?.length ? countsModel(view, all) : null,
+      }
+    },
+  }
+}
+
+/** Adds parameters to those links and forms of a page that lead to the same list, its filters or its export. */
+function carryParameters(page: ListModel, path: string, parameters: [string, string][]) {
+  function carry<Part extends object>(part: Part): Part {
+    if ('keep' in part && Array.isArray(part.keep))
+      return {...part, keep: [...part.keep, ...parameters.map(([name, value]) => ({name, value}))]}
+    if (!('href' in part) || typeof part.href !== 'string') return part
+    const [target = '', query = ''] = part.href.split('?')
+    const isSameList = [path, `${path}/filters`, `${path}/export.xlsx`].includes(target)
+    if (!isSameList) return part
+    const own = [...new URLSearchParams(query)].filter(([name]) => !isArrangementParameter(name))
+    return {...part, href: withQuery(target, [...own, ...parameters])}
+  }
+  return {
+    chips: (page.chips ?? []).map(carry),
+    export: page.export ? carry(page.export) : null,
+    ...(page.tabs && {tabs: page.tabs.map(carry)}),
+    ...(page.search && {search: carry(page.search)}),
+    ...(page.filters && {filters: carry(page.filters)}),
+  }
+}

@@ -1,0 +1,56 @@
+// Gives the export of a list the arrangement that its page has.
+import {type Translate, translator} from '#core'
+import type {WrittenCell} from '#lib/sheets'
+import {type CountedGroup, countRows, type ListSource, readArrangedRows, summedColumns} from './arrange-rows.ts'
+import {readArrangement} from './arrangement.ts'
+import {groupLabel, type ListColumn} from './list-column.ts'
+import type {Sheet, SheetQuery} from './sheet.ts'
+
+/**
+ * `build` makes the list's own sheet from the arranged rows, or from its usual query if it is given null. The export of
+ * a counted list holds the counts instead of the rows, under the name and the event of that sheet.
+ */
+export async function arrangeSheet<Row>(
+  source: ListSource<Row>,
+  {query, lang}: SheetQuery,
+  build: (rows: Row[] | null) => Sheet | Promise<Sheet>,
+): Promise<Sheet> {
+  const arrangement = readArrangement(query, source.columns)
+  const {countBy} = arrangement
+  const rows = await readArrangedRows(source, arrangement)
+  if (rows === null) return build(null)
+  if (countBy.length === 0) return {...(await build(rows)), count: rows.length}
+  const t = translator(lang)
+  const summed = summedColumns(source)
+  const total = countRows(rows, countBy, summed)
+  const totalLabels = countBy.map((_, index) => (index === 0 ? t('list.total') : null))
+  const lines = [...countLines(total, countBy, summed, t), [...totalLabels, ...figureCells(total, summed)]]
+  const {name, sheet, eventOf} = await build([])
+  return {
+    name,
+    sheet,
+    eventOf,
+    headings: [...countBy.map(({label}) => label), t('list.count'), ...summed.map(({label}) => label)],
+    widths: countBy.map(() => 40),
+    rows: lines,
+    count: lines.length,
+  }
+}
+
+const figureCells = <Row>({count, sums}: CountedGroup, summed: readonly ListColumn<Row>[]): number[] => [
+  count,
+  ...sums.map((sum, index) => (summed[index]?.kind === 'money' ? sum / 100 : sum)),
+]
+
+/** One line for each combination of values and no subtotals, so that Excel can filter and pivot the sheet. */
+function countLines<Row>(
+  group: CountedGroup,
+  [column, ...further]: readonly ListColumn<Row>[],
+  summed: readonly ListColumn<Row>[],
+  t: Translate,
+): WrittenCell[][] {
+  if (!column) return [figureCells(group, summed)]
+  return group.groups.flatMap((each) =>
+    countLines(each, further, summed, t).map((cells) => [groupLabel(column, each.key, t), ...cells]),
+  )
+}

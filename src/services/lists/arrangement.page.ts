@@ -1,0 +1,95 @@
+// The view model of an arrangement: its menus, the links in the headings, its chips and its table of counts.
+import type {Translate} from '#core'
+import {grouped} from '#thai'
+import {type CountedGroup, countRows, type ListSource, summedColumns} from './arrange-rows.ts'
+import {type Arrangement, maxCountedColumns} from './arrangement.ts'
+import {formatSum, groupLabel, type ListColumn} from './list-column.ts'
+
+/** `linkTo` returns the address of the list's first page with a part of the arrangement changed. */
+export type ArrangedView<Row> = {
+  source: ListSource<Row>
+  arrangement: Arrangement<Row>
+  linkTo(change: Partial<Arrangement<Row>>): string
+  t: Translate
+}
+
+/** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
+function sortLink<Row>({arrangement: {sort}, linkTo}: ArrangedView<Row>, column: ListColumn<Row>) {
+  const isSorted = sort?.column === column
+  // Amounts start with the largest, and a second click reverses the order.
+  const isDescending = isSorted ? !sort.isDescending : column.kind === 'money' || column.kind === 'number'
+  const direction = isSorted ? (sort.isDescending ? 'descending' : 'ascending') : null
+  return {label: column.label, href: linkTo({sort: {column, isDescending}, countBy: []}), direction}
+}
+
+/** The model of `partials/list/arrange`. Each of `headings` is the `sort` of a `{{#column}}`. */
+export function arrangementModel<Row>(view: ArrangedView<Row>) {
+  const {source, arrangement, linkTo, t} = view
+  const {countBy} = arrangement
+  const isCounted = countBy.length > 0
+  const sortLinks = source.columns.map((column) => [column.name, sortLink(view, column)] as const)
+  // When two columns are counted already, a further choice replaces the second.
+  const keptColumns = countBy.slice(0, maxCountedColumns - 1)
+  const countLinks = source.columns
+    .filter((column) => !column.sortOnly && !countBy.includes(column))
+    .map((column) => ({label: column.label, href: linkTo({countBy: [...keptColumns, column]})}))
+  const menus = [
+    {
+      label: t('list.sortBy'),
+      icon: 'sort',
+      items: isCounted ? [] : sortLinks.map(([, {label, href}]) => ({label, href})),
+    },
+    {label: t(isCounted ? 'list.thenBy' : 'list.countBy'), icon: 'chart', items: countLinks},
+  ]
+  return {
+    menus: menus.filter(({items}) => items.length > 0),
+    headings: Object.fromEntries(sortLinks),
+  }
+}
+
+/** The model of `partials/list/counts`. Every count links to the rows that it counts. */
+export function countsModel<Row>({source, arrangement, linkTo, t}: ArrangedView<Row>, rows: readonly Row[]) {
+  const {countBy} = arrangement
+  const summed = summedColumns(source)
+  const lineOf = ({count, sums}: CountedGroup, label: string, selections: Arrangement<Row>['selections']) => ({
+    label,
+    count,
+    countText: grouped(count),
+    sums: summed.map((column, index) => formatSum(column, sums[index] ?? 0)),
+    href: linkTo({countBy: [], selections}),
+  })
+  type Line = ReturnType<typeof lineOf> & {level: string}
+  function linesOf(parent: CountedGroup, depth: number, selections: Arrangement<Row>['selections']): Line[] {
+    const column = countBy[depth]
+    if (!column) return []
+    const level = countBy.length === 1 ? 'single' : depth === 0 ? 'group' : 'subgroup'
+    return parent.groups.flatMap((group) => {
+      const narrowed = [...selections.filter((other) => other.column !== column), {column, key: group.key}]
+      const line = {...lineOf(group, groupLabel(column, group.key, t), narrowed), level}
+      return [line, ...linesOf(group, depth + 1, narrowed)]
+    })
+  }
+  const total = countRows(rows, countBy, summed)
+  return {
+    heading: countBy.map(({label}) => label).join(' / '),
+    sumHeadings: summed.map(({label}) => label),
+    lines: linesOf(total, 0, arrangement.selections),
+    total: lineOf(total, t('list.total'), arrangement.selections),
+  }
+}
+
+/** One chip for each part of the arrangement. A chip links to the list without that part. */
+export function arrangementChips<Row>({arrangement: {sort, countBy, selections}, linkTo, t}: ArrangedView<Row>) {
+  const sortLabel = sort && t(sort.isDescending ? 'list.sortedDown' : 'list.sortedUp', {column: sort.column.label})
+  return [
+    ...selections.map((selection) => ({
+      label: `${selection.column.label} · ${groupLabel(selection.column, selection.key, t)}`,
+      href: linkTo({selections: selections.filter((other) => other !== selection)}),
+    })),
+    ...countBy.map((column) => ({
+      label: t('list.countedBy', {column: column.label}),
+      href: linkTo({countBy: countBy.filter((other) => other !== column)}),
+    })),
+    ...(sortLabel && countBy.length === 0 ? [{label: sortLabel, href: linkTo({sort: null})}] : []),
+  ]
+}

@@ -1,0 +1,49 @@
+// An arrangement is how the reader has asked for a list: sorted by a column, counted by one or two columns, or narrowed
+// to the rows behind a count. The address holds it, as in `?sort=-dueOn&countBy=agency,state&is.severity=high`.
+import type {ListColumn} from './list-column.ts'
+
+export type Query = Readonly<Record<string, string>>
+
+export type Arrangement<Row> = {
+  sort: {column: ListColumn<Row>; isDescending: boolean} | null
+  countBy: ListColumn<Row>[]
+  /** Only the rows that are in all of these groups are listed or counted. */
+  selections: {column: ListColumn<Row>; key: string}[]
+}
+
+const selectionPrefix = 'is.'
+export const maxCountedColumns = 2
+
+export const isArrangementParameter = (name: string): boolean =>
+  name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix)
+
+/** Reads the arrangement from an address. A name that is not among the reader's columns is ignored. */
+export function readArrangement<Row>(query: Query, columns: readonly ListColumn<Row>[]): Arrangement<Row> {
+  const {sort = '', countBy = ''} = query
+  const isDescending = sort.startsWith('-')
+  const sorted = columns.find(({name}) => name === (isDescending ? sort.slice(1) : sort))
+  const countable = columns.filter(({sortOnly}) => !sortOnly)
+  return {
+    sort: sorted ? {column: sorted, isDescending} : null,
+    countBy: [...new Set(countBy.split(','))]
+      .flatMap((name) => countable.find((column) => column.name === name) ?? [])
+      .slice(0, maxCountedColumns),
+    selections: countable.flatMap((column) => {
+      const key = query[selectionPrefix + column.name]
+      return key ? {column, key} : []
+    }),
+  }
+}
+
+/** Returns the parameters that put an arrangement into an address. */
+export function arrangementParameters<Row>({sort, countBy, selections}: Arrangement<Row>): [string, string][] {
+  const parameters = selections.map(({column, key}): [string, string] => [selectionPrefix + column.name, key])
+  if (sort) parameters.push(['sort', `${sort.isDescending ? '-' : ''}${sort.column.name}`])
+  if (countBy.length > 0) parameters.push(['countBy', countBy.map(({name}) => name).join(',')])
+  return parameters
+}
+
+/** Returns the columns whose values an arrangement needs. Without any, the list is shown in its usual order. */
+export const columnsInUse = <Row>({sort, countBy, selections}: Arrangement<Row>): ListColumn<Row>[] => [
+  ...new Set([...(sort ? [sort.column] : []), ...countBy, ...selections.map(({column}) => column)]),
+]

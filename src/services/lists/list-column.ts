@@ -1,0 +1,64 @@
+// The columns by which a list can be sorted and counted, and the order and labels of their values.
+import type {Translate} from '#core'
+import {fiscalYearOf, formatBaht, grouped, inThaiOrder} from '#thai'
+
+/** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
+export const hiddenValue = Symbol('hidden')
+export type ColumnValue = string | number | null | typeof hiddenValue
+
+export type ListColumn<Row> = {
+  /** The column's name in addresses. Once released, the name must stay. */
+  name: string
+  /** The heading, in the reader's language. */
+  label: string
+  /** Must return `hiddenValue` where the reader may not see the value, because a row's position would reveal it. */
+  value(row: Row): ColumnValue
+  /** Dates are counted by fiscal year, and money is given in satang. Values without a kind are texts. */
+  kind?: 'day' | 'number' | 'money'
+  /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
+  valueLabel?(value: string): string
+  /** The order of text values that have one, such as levels or states. Other values follow alphabetically. */
+  order?: readonly string[]
+  /** The column is not offered for counting, because nearly every row has its own value, as with names and amounts. */
+  sortOnly?: boolean
+  /** The counts also show the sum of this column, which must be a number or money. */
+  summed?: boolean
+}
+
+const unrecordedKey = '(none)'
+const hiddenKey = '(hidden)'
+
+/** Returns the key of the group in which a row is counted. The key also selects the group's rows in an address. */
+export function groupKey<Row>(column: ListColumn<Row>, row: Row): string {
+  const value = column.value(row)
+  if (value === hiddenValue) return hiddenKey
+  if (value === null || value === '') return unrecordedKey
+  return String(column.kind === 'day' ? fiscalYearOf(String(value)) : value)
+}
+
+export const isKnownKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
+
+export function groupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
+  if (key === hiddenKey) return t('list.hiddenValue')
+  if (key === unrecordedKey) return t('layout.none')
+  if (kind === 'day') return t('list.ofYear', {year: key})
+  return valueLabel?.(key) ?? key
+}
+
+export const formatSum = <Row>({kind}: ListColumn<Row>, sum: number): string =>
+  kind === 'money' ? formatBaht(sum) : grouped(sum)
+
+/** Returns the distinct values of a column in ascending order. */
+export function sortValues<Row, Value extends string | number>(column: ListColumn<Row>, values: Iterable<Value>) {
+  const {kind, order = [], valueLabel = String} = column
+  const distinct = [...new Set(values)]
+  if (kind === 'day') return distinct.sort()
+  if (kind) return distinct.sort((one, other) => Number(one) - Number(other))
+  return distinct
+    .map((value) => {
+      const position = order.indexOf(String(value))
+      return {value, position: position < 0 ? order.length : position, label: valueLabel(String(value))}
+    })
+    .sort((one, other) => one.position - other.position || inThaiOrder(one.label, other.label))
+    .map(({value}) => value)
+}
