@@ -1,6 +1,7 @@
 // The lists of officials, posts and orders, as programs are told of them.
 import {z} from 'zod'
 import {
+  arrangementQuery,
   badge,
   type DescribedList,
   day,
@@ -15,7 +16,7 @@ import {
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
-import {officialStatuses} from './official/official-status.ts'
+import {anyStatus, inService, officialStatuses} from './official/official-status.ts'
 import {choices as ofOrders, orderings} from './order/list/list.ts'
 import {ordersPath} from './order/order.ts'
 import {occupancies, positionsPath} from './position/position.ts'
@@ -35,7 +36,8 @@ export const lists: Record<string, DescribedList> = {
     summary: 'Officials, by name',
     query: {
       ...{q, unit, ...ranks},
-      status: z.enum(officialStatuses),
+      status: z.enum([...officialStatuses, inService, anyStatus]),
+      ...arrangementQuery,
       asOf: day.describe('The register as of this day, YYYY-MM-DD.'),
       knownOn: day.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),
     },
@@ -54,9 +56,19 @@ export const lists: Record<string, DescribedList> = {
         .describe('The kind of employment; null if not known for the day.'),
       status: z.enum(officialStatuses).nullable().describe('At work, away or gone; null if not known for the day.'),
       absence: text.describe('The status, or nothing for those at work.'),
+      cells: parts.describe('Its values in `columns`.'),
     },
     page: {
       ...usualFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
+      ...usualFields('arrangement', 'counts'),
+      pager: part.nullable().describe('The links to other pages of a sorted list; else null.'),
+      columns: parts.describe('The further columns that are shown, such as the column by which the list is sorted.'),
+      headSort: part.nullable().describe('Always null, because the list is in the order of names unless it is sorted.'),
+      showsUsualColumns: z.boolean().describe('False if the reader has chosen other columns.'),
+      notes: z.array(text).describe('Remarks on how the further columns are calculated.'),
+      choose: linkTo('the form that chooses columns and further filters'),
+      quickFilters: parts.describe('Links to the usual questions.'),
+      saved: parts.describe('The lists that the reader has saved.'),
       moment: part.describe('The day of `asOf` and `knownOn`, and their form.'),
       chooseColumns: linkTo('the same people with columns of one’s choice'),
       export: parts.nullable().describe('The list as files; null if the reader may export none of it.'),

@@ -10,13 +10,15 @@ export type ListSource<Row> = {
    * `columnNames` are the columns whose values will be read, so data for other columns need not be loaded.
    */
   readAll(columnNames: string[]): Promise<readonly Row[]> | readonly Row[]
+  /** A filter is in use that only `readAll` applies, so the rows come from there even if nothing is arranged. */
+  filtersInMemory?: boolean
 }
 
 /** Returns the selected rows in the order asked for, or null if the reader has not arranged the list. */
 export async function readArrangedRows<Row>(source: ListSource<Row>, arrangement: Arrangement<Row>) {
   const {sort, countBy, selections} = arrangement
   const inUse = columnsInUse(arrangement)
-  if (inUse.length === 0) return null
+  if (inUse.length === 0 && !source.filtersInMemory) return null
   const summed = countBy.length > 0 ? summedColumns(source) : []
   const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
   const rows = all.filter((row) => selections.every(({column, key}) => groupKey(column, row) === key))

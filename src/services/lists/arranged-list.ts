@@ -22,7 +22,7 @@ type ListModel = {
   tabs?: readonly object[] | null
   search?: {keep: readonly HiddenField[]} | null
   filters?: Link | {keep: readonly HiddenField[]} | null
-  export?: Link | null
+  export?: object | null
   /** The headings of a table whose columns come from the model. A heading with a `name` becomes a link that sorts. */
   columns?: readonly {name?: string | null}[]
 }
@@ -58,7 +58,7 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
       ...carried,
       ...(arrangement.selections.length > 0 && {lead: t('list.selected', {count: total})}),
       chips: [...carried.chips, ...arrangementChips(view)],
-      export: carried.export && {...carried.export, count: isCounted ? null : total},
+      ...(carried.export && 'href' in carried.export && {export: {...carried.export, count: isCounted ? null : total}}),
       total,
       next,
       pager: pagerOf(skipped > 0 ? linkTo({}) : null, next),
@@ -67,6 +67,10 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
 
   return {
     rows: all?.slice(skipped, skipped + pageSize) ?? null,
+    /** The number of rows on all pages, or null if the list reads its page as usual. */
+    total: all?.length ?? null,
+    /** The arrangement as parameters of an address, for a link that `complete` does not know. */
+    parameters: arrangementParameters(arrangement),
     /** Adds `arrangement` and `counts` to the page. An arranged list also gets another pager, and more chips. */
     complete<Page extends ListModel>(page: Page) {
       const model = arrangementModel(view)

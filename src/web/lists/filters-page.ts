@@ -7,7 +7,7 @@ import {type FormValues, formModel, type Option} from '../forms/form.ts'
 import type {Ctx} from '../http/context.ts'
 
 /** One filter. `label` is a message key, and so is `blank`, the choice that means all; by default `list.all`. */
-export type Filtered = {name: string; label: string; options: readonly Option[]; blank?: string; kind?: 'date'}
+export type Filtered = {name: string; label: string; options: readonly Option[]; blank?: string; kind?: 'date' | 'text'}
 
 export type FiltersPlace = {
   /** The list's title. */

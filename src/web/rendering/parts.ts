@@ -119,15 +119,10 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
   const {columns} = tables.piecesFor('column')
   const text = present(title, '#column')
   const head: boolean = hash.head ?? columns.length === 0
-  const defaults = {
-    class: '',
-    from: '',
-    head,
-    hidden: false,
-    label: head || hash.hidden ? null : text,
-    sort: null as SortLink | null,
-  }
-  const {class: classes, from, hidden, label, sort} = valuesOf('column', defaults, hash)
+  const defaults = {class: '', from: '', head, hidden: false, label: head || hash.hidden ? null : text}
+  // A reader who may not sort by this column has no link for it, and gets a plain heading.
+  const {sort = null, ...others} = hash
+  const {class: classes, from, hidden, label} = valuesOf('column', defaults, others)
   const escaped = runtime.escapeExpression(text)
   const heading = hidden
     ? `<th scope="col"><span class="visually-hidden">${escaped}</span></th>`

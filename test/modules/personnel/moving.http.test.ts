@@ -46,8 +46,8 @@ test('whoever moves out serves elsewhere in file, lists and certificate, until t
   t.like(await listed(`status=${elsewhere}`), {total: 1, items: [{status: elsewhere}]})
   t.like(await listed('asOf=2026-12-01'), {items: [{status: elsewhere}]})
   t.like(await listed(`status=${left}`), {total: 0})
-  t.notRegex((await hr.get('/personnel/lists')).text, /สมชาย/)
-  t.regex((await hr.get(encodeURI(`/personnel/lists?status=${elsewhere}`))).text, /สมชาย/)
+  t.notRegex((await hr.get('/personnel/officials')).text, /สมชาย/)
+  t.regex((await hr.get(encodeURI(`/personnel/officials?status=${elsewhere}`))).text, /สมชาย/)
   const [request] = (await page('/personnel/certificates')).items
   t.regex((await hr.get(request.href)).text, /ไปรับราชการที่อื่นตั้งแต่วันที่ 1 ตุลาคม/)
   t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)

@@ -19,6 +19,9 @@ const statistics = '/personnel/statistics'
 
 const listed = async (client: Client, query: string) => rowsOf((await client.getJson(`${lists}?${query}`)).json())
 
+/** A browser that asks for a roster is sent to the staff list. */
+const inBrowser = async (client: Client, path: string) => client.get((await client.get(path)).location ?? '')
+
 async function workbook({url, cookie}: Client, path: string) {
   const answer = await fetch(url + path, {headers: {cookie: cookie ?? ''}})
   return JSON.stringify(await parseSheet(new Uint8Array(await answer.arrayBuffer())))
@@ -48,7 +51,7 @@ test('a list has the chosen columns, and is filtered by age, service and retirem
   t.deepEqual(await names('ageTo=54&serviceFrom=30'), ['ขจร'])
   t.deepEqual(await names('retiresOnFrom=2/10/2575'), ['คมสัน'])
   t.deepEqual(await names('status=พ้นจากราชการ'), ['งาม'])
-  t.deepEqual(await pageProblems(await hr.get(`${lists}?ageFrom=55`)), [])
+  t.deepEqual(await pageProblems(await inBrowser(hr, `${lists}?ageFrom=55`)), [])
 })
 
 test('the age in a list is that of the calendar, on any day', async (t) => {
@@ -86,13 +89,13 @@ test('time out of service is no service, and a past day has its own salary and p
 test('national id and salary come only when chosen, and each look is recorded with its columns', async (t) => {
   const {deps, hr, add} = await rosterOffice(t)
   await add('กมล')
-  for (const text of [(await hr.get(lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
+  for (const text of [(await inBrowser(hr, lists)).text, await workbook(hr, `${lists}/export.xlsx`)])
     t.notRegex(text, new RegExp(`25,?470|x-xxxx|${idOf(1)}`))
   const page = await hr.getJson(`${lists}?columns=salary,nationalId`)
   t.regex(page.text, /25,470.*x-xxxx/)
   t.false(page.text.includes(idOf(1)))
   t.regex(await workbook(hr, `${lists}/export.xlsx?columns=salary,nationalId`), new RegExp(`25470.*${idOf(1)}`))
-  await hr.get(`${lists}?columns=positionTitle`)
+  await inBrowser(hr, `${lists}?columns=positionTitle`)
   const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
   t.is((await looks.execute()).length, 2)
 })

@@ -14,6 +14,13 @@ export type OfficialStatus = (typeof officialStatuses)[number]
 /** The status of everybody for whom none is given. */
 export const atWork: OfficialStatus = 'ปฏิบัติราชการ'
 
+export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
+
+/** As a filter of lists: everybody who has neither left the service nor moved away. */
+export const inService = 'in-service'
+/** As a filter of lists: everybody, also those who have left. */
+export const anyStatus = 'all'
+
 /** He keeps his post, but does not work. */
 export const suspended: OfficialStatus = 'พักราชการ'
 

@@ -2,17 +2,19 @@
 
 import type {Ability, Translate} from '#core'
 import type {Problem} from '#lib'
+import {type ColumnValue, hiddenValue} from '#services/lists'
+import {addDays} from '#thai'
 import {field, type Input, type Option, parseFields} from '#web'
 import {optionalText} from '#web/fields'
+import {degreeMatcher} from '../entry/degree-search.ts'
 import {educationLevels} from '../entry/education.ts'
 import {readFilter, scopeOf} from '../official/list/list.ts'
 import {levelName, personnelTypes} from '../official/official.ts'
-import {officialStatuses} from '../official/official-status.ts'
+import {anyStatus, officialStatuses} from '../official/official-status.ts'
 import {sexes} from '../official/sex.ts'
 import {levelsOf, positionTypes} from '../position/position-level.ts'
 import type {Directory} from '../unit/unit-directory.ts'
-import {type ColumnName, columnNames, hidden, isOffered, labelOf, noLevel, type Value} from './columns.ts'
-import {anyStatus} from './roster.ts'
+import {type ColumnName, columnNames, isOffered, labelOf, noLevel} from './columns.ts'
 
 /** As a filter: those of whom it is not recorded. */
 export const unrecorded = 'unrecorded'
@@ -40,6 +42,7 @@ export const choiceFields = {
   level: field.select(facets.level, '', all),
   sex: field.select(facets.sex, '', all),
   educationLevel: field.select(facets.educationLevel, '', all),
+  degree: field.text(100, {...optional, help: true}),
   status: field.select(facets.status, '', {...optional, blank: 'roster.inService'}),
   ageFrom: years,
   ageTo: years,
@@ -78,21 +81,35 @@ export function readChoice(query: Record<string, string>, ability: Ability): Cho
 
 export const queryOfChoice = ({columns, ...filters}: Choice) => ({...filters, columns: columns.join(',')})
 
-type Filter = {name: ColumnName; passes(value: Value): boolean}
+type Filter = {name: ColumnName; passes(value: ColumnValue): boolean}
+
+/**
+ * Whoever retires at the end of a fiscal year serves until 30 September, and the stored day is 1 October. The filter
+ * means the last day in service, so that the range of a fiscal year finds that year's retirees. Only a range that ends
+ * on 1 October means the stored day.
+ */
+function retirementRange({retiresOnFrom: from, retiresOnTo: to}: Choice) {
+  if (to?.endsWith('-10-01')) return {from, to}
+  return {from: from && addDays(from, 1), to: to && addDays(to, 1)}
+}
 
 /** A value that the reader may not see passes no filter, or the filter would tell it. */
 export function filtersOf(choice: Choice): Filter[] {
   const equal = matched
     .filter((name) => choice[name] !== null && choice[name] !== anyStatus)
-    .map((name) => ({name, passes: (value: Value) => (value ?? unrecorded) === choice[name]}))
+    .map((name) => ({name, passes: (value: ColumnValue) => (value ?? unrecorded) === choice[name]}))
   const between = ranges.flatMap((name) => {
-    const from = choice[`${name}From`]
-    const to = choice[`${name}To`]
-    const passes = (value: Value) =>
-      value !== null && value !== hidden && value >= (from ?? value) && value <= (to ?? value)
+    const {from, to} =
+      name === 'retiresOn' ? retirementRange(choice) : {from: choice[`${name}From`], to: choice[`${name}To`]}
+    const passes = (value: ColumnValue) =>
+      value !== null && value !== hiddenValue && value >= (from ?? value) && value <= (to ?? value)
     return from === null && to === null ? [] : {name, passes}
   })
-  return [...equal, ...between]
+  const hasDegree = choice.degree ? degreeMatcher(choice.degree) : null
+  const degrees: Filter[] = hasDegree
+    ? [{name: 'degrees', passes: (value) => typeof value === 'string' && hasDegree(value)}]
+    : []
+  return [...equal, ...between, ...degrees]
 }
 
 export const facetLabel = (name: ColumnName, value: string, directory: Directory, t: Translate): string =>
@@ -109,6 +126,7 @@ export function choiceWidgets(ability: Ability, directory: Directory, t: Transla
   const offered = columnNames.filter((name) => isOffered(ability, name))
   const values = {...facets, agency: agenciesOf(ability, directory)}
   const widgets: {[Name in keyof Choice]?: {options: Option[]} | null} = {
+    ...(!offered.includes('degrees') && {degree: null}),
     columns: {options: offered.map((value) => ({value, label: t(`roster.field.${value}`)}))},
   }
   for (const name of matched) {

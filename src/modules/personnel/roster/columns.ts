@@ -1,11 +1,14 @@
 // The columns of a roster: who may read each, and its value for an official on a day.
 import {type Ability, branches, type Translate} from '#core'
+import {type ColumnValue, hiddenValue} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {educationLevelOf, educationOf} from '../entry/education.ts'
 import type {Entry} from '../entry/entry.ts'
 import {civilServant, levelName} from '../official/official.ts'
+import {isGone} from '../official/official-status.ts'
 import {sexOf} from '../official/sex.ts'
 import {type Break, countedFrom, lastingBreak, monthsBetween} from '../official/tenure/index.ts'
+import {yearOfLeaving} from '../retirement/retirement-filter.ts'
 import type {Directory} from '../unit/unit-directory.ts'
 import type {RosterRow} from './roster.store.ts'
 
@@ -22,10 +25,6 @@ export type Facts = {
   breaks(row: RosterRow): readonly Break[]
   details(row: RosterRow): Details | null
 }
-
-/** Stands for a value that this reader may not see. Null is a value that is not recorded. */
-export const hidden = Symbol('hidden')
-export type Value = string | number | null | typeof hidden
 
 /** `field`: of the official, which the reader must be allowed to read. `needs`: what has to be loaded for it. */
 type Column = {
@@ -56,6 +55,24 @@ function serviceOf(row: RosterRow, {day, breaks}: Facts): number | null {
   return end === null ? null : yearsBetween(countedFrom(row.enteredOn, breaks(row)), end)
 }
 
+/** Returns the first day of retirement, or null for somebody who left the service or the province before that day. */
+function retirementOf(row: RosterRow, {breaks, day}: Facts): Day | null {
+  if (row.retiresOn === null || !isGone(row.status)) return row.retiresOn
+  return (lastingBreak(breaks(row))?.from ?? day) < row.retiresOn ? null : row.retiresOn
+}
+
+/** The fiscal year of the last day in service, as on the page of retirements. */
+function retirementYearOf(row: RosterRow, facts: Facts): string | null {
+  const day = retirementOf(row, facts)
+  return day === null ? null : String(yearOfLeaving(day))
+}
+
+/** Every degree with its major, and the education that was typed into the file. */
+function degreesOf(row: RosterRow, {degrees}: Facts): string | null {
+  const names = degrees(row).map(({details}) => [details.degree, details.major].filter(Boolean).join(' '))
+  return [...new Set([...names, row.education])].filter(Boolean).join(', ') || null
+}
+
 /** Only civil servants have a level; that others have none is no gap in their files. */
 export const noLevel = 'none'
 
@@ -78,13 +95,15 @@ const declared = {
   enteredOn: {...ofRow('enteredOn'), as: 'day'},
   service: {field: 'enteredOn', needs: 'breaks', as: 'number', of: serviceOf},
   positionSince: {...ofDetails('positionSince'), as: 'day'},
-  retiresOn: {...ofRow('retiresOn'), as: 'day'},
+  retiresOn: {field: 'retiresOn', needs: 'breaks', as: 'day', of: retirementOf},
+  retirementYear: {field: 'retiresOn', needs: 'breaks', of: retirementYearOf},
   educationLevel: {
     field: 'education',
     needs: 'degrees',
     of: (row, {degrees}) => educationLevelOf(row.education, degrees(row)),
   },
   education: {field: 'education', needs: 'degrees', of: (row, {degrees}) => educationOf(row.education, degrees(row))},
+  degrees: {field: 'education', needs: 'degrees', of: degreesOf},
   phone: ofDetails('phone'),
   email: ofDetails('email'),
   salary: {...ofDetails('salary'), as: 'money'},
@@ -95,8 +114,8 @@ export type ColumnName = keyof typeof declared
 export const columns: Record<ColumnName, Column> = declared
 export const columnNames = Object.keys(columns) as ColumnName[]
 
-export const cellOf = (name: ColumnName, row: RosterRow, facts: Facts): Value =>
-  facts.may(row, columns[name].field) ? columns[name].of(row, facts) : hidden
+export const cellOf = (name: ColumnName, row: RosterRow, facts: Facts): ColumnValue =>
+  facts.may(row, columns[name].field) ? columns[name].of(row, facts) : hiddenValue
 
 /** Whether the reader may read a column in some unit. Each row is checked by itself all the same. */
 export const isOffered = (ability: Ability, name: ColumnName): boolean =>
@@ -105,8 +124,8 @@ export const isOffered = (ability: Ability, name: ColumnName): boolean =>
   ) ?? false
 
 /** A value that is no day and no amount, in words. */
-export function labelOf(name: ColumnName, value: Value, directory: Directory, t: Translate): string {
-  if (value === hidden) return t('roster.hidden')
+export function labelOf(name: ColumnName, value: ColumnValue, directory: Directory, t: Translate): string {
+  if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null) return t('roster.unrecorded')
   if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')
   if (name === 'level' && value === noLevel) return t('roster.noLevel')

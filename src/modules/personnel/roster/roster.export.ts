@@ -1,36 +1,50 @@
 // A roster as a workbook. Unlike the personnel workbook it is made for people, and cannot be imported.
-import {canSome, type NewEvent, type Translate, translator} from '#core'
+import {type Caller, canSome, type Deps, type NewEvent, recordSeen, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import type {SheetOf} from '#services/lists'
+import {arrangeSheet, type ColumnValue, type SheetOf} from '#services/lists'
 import {formatDay} from '#thai'
 import {filtersOf, readChoice} from './choice.ts'
-import {type ColumnName, cellOf, columns, labelOf, type Value} from './columns.ts'
+import {type ColumnName, cellOf, columns, labelOf} from './columns.ts'
 import {openRoster, type Roster} from './roster.read.ts'
+import {rosterListColumns} from './roster.source.ts'
+import {atOnce, type RosterRow} from './roster.store.ts'
+import {rosterViewed} from './roster.ts'
 
 export const rosterSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const roster = await openRoster(deps, ability, 'export', readChoice(query, ability))
   const t = translator(lang)
   const names = roster.choice.columns
-  async function* rows() {
-    for await (const batch of roster.batches()) {
+  async function* rows(arranged: RosterRow[] | null) {
+    for await (const batch of arranged ? inBatches(arranged) : roster.batches()) {
       const facts = await roster.factsOf(batch, names)
       for (const row of batch)
         yield [row.name, ...names.map((name) => written(name, cellOf(name, row, facts), roster, t))]
     }
   }
-  return {
+  let arrangedBy: ColumnName[] = []
+  function readAll(columnNames: string[]) {
+    arrangedBy = columnNames as ColumnName[]
+    return roster.rowsWith(arrangedBy)
+  }
+  const source = {columns: rosterListColumns(ability, roster.directory, t), readAll}
+  return arrangeSheet(source, {query, lang}, (arranged) => ({
     name: `${t('roster.title')} ${formatDay(roster.day, lang, 'short')}`,
     sheet: t('roster.title'),
     headings: [t('personnel.official.name'), ...names.map((name) => t(`roster.field.${name}`))],
-    rows: rows(),
+    rows: rows(arranged),
     count: null,
-    eventOf: (count) => rosterEvent('personnel.official.exported', roster, count),
-  }
+    eventOf: (count) =>
+      rosterEvent('personnel.official.exported', roster, [...columnsUsed(roster), ...arrangedBy], count),
+  }))
 }
 
-function written(name: ColumnName, value: Value, {directory}: Roster, t: Translate): WrittenCell {
+function* inBatches(rows: RosterRow[]) {
+  for (let start = 0; start < rows.length; start += atOnce) yield rows.slice(start, start + atOnce)
+}
+
+function written(name: ColumnName, value: ColumnValue, {directory}: Roster, t: Translate): WrittenCell {
   const {as} = columns[name]
   if (typeof value === 'number') return as === 'money' ? value / 100 : value
   return typeof value === 'string' && as === 'day' ? {date: value} : labelOf(name, value, directory, t)
@@ -41,10 +55,18 @@ export const columnsUsed = ({choice}: Roster): ColumnName[] => [
   ...new Set([...choice.columns, ...filtersOf(choice).map(({name}) => name)]),
 ]
 
-export const rosterEvent = (type: string, roster: Roster, rows: number): NewEvent => ({
+const rosterEvent = (type: string, roster: Roster, used: ColumnName[], rows: number): NewEvent => ({
   type,
   subject: 'Unit',
   subjectId: roster.unitId,
   unitId: roster.unitId,
-  after: {rows, day: roster.day, rosterColumns: columnsUsed(roster)},
+  after: {rows, day: roster.day, rosterColumns: [...new Set(used)]},
 })
+
+const openColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status'])
+
+/** Who holds which post is not confidential. A look at any other column is recorded, as a look into a file is. */
+export async function recordRosterViewed(deps: Deps, caller: Caller, roster: Roster, used: ColumnName[], rows: number) {
+  if (used.some((name) => !openColumns.has(name)))
+    await recordSeen(deps, caller, async (tx) => tx.record(rosterEvent(rosterViewed, roster, used, rows)))
+}

@@ -1,12 +1,12 @@
-import {canSome} from '#core'
+import {canSome, type Translate} from '#core'
+import {type ColumnValue, hiddenValue} from '#services/lists'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
 import {type PageReader, pageHead, pagerOf, withQuery} from '#web'
-import {fieldsOf} from '../official/list/list.page.ts'
-import {cursorOf, pageSize} from '../official/list/list.ts'
+import {cursorOf, fieldsOf, pageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {Place} from '../official/search/index.ts'
 import {type Choice, facetLabel, listFilterOf, matched, queryOfChoice, ranges} from './choice.ts'
-import {type ColumnName, cellOf, columns, hidden, isOffered, labelOf, type Value} from './columns.ts'
+import {type ColumnName, cellOf, columns, type Facts, isOffered, labelOf} from './columns.ts'
 import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
 import {choicePath, rosterPath} from './roster.ts'
@@ -18,22 +18,32 @@ async function pageOf(roster: Roster, after: Place | null) {
   for await (const batch of roster.batches(after)) {
     rows.push(...batch.slice(0, pageSize - rows.length))
     total += batch.length
-    if (total > pageSize) return {rows, total: after ? null : (await roster.count([])).total, last: rows.at(-1)}
+    if (total > pageSize) return {rows, total: after ? null : (await roster.rowsWith([])).length, last: rows.at(-1)}
   }
   return {rows, total: after ? null : total, last: undefined}
 }
 
+export const headsOf = (names: readonly ColumnName[], t: Translate) =>
+  names.map((name) => ({
+    name,
+    label: t(`roster.field.${name}`),
+    as: columns[name].as === 'day' || name === 'nationalId' ? 'nowrap' : columns[name].as ? 'number' : null,
+  }))
+
+export const cellsOf = (heads: ReturnType<typeof headsOf>, row: RosterRow, facts: Facts, reader: PageReader) =>
+  heads.map((head) => {
+    const value = cellOf(head.name, row, facts)
+    return {...head, text: textOf(head.name, value, facts, reader), isQuiet: value === null || value === hiddenValue}
+  })
+
+/** The roster as programs read it. Browsers are sent to the staff list, which shows the same rows. */
 export async function rosterPage(roster: Roster, after: Place | null, reader: PageReader) {
   const {choice, day} = roster
   const {ability, t} = reader
   const {rows, total, last} = await pageOf(roster, after)
   const facts = await roster.factsOf(rows, choice.columns)
   const query = queryOfChoice(choice)
-  const heads = choice.columns.map((name) => ({
-    name,
-    label: t(`roster.field.${name}`),
-    as: columns[name].as === 'day' || name === 'nationalId' ? 'nowrap' : columns[name].as ? 'number' : null,
-  }))
+  const heads = headsOf(choice.columns, t)
   const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
   return {
@@ -49,10 +59,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
       id: row.id,
       href: officialPath(row.id),
       name: row.name,
-      cells: heads.map((head) => {
-        const value = cellOf(head.name, row, facts)
-        return {...head, text: textOf(head.name, value, roster, reader), isQuiet: value === null || value === hidden}
-      }),
+      cells: cellsOf(heads, row, facts, reader),
     })),
     total,
     pager: pagerOf(
@@ -63,7 +70,7 @@ export async function rosterPage(roster: Roster, after: Place | null, reader: Pa
   }
 }
 
-function textOf(name: ColumnName, value: Value, {directory}: Roster, {lang, t}: PageReader): string {
+function textOf(name: ColumnName, value: ColumnValue, {directory}: Facts, {lang, t}: PageReader): string {
   const {as} = columns[name]
   if (typeof value === 'number' && as === 'money') return formatBaht(value)
   if (typeof value === 'string' && as === 'day') return formatDay(value, lang, 'short')
@@ -73,13 +80,14 @@ function textOf(name: ColumnName, value: Value, {directory}: Roster, {lang, t}: 
 }
 
 /** Each filter in use, with the address without it. */
-export function chipsOf(roster: Roster, path: string, reader: PageReader) {
-  const {choice, directory} = roster
-  const {lang, t} = reader
-  const chip = (name: keyof Choice, text: string) => ({
-    label: `${t(`roster.field.${name}`)} · ${text}`,
-    href: withQuery(path, {...queryOfChoice(choice), [name]: null}),
-  })
+export const chipsOf = (roster: Roster, path: string, reader: PageReader) =>
+  filterLabels(roster, reader).map(({name, label}) => ({
+    label,
+    href: withQuery(path, {...queryOfChoice(roster.choice), [name]: null}),
+  }))
+
+export function filterLabels({choice, directory}: Roster, {lang, t}: PageReader) {
+  const chip = (name: keyof Choice, text: string) => ({name, label: `${t(`roster.field.${name}`)} · ${text}`})
   const limits = [...ranges.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
   const within = fieldsOf(listFilterOf(choice.within ?? '')).map(([, value]) => directory.get(value)?.label ?? value)
   return [
@@ -88,6 +96,7 @@ export function chipsOf(roster: Roster, path: string, reader: PageReader) {
       const value = choice[name]
       return value === null ? [] : chip(name, facetLabel(name, value, directory, t))
     }),
+    ...(choice.degree ? [chip('degree', choice.degree)] : []),
     ...limits.flatMap((name) => {
       const value = choice[name]
       return value === null ? [] : chip(name, typeof value === 'number' ? `${value}` : formatDay(value, lang, 'short'))

@@ -2,6 +2,7 @@
 
 import {type Ability, cached, canOn, type Deps, yieldToEventLoop} from '#core'
 import {idsOf} from '#lib'
+import type {ColumnValue} from '#services/lists'
 import type {Day} from '#thai'
 import {questionOn, readStrategy} from '../official/list/list.read.ts'
 import {narrow, readFilter, scopeOf} from '../official/list/list.ts'
@@ -9,10 +10,11 @@ import {holdingOn} from '../official/moment/moment.store.ts'
 import {readableNationalId} from '../official/official-row.ts'
 import {isGone} from '../official/official-status.ts'
 import type {Place} from '../official/search/index.ts'
+import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
 import {breaksOf} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {type Choice, filtersOf, listFilterOf, unrecorded} from './choice.ts'
-import {type ColumnName, cellOf, columns, type Details, type Facts, type Value} from './columns.ts'
+import {type ColumnName, cellOf, columns, type Details, type Facts} from './columns.ts'
 import {
   atOnce,
   degreesOn,
@@ -73,9 +75,11 @@ export async function openRoster(
   /** Those who pass the filters, in name order, after a place. */
   async function* batches(after: Place | null = null): AsyncGenerator<RosterRow[]> {
     const question = await questionOf()
+    const studying = await readStudyingOfficials(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
       const read = await rosterRows(deps.db, question, asOf, from)
-      const rows = choice.status === null ? read.filter(isInService) : read
+      const shown = read.map((row) => withStudyLeave(row, studying))
+      const rows = choice.status === null ? shown.filter(isInService) : shown
       const facts = await factsOf(rows, filtered)
       yield rows.filter((row) => filters.every(({name, passes}) => passes(cellOf(name, row, facts))))
       if (read.length < atOnce) return
@@ -84,15 +88,15 @@ export async function openRoster(
   }
 
   const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
-  const count = (by: readonly ColumnName[]): Promise<Tally> =>
-    tally(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, by)
-  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, count}
+  /** Reads all rows, each with its values in these columns. */
+  const rowsWith = (names: readonly ColumnName[]): Promise<readonly ValuedRow[]> =>
+    readValuedRows(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, names.toSorted())
+  return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, rowsWith}
 }
 
-/** `counts`: for each column that was asked for, how many have each value. */
-type Tally = {total: number; counts: Map<ColumnName, Map<Value, number>>}
+export type ValuedRow = RosterRow & {values: Partial<Record<ColumnName, ColumnValue>>}
 
-const tally = cached(
+const readValuedRows = cached(
   async (
     _,
     deps: Deps,
@@ -100,21 +104,16 @@ const tally = cached(
     action: 'read' | 'export',
     choice: string,
     today: Day,
-    by: readonly ColumnName[],
-  ): Promise<Tally> => {
+    names: readonly ColumnName[],
+  ): Promise<ValuedRow[]> => {
     const roster = await openRoster(deps, ability, action, JSON.parse(choice), today)
-    const counts = new Map(by.map((name) => [name, new Map<Value, number>()]))
-    let total = 0
+    const all: ValuedRow[] = []
     for await (const rows of roster.batches()) {
-      const facts = await roster.factsOf(rows, by)
-      total += rows.length
-      for (const [name, ofValue] of counts)
-        for (const row of rows) {
-          const value = cellOf(name, row, facts) ?? unrecorded
-          ofValue.set(value, (ofValue.get(value) ?? 0) + 1)
-        }
+      const facts = await roster.factsOf(rows, names)
+      for (const row of rows)
+        all.push({...row, values: Object.fromEntries(names.map((name) => [name, cellOf(name, row, facts)]))})
     }
-    return {total, counts}
+    return all
   },
 )
 

@@ -1,48 +1,44 @@
-import {type Deps, recordSeen, transact} from '#core'
+import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   callerOf,
-  confirmButton,
   field,
   formGroup,
   loadById,
-  type PageReader,
   queryOf,
   type Routes,
   readerOf,
+  wantsJson,
   withdrawalForm,
   withQuery,
 } from '#web'
 import {exportRosterJob} from '../abilities.ts'
 import {readPlace} from '../official/list/list.ts'
+import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {choiceFields, choiceWidgets, queryOfChoice, rangeProblems, readChoice} from './choice.ts'
 import {listWithdrawal, saveList} from './roster.actions.ts'
-import {columnsUsed, rosterEvent, rosterSheet} from './roster.export.ts'
+import {columnsUsed, recordRosterViewed, rosterSheet} from './roster.export.ts'
 import {rosterPage} from './roster.page.ts'
 import {openRoster} from './roster.read.ts'
-import {choicePath, reachesUnits, rosterPath, rosterViewed, savedLists} from './roster.ts'
-
-/** Who holds which post is not confidential; a look at any other column is recorded, as a look into a file is. */
-const openColumns = new Set(['positionTitle', 'level', 'positionNumber', 'agency', 'unit', 'kind', 'status'])
+import {choicePath, reachesUnits, rosterPath, savedLists} from './roster.ts'
+import {readSavedLists} from './saved-lists.ts'
+import {staffListPath} from './staff-list.ts'
 
 export function rosterRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {
-    path: rosterPath,
-    view: 'personnel/roster/index',
-    async page(ctx) {
-      const reader = readerOf(ctx, deps)
-      const roster = await openRoster(deps, reader.ability, 'read', choiceAt(ctx))
-      const page = await rosterPage(roster, readPlace({after: queryOf(ctx).after}).from, reader)
-      if (columnsUsed(roster).some((name) => !openColumns.has(name)))
-        await recordSeen(deps, ctx.state.caller, async (tx) =>
-          tx.record(rosterEvent(rosterViewed, roster, page.items.length)),
-        )
-      return {...page, saved: await savedOf(deps, reader)}
-    },
+  router.get(rosterPath, async (ctx) => {
+    const choice = choiceAt(ctx)
+    if (!wantsJson(ctx)) {
+      ctx.status = 303
+      return ctx.redirect(staffListPath(choice))
+    }
+    const reader = readerOf(ctx, deps)
+    const roster = await openRoster(deps, reader.ability, 'read', choice)
+    const page = await rosterPage(roster, readPlace({after: queryOf(ctx).after}).from, reader)
+    await recordRosterViewed(deps, ctx.state.caller, roster, columnsUsed(roster), page.items.length)
+    ctx.body = {...page, saved: await readSavedLists(deps, reader)}
   })
   exportRoutes(router, deps, {
     list: rosterPath,
@@ -53,7 +49,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup(router, deps, {
     messages: 'roster',
-    above: (_, t) => [{label: t('roster.title'), href: rosterPath}],
+    above: (_, t) => [{label: t('official.many'), href: officialsPath}],
   })
   form('choice', {
     path: choicePath,
@@ -77,6 +73,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, savedLists, 'edit'),
     ...withdrawalForm(deps, listWithdrawal),
     fields: {},
+    redirect: (_result, _list, ctx) => (wantsJson(ctx) ? rosterPath : officialsPath),
   })
 }
 
@@ -85,16 +82,4 @@ function choiceAt(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!reachesUnits(ability)) throw notFound()
   return readChoice(queryOf(ctx), ability)
-}
-
-async function savedOf({db}: Deps, {ability, t}: PageReader) {
-  const lists = await savedLists.all(db, ability).orderBy('name').execute()
-  return lists.map(({id, name, query}) => ({
-    name,
-    href: `${rosterPath}?${query}`,
-    removal: confirmButton(
-      {action: `${rosterPath}/${id}/removal`, label: t('roster.remove'), what: t('roster.removeWhat', {name})},
-      t,
-    ),
-  }))
 }

@@ -16,9 +16,6 @@ export const rosterPath = '/personnel/lists'
 export const choicePath = `${rosterPath}/choice`
 export const statisticsPath = '/personnel/statistics'
 
-/** As a status: also those who have left, whom the list of officials shows and statistics do not count. */
-export const anyStatus = 'all'
-
 export const rosterViewed = 'personnel.roster.viewed'
 
 /** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */

@@ -1,6 +1,6 @@
 import type {Deps, Translate} from '#core'
 import {notFound, type Problem, Refusal} from '#lib'
-import {listRoutes, type Sheet} from '#services/lists'
+import {type ColumnValue, hiddenValue, listRoutes, type Sheet} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
@@ -26,7 +26,7 @@ import {
   readChoice,
   unrecorded,
 } from './choice.ts'
-import {hidden, isOffered, type Value} from './columns.ts'
+import {isOffered} from './columns.ts'
 import {chipsOf, notesOf} from './roster.page.ts'
 import {openRoster, type Roster} from './roster.read.ts'
 import {reachesUnits, rosterPath, statisticsPath} from './roster.ts'
@@ -39,17 +39,18 @@ type Dimension = (typeof dimensions)[number]
 /** `filter` lists those who are counted; null where the reader may not know the value. */
 type Group = {label: string; count: number; filter: Partial<Record<keyof Choice, string | number | null>> | null}
 
-type Counts = ReadonlyMap<Value, number>
+type Counts = ReadonlyMap<ColumnValue, number>
 
 async function statisticsOf(roster: Roster, chosen: readonly Dimension[], t: Translate) {
-  const {total, counts: all} = await roster.count(chosen)
+  const rows = await roster.rowsWith(chosen)
   return {
-    total,
+    total: rows.length,
     dimensions: chosen.map((name) => {
-      const counts: Counts = all.get(name) ?? new Map()
+      const byValue = Map.groupBy(rows, ({values}) => values[name] ?? unrecorded)
+      const counts: Counts = new Map([...byValue].map(([value, {length}]) => [value, length]))
       const groups = name === 'age' ? ageGroups(counts, t) : groupsOf(name, counts, roster, t)
-      const unseen = counts.get(hidden)
-      if (unseen) groups.push({label: t('roster.hidden'), count: unseen, filter: null})
+      const unseen = counts.get(hiddenValue)
+      if (unseen) groups.push({label: t('list.hiddenValue'), count: unseen, filter: null})
       return {name, title: t(`staffStatistics.by.${name}`), groups}
     }),
   }

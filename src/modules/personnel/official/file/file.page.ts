@@ -19,6 +19,7 @@ import type {StatusRow} from '../official-file.store.ts'
 import {fieldOf} from '../official-row.ts'
 import {atWork, isGone, statusOf} from '../official-status.ts'
 import {sexOf} from '../sex.ts'
+import {withStudyLeave} from '../study-leave.store.ts'
 import {datedTablesOf, daysOf, followedUp} from './dated.page.ts'
 import {documentsOf, photoOf} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
@@ -115,7 +116,7 @@ function sharedOf(
     id: row.id,
     href: path,
     moment: momentPage(params, {action: path, back: path}, t),
-    state: row.status ? stateOf(statusOf(row)) : null,
+    state: row.status ? stateOf(statusOf(withStudyLeave(row, file.studying))) : null,
     lead: [postName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, unit, may, locale.t),

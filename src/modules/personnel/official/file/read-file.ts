@@ -23,6 +23,7 @@ import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {lostRolesPanel} from '../forthcoming/index.ts'
 import {type DatedRows, fileRowsOf} from '../official-file.store.ts'
 import {type OfficialRow, readableNationalId} from '../official-row.ts'
+import {readStudyingOfficials} from '../study-leave.store.ts'
 import {documentSubject, isPhoto} from './documents.ts'
 
 /** What is dated in an official's file. The page of a past day shows nothing else. */
@@ -40,6 +41,8 @@ export type OfficialSummary = {
   /** The files that were merged into this one, if the reader may read them. */
   former: FormerFileTable[]
   directory: Directory
+  /** The officials whose approved study leave covers the day that is shown. */
+  studying: ReadonlySet<string>
 }
 
 export type OfficialFile = OfficialSummary & {
@@ -55,7 +58,7 @@ export type OfficialFile = OfficialSummary & {
 
 /** For a past day, without what began later. */
 export async function readOfficialSummary(
-  {db}: Deps,
+  {db, clock}: Deps,
   {ability}: Caller,
   row: OfficialRow,
   asOf?: Day,
@@ -72,6 +75,7 @@ export async function readOfficialSummary(
     certificates: papers.has('certificate') ? await certificatesKnown(db, ability, row) : [],
     former: papers.has('former') ? await formerFilesOf(db, ability, row) : [],
     directory: await unitDirectory(db),
+    studying: await readStudyingOfficials(db, asOf ?? clock.today()),
   }
 }
 

@@ -2,16 +2,15 @@ import type {Translate} from '#core'
 import {cacheFor} from '#lib'
 import {readNationalId} from '#thai'
 import {pageHead, withQuery} from '#web'
-import type {Moment} from '../../entry/entry.ts'
 import {importsPath} from '../../import/import.ts'
-import {anyStatus, rosterPath} from '../../roster/roster.ts'
+import {rosterPath} from '../../roster/roster.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {type MomentParams, momentFields, momentPage} from '../moment/moment.page.ts'
 import {levelName, officialsPath} from '../official.ts'
-import {atWork} from '../official-status.ts'
-import type {Kind, OfficialListRow} from '../search/index.ts'
+import {anyStatus, atWork, inService} from '../official-status.ts'
+import type {OfficialListRow} from '../search/index.ts'
 import type {OfficialsRead} from './list.read.ts'
-import {cursorOf, type Filter, filterNames, pageSize} from './list.ts'
+import {cursorOf, type Filter, fieldsOf, pageSize} from './list.ts'
 
 /** One official in a list. It never has more than the `basic` fields. */
 const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then = '') => ({
@@ -28,18 +27,6 @@ const itemOf = (row: OfficialsRead['rows'][number], directory: Directory, then =
   absence: row.status === atWork ? '' : (row.status ?? ''),
 })
 
-const kinds = Object.keys(filterNames) as Kind[]
-
-/** The filter as fields of an address, without those in `without`. */
-export function fieldsOf({text, unit, only}: Filter, without: string[] = []): [string, string][] {
-  const all: [string, string][] = [
-    ['q', text],
-    ['unit', unit],
-    ...kinds.map((kind): [string, string] => [filterNames[kind], only[kind] ?? '']),
-  ]
-  return all.filter(([name, value]) => value !== '' && !without.includes(name))
-}
-
 /** What a page shows of its filter. It is the same for everybody with the same filter. */
 type Frame = {
   query: string
@@ -49,6 +36,10 @@ type Frame = {
   clear: string
   chooseColumns: string
 }
+
+/** The fields that the reader has chosen. Being in service is the default, so it is no choice. */
+export const chosenFields = (filter: Filter, without: string[] = []) =>
+  fieldsOf(filter, filter.only.status === inService ? [...without, 'status'] : without)
 
 const cachedFrame = cacheFor<Directory, Frame>(500)
 
@@ -60,11 +51,12 @@ const frameOf = (filter: Filter, directory: Directory): Frame =>
 function makeFrame(filter: Filter, directory: Directory): Frame {
   const fields = fieldsOf(filter)
   const narrowed = fieldsOf(filter, ['q'])
+  const chosen = chosenFields(filter, ['q'])
   return {
     query: String(new URLSearchParams(fields)),
     search: {q: filter.text, keep: narrowed.map(([name, value]) => ({name, value}))},
-    filters: {href: withQuery(`${officialsPath}/filters`, fields), count: narrowed.length},
-    chips: narrowed.map(([name, value]) => ({
+    filters: {href: withQuery(`${officialsPath}/filters`, fields), count: chosen.length},
+    chips: chosen.map(([name, value]) => ({
       label: name === 'unit' ? (directory.get(value)?.label ?? value) : value,
       href: withQuery(officialsPath, fieldsOf(filter, [name])),
     })),
@@ -77,18 +69,21 @@ function makeFrame(filter: Filter, directory: Directory): Frame {
 function withColumns(filter: Filter): string {
   const {personnelType: kind = null, status = anyStatus} = filter.only
   const others = fieldsOf(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
-  return withQuery(rosterPath, {kind, status, within: String(new URLSearchParams(others)) || null})
+  return withQuery(rosterPath, {
+    kind,
+    status: status === inService ? null : status,
+    within: String(new URLSearchParams(others)) || null,
+  })
 }
 
-/** The same for a past moment: all links keep the day. */
-function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame {
+/** The same frame with further parameters that all its links keep, such as a past day. */
+function frameWith(filter: Filter, directory: Directory, carried: [string, string][]): Frame {
   const {query, search, filters, chips, clear, chooseColumns} = makeFrame(filter, directory)
-  const day = momentFields(moment)
-  const added = String(new URLSearchParams(day))
+  const added = String(new URLSearchParams(carried))
   const to = (href: string) => `${href}${href.includes('?') ? '&' : '?'}${added}`
   return {
     query: query === '' ? added : `${query}&${added}`,
-    search: {...search, keep: [...search.keep, ...day.map(([name, value]) => ({name, value}))]},
+    search: {...search, keep: [...search.keep, ...carried.map(([name, value]) => ({name, value}))]},
     filters: {...filters, href: to(filters.href)},
     chips: chips.map(({label, href}) => ({label, href: to(href)})),
     clear: to(clear),
@@ -99,12 +94,18 @@ function frameThen(filter: Filter, directory: Directory, moment: Moment): Frame 
 /** `exported`: how many of the listed officials may be exported. `count`: open statistics and rosters. */
 type Can = {create: boolean; count: boolean; exported: number}
 
-export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: Can, t: Translate) {
+/** `details` are the parameters of the further columns and filters. */
+export function officialsPage(
+  read: OfficialsRead & {asked: MomentParams},
+  can: Can,
+  t: Translate,
+  details: [string, string][] = [],
+) {
   const {rows, filter, directory, total, earlier, later, asked: params} = read
   const {moment} = params
-  const {query, search, filters, chips, clear, chooseColumns} = moment
-    ? frameThen(filter, directory, moment)
-    : frameOf(filter, directory)
+  const carried = [...momentFields(moment), ...details]
+  const {query, search, filters, chips, clear, chooseColumns} =
+    carried.length > 0 ? frameWith(filter, directory, carried) : frameOf(filter, directory)
   const then = moment ? `?${new URLSearchParams(momentFields(moment))}` : ''
   const first = rows[0]
   const last = rows.at(-1)
@@ -113,15 +114,15 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
     sentence: sentenceOf(read, t),
     search,
     filters,
-    chips,
-    clear,
+    chips: chips.map((chip) => (chip.label === anyStatus ? {...chip, label: t('roster.anyStatus')} : chip)),
+    clear: details.length > 0 ? withQuery(officialsPath, momentFields(moment)) : clear,
     chooseColumns: can.count ? chooseColumns : null,
     moment: momentPage(
       params,
       {
         action: officialsPath,
         back: withQuery(officialsPath, fieldsOf(filter)),
-        keep: fieldsOf(filter).map(([name, value]) => ({name, value})),
+        keep: [...fieldsOf(filter), ...details].map(([name, value]) => ({name, value})),
       },
       t,
     ),
@@ -132,7 +133,7 @@ export function officialsPage(read: OfficialsRead & {asked: MomentParams}, can: 
     pages: earlier || later,
     export: can.exported > 0 ? exportOf(query, filter.text === '' && moment === null ? can.exported : null, t) : null,
     can: {create: can.create, count: can.count},
-    empty: rows.length > 0 ? null : emptyOf(filter, can, t),
+    empty: rows.length > 0 ? null : emptyOf(chosenFields(filter).length + details.length > 0, can, t),
   }
 }
 
@@ -152,7 +153,8 @@ function sentenceOf(
   {rows, filter, directory, total, earlier, later, asked: params}: OfficialsRead & {asked: MomentParams},
   t: Translate,
 ) {
-  const who = filter.only.personnelType ?? t('personnel.official.list.everybody')
+  const kind = filter.only.personnelType ?? t('personnel.official.list.everybody')
+  const who = filter.only.status === inService ? t('personnel.official.list.inService', {who: kind}) : kind
   const where = filter.unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(filter.unit)?.label ?? '')
   const count = total ?? (earlier || later ? null : rows.length)
   if (params.moment && count === null) return t('entry.moment.sentence', {who, where})
@@ -163,9 +165,8 @@ function sentenceOf(
   return t('personnel.official.list.sentence', {who, where, count: count ?? 0})
 }
 
-function emptyOf(filter: Filter, can: Can, t: Translate) {
-  const narrowed = fieldsOf(filter).length > 0
-  if (narrowed)
+function emptyOf(isNarrowed: boolean, can: Can, t: Translate) {
+  if (isNarrowed)
     return {
       why: t('personnel.official.list.noneFound'),
       todo: t('personnel.official.list.searchOtherwise'),

@@ -1,20 +1,25 @@
-import {canSome, type Deps, type Translate} from '#core'
+import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
-import {type Ctx, type Filtered, queryOf, type Routes, translatorFor, withQuery} from '#web'
+import {type Ctx, type Filtered, queryOf, type Routes, readerOf, translatorFor, wantsJson, withQuery} from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
 import type {Moment} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
+import {isOffered} from '../../roster/columns.ts'
 import {reachesUnits} from '../../roster/roster.ts'
+import {readSavedLists} from '../../roster/saved-lists.ts'
+import {readDetails} from '../../roster/staff-list.ts'
 import {type Directory, unitDirectory} from '../../unit/unit-directory.ts'
 import {momentFields, readMoment} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPath, personnelTypes} from '../official.ts'
-import {officialStatuses} from '../official-status.ts'
+import {anyStatus, inService, officialStatuses} from '../official-status.ts'
+import {readStudyingOfficials, withStudyLeave} from '../study-leave.store.ts'
+import {openStaffList} from './list.details.ts'
 import {exportForms, officialsSheet} from './list.export.ts'
-import {fieldsOf, officialsPage} from './list.page.ts'
-import {countToExport, readOfficials, readOfficialsOn} from './list.read.ts'
-import {type Filter, filterNames, readFilter, type Scope, scopeOf} from './list.ts'
+import {chosenFields, officialsPage} from './list.page.ts'
+import {countToExport, type OfficialsRead, readOfficials, readOfficialsOn} from './list.read.ts'
+import {type Filter, filterNames, type Query, readFilter, type Scope, scopeOf} from './list.ts'
 
 const chosen = (values: readonly string[]) => values.map((value) => ({value, label: value}))
 
@@ -24,22 +29,32 @@ const field = (name: string, label: string, options: Filtered['options']): Filte
   options,
 })
 
-function officialFilters(filter: Filter, scope: Scope, directory: Directory, moment: Moment | null, t: Translate) {
+function officialFilters(
+  query: Record<string, string>,
+  ability: Ability,
+  directory: Directory,
+  moment: Moment | null,
+  t: Translate,
+) {
+  const filter = readFilter(query)
+  const statuses = [...chosen(officialStatuses), {value: anyStatus, label: t('roster.anyStatus')}]
+  const degree: Filtered = {name: 'degree', label: 'roster.field.degree', kind: 'text', options: []}
   const fields = [
-    field('unit', 'unit', unitOptions(filter, scope, directory)),
+    field('unit', 'unit', unitOptions(filter, scopeOf(ability, 'read'), directory)),
     field(filterNames.personnelType, 'personnelType', chosen(personnelTypes)),
     field(filterNames.positionType, 'positionType', chosen(positionTypes)),
     field(filterNames.positionLevel, 'positionLevel', chosen(positionLevels)),
-    field(filterNames.status, 'status', chosen(officialStatuses)),
+    {...field(filterNames.status, 'status', statuses), blank: 'roster.inService'},
+    ...(isOffered(ability, 'degrees') ? [degree] : []),
   ]
+  const parameters = [...chosenFields(filter), ...momentFields(moment), ...readDetails(query)]
+  const isField = ([name]: [string, string]) => fields.some((each) => each.name === name)
   return {
     list: t('personnel.official.list.title'),
-    back: withQuery(officialsPath, [...fieldsOf(filter), ...momentFields(moment)]),
-    chosen: Object.fromEntries(fieldsOf(filter)),
-    count: fieldsOf(filter, ['q']).length,
-    keep: [...(filter.text === '' ? [] : [['q', filter.text]]), ...momentFields(moment)].map(
-      ([name = '', value = '']) => ({name, value}),
-    ),
+    back: withQuery(officialsPath, parameters),
+    chosen: Object.fromEntries(parameters),
+    count: parameters.filter(isField).length,
+    keep: parameters.filter((each) => !isField(each)).map(([name, value]) => ({name, value})),
     filters: fields,
   }
 }
@@ -80,25 +95,65 @@ export function officialRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+/** Reads the usual page from the index. A search that finds nobody in service goes on among those who have left. */
+async function readUsualPage(
+  deps: Deps,
+  ability: Ability,
+  query: Query,
+  moment: Moment | null,
+  isDefaultStatus: boolean,
+): Promise<OfficialsRead> {
+  const read = moment ? await readOfficialsOn(deps, ability, query, moment) : await readOfficials(deps, ability, query)
+  if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
+    return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
+  const studying = await readStudyingOfficials(deps.db, moment?.asOf ?? deps.clock.today())
+  return {...read, rows: read.rows.map((row) => withStudyLeave(row, studying))}
+}
+
 async function pageOf(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  const params = readMoment(queryOf(ctx), deps.clock.today())
+  const reader = readerOf(ctx, deps)
+  const {ability, t} = reader
+  const asked = queryOf(ctx)
+  // Programs have always been given everybody, and a reader of no unit has only his own file.
+  const isDefaultStatus = !asked.status && !wantsJson(ctx) && reachesUnits(ability)
+  const query = isDefaultStatus ? {...asked, status: inService} : asked
+  const params = readMoment(query, reader.today)
   const {moment} = params
-  const read = moment
-    ? await readOfficialsOn(deps, ability, queryOf(ctx), moment)
-    : await readOfficials(deps, ability, queryOf(ctx))
-  const exported = canSome(ability, 'export', 'Official') ? await countToExport(deps.db, ability, read) : 0
+  const {list, details, detailed, choiceLink, quickFilters} = await openStaffList(ctx, deps, query, moment)
+  const read = list.rows
+    ? {
+        rows: list.rows,
+        filter: readFilter(query),
+        directory: await unitDirectory(deps.db),
+        total: list.total,
+        earlier: false,
+        later: false,
+      }
+    : await readUsualPage(deps, ability, query, moment, isDefaultStatus)
+  const mayExport = !detailed && canSome(ability, 'export', 'Official')
   const can = {
     create: moment === null && canSome(ability, 'create', 'Official'),
     count: reachesUnits(ability),
-    exported,
+    exported: mayExport ? await countToExport(deps.db, ability, read) : 0,
   }
-  return officialsPage({...read, asked: params}, can, translatorFor(ctx))
+  const page = officialsPage({...read, asked: params}, can, t, details)
+  return list.complete({
+    ...page,
+    items: page.items.map((item, index) => ({...item, cells: detailed?.cells[index] ?? []})),
+    chips: [...page.chips, ...(detailed?.chips ?? [])],
+    ...(detailed?.workbook && {export: [{label: t('personnel.official.export.shown'), href: detailed.workbook}]}),
+    columns: detailed?.columns ?? [],
+    showsUsualColumns: detailed?.showsUsualColumns ?? true,
+    notes: detailed?.notes ?? [],
+    pager: null,
+    choose: choiceLink,
+    quickFilters,
+    saved: can.count ? await readSavedLists(deps, reader) : [],
+  })
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
-  const {ability} = ctx.state.caller
-  const directory = await unitDirectory(deps.db)
-  const {moment} = readMoment(queryOf(ctx), deps.clock.today())
-  return officialFilters(readFilter(queryOf(ctx)), scopeOf(ability, 'read'), directory, moment, translatorFor(ctx))
+  const query = queryOf(ctx)
+  const {moment} = readMoment(query, deps.clock.today())
+  return officialFilters(query, ctx.state.caller.ability, await unitDirectory(deps.db), moment, translatorFor(ctx))
 }

@@ -4,6 +4,7 @@ import {type Ability, type Action, branches, branchesOf} from '#core'
 import {searchText, splitTitle, ungrouped} from '#thai'
 import {subtreeOf} from '../../unit/unit.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
+import {anyStatus} from '../official-status.ts'
 import type {Kind, OfficialListQuestion, Place} from '../search/index.ts'
 
 export const pageSize = 50
@@ -49,7 +50,14 @@ function readScope(ability: Ability, action: Action<'Official'>): Omit<Scope, 'k
 }
 
 /** The filter as given in the address. Empty values mean everything. `key` combines the unit and the kinds. */
-export type Filter = {text: string; unit: string; only: Partial<Record<Kind, string>>; key: string}
+export type Filter = {
+  text: string
+  unit: string
+  only: Partial<Record<Kind, string>>
+  key: string
+  /** The address expressly asks for those who have left too, whom a browser is not shown otherwise. */
+  isAnyStatus?: boolean
+}
 
 /** The names of the filters in the address. */
 export const filterNames: Record<Kind, string> = {
@@ -73,9 +81,20 @@ export function readFilter(query: Query): Filter {
   for (const kind in filterNames) {
     const value = single(query[filterNames[kind as Kind]])
     key += `\n${value}`
-    if (value !== '') only[kind as Kind] = value
+    if (value !== '' && !(kind === 'status' && value === anyStatus)) only[kind as Kind] = value
   }
-  return {text: single(query.q).trim(), unit, only, key}
+  return {text: single(query.q).trim(), unit, only, key, ...(query.status === anyStatus && {isAnyStatus: true})}
+}
+
+/** The filter as fields of an address, without those in `without`. */
+export function fieldsOf({text, unit, only, isAnyStatus}: Filter, without: string[] = []): [string, string][] {
+  const values = isAnyStatus ? {...only, status: anyStatus} : only
+  const all: [string, string][] = [
+    ['q', text],
+    ['unit', unit],
+    ...Object.entries(filterNames).map(([kind, name]): [string, string] => [name, values[kind as Kind] ?? '']),
+  ]
+  return all.filter(([name, value]) => value !== '' && !without.includes(name))
 }
 
 /** The place from which the page begins: after `after`, or back from `before`. */

@@ -3,7 +3,7 @@
 
 import {cached, type Reader} from '#core'
 import {cacheFor} from '#lib'
-import {servesElsewhere, statusOf} from '../official-status.ts'
+import {inService, isGone, servesElsewhere, statusOf} from '../official-status.ts'
 import type {Kind} from './list.store.ts'
 
 export type Cell = {[kind in Kind]: string | null} & {unitId: string; officials: number}
@@ -69,4 +69,6 @@ export const sumOf = (
   })
 
 export const isOf = (cell: Cell, only: Partial<Record<Kind, string>>): boolean =>
-  (Object.keys(only) as Kind[]).every((kind) => cell[kind] === only[kind])
+  (Object.keys(only) as Kind[]).every((kind) =>
+    kind === 'status' && only.status === inService ? !isGone(cell.status) : cell[kind] === only[kind],
+  )

@@ -4,7 +4,7 @@
 import {type SqlBool, sql} from 'kysely'
 import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
-import {leftService, servesElsewhere} from '../official-status.ts'
+import {inService, leftService, servesElsewhere} from '../official-status.ts'
 import {lotsOf} from './bucket.ts'
 
 export type Place = {sortKey: string; id: string}
@@ -118,13 +118,14 @@ export async function listAs<R extends Place>(db: Reader, question: OfficialList
 
 function ask<R extends Place>(db: Reader, question: OfficialListQuestion, view: View<R>): Promise<R[]> {
   const {wide, units, own, text, shelves: buckets, from, back, limit} = question
-  const only = kinds.filter((kind) => question.only[kind] !== undefined)
+  const isInService = question.only.status === inService
+  const only = kinds.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
   const walks = walksOf(question)
   // MariaDB builds a union completely, and shelves are in no order. So only keys are collected first, and whole rows
   // are read for those shown.
   const isGathered = Boolean(buckets) || (walks.length > 1 && isServer(db))
-  const joinsEarly = !isGathered || view.where.leads || only.length > 0
-  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
+  const joinsEarly = !isGathered || view.where.leads || only.length > 0 || isInService
+  const shape = `${view.name}|${view.where.text}|${isServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
   const query = cachedTextsQuery(shape, () => {
     const direction = back ? ' desc' : ''
     const order = `order by sortKey${direction}, id${direction} limit ${limit}`
@@ -184,11 +185,14 @@ const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' '
 /** Officials whose present name, position title or position number contains the text. */
 export const isFoundNow = (text: string) => sql<SqlBool>`instr(official.search_text, ${text}) ${sql.raw(beforeFormer)}`
 
-const conditionsOf = ({text, nowOnly, from, back}: OfficialListQuestion, only: Kind[], view: Conditions): string[] => {
+const conditionsOf = (question: OfficialListQuestion, only: Kind[], view: Conditions): string[] => {
+  const {text, nowOnly, from, back} = question
+  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftService}', '${servesElsewhere}')`
   const beyond = back ? '<' : '>'
   return [
     ...(view.where.text === '' ? [] : [view.where.text]),
     ...only.map((kind) => `${view.kinds[kind]} = ?`),
+    ...(question.only.status === inService ? [isNotGone] : []),
     ...(text === '' ? [] : [`instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`]),
     ...(from ? [`official.sort_key ${beyond}= ? and (official.sort_key ${beyond} ? or official.id ${beyond} ?)`] : []),
   ]

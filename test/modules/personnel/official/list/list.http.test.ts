@@ -38,7 +38,7 @@ test('a list says what it shows, and its filters stand in the address as chips t
   const head = await sign(['hr-head'], province)
   const all = await head.get('/personnel/officials')
   t.is(all.status, 200)
-  t.true(all.text.includes('บุคลากร 3 คน ในหน่วยงานของท่าน เรียงตามชื่อ'))
+  t.true(all.text.includes('บุคลากรที่ยังรับราชการ 3 คน ในหน่วยงานของท่าน'))
   const query = new URLSearchParams({unit: named(treasury).id, status: 'ลาศึกษาต่อ'})
   const some = (await head.getJson(`/personnel/officials?${query}`)).json()
   t.deepEqual(
@@ -46,7 +46,7 @@ test('a list says what it shows, and its filters stand in the address as chips t
     ['นายขวัญ ใจดี'],
   )
   t.like(some, {total: 1, next: null, previous: null})
-  t.is(some.sentence, `บุคลากร 1 คน ใน${treasury} เรียงตามชื่อ`)
+  t.is(some.sentence, `บุคลากร 1 คน ใน${treasury}`)
   t.deepEqual(
     some.chips.map(({label}: {label: string}) => label),
     [treasury, 'ลาศึกษาต่อ'],
@@ -71,9 +71,14 @@ test('what a program gets of a list holds nothing but basic fields', async (t) =
   const {sign} = await register(t)
   for (const role of ['hr-head', 'governor', 'unit-head', 'auditor'] as const) {
     const {items} = (await (await sign([role], province)).getJson('/personnel/officials')).json()
+    t.deepEqual(
+      items.flatMap(({cells}: {cells: unknown[]}) => cells),
+      [],
+    )
     for (const item of items)
       t.deepEqual(Object.keys(item).sort(), [
         'absence',
+        'cells',
         'href',
         'id',
         'level',

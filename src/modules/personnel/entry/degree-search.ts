@@ -1,0 +1,34 @@
+// Finds a field of study in degrees that offices write in many ways, such as น.บ., นิติศาสตรบัณฑิต and ป.ตรี กฎหมาย.
+
+/** For each field of study, the words that name it and the letters before .บ., .ม. or .ด. in its abbreviated degrees. */
+const fieldsOfStudy = [
+  {words: ['นิติศาสตร', 'กฎหมาย', 'เนติบัณฑิต', 'law'], letters: ['น']},
+  {words: ['รัฐศาสตร', 'political science'], letters: ['ร']},
+  {words: ['รัฐประศาสน', 'public administration'], letters: ['รป']},
+  {words: ['บัญชี', 'accounting'], letters: ['บช']},
+  {words: ['บริหารธุรกิจ', 'business administration'], letters: ['บธ']},
+  {words: ['เศรษฐศาสตร', 'economics'], letters: ['ศ']},
+  {words: ['วิศวกรรม', 'engineering'], letters: ['วศ']},
+  {words: ['พยาบาล', 'nursing'], letters: ['พย']},
+  {words: ['สาธารณสุข', 'public health'], letters: ['ส']},
+  {words: ['ครุศาสตร', 'ศึกษาศาสตร'], letters: ['ค', 'ศษ', 'กศ']},
+].map(({words, letters}) => ({
+  words,
+  abbreviation: new RegExp(`(?<![ก-๙.])(?:${letters.join('|')})\\.[บมด](?![ก-๙])`),
+}))
+
+type FieldOfStudy = (typeof fieldsOfStudy)[number]
+
+const namesField = (text: string, {words, abbreviation}: FieldOfStudy): boolean =>
+  abbreviation.test(text) || words.some((word) => text.toLowerCase().includes(word))
+
+/** Returns a test of whether a text of degrees contains the sought text, or names the same field of study in other words. */
+export function degreeMatcher(sought: string): (degrees: string) => boolean {
+  // The subject ends in ศาสตร์, but the name of its degree continues as ศาสตรบัณฑิต.
+  const key = sought.toLowerCase().replace(/ศาสตร์$/, 'ศาสตร')
+  const fields = fieldsOfStudy.filter((field) => namesField(sought, field))
+  // An abbreviation is matched only as a whole, because ศ.บ. is also a part of ศศ.บ.
+  const isKnownAbbreviation = fields.some(({abbreviation}) => abbreviation.test(sought))
+  return (degrees) =>
+    fields.some((field) => namesField(degrees, field)) || (!isKnownAbbreviation && degrees.toLowerCase().includes(key))
+}

@@ -1,0 +1,134 @@
+// What the staff list takes from a roster: further columns and filters, sorting, counts, and the lists that were saved.
+import {canSome, type Deps, type Translate} from '#core'
+import {idsOf, once} from '#lib'
+import {arrangeList} from '#services/lists'
+import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
+import {type Ctx, readerOf, withQuery} from '#web'
+import type {Moment} from '../../entry/entry.ts'
+import {facets, filtersOf, queryOfChoice} from '../../roster/choice.ts'
+import type {ColumnName} from '../../roster/columns.ts'
+import {recordRosterViewed} from '../../roster/roster.export.ts'
+import {cellsOf, filterLabels, headsOf, notesOf} from '../../roster/roster.page.ts'
+import {openRoster} from '../../roster/roster.read.ts'
+import {rosterListColumns} from '../../roster/roster.source.ts'
+import {choicePath, reachesUnits, rosterPath} from '../../roster/roster.ts'
+import {choiceOfStaffList, listParameter, readDetails} from '../../roster/staff-list.ts'
+import {unitDirectory} from '../../unit/unit-directory.ts'
+import {officialsPath} from '../official.ts'
+import {anyStatus, atWork, inService, onStudyLeave} from '../official-status.ts'
+import {readStudyingOfficials} from '../study-leave.store.ts'
+import {readOfficials} from './list.read.ts'
+import {pageSize, readFilter} from './list.ts'
+
+/** The columns that the list shows until the reader chooses others. */
+const usualColumns: readonly ColumnName[] = [
+  'positionTitle',
+  'level',
+  'positionNumber',
+  'agency',
+  'unit',
+  'kind',
+  'status',
+]
+
+/** `rows` is null if the address asks for nothing that needs a roster. @throws Refusal invalid */
+export async function openStaffList(ctx: Ctx, deps: Deps, query: Record<string, string>, moment: Moment | null) {
+  const reader = readerOf(ctx, deps)
+  const {ability, today, t} = reader
+  const filter = readFilter(query)
+  const directory = await unitDirectory(deps.db)
+  // A roster cannot tell what was known on an earlier day.
+  const hasRoster = reachesUnits(ability) && !moment?.knownOn
+  const details = hasRoster ? readDetails(query) : []
+  const choose = once(() => choiceOfStaffList(query, filter, moment?.asOf ?? null, ability))
+  const open = once(() => openRoster(deps, ability, 'read', choose()))
+  // The index holds the stored status, which knows nothing of approved study leave.
+  const dependsOnLeave =
+    hasRoster &&
+    (filter.only.status === atWork || filter.only.status === onStudyLeave) &&
+    (await readStudyingOfficials(deps.db, moment?.asOf ?? today)).size > 0
+  let arrangedBy: ColumnName[] = []
+
+  async function readAll(names: string[]) {
+    arrangedBy = names as ColumnName[]
+    const rows = await (await open()).rowsWith(arrangedBy)
+    if (!readNationalId(filter.text).ok) return rows
+    const holders = idsOf((await readOfficials(deps, ability, {q: filter.text})).rows)
+    return rows.filter(({id}) => holders.includes(id))
+  }
+
+  const columns = hasRoster ? rosterListColumns(ability, directory, t) : []
+  const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
+  const list = await arrangeList(ctx, source, {pageSize})
+
+  /** The further columns with the cells of each row, the chips of the further filters, and the notes on the figures. */
+  async function readDetailedParts(rows: NonNullable<typeof list.rows>) {
+    const roster = await open()
+    const {choice} = roster
+    const used = [...new Set([...arrangedBy, ...filtersOf(choice).map(({name}) => name)])]
+    // A column by which the list is sorted or filtered is shown, so that the reader can see why a row is there.
+    const shown = query.columns
+      ? [...new Set([...choice.columns, ...used.filter((name) => name !== 'status')])]
+      : used.filter((name) => !usualColumns.includes(name))
+    await recordRosterViewed(deps, ctx.state.caller, roster, [...shown, ...used], rows.length)
+    const facts = await roster.factsOf(rows, shown)
+    const heads = headsOf(shown, t)
+    const exported = queryOfChoice({...choice, columns: query.columns ? shown : [...usualColumns, ...shown]})
+    const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official') && !readNationalId(filter.text).ok
+    return {
+      columns: heads,
+      showsUsualColumns: !query.columns,
+      cells: rows.map((row) => cellsOf(heads, row, facts, reader)),
+      chips: filterLabels(roster, reader)
+        .map(({name, label}) => ({name: listParameter(name), label}))
+        .filter(({name}) => details.some(([detail]) => detail === name))
+        .map(({name, label}) => ({
+          label,
+          href: withQuery(officialsPath, {...query, [name]: null, skip: null}),
+        })),
+      notes: notesOf(roster, [...shown, ...used].includes('age'), reader),
+      workbook: mayExport
+        ? withQuery(`${rosterPath}/export.xlsx`, {...exported, ...Object.fromEntries(list.parameters)})
+        : null,
+    }
+  }
+
+  /** The form opens with the present filters and carries the arrangement, so that a saved list keeps its order. */
+  function choiceLink(): string {
+    const choice = choose()
+    const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
+    return withQuery(choicePath, queryOfChoice({...choice, within}))
+  }
+
+  return {
+    list,
+    details,
+    detailed: list.rows && (await readDetailedParts(list.rows)),
+    choiceLink: hasRoster && isKnownStatus(filter.only.status) ? choiceLink() : null,
+    quickFilters: quickFilters(
+      columns.map(({name}) => name),
+      today,
+      t,
+    ),
+  }
+}
+
+const isKnownStatus = (status = anyStatus): boolean => [inService, ...facets.status].includes(status)
+
+/** The questions that are asked of the staff list most often, as far as the reader may read their columns. */
+function quickFilters(offered: string[], today: Day, t: Translate) {
+  const first = fiscalYearOf(today)
+  const last = first + 2
+  const questions = [
+    {
+      column: 'retiresOn',
+      label: t('roster.question.retiring', {first, last}),
+      query: {retiresOnFrom: fiscalYearStart(first), retiresOnTo: fiscalYearEnd(last), sort: 'retirementYear'},
+    },
+    {column: 'positionSince', label: t('roster.question.longestInPost'), query: {sort: 'positionSince'}},
+    {column: 'status', label: t('roster.question.studying'), query: {status: onStudyLeave}},
+  ]
+  return questions
+    .filter(({column}) => offered.includes(column))
+    .map(({label, query}) => ({label, value: null, href: withQuery(officialsPath, query)}))
+}

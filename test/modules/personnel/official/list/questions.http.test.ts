@@ -1,0 +1,100 @@
+// The questions that the governor asks of HR, answered on the staff list as a browser gets it.
+import test from 'ava'
+import {degreeMatcher} from '#modules/personnel/entry/degree-search.ts'
+import type {Client} from '../../../../support/app.ts'
+import {leaveIn} from '../../../../support/personnel/leave.ts'
+import {correct} from '../../../../support/personnel/official-form.ts'
+import {pageProblems, rosterOffice} from '../../../../support/personnel/roster.ts'
+import {workbook} from '../../../../support/traces.ts'
+
+const staff = '/personnel/officials'
+const gone = 'พ้นจากราชการ'
+
+/** The first names in the rows of a page, in their order. */
+async function namesAt(client: Client, address: string): Promise<string[]> {
+  const text = (await client.get(address)).text.replaceAll('\u200b', '')
+  return [...text.matchAll(/class="row-link"[^>]*>(?:<[^>]*>)*นาย([^\s<]+)/g)].map(([, name = '']) => name)
+}
+const json = async (client: Client, address: string) => (await client.getJson(address)).json()
+
+test('a browser is shown those in service, and a program everybody', async (t) => {
+  const {hr, add} = await rosterOffice(t)
+  await add('กมล')
+  await add('งาม', {status: gone})
+  t.deepEqual(await namesAt(hr, staff), ['กมล'])
+  t.regex((await hr.get(staff)).text.replaceAll('\u200b', ''), /ยังรับราชการ 1 คน/)
+  t.deepEqual(await namesAt(hr, `${staff}?asOf=2026-12-01`), ['กมล'])
+  t.deepEqual(await namesAt(hr, `${staff}?status=all`), ['กมล', 'งาม'])
+  t.deepEqual(await namesAt(hr, `${staff}?q=งาม`), ['งาม'], 'a search goes on among those who have left')
+  t.is((await json(hr, staff)).total, 2)
+})
+
+test('the range of a fiscal year finds the people who retire at its end, and nobody who left earlier', async (t) => {
+  const {hr, add} = await rosterOffice(t)
+  await add('กมล', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
+  await add('ขจร', {birthDate: '5/3/2511', enteredOn: '1/10/2540'})
+  const {id} = await add('งาม', {birthDate: '5/3/2510', enteredOn: '1/10/2540'})
+  await correct(hr, id, {status: gone, statusManner: 'change', statusSince: '1/11/2569'})
+  const retiring = (from: string, to: string) =>
+    namesAt(hr, `${staff}?status=all&retiresOnFrom=${from}&retiresOnTo=${to}`)
+  t.deepEqual(await retiring('1/10/2569', '30/9/2570'), ['กมล'])
+  t.deepEqual(await retiring('1/10/2570', '30/9/2571'), ['ขจร'])
+  t.deepEqual(await retiring('1/10/2570', '1/10/2570'), ['กมล'])
+  const {counts} = await json(hr, `${staff}?status=in-service&countBy=retirementYear`)
+  t.like(counts.lines, [
+    {label: '2570', count: 1},
+    {label: '2571', count: 1},
+  ])
+  t.deepEqual(await namesAt(hr, counts.lines[1].href), ['ขจร'])
+})
+
+test('approved study leave is the status on the list, in its filter, in its counts and in the file', async (t) => {
+  const {deps, hr, add} = await rosterOffice(t)
+  const student = await add('กมล')
+  await leaveIn(deps, student.id, ['study', '2026-11-01', '2027-10-31'])
+  await leaveIn(deps, (await add('ขจร')).id, ['study', '2026-11-01', '2027-10-31'], {state: 'waiting'})
+  await leaveIn(deps, (await add('งาม')).id, ['study', '2025-11-01', '2026-10-31'])
+  t.like((await json(hr, staff)).items, [{absence: 'ลาศึกษาต่อ'}, {absence: ''}, {absence: ''}])
+  t.deepEqual(await namesAt(hr, `${staff}?status=ลาศึกษาต่อ`), ['กมล'])
+  t.deepEqual(await namesAt(hr, `${staff}?status=ปฏิบัติราชการ`), ['ขจร', 'งาม'])
+  t.like((await json(hr, `${staff}?countBy=status`)).counts.lines, [{count: 2}, {label: 'ลาศึกษาต่อ', count: 1}])
+  t.is((await json(hr, `${staff}/${student.id}`)).state.label, 'ลาศึกษาต่อ')
+})
+
+test('a field of study is found in every degree of a file, however the degree is written', async (t) => {
+  const {hr, add} = await rosterOffice(t)
+  await add('กมล', {education: 'น.บ.'})
+  await add('ขจร', {education: 'รป.ม.'})
+  const {id} = await add('งาม', {education: 'รป.ม.'})
+  const degree = {educationLevel: 'bachelor', degree: 'นิติศาสตรบัณฑิต', institution: 'มข.'}
+  await hr.post(`${staff}/${id}/entries/education`, degree)
+  for (const sought of ['นิติศาสตร์', 'กฎหมาย', 'น.บ.', 'law'])
+    t.deepEqual(await namesAt(hr, `${staff}?degree=${sought}`), ['กมล', 'งาม'], sought)
+  t.deepEqual(['ศศ.บ.', 'ศ.บ.'].map(degreeMatcher('เศรษฐศาสตร์')), [false, true])
+})
+
+test('sorting by a column shows that column, and the workbook has the same order', async (t) => {
+  const {hr, add} = await rosterOffice(t)
+  await add('กมล', {positionSince: '1/10/2565'})
+  await add('ขจร', {positionSince: '1/10/2560'})
+  const address = `${staff}?sort=positionSince`
+  t.deepEqual(await namesAt(hr, address), ['ขจร', 'กมล'])
+  t.deepEqual(await pageProblems(await hr.get(address)), [])
+  const page = await json(hr, address)
+  t.is(page.items[0].cells[0].text, '1 ต.ค. 2560')
+  t.regex((await workbook(hr, page.export[0].href)).text, /ขจร.*\n.*กมล/)
+  const saved = await hr.post('/personnel/lists/choice', {within: 'sort=positionSince', name: 'นานที่สุด'})
+  t.deepEqual(await namesAt(hr, (await hr.get(saved.location ?? '')).location ?? ''), ['ขจร', 'กมล'])
+})
+
+test('a reader who may not see salaries can neither sort nor count by them, and HR’s look is recorded', async (t) => {
+  const {deps, hr, as, add, own} = await rosterOffice(t)
+  await add('กมล', {salary: '20000'})
+  await add('ขจร', {salary: '30000'})
+  const head = await as('unit-head', own)
+  t.deepEqual(await namesAt(head, `${staff}?sort=-salary`), ['กมล', 'ขจร'])
+  t.is((await json(head, `${staff}?countBy=age`)).counts, null)
+  t.deepEqual(await namesAt(hr, `${staff}?sort=-salary`), ['ขจร', 'กมล'])
+  const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
+  t.is((await looks.execute()).length, 1)
+})
