@@ -12,14 +12,17 @@ import {median, report, startFlags} from './ratio.ts'
 
 const officials = Number(process.argv[2] ?? 5000)
 const paths = [
-  '/personnel/lists',
-  '/personnel/lists?educationLevel=master&serviceFrom=10',
+  '/personnel/officials?columns=age,service,retiresOn',
+  '/personnel/officials?educationLevel=master&serviceFrom=10',
   '/personnel/statistics',
   '/personnel/statistics?asOf=2024-10-01',
   '/personnel/directory',
   '/personnel/directory?q=สมชาย',
   '/personnel/directory/chart',
 ]
+
+const plain = '/personnel/officials'
+const arranged = ['sort=positionSince', 'sort=-agency', 'countBy=level', 'countBy=agency,retirementYear']
 
 const filling: Fill = async (db) => {
   const cookie = await fill(db, officials, [idOf('V', 0)])
@@ -41,17 +44,25 @@ async function measure({url, cookies: [cookie]}: Filled): Promise<void> {
   })
   try {
     const [{port}] = (await once(program, 'message')) as [{port: number}]
+    async function time(path: string): Promise<number> {
+      const started = performance.now()
+      const answer = await fetch(`http://127.0.0.1:${port}${path}`, {headers: {cookie, accept: 'text/html'}})
+      await answer.text()
+      if (answer.status !== 200) throw new Error(`${path} answers ${answer.status}`)
+      return performance.now() - started
+    }
     for (const path of paths) {
-      const times: number[] = []
-      for (let round = 0; round < 3; round++) {
-        const started = performance.now()
-        const answer = await fetch(`http://127.0.0.1:${port}${path}`, {headers: {cookie, accept: 'text/html'}})
-        await answer.text()
-        if (answer.status !== 200) throw new Error(`${path} answers ${answer.status}`)
-        times.push(performance.now() - started)
-      }
+      const times = [await time(path), await time(path), await time(path)]
       const limit = Math.max(500, officials / 10)
       report({name: `ms for ${path}`, ratio: median(times), limit, atLeast: false, detail: `${officials} officials`})
+    }
+    for (const query of arranged) {
+      // The first opening reads all rows. Later ones find the rows in the cache, until a file changes.
+      const first = await time(`${plain}?${query}`)
+      const ratios: number[] = []
+      for (let round = 0; round < 60; round++) ratios.push((await time(`${plain}?${query}`)) / (await time(plain)))
+      const detail = `${officials} officials; the first opening took ${Math.round(first)} ms`
+      report({name: `${query} against the plain list`, ratio: median(ratios), limit: 2, atLeast: false, detail})
     }
   } finally {
     program.kill()

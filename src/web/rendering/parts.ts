@@ -111,7 +111,7 @@ type SortLink = {href: string; direction: string | null}
 
 function columnHeading(html: string, isNumber: boolean, sort: SortLink | null): string {
   const attributes = attribute('class', isNumber ? 'number' : null) + attribute('aria-sort', sort?.direction ?? null)
-  const content = sort ? `<a${attribute('href', sort.href)} rel="nofollow">${html}</a>` : html
+  const content = sort ? `<a class="sort-link"${attribute('href', sort.href)} rel="nofollow">${html}</a>` : html
   return `<th scope="col"${attributes}>${content}</th>`
 }
 

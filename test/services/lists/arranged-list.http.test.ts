@@ -26,7 +26,7 @@ test('a heading sorts the list, a second click reverses it, and the export keeps
   const {href} = ascending.arrangement.headings.title
   const descending = await read(auditor, href)
   t.deepEqual(titlesOf(descending), ['เงินยืม', 'ค่าเช่า', 'ขาดใบเสร็จ'])
-  t.regex((await auditor.client.get(href)).text, /<th scope="col" aria-sort="descending"><a href/)
+  t.regex((await auditor.client.get(href)).text, /<th scope="col" aria-sort="descending"><a class="sort-link" href/)
   t.regex((await workbook(auditor.client, descending.export.href)).text, /เงินยืม.*\n.*ค่าเช่า.*\n.*ขาดใบเสร็จ/)
 })
 

@@ -50,6 +50,7 @@ export const lists: Record<string, DescribedList> = {
       dueOn: day.nullable().describe('The deadline for correcting it; null without one.'),
       late: late.describe('It waits for the agency, and `dueOn` has passed.'),
       money: maybeText.describe('The damage and what was returned, in words; null without amounts.'),
+      owed: maybeText.describe('The money that is still to be returned, in words; null if there is none.'),
       age: maybeText.describe('The days from issue until today or its closing, in words; null without `issuedOn`.'),
       left: maybeText.describe(
         'The days to or past `dueOn`, in words; null unless the agency has that deadline to meet.',

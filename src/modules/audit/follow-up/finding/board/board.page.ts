@@ -3,6 +3,7 @@ import {daysBetween, grouped} from '#thai'
 import {optionsOf, type PageReader, pageHead, pagerOf} from '#web'
 import {type Agency, agencyOptions} from '../../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
+import {balanceOf} from '../balance.ts'
 import {findingPath, findingsPath, stateBadge} from '../finding.ts'
 import {awaitsAgency, awaitsVerification, type Completion, isFollowedUp} from '../follow-up/follow-up.ts'
 import {replyStanding} from '../others/others.ts'
@@ -130,6 +131,7 @@ function tilesOf({counts, replies, torts}: BoardRead, t: Translate) {
 function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: string, t: Translate) {
   const due = describeDue(row, today, t)
   const {reply, tort} = owed(row.id)
+  const {outstanding} = balanceOf({...row, recovered: tort?.recovered ?? null})
   return {
     id: row.id,
     href: findingPath(row.id),
@@ -138,6 +140,7 @@ function itemOf(row: BoardRow, {agencies, severities, owed}: BoardRead, today: s
     letter: row.sourceLetter,
     reply: replyStanding(row, reply, today, t),
     money: owedText(row, tort, t),
+    owed: outstanding ? t('others.board.outstanding', {amount: outstanding}) : null,
     tort: tort ? tortSummary(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
