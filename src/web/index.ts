@@ -1,6 +1,7 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
 export {type Consequence, canBeAsked} from './forms/ask-back.ts'
+export {isSameValue, omitFromBaseline, readBaseline} from './forms/baseline.ts'
 export {correctionForm, correctionReason, loadEntry, withdrawalButton, withdrawalForm} from './forms/correction-form.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'

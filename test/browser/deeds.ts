@@ -60,7 +60,7 @@ export const box = (page: Page, label: string) => page.getByRole('textbox', {nam
 export const openTab = (page: Page, name: string) => page.locator(`.record-tabs [href="#tab-${name}"]`).click()
 
 /** Opens the menu beside the page's main action. */
-export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').click()
+export const openMenu = (page: Page) => page.locator('.page-actions .menu > summary').last().click()
 
 /** Scrolls to a picture, waits until it has loaded, and gives its own size. */
 export async function pictureSize(picture: Locator): Promise<{width: number; height: number}> {

@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {parseSheet} from '../support/formats/sheet.ts'
-import {box, heading, openFile, openTab, seek} from './deeds.ts'
+import {box, heading, openFile, openMenu, openTab, seek} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -12,6 +12,7 @@ const section = (page: Page, name: string) => page.getByRole('region', {name, ex
 
 const correct = async (page: Page, name: string) => {
   await openFile(page, name)
+  await openMenu(page)
   await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
 }
 

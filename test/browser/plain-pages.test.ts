@@ -62,7 +62,7 @@ test.serial('forms that come back are sound pages', async (t) => {
   const problems = await problemsAfter(page, 422, () => send(page, 'เพิ่มบุคลากร'), 'th')
   await page.setViewportSize({width: 1280, height: 800})
   await openFile(page, 'เชื้อราชดี')
-  await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
+  await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
   await box(page, 'วันเกิด').fill('31/4/2519')
   problems.push(...(await problemsAfter(page, 422, () => send(page, 'บันทึกการแก้ไข'), 'th')))
   t.deepEqual(problems, [])

@@ -2,7 +2,7 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {fileOf, person} from '../support/personnel/personnel-file.ts'
 import {axe} from './checks.ts'
-import {box, workbookType} from './deeds.ts'
+import {box, openMenu, workbookType} from './deeds.ts'
 import {houseFor} from './support.ts'
 
 const house = houseFor()
@@ -25,6 +25,7 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
   t.is(await page.locator('tbody tr').count(), 5)
 
   await page.getByRole('link', {name: 'นางปาริชาติ เชื้อราชดี'}).click()
+  await openMenu(page)
   await page.getByRole('link', {name: 'แก้ไขทะเบียนประวัติ'}).click()
   await box(page, 'วันเกิด').fill('31/4/2519')
   await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()

@@ -10,7 +10,7 @@ const forms = 'form[method="post"]:not([data-autosave], [data-draft])'
 
 function keyOf(form) {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
-    .filter(({name}) => !['version', 'submission', 'ticket', 'confirmed'].includes(name))
+    .filter(({name}) => !['version', 'baseline', 'submission', 'ticket', 'confirmed'].includes(name))
     .map(({name, value}) => `${name}=${value}`)
   return prefix + [form.getAttribute('action'), ...hidden].join(' ')
 }
@@ -29,22 +29,31 @@ const isTick = ({type}) => type === 'checkbox' || type === 'radio'
 const nameOf = (field) => (isTick(field) ? `${field.name}=${field.value}` : field.name)
 const propertyOf = (field) => (isTick(field) ? 'checked' : 'value')
 const versionOf = (form) => form.querySelector('[type="hidden"][name="version"]') ?? {}
+const baselineOf = (form) => form.querySelector('[type="hidden"][name="baseline"]') ?? {}
 const read = (form) => JSON.parse(sessionStorage.getItem(keyOf(form)) ?? '{"values":{}}')
 
 function keep(form, fields, more = {}) {
   const typed = Object.fromEntries(fields.map((field) => [nameOf(field), field[propertyOf(field)]]))
-  const draft = {values: {...read(form).values, ...typed}, version: versionOf(form).value, ...more}
+  const draft = {
+    values: {...read(form).values, ...typed},
+    version: versionOf(form).value,
+    baseline: baselineOf(form).value,
+    ...more,
+  }
   sessionStorage.setItem(keyOf(form), JSON.stringify(draft))
 }
 
 function restore(form) {
-  const {values, version, isWhole, hadFiles} = read(form)
+  const {values, version, baseline = '', isWhole, hadFiles} = read(form)
   const differing = fieldsOf(form, isWhole).filter(
     (field) => nameOf(field) in values && values[nameOf(field)] !== field[propertyOf(field)],
   )
   if (differing.length === 0 && !hadFiles) return
   // what is written over was seen in that version: if somebody has changed it since, saving says so
-  if (version && (isWhole || differing.some(({value}) => value !== ''))) versionOf(form).value = version
+  if (version && (isWhole || differing.some(({value}) => value !== ''))) {
+    versionOf(form).value = version
+    baselineOf(form).value = baseline
+  }
   const put = (field) => Object.assign(field, {[propertyOf(field)]: values[nameOf(field)]})
   for (const field of differing) put(field).dispatchEvent(new Event('change', {bubbles: true}))
   // a choice may have filled in other fields

@@ -34,6 +34,7 @@ export const correctionForm = <Row extends Identified, Input, Result>(
 ) => ({
   ...declaredForm(deps, correction),
   values: (record: Loaded<Row>): object => rowOf(record),
+  merges: true,
 })
 
 /** Asks for the reason, unless the form names other `fields`. */

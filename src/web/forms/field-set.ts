@@ -32,7 +32,10 @@ export const flattened = (fields: Present): [string, Field][] =>
     if (!field?.rows) return field ? [[name, field]] : []
     const {keys, fieldsOf, nameOf} = field.rows
     return keys.flatMap((key) =>
-      Object.entries(fieldsOf(key)).map(([part, each]): [string, Field] => [nameOf(part, key), each]),
+      Object.entries(fieldsOf(key)).map(([part, each]): [string, Field] => [
+        nameOf(part, key),
+        {...each, widget: {...each.widget, rowKey: key}},
+      ]),
     )
   })
 

@@ -71,6 +71,11 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   suggest?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /** The version that the form shows. The change is given the one that comes back, and compares it under its lock. */
   version?(record: R): Awaitable<number | undefined>
+  /**
+   * Saves an outdated page without asking, if somebody else has changed only other fields than this person. It is for
+   * forms that edit a record, and never for an approval, a signature or another decision on the record as it was read.
+   */
+  merges?: boolean
   /** A POST without a version is refused as invalid. Otherwise it counts as version 0. */
   requireVersion?: true
   /** The prefix of the messages `title`, `lead`, `submit` and `said`, where forms of several groups share them. */

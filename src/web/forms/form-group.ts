@@ -17,6 +17,7 @@ import {
   requireConfirmed,
   uncertainRows,
 } from './ask-back.ts'
+import {createBaseline, readBaseline} from './baseline.ts'
 import {
   type Fields,
   type Input,
@@ -32,6 +33,7 @@ import {formModel} from './form.ts'
 import type {Form, Group} from './form-declaration.ts'
 import {type FormPlace, formPage} from './form-page.ts'
 import {callerOf, type Done, type FormState, formRoute, fresh} from './form-route.ts'
+import {type CurrentForm, mergeChanges, namesIn, shownValuesOf} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -84,6 +86,59 @@ export const formGroup =
       }
     }
 
+    /** The form as it would be drawn now. The version is read first, so that it is never newer than the values. */
+    async function currentForm(record: R, ctx: Ctx, state: FormState) {
+      const version = await form.version?.(record)
+      const t = translatorFor(ctx)
+      const changes = await form.widgets?.(record, t, ctx, state)
+      const fields = await fieldsFor(record, ctx)
+      const {visible, hidden} = widgetsOf(fields, messages, t, changes)
+      const stored = typedValues([...visible, ...hidden], {...(await form.values?.(record, ctx))}, ctx.state.lang)
+      return {version, changes, fields, visible, hidden, stored}
+    }
+
+    const baselineFor = (ctx: Ctx, version: number, current: CurrentForm) =>
+      createBaseline(deps.keys, ctx, version, namesIn(current), shownValuesOf(current))
+
+    /** A page that keeps an outdated version keeps that version's baseline too. */
+    function baselineToShow(ctx: Ctx, version: number | undefined, current: CurrentForm & {version: unknown}) {
+      if (version === undefined || !form.values) return null
+      if (version === current.version) return baselineFor(ctx, version, current)
+      return readBaseline(deps.keys, ctx) && String(ctx.state.body.baseline)
+    }
+
+    /** Merges the other person's changes into a form that comes back with a newer version than it sent. */
+    function withOthersChanges(ctx: Ctx, state: FormState, version: number | undefined, current: CurrentForm) {
+      const {values} = state
+      const isOutdated = values !== null && version !== undefined && Number(values.version) !== version
+      const baseline = isOutdated ? readBaseline(deps.keys, ctx) : null
+      const merge = baseline && values && mergeChanges(baseline, current, values)
+      return merge ? {...state, values: merge.values, merge} : state
+    }
+
+    /**
+     * Rewrites the request of an outdated page as if the person had typed the same changes into a current page. If that
+     * is not possible the request stays as it is, and the action refuses its version.
+     */
+    async function mergeIntoRequest(record: R, ctx: Ctx): Promise<void> {
+      const {body} = ctx.state
+      // To remove a record is a decision about the record as it was read.
+      const isRemoval = Boolean(body[String(form.uncheckedIf ?? 'remove')])
+      const baseline = form.merges && !isRemoval ? readBaseline(deps.keys, ctx) : null
+      if (!baseline) return
+      try {
+        if (Number(body.version) === (await form.version?.(record))) return
+        await form.requireOpen?.(record, ctx)
+        const current = await currentForm(record, ctx, {...fresh, values: body})
+        const merge = mergeChanges(baseline, current, body)
+        if (!merge?.isClean || current.version === undefined) return
+        const renewed = {version: String(current.version), baseline: baselineFor(ctx, current.version, current)}
+        ctx.state.body = Object.assign(merge.values, renewed)
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+      }
+    }
+
     async function showForm(ctx: Ctx, state: FormState): Promise<void> {
       const record = await load(ctx)
       const elsewhere = state.values === null && (await form.elsewhere?.(record, ctx))
@@ -94,15 +149,17 @@ export const formGroup =
       }
       if (state.values === null) await form.requireOpen?.(record, ctx)
       const t = translatorFor(ctx)
-      const changes = await form.widgets?.(record, t, ctx, state)
-      const fields = await fieldsFor(record, ctx)
-      state = {...state, problems: rewordUnseen(state.problems, fields, changes)}
-      const {visible, hidden} = widgetsOf(fields, messages, t, changes)
-      const stored = await form.values?.(record, ctx)
+      const current = await currentForm(record, ctx, state)
+      const {changes, fields, visible, hidden, stored} = current
+      const version = versionToShow(state, current.version)
+      const baseline = baselineToShow(ctx, version, current)
+      state = {
+        ...withOthersChanges(ctx, state, version, current),
+        problems: rewordUnseen(state.problems, fields, changes),
+      }
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
-      const values = typedValues([...visible, ...hidden], {...stored, ...suggested}, ctx.state.lang)
+      const values = {...stored, ...typedValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
       const shownValues = state.values ?? values
-      const version = versionToShow(state, await form.version?.(record))
       const versioned = version === undefined ? {} : {version}
       const mayAsk = form.follows || form.questions || hasUsualDays(fields) || hasProse(fields)
       const askBack = mayAsk ? confirmation(state) : {}
@@ -110,12 +167,13 @@ export const formGroup =
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
         const place = {hidden: carried.filter(({value}) => value), ...versioned, ...(await placeOf(record, ctx, t))}
         const whole = formPage(place, visible, state, t, values)
-        return {...whole, form: {...whole.form, ...askBack}}
+        return {...whole, form: {...whole.form, ...askBack, baseline}}
       }
       const questions = questionsNotice(state, t)
       const bare = () => ({
         ...formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t),
         ...askBack,
+        baseline,
         ...(questions && {summary: {title: questions.text, items: questions.items}}),
       })
       const model = await (form.model ? form.model(record, {form: bare(), state, page}, ctx) : page())
@@ -142,6 +200,7 @@ export const formGroup =
 
     async function submit(ctx: Ctx): Promise<Done | null> {
       const record = await load(ctx)
+      await mergeIntoRequest(record, ctx)
       const fields = await fieldsFor(record, ctx)
       const read = readInput<Input<F>>(fields, ctx.state)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]

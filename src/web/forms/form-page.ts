@@ -53,7 +53,7 @@ export function formPage(
     refused: formState.refused && {
       tone: 'attention',
       title: t(formState.refused.key, formState.refused.values),
-      text: others.length > 0 ? t('form.theirs') : null,
+      text: others.length > 0 ? t(headingOfChanges(formState)) : null,
       items: remedy ? [{text: t(remedy.label), href: remedy.href}] : others,
       ...questionsNotice(formState, t),
     },
@@ -61,9 +61,15 @@ export function formPage(
   }
 }
 
+function headingOfChanges({merge}: FormState): string {
+  if (!merge) return 'form.theirs'
+  return merge.conflicts.length > 0 ? 'form.merge.conflicts' : 'form.merge.adopted'
+}
+
 /**
- * Somebody else has changed the record meanwhile: lists the present value of every field that differs from what the
- * person typed. Nothing is lost, and whoever submits again sees both before deciding.
+ * Somebody else has changed the record meanwhile. Lists the present value of each field that both people changed, or,
+ * if there is none, of each field that the other person changed. Without a baseline it is not known who changed a
+ * field, so every field that differs from what the person typed is listed.
  */
 function meanwhile(
   {version, rowLabelOf}: FormPlace,
@@ -73,7 +79,11 @@ function meanwhile(
   t: Translate,
 ): {text: string; href: null}[] {
   if (version === undefined || formState.values === null || Number(formState.values.version) === version) return []
-  const typed = formState.values
+  const {values: typed, merge} = formState
+  const isListed = ({name}: FieldDefinition) =>
+    merge
+      ? (merge.conflicts.length > 0 ? merge.conflicts : merge.adopted).includes(name)
+      : name in now && String(now[name] ?? '') !== String(typed[name] ?? '')
   const formatValue = ({options = []}: FieldDefinition, value: FormValues[string]) =>
     [value ?? []]
       .flat()
@@ -81,12 +91,10 @@ function meanwhile(
       .join(', ') || t('layout.none')
   const labelOf = (field: FieldDefinition) =>
     [rowLabelOf?.(field.name), t(field.label, field.values)].filter(Boolean).join(' ')
-  return fields
-    .filter(({name}) => name in now && String(now[name] ?? '') !== String(typed[name] ?? ''))
-    .map((field) => ({
-      text: `${labelOf(field)}${t('layout.colon')}${formatValue(field, now[field.name])}`,
-      href: null,
-    }))
+  return fields.filter(isListed).map((field) => ({
+    text: `${labelOf(field)}${t('layout.colon')}${formatValue(field, now[field.name])}`,
+    href: null,
+  }))
 }
 
 type Button = {

@@ -6,6 +6,7 @@ import {wrongKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {done, wantsJson} from '../rendering/page.ts'
+import type {Merge} from './merge.ts'
 
 /** What a form is shown with: nothing at first, later what was submitted and why it was refused. */
 export type FormState = {
@@ -17,6 +18,8 @@ export type FormState = {
   /** What the refusal carries, such as the other person's version. */
   detail: Record<string, unknown>
   status: number
+  /** After a conflict of a page that sent its baseline: the fields that somebody else has changed. */
+  merge?: Pick<Merge, 'conflicts' | 'adopted'>
 }
 
 /** Where to go after the change, what to say there, and whether a new record was created. */

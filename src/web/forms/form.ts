@@ -2,6 +2,7 @@
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
 import {mostFiles, uploadMegabytes} from '../http/sent.ts'
+import {type Condition, type Conditions, numberConditions} from './conditions.ts'
 
 type FieldKind =
   | 'text'
@@ -51,6 +52,12 @@ export type FieldDefinition = {
   initial?: string | undefined
   /** For a select: by option, the values that a script puts into other fields. The server must do so too. */
   fills?: Readonly<Record<string, Record<string, string>>>
+  /** Shows the field only under this condition. A hidden field is still sent, so the action must ignore its value. */
+  shownIf?: Condition
+  /** Fields of one group state one fact together. Two people who change different fields of a group are in conflict. */
+  mergeGroup?: string
+  /** The key of the repeated row to which the field belongs. */
+  rowKey?: string
 }
 
 /** Choices whose labels are `<words>.<value>`. */
@@ -89,7 +96,7 @@ function helpOf(field: FieldDefinition, t: Translate): string | null {
   return field.kind === 'date' ? t('form.dateHelp') : null
 }
 
-function shownOptions(field: FieldDefinition, chosen: readonly string[]) {
+function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: Conditions) {
   const id = idOf(field.name)
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${id}-${index}`,
@@ -98,6 +105,7 @@ function shownOptions(field: FieldDefinition, chosen: readonly string[]) {
     help: help ?? null,
     selected: fixed === true || chosen.includes(value),
     fixed: fixed ?? false,
+    meets: conditions.metBy(field.name, value),
   }))
 }
 
@@ -118,7 +126,13 @@ function limitOf({kind, limits}: FieldDefinition, t: Translate) {
   }
 }
 
-function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: Problem | undefined, t: Translate) {
+function fieldModel(
+  field: FieldDefinition,
+  typed: FormValues[string],
+  problem: Problem | undefined,
+  conditions: Conditions,
+  t: Translate,
+) {
   const id = idOf(field.name)
   // A refused form comes back with what was typed, but never with a password.
   const chosen = field.kind === 'password' ? [] : [typed ?? field.initial ?? []].flat()
@@ -140,7 +154,9 @@ function fieldModel(field: FieldDefinition, typed: FormValues[string], problem: 
     neededWhen: field.neededWhen ? t(field.neededWhen) : null,
     value: chosen[0] ?? '',
     checked: chosen.length > 0 && chosen[0] !== 'no' && chosen[0] !== '',
-    options: shownOptions(field, chosen),
+    options: shownOptions(field, chosen, conditions),
+    shownIf: conditions.numberOf(field.shownIf),
+    meets: field.kind === 'checkbox' ? conditions.metBy(field.name, 'yes') : null,
     searchable: (field.options?.length ?? 0) > manyOptions,
     blank: blankOf(field, t),
     max: field.max ?? null,
@@ -196,11 +212,13 @@ export function formModel(
   t: Translate,
 ) {
   const problems = found.map((problem) => worded(problem, fields))
+  const conditions = numberConditions(fields)
   const list = fields.map((field) =>
     fieldModel(
       field,
       values[field.name],
       problems.find((one) => one.field === field.name),
+      conditions,
       t,
     ),
   )
@@ -212,6 +230,7 @@ export function formModel(
     summary: summaryOf(errors, t),
     submission,
     version: version ?? null,
+    baseline: null as string | null,
     confirmed: null as string | null,
     multipart: fields.some(({kind}) => kind === 'file'),
   }

@@ -24,11 +24,15 @@ test('a page with a field error keeps its old version, so the corrected page sti
 
 test('after a conflict, fields that the secretary did not touch show what was saved meanwhile', async (t) => {
   const {secretary, items, path, stale} = await stalePage(t)
-  const answer = await secretary.post(path, {...stale, ...row(items[0], {outcome: 'deferred'})})
+  const answer = await secretary.post(path, {
+    ...stale,
+    ...row(items[0], {outcome: 'deferred'}),
+    ...row(items[1], {outcome: 'deferred'}),
+  })
   t.is(answer.status, 409)
   t.regex(answer.text, /<input[^>]*name="ended"[^>]*value="12:15"/)
   const listed = [...answer.text.matchAll(/<li>([^<]*: [^<]*)<\/li>/g)].map(([, text]) => text)
-  t.deepEqual(listed, ['4.1 ผลการพิจารณา: รับทราบ'])
+  t.deepEqual(listed, ['4.2 ผลการพิจารณา: มีมติโดยไม่มีผู้คัดค้าน'], 'only the field that both changed is listed')
 })
 
 test('a draft holds only what was typed, so it does not bring back older values of other fields', async (t) => {

@@ -32,7 +32,7 @@ async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
 }
 
 const openFirstRow = follow('tbody a')
-const openMenu = (page: Page) => page.locator('.page-actions .menu summary').first().click()
+const openMenu = (page: Page) => page.locator('.page-actions .menu summary').last().click()
 
 export const pictures: Pictures = {
   import: {as, path: '/personnel/imports', mark: 'form[enctype] button[type=submit]'},

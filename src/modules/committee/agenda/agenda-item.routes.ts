@@ -109,6 +109,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireWaiting,
     fields: itemFields,
     widgets: ({row}, t) => kindWidget(row, t),
+    merges: true,
     values: async ({item}) => ({
       ...item,
       parties: (await partiesOf(deps.db, [item.id])).map(({name}) => name).join('\n'),

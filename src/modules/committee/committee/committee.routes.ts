@@ -55,6 +55,7 @@ export function committeeRoutes(router: Routes, deps: Deps): void {
     path: `${one}/change`,
     fields: headFields,
     requireVersion: true,
+    merges: true,
     values: (row) => row,
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => changeCommittee(tx, id, {...input, version}),

@@ -207,6 +207,7 @@ function seatRoutes(router: Routes, deps: Deps): void {
     ...ofSeat('memberChange', 'change'),
     fields: memberChangeFields,
     adapt: ({kind, entry: seat}) => detailsFor(seatingOf(seat), kindOn(kind, deps.clock.today())),
+    merges: true,
     values: async ({entry: seat}) => ({
       ...seat,
       inspector: seat.office === 'inspector',

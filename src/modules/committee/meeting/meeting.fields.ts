@@ -13,8 +13,10 @@ const urgentReason = field.textarea(2000, {help: 'meeting.field.urgentReasonHelp
 
 const isWebAddress = (text: string) => /^https?:$/.test(URL.parse(text)?.protocol ?? '')
 
+const ifElectronic = {field: 'electronic', is: ['yes']}
+
 const link = field.parsedBy(
-  field.text(2000, {help: 'meeting.field.linkHelp', optional: true}),
+  field.text(2000, {help: 'meeting.field.linkHelp', optional: true, shownIf: ifElectronic}),
   optionalText(2000).refine((text) => text === null || isWebAddress(text), 'meeting.problem.link'),
 )
 
@@ -26,6 +28,7 @@ export const meetingFields = {
   controls: field.checkboxes(electronicControls, 'meeting.control', {
     help: 'meeting.field.controlsHelp',
     optional: true,
+    shownIf: ifElectronic,
   }),
   link,
 }
@@ -63,21 +66,27 @@ export type PostponementInput = Versioned<typeof postponementFields>
 
 export const replyFields = {
   answer: field.radios(answers, 'meeting.answer'),
-  reason: field.textarea(2000, {help: 'meeting.field.reasonHelp', optional: true}),
-  substitute: field.text(240, {optional: true}),
+  reason: field.textarea(2000, {
+    help: 'meeting.field.reasonHelp',
+    optional: true,
+    shownIf: {field: 'answer', is: ['cannot', 'substitute']},
+  }),
+  substitute: field.text(240, {optional: true, shownIf: {field: 'answer', is: ['substitute']}}),
 }
 export type ReplyInput = Input<typeof replyFields>
+
+const ifMannerElectronic = {field: 'manner', is: ['electronic']}
 
 export const noticeCorrectionFields = {
   heldOn: field.actDay({usualWithin: 180}),
   ...hourAndPlace,
   /** A program that leaves this out changes neither the manner of meeting, nor its controls or link. */
   manner: field.radios(['room', 'electronic'], 'meeting.manner', {optional: true}),
-  controls: field.parsedBy(
-    meetingFields.controls,
+  controls: field.custom(
+    {...meetingFields.controls.widget, shownIf: ifMannerElectronic},
     z.preprocess((sent) => sent || null, meetingFields.controls.schema),
   ),
-  link,
+  link: field.custom({...link.widget, shownIf: ifMannerElectronic}, link.schema),
   letter: field.text(120, {optional: true}),
   sentOn: field.actDay({optional: true}),
   reason: field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2}),

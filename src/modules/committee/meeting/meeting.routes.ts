@@ -118,6 +118,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     requireOpen: requireDraft,
     fields: meetingFields,
+    merges: true,
     values: (row) => ({...row, controls: JSON.parse(row.electronicControls ?? '[]')}),
     version: (row) => row.version,
     questions: (row, {heldOn}) => (heldOn === row.heldOn ? [] : pastDayQuestions(deps, heldOn)),

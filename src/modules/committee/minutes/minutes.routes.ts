@@ -70,6 +70,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     load: editable,
     requireOpen: requireUnconfirmed,
     fields: minutesFields,
+    merges: true,
     values: ({minutes}) => minutes,
     version: ({minutes}) => minutes.version,
     run: (tx, {meeting}, input, {version}) => editMinutes(tx, meeting.id, {...input, version}),

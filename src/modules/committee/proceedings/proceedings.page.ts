@@ -6,7 +6,6 @@ import {itemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {decidesPenalty} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {baselineOf} from './baseline.ts'
 import {challengeFieldNames, challengeRows} from './challenges.ts'
 import {awayKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
@@ -97,7 +96,7 @@ export function proceedingsPage(proceedings: Proceedings, {form, problems, value
   const withheldNumbers = withheld.map(({number}) => number).join(', ')
   return {
     form: {...form, summary: summaryOf(proceedings, form, problems)},
-    baseline: baselineOf(values),
+    baseline: form.baseline,
     isSecretary,
     needsReason: 'reason' in form.fields,
     members: isSecretary ? seats.map((seat) => memberOf(proceedings, form, seat, t)) : [],

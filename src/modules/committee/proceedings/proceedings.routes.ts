@@ -1,9 +1,8 @@
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, isSameValue, omitFromBaseline, type Routes, readBaseline, translatorFor} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
 import {editableMeetingOf, meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
-import {changedValues, untouchedValues} from './baseline.ts'
 import {challengeNames} from './challenges.ts'
 import {deleteDrafts, readDraft, saveDraft} from './draft.store.ts'
 import {lockProceedings, recordProceedings, requireOpenProceedings} from './proceedings.actions.ts'
@@ -29,17 +28,21 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
     // A program that does not know the fields of secret ballots leaves those ballots as they are.
     for (const name of proceedings.editable.flatMap(({id}) => challengeNames(proceedings, id)))
       ctx.state.body[name] ??= values[name] ?? ''
-    // A field that was not touched follows the record, which somebody else may have changed since the page was drawn.
-    Object.assign(ctx.state.body, untouchedValues(ctx.state.body, values))
   }
   return {...proceedings, values, owner, draft: ctx.method === 'POST' ? null : await readDraft(db, keys, owner)}
 }
 
-/** What was changed in the page's fields. A box that is not ticked is not sent, and is stored as empty. */
-function typedValues({state: {body}}: Ctx, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
+/**
+ * What was changed in the page's fields. A box that is not ticked is not sent, and is stored as empty. A field that was
+ * not touched is left out even if it differs from the record, which somebody else may have changed meanwhile.
+ */
+function typedValues(ctx: Ctx, {keys}: Deps, {editable, values}: Awaited<ReturnType<typeof load>>): Values {
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
   const names = [...Object.keys(values), ...unprefilled, 'reason']
-  return changedValues(Object.fromEntries(names.map((name) => [name, body[name] ?? ''])), values)
+  const {body} = ctx.state
+  const baseline = readBaseline(keys, ctx)
+  const isChanged = (name: string) => !isSameValue(body[name], values[name]) && !baseline?.matches(name, body[name])
+  return Object.fromEntries(names.filter(isChanged).map((name) => [name, body[name] ?? '']))
 }
 
 export function proceedingsRoutes(router: Routes, deps: Deps): void {
@@ -67,7 +70,10 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     async model(proceedings, {page, state}, ctx) {
       const whole = await page()
       const {values, draft} = proceedings
-      const shown = {form: whole.form, problems: state.problems, values, hasDraft: draft !== null}
+      const isDraftOutdated = draft !== null && draft.version !== proceedingsVersion(proceedings)
+      const unknown = isDraftOutdated ? Object.keys(draft.values) : []
+      const baseline = whole.form.baseline && omitFromBaseline(whole.form.baseline, unknown)
+      const shown = {form: {...whole.form, baseline}, problems: state.problems, values, hasDraft: draft !== null}
       return {...whole, ...proceedingsPage(proceedings, shown, translatorFor(ctx))}
     },
     check: validateProceedings,
@@ -82,7 +88,7 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     postTo: `${path}/draft`,
     async run(tx, proceedings, _, {version, ctx}) {
       await lockProceedings(tx, proceedings.row.id)
-      await saveDraft(tx.db, deps.keys, proceedings.owner, {version, values: typedValues(ctx, proceedings)})
+      await saveDraft(tx.db, deps.keys, proceedings.owner, {version, values: typedValues(ctx, deps, proceedings)})
     },
     redirect: (_, {row}) => proceedingsPath(row.id),
     flash: null,

@@ -65,6 +65,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     ...at('edit'),
     fields: planFields,
     adapt: places,
+    merges: true,
     values: (outing) => ({...outing, place: `${outing.district} ${outing.subdistrict}`}),
     check: ({onDay}, outing) => act.dayProblems(onDay, clock.today(), outing),
     run: (tx, {id}, input, {version}) => act.correctOuting(tx, id, input, version),

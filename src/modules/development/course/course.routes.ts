@@ -66,6 +66,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     },
     fields: act.courseFields,
     adapt: suggestNeeds,
+    merges: true,
     values: (course) => course,
     version: ({version}) => version,
     check: (input, {named}) => act.checkCourse(input, named),

@@ -110,6 +110,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${one}/activities/:activity`,
     load: withActivity,
     fields: act.activityFields,
+    merges: true,
     values: ({activity}) => activity,
     version: ({version}) => version,
     check: act.checkActivity,

@@ -38,6 +38,7 @@ export function yearRoutes(router: Routes, deps: Deps): void {
     fields: yearFields,
     check: ({approvedOn}) =>
       approvedOn && approvedOn > deps.clock.today() ? [problemAt('approvedOn', 'individualPlan.problem.future')] : [],
+    merges: true,
     values: async ({year, plan}) =>
       plan ?? {aims: (await yearPlanOf(deps.db, {...year, fiscalYear: year.fiscalYear - 1}))?.aims},
     version: ({plan}) => plan?.version ?? 0,

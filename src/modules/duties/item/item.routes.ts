@@ -79,6 +79,7 @@ export function itemRoutes(router: Routes, deps: Deps): void {
       ...(await withOwners(opened)),
       ...(opened.item.listed ? {title: null, demands: null} : {}),
     }),
+    merges: true,
     values: ({item}) => ({...item, demands: demandsOf(item).join('\n')}),
     run: (tx, {item}, {title, demands, ...input}, {version}) =>
       changeItem(tx, item.id, version, {...input, title: title ?? item.title, demands: demands ?? []}),

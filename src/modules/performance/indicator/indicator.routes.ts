@@ -80,6 +80,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     load: rowOf(draftOf),
     inCorrection: {load: rowOf(copyOf)},
     ...indicatorForm,
+    merges: true,
     values: async ({row}) => ({
       ...row,
       weight: formatWeight(row.weight),

@@ -3,7 +3,7 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {problemAt} from '#web/fields'
 import type {Leave} from './days.ts'
-import {capacities, isIllness, leaveKinds, returnGrounds} from './leave.ts'
+import {capacities, isIllness, type LeaveKind, leaveKinds, returnGrounds} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** No kind lasts longer, and every day is looked at when leave is counted. */
@@ -17,12 +17,18 @@ export const countFields = {
   endsAtNoon: field.checkbox(),
 }
 
+const ifKind = (...kinds: LeaveKind[]) => ({field: 'kind', is: kinds})
+
 /** What the rules ask of some kinds. */
 export const kindFields = {
-  birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn'}),
-  ceremonyOn: field.date({optional: true}),
-  returnedFrom: field.select(returnGrounds, 'leave.returnedFrom', {optional: true, help: true}),
-  hasCertificate: field.checkbox(),
+  birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn', shownIf: ifKind('paternity')}),
+  ceremonyOn: field.date({optional: true, shownIf: ifKind('ordination')}),
+  returnedFrom: field.select(returnGrounds, 'leave.returnedFrom', {
+    optional: true,
+    help: true,
+    shownIf: ifKind('vacation'),
+  }),
+  hasCertificate: field.checkbox({shownIf: ifKind(...leaveKinds.filter(isIllness))}),
 }
 
 export const leaveFields = {
@@ -30,7 +36,7 @@ export const leaveFields = {
   ...kindFields,
   reason: field.textarea(500, {rows: 2, help: true, optional: true, neededWhen: 'leave.needed.reason'}),
   contact: field.text(200, {optional: true}),
-  standIn: field.text(200, {optional: true}),
+  standIn: field.text(200, {optional: true, shownIf: ifKind('vacation')}),
 }
 
 export const signedFields = {

@@ -281,6 +281,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireActive,
     fields: {...leaveFields, signedAs: signedFields.signedAs, why: correctionReason},
     adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
+    merges: true,
     values: valuesOf,
     version,
     view,

@@ -150,6 +150,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
     ...change('change'),
     fields: changeFields,
     widgets: (row, _, ctx) => unitWidget(ctx, row.unitId),
+    merges: true,
     values: (row) => row,
     check: (input) => [
       ...checkLevels(input),

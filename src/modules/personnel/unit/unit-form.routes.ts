@@ -216,6 +216,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
   form('naming', {
     ...change('naming', 'rename'),
     fields: namingFields,
+    merges: true,
     values: ({unit}) => unit,
     check: (input) => (input.manner === 'change' && input.since === null ? [problemAt('since', 'form.required')] : []),
     run: (tx, {unit}, input, {version}) => renameUnit(tx, unit.id, {...input, version}),

@@ -64,6 +64,7 @@ export function activityRoutes(router: Routes, deps: Deps): void {
     },
     fields: activityFields,
     adapt: ({isOwn}) => (isOwn ? {name: null, whom: null, held: null, ended: null} : {}),
+    merges: true,
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
     page: ({key, name, isOwn, whom, held}, t) => ({

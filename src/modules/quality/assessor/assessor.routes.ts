@@ -154,6 +154,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
   form('edit', {
     path: `${one}/edit`,
     fields: assessorFields,
+    merges: true,
     values: (row) => ({...row, qualifications: qualificationsOf(row)}),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => changeAssessor(tx, id, {...input, version}),

@@ -194,6 +194,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     adapt: async ({assessmentId}) =>
       (await assessmentById(deps.db, assessmentId))?.improvementPlanOn ? {plannedOn: null} : {},
     widgets: async ({unitId}) => ({ownerId: {options: await colleagueOptions(deps.db, unitId)}}),
+    merges: true,
     values: (row) => row,
     version: (row) => row.version,
     page: (row) => ({lead: row.gap || row.remedy}),

@@ -80,6 +80,7 @@ export function noteRoutes(router: Routes, deps: Deps): void {
       return {...assessment, note}
     },
     fields: noteFields,
+    merges: true,
     values: ({note}) => note,
     version: ({note}) => note.version,
     page: (_, t) => ({lead: t('assessor.note.lead')}),

@@ -140,6 +140,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
       return {...engagement, meeting}
     },
     fields: meetingFields,
+    merges: true,
     async values(row, ctx) {
       await fileOfTeam(row, ctx)
       return row.meeting

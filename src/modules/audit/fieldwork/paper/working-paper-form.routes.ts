@@ -155,11 +155,11 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
 }
 
 /** If somebody else has saved the paper meanwhile: their text, for each field where it differs from what was typed. */
-function theirsOf(paper: WorkingPaperRow, {refused, values}: FormState, t: Translate) {
+function theirsOf(paper: WorkingPaperRow, {refused, values, merge}: FormState, t: Translate) {
   if (refused?.key !== 'refusal.changed') return []
   const typed = (name: string) => String(values?.[name] ?? '').replaceAll('\r\n', '\n')
   return (['reference', 'title', ...longTexts] as const)
-    .filter((name) => (paper[name] ?? '') !== typed(name).trim())
+    .filter((name) => (merge ? merge.conflicts.includes(name) : (paper[name] ?? '') !== typed(name).trim()))
     .map((name) => ({
       label: t(name === 'title' ? 'paper.titleField' : `paper.${name}`),
       text: paper[name],

@@ -37,6 +37,7 @@ export function libraryRoutes(router: Routes, deps: Deps): void {
     postTo: one,
     load,
     fields: templateFields,
+    merges: true,
     values: (row) => row,
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => changeTemplate(tx, id, {...input, version}),

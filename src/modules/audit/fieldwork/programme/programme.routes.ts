@@ -114,6 +114,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     requireOpen,
     fields: procedureFields,
     widgets: (read) => assignees(read, read.row.officialId),
+    merges: true,
     values: ({row}) => row,
     version: ({row}) => row.version,
     run: (tx, {engagement, row}, input, {version}) =>

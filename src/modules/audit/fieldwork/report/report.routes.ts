@@ -76,13 +76,17 @@ export function reportRoutes(router: Routes, deps: Deps): void {
       const ratings = await readSetting(deps.db, 'audit.ratings', deps.clock.today())
       return {rating: {options: wordOptions(ratings, engagement.report?.rating)}}
     },
+    merges: true,
     values: ({report}) => report,
     version: ({report}) => report?.version ?? 0,
     page,
     view: 'audit/finding/form',
     async model(_, shown, ctx) {
       const theirs = shown.state.detail.theirs as EngagementReportTable | undefined
-      return {...(await shown.page()), theirs: theirs ? textsOf(theirs, translatorFor(ctx)) : null}
+      return {
+        ...(await shown.page()),
+        theirs: theirs && !shown.state.merge ? textsOf(theirs, translatorFor(ctx)) : null,
+      }
     },
     run: (tx, {id}, input, {version}) => writeReport(tx, id, {...input, version}),
     flash: 'report.said.written',

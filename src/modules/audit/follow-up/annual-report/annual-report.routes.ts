@@ -98,7 +98,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
     view: 'audit/finding/form',
     async model(_, {page, state}, ctx) {
       const t = translatorFor(ctx)
-      const theirs = state.detail.theirs as AnnualAuditReportTable | undefined
+      const theirs = state.merge ? undefined : (state.detail.theirs as AnnualAuditReportTable | undefined)
       const parts = theirs && typedParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
       return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
     },

@@ -172,6 +172,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     postTo: one,
     load: loadById(deps, charters, 'draft'),
     fields: textFields,
+    merges: true,
     values: (row) => row,
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => editCharter(tx, id, {...input, version}),

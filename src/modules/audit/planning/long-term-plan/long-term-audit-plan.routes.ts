@@ -208,6 +208,7 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
     path: `${items}/:item/edit`,
     postTo: `${items}/:item`,
     ...itemForm,
+    merges: true,
     values: ({item}) => item && {...item, years: itemYears(item)},
     version: ({item}) => item?.version,
     run: (tx, {id}, input, {version, param}) => changeLongTermItem(tx, id, param('item'), {...input, version}),

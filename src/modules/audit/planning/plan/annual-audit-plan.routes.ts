@@ -133,6 +133,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
       const isLater = plan.edition.number > 1
       return {longTermPlanId: {options}, ...(isLater && {earlierOn: null, earlierBy: null, earlierLetter: null})}
     },
+    merges: true,
     values: (plan) => withHeadcount(deps.db, plan, plan.edition),
     version: ({edition}) => edition.version,
     lead: yearOfPlan,
@@ -317,6 +318,7 @@ function planItemRoutes(router: Routes, deps: Deps): void {
       return {...plan, item}
     },
     ...itemForm(deps),
+    merges: true,
     values: ({item}) => ({...item, months: JSON.parse(item.months), auditors: JSON.parse(item.auditors)}),
     version: ({item}) => item.version,
     async run(tx, {item, ...plan}, input, {version}) {

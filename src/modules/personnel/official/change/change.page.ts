@@ -3,13 +3,14 @@
 
 import {type Ability, can, type Translate, translator} from '#core'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
-import {callout, type FormModel, type FormState, type FormValues, pageHead, type ShownForm} from '#web'
-import {type Asks, answering} from '../../asks.ts'
+import {callout, type FormModel, type FormState, type FormValues, pageHead, type ShownForm, withQuery} from '#web'
+import type {Asks} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
 import {loggedFields} from '../official-correction.ts'
 import {fieldOf, type OfficialRow} from '../official-row.ts'
 import {confirmingIfAsked} from '../unusual.ts'
+import type {Card} from './cards.ts'
 import {readOfficialForm} from './form.ts'
 import {correctionSections, newSections, type Section} from './official.fields.ts'
 
@@ -42,42 +43,28 @@ export type Meanwhile = {who: string; at: string} | null
 
 export function correctionPage(
   row: OfficialRow,
-  context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null},
+  context: FormContext & {maskedId: string | null; meanwhile: Meanwhile; asks: Asks | null; cards: Card[]},
   {form, state: formState}: ShownForm,
 ) {
-  const {lang, maskedId, asks} = context
+  const {lang, maskedId, asks, cards} = context
   const t = translator(lang)
-  const title = t('official.correction.title')
+  const title = t(cards[0] ? `official.card.${cards[0]}` : 'official.correction.title')
   const name = fullName(row)
   const path = officialPath(row.id)
   const isConflict = formState.refused !== null && formState.values !== null
   return {
     ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
-    action: asks ? answering(`${path}/correction`, asks.requestId) : `${path}/correction`,
+    action: withQuery(`${path}/correction`, {request: asks?.requestId, card: cards.join(',') || undefined}),
     back: path,
     submit: t('official.correction.submit'),
     refused: isConflict ? null : noticeOf(formState, t),
     difference: isConflict ? differenceOf(row, formState, context, t) : null,
-    ...formParts(
-      correctionSections,
-      {...form, version: isConflict ? row.version : versionOf(formState, row)},
-      formState,
-      t,
-    ),
+    ...formParts(correctionSections, form, formState, t, cards.length > 0),
   }
 }
 
-/**
- * The version that the person saw. It is kept when the form is shown again for another reason, because otherwise a
- * conflict would go unnoticed.
- */
-const versionOf = ({values}: FormState, row: OfficialRow): number => {
-  const seen = Number(values?.version ?? Number.NaN)
-  return Number.isInteger(seen) ? seen : row.version
-}
-
-function formParts(sections: Section[], whole: FormModel, formState: FormState, t: Translate) {
+function formParts(sections: Section[], whole: FormModel, formState: FormState, t: Translate, isShort = false) {
   const form = confirmingIfAsked(whole, formState)
   const modelsOf = (fields: object) => form.list.filter(({name}) => name in fields)
   return {
@@ -89,7 +76,8 @@ function formParts(sections: Section[], whole: FormModel, formState: FormState, 
         hint: folded ? t('official.section.civilOnly') : null,
         fields: modelsOf(fields),
         manner: manner ? modelsOf(manner) : null,
-        folded: folded ?? false,
+        folded: folded === true && !isShort,
+        shownIf: folded ? (modelsOf(fields)[0]?.shownIf ?? null) : null,
         // no evaluations count as an empty field
         open: modelsOf(fields).some(({value, error}) => (value !== '' && value !== '0') || error !== null),
       }))
@@ -114,7 +102,7 @@ function shown(field: (typeof loggedFields)[number], row: OfficialRow, lang: Lan
   return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'numeric') : String(value)
 }
 
-/** The fields in which the typed values now differ from the register. */
+/** The fields that both people changed. Without a baseline, all fields in which the typed values differ from the register. */
 function differenceOf(
   row: OfficialRow,
   formState: FormState,
@@ -124,19 +112,23 @@ function differenceOf(
   const body = formState.values ?? {}
   const {lang, meanwhile} = context
   const {values} = readOfficialForm(body, context.today, false)
-  const rows = loggedFields
-    .filter((field) => field !== 'retiresOn' || body.retiresOn)
-    .filter((field) => values[field] !== fieldOf(row, field))
-    .map((field) => ({
-      label: t(`official.field.${field}`),
-      href: `#f-${field}`,
-      yours: inText(field, String(body[field] ?? ''), context, t),
-      theirs: inText(field, shown(field, row, lang), context, t),
-    }))
+  const {merge} = formState
+  const isListed = (field: (typeof loggedFields)[number]) =>
+    merge
+      ? merge.conflicts.includes(field)
+      : (field !== 'retiresOn' || body.retiresOn) && values[field] !== fieldOf(row, field)
+  const rows = loggedFields.filter(isListed).map((field) => ({
+    label: t(`official.field.${field}`),
+    href: `#f-${field}`,
+    yours: inText(field, String(body[field] ?? ''), context, t),
+    theirs: inText(field, shown(field, row, lang), context, t),
+  }))
   return {
     title: t('official.form.changedMeanwhile'),
     who: meanwhile ? t('official.difference.who', {name: meanwhile.who, at: meanwhile.at}) : null,
-    what: t(rows.length > 0 ? 'official.difference.what' : 'official.difference.same'),
+    what: t(
+      merge ? 'official.difference.merged' : rows.length > 0 ? 'official.difference.what' : 'official.difference.same',
+    ),
     rows,
   }
 }

@@ -1,5 +1,6 @@
 // The form that adds an official or corrects a file, and the changes that follow from it.
 
+export {type Card, cardFormPath, cardsToShow, completeBody, fieldsOutside} from './cards.ts'
 export {correctionPage, newOfficialPage, storedValues, unitChoices} from './change.page.ts'
 export {type Body, type FormRead, readOfficialForm} from './form.ts'
 export {contact, correctionSections, fieldsOf, newSections, person} from './official.fields.ts'

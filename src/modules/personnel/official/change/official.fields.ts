@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {titles} from '#thai'
 import {type Fields, field, optionsOf, plainOptions} from '#web'
 import {levelBelongsTo, positionLevels, positionTypes} from '../../position/position-level.ts'
-import {personnelTypes} from '../official.ts'
+import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
 import {confirmationFields} from '../unusual.ts'
@@ -12,7 +12,7 @@ import {manners} from './step.ts'
 
 /**
  * `manner`: the fields for how the new values are meant. `folded`: the section is open only if something in it is
- * filled in.
+ * filled in. A folded section is shown under the condition of its first field.
  */
 export type Section = {name: string; fields: Fields; manner?: Fields; folded?: true}
 
@@ -45,12 +45,14 @@ const levels = positionLevels.map((level) => ({
   label: `${level} (${positionTypes.filter((type) => levelBelongsTo(level, type)).join(', ')})`,
 }))
 
+const ifCivilServant = {field: 'personnelType', is: [civilServant]}
+
 const post = {
   personnelType: cell('radios', {options: plainOptions(personnelTypes)}),
   positionTitle: cell('text', {max: 255, help: true}),
   positionNumber: cell('text', {max: 255, width: 'medium', help: true}),
-  positionType: cell('radios', {options: plainOptions(positionTypes), help: true}),
-  positionLevel: cell('select', {options: levels, width: 'medium', help: true}),
+  positionType: cell('radios', {options: plainOptions(positionTypes), shownIf: ifCivilServant}),
+  positionLevel: cell('select', {options: levels, width: 'medium', help: true, shownIf: ifCivilServant}),
   unitId: cell('select', {help: true}),
   positionSince: cell('date', {optional: true}),
 }
@@ -59,10 +61,10 @@ const salary = cell('money', {optional: true})
 const status = cell('radios', {options: plainOptions(officialStatuses), help: true})
 
 const probation = {
-  onProbationSince: cell('date', {optional: true, help: true}),
+  onProbationSince: cell('date', {optional: true, help: true, shownIf: ifCivilServant}),
   probationEvaluations: cell('number', {optional: true, help: true}),
   probationExtended: cell('checkbox', {optional: true}),
-  probationExtendedAgain: cell('checkbox', {optional: true}),
+  probationExtendedAgain: cell('checkbox', {optional: true, shownIf: {field: 'probationExtended', is: ['yes']}}),
 }
 
 const excuses = (t: Translate) => [
@@ -71,7 +73,7 @@ const excuses = (t: Translate) => [
 ]
 
 const absence = {
-  absentSince: cell('date', {optional: true, help: true}),
+  absentSince: cell('date', {optional: true, help: true, shownIf: ifCivilServant}),
   absenceExcused: cell('radios', {options: excuses, optional: true}),
   disciplinaryCaseOpenedOn: cell('date', {optional: true, help: true}),
 }
@@ -83,7 +85,22 @@ const manner = (kind: string) => ({
     optional: true,
     help: 'official.help.manner',
   }),
-  [`${kind}Since`]: cell('date', {help: 'official.help.since', optional: true}),
+  [`${kind}Since`]: cell('date', {
+    help: 'official.help.since',
+    optional: true,
+    shownIf: {field: `${kind}Manner`, is: manners},
+  }),
+})
+
+const inMergeGroup = (mergeGroup: string, fields: Fields): Fields =>
+  Object.fromEntries(
+    Object.entries(fields).map(([name, {widget, schema}]) => [name, field.custom({...widget, mergeGroup}, schema)]),
+  )
+
+/** The fields of one dated row, which change together with their manner and their first day. */
+const dated = (kind: string, fields: Fields) => ({
+  fields: inMergeGroup(kind, fields),
+  manner: inMergeGroup(kind, manner(kind)),
 })
 
 export const newSections: Section[] = [
@@ -102,9 +119,9 @@ const orderNumber = cell('text', {max: 200, label: 'identity.removal.order'})
 
 export const correctionSections: Section[] = [
   {name: 'person', fields: {...person, nationalId}},
-  {name: 'post', fields: post, manner: manner('posting')},
-  {name: 'pay', fields: {salary}, manner: manner('salary')},
-  {name: 'status', fields: {status}, manner: manner('status')},
+  {name: 'post', ...dated('posting', post)},
+  {name: 'pay', ...dated('salary', {salary})},
+  {name: 'status', ...dated('status', {status})},
   {name: 'contact', fields: contact},
   {name: 'leaving', fields: {retiresOn: cell('date', {optional: true, help: true})}},
   {name: 'probation', fields: probation, folded: true},
@@ -112,6 +129,17 @@ export const correctionSections: Section[] = [
   {name: 'reason', fields: {reason: cell('textarea', {max: 2000, rows: 3, help: true}), orderNumber}},
   {name: 'unusual', fields: confirmationFields},
 ]
+
+const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Object.keys(fields))
+
+/** The fields of each card of the file. The reason and the confirmations belong to the form of every card. */
+export const cardFields = {
+  person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(contact)],
+  post: namesOf(post, manner('posting'), {salary}, manner('salary')),
+  days: ['birthDate', 'enteredOn', 'positionSince', ...namesOf(manner('posting')), 'retiresOn'],
+  status: namesOf({status}, manner('status')),
+  followUp: namesOf(probation, absence),
+}
 
 export const fieldsOf = (sections: readonly Section[]): Fields =>
   Object.assign({}, ...sections.flatMap(({fields, manner}) => [fields, manner]))

@@ -20,6 +20,7 @@ import {fieldOf} from '../official-row.ts'
 import {atWork, isGone, statusOf} from '../official-status.ts'
 import {sexOf} from '../sex.ts'
 import {withStudyLeave} from '../study-leave.store.ts'
+import {fileActions, noFileActions} from './actions.page.ts'
 import {datedTablesOf, daysOf, followedUp} from './dated.page.ts'
 import {documentsOf, photoOf} from './documents.page.ts'
 import type {OfficialFile, OfficialSummary} from './read-file.ts'
@@ -31,18 +32,21 @@ type Link = {label: string; href: string}
 
 type Content = Record<'print' | 'owner' | 'correction', string | null> & {
   entryMenu: {adds: (Link & {icon: string})[]; narrow: Link[]}
+  changeMenu: (Link & {icon: string})[]
   timeline: object[]
   dated: object[]
   documents: {files: object[]} | null
   panels: Panel[]
 }
 
-function frameOf({print, owner, correction, entryMenu, timeline, dated, documents, panels}: Content, t: Translate) {
+function frameOf(content: Content, t: Translate) {
+  const {print, owner, correction, changeMenu, entryMenu, timeline, dated, documents, panels} = content
   return {
     menu: [
       ...(print ? [{label: t('official.paper.link'), href: print, icon: 'printer'}] : []),
       // without a correction this is the main action
       ...(owner && correction ? [{label: t('entry.owner.link'), href: owner, icon: 'user'}] : []),
+      ...changeMenu,
       ...entryMenu.narrow.map((link) => ({...link, icon: 'lock'})),
       ...entryMenu.adds,
     ],
@@ -156,6 +160,7 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
     documents: documentsOf(file, allowed.correct, upload, t),
     photo: photoOf(file, allowed.correct, t),
     correction: allowed.correct ? `${path}/correction` : null,
+    ...fileActions(row, ability, t),
     can: allowed,
   }
 }
@@ -178,6 +183,7 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
     documents: null,
     photo: null,
     correction: null,
+    ...noFileActions,
     can: {correct: false, reveal: false},
   }
 }

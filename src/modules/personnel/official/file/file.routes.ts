@@ -24,9 +24,12 @@ import {answerOf, asksOf} from '../../owner/asks-answered.ts'
 import {answerByCorrection} from '../../owner/owner.actions.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
+  cardsToShow,
+  completeBody,
   correctionPage,
   correctionSections,
   fieldsOf,
+  fieldsOutside,
   newOfficialPage,
   newSections,
   readOfficialForm,
@@ -106,17 +109,23 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   const withDegree = async (row: OfficialRow) => (await withEducation(deps.db, [row]))[0] ?? row
   form('corrected', {
     path: `${one}/correction`,
-    load: (ctx: Ctx) => officialToCorrect(ctx, deps),
+    async load(ctx: Ctx) {
+      const row = await withDegree(await officialToCorrect(ctx, deps))
+      if (ctx.method === 'POST')
+        completeBody(ctx.state.body, cardsToShow(queryOf(ctx).card), storedValues(row, ctx.state.lang))
+      return row
+    },
     fields: fieldsOf(correctionSections),
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: unitChoices(await contextOf(ctx, deps), row.unitId)},
+      ...Object.fromEntries(fieldsOutside(cardsToShow(queryOf(ctx).card, problems)).map((name) => [name, null])),
       // appears only with the sentence that says what follows
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
     }),
-    values: async (row, ctx) => ({
-      ...storedValues(await withDegree(row), ctx.state.lang),
-      ...(await asksOf(ctx, deps, row.id))?.values,
-    }),
+    values: (row, ctx) => storedValues(row, ctx.state.lang),
+    suggest: async (row, ctx) => (await asksOf(ctx, deps, row.id))?.values,
+    version: (row) => row.version,
+    merges: true,
     view: 'personnel/official/form',
     async model(row, shown, ctx) {
       const {caller, lang} = ctx.state
@@ -124,8 +133,9 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const history = shown.state.refused ? await timelineFor(deps, caller, 'Official', row.id, lang) : null
       const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
       const asks = await asksOf(ctx, deps, row.id)
-      const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks}
-      return correctionPage(await withDegree(row), context, shown)
+      const cards = cardsToShow(queryOf(ctx).card, shown.state.problems)
+      const context = {...(await contextOf(ctx, deps)), maskedId: maskedIdOf(deps, row), meanwhile, asks, cards}
+      return correctionPage(row, context, shown)
     },
     async run(tx, {id}, _, {ctx}) {
       await correctOfficial(tx, deps.keys, id, ctx.state.body)

@@ -16,7 +16,12 @@ export const headFields = {
   preamble: field.textarea(2000, {label: 'order.preamble', help: 'order.preambleHelp', optional: true, rows: 2}),
   cites: field.textarea(2000, {label: 'order.cites', help: 'order.citesHelp', optional: true}),
   delegationCited: orderFacts.delegationCited,
-  correctsOrderId: field.reference({label: 'order.correctsOrderId', help: 'order.correctsHelp', optional: true}),
+  correctsOrderId: field.reference({
+    label: 'order.correctsOrderId',
+    help: 'order.correctsHelp',
+    optional: true,
+    shownIf: {field: 'kind', is: orderKinds.filter(undoes)},
+  }),
   secret: field.checkbox({label: 'order.secret', optional: true}),
 }
 

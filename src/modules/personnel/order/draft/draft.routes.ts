@@ -81,6 +81,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     fields: headingFields,
     adapt: (order) => ({...withoutPaper(order), ...(!undoes(order.kind) && {correctsOrderId: null})}),
     widgets,
+    merges: true,
     values: headingValues,
     version: ({version}) => version,
     check: (input, {kind, origin}) => [

@@ -109,6 +109,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     postTo: one,
     ...ofTemplate,
     ...templateForm,
+    merges: true,
     values: (row) => row,
     version: (row) => row.version,
     page: ({subject}) => ({back: subjectPath(subject)}),

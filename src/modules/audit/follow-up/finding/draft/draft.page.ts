@@ -4,10 +4,10 @@ import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
 import {moneyParts, shownParts} from '../finding.ts'
 
-/** What another person saved meanwhile, to be shown beside what was typed. */
-function theirsOf({detail}: FormState, lang: Lang, t: Translate) {
+/** What another person saved meanwhile, to be shown beside what was typed. After a merge the notice says that. */
+function theirsOf({detail, merge}: FormState, lang: Lang, t: Translate) {
   const theirs = detail.theirs as FindingTable | undefined
-  if (!theirs) return null
+  if (!theirs || merge) return null
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   const rows = [
     {label: t('finding.field.title'), text: theirs.title},

@@ -34,7 +34,7 @@ import {aboutFinding, findingForms} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {citedBy, papersToCite} from '../finding-reference.store.ts'
 import {repeatWidget} from '../repeat.store.ts'
-import {severitiesOn} from '../severity.ts'
+import {isSerious, severitiesOn} from '../severity.ts'
 import {addFinding, attachToFinding, changeFinding, draftWithdrawal, removeFromFinding} from './draft.actions.ts'
 import {withTheirs} from './draft.page.ts'
 
@@ -179,6 +179,7 @@ export function draftRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireDraft,
     ...findingForm,
     widgets: (row, _, ctx) => choicesFor(ctx, deps, row),
+    merges: true,
     values: async (row) => ({...row, papers: await citedBy(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
     async page({engagementId}, t, ctx) {
@@ -223,8 +224,10 @@ type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: strin
 async function choicesFor(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
   const papers = await papersToCite(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
+  const severities = await severitiesOn(db, clock.today())
   return {
-    severity: {options: wordOptions(await severitiesOn(db, clock.today()), severity)},
+    severity: {options: wordOptions(severities, severity)},
+    seriousNotedOn: {shownIf: {field: 'severity', is: severities.filter((each) => isSerious(each, severities))}},
     agencyId: {options: agencyOptions(await agencies(db), agencyId)},
     repeatOf: await repeatWidget(db, ctx.state.caller.ability, {engagementId, agencyId, repeatOf}),
     papers: options.length > 0 ? {options} : null,

@@ -31,6 +31,7 @@ export const extensionFields = {
     help: 'followUp.form.extension.newDueOnHelp',
     neededWhen: 'stage.needed.extension',
     optional: true,
+    shownIf: {field: 'outcome', is: ['grant']},
   }),
   words: followUpTextField('extension'),
 }

@@ -1,0 +1,41 @@
+// The short forms of a personnel file: `?card=` limits the form for a correction to the fields of one card of the file.
+import type {Problem} from '#lib'
+import type {FormValues} from '#web'
+import {officialPath} from '../official.ts'
+import type {Body} from './form.ts'
+import {cardFields} from './official.fields.ts'
+
+export type Card = keyof typeof cardFields
+
+const allCards = Object.keys(cardFields) as Card[]
+
+export const cardFormPath = (officialId: string, card: Card): string =>
+  `${officialPath(officialId)}/correction?card=${card}`
+
+/**
+ * The cards that an address names, separated by commas. None stands for the whole form. If the change is refused at a
+ * field of another card, that card is added, so that the person can correct the field.
+ */
+export function cardsToShow(parameter: string | undefined, problems: readonly Problem[] = []): Card[] {
+  const cards = (parameter ?? '').split(',').flatMap((name) => allCards.filter((card) => card === name))
+  if (cards.length === 0) return []
+  for (const {field} of problems) {
+    const holders = allCards.filter((card) => cardFields[card].includes(field))
+    if (!holders.some((card) => cards.includes(card))) cards.push(...holders.slice(0, 1))
+  }
+  return [...new Set(cards)]
+}
+
+/** The names of the fields that the form for these cards leaves out. */
+export function fieldsOutside(cards: readonly Card[]): string[] {
+  if (cards.length === 0) return []
+  const inside = cards.flatMap((card) => cardFields[card])
+  return Object.values(cardFields)
+    .flat()
+    .filter((name) => !inside.includes(name))
+}
+
+/** Completes what a short form sent with the stored values of all other fields, as the whole form would send them. */
+export function completeBody(body: Body, cards: readonly Card[], stored: FormValues): void {
+  for (const name of fieldsOutside(cards)) body[name] = String(stored[name] ?? '')
+}

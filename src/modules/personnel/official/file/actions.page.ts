@@ -1,0 +1,35 @@
+// What HR can start from a personnel file: a short form for each card, and the orders that concern one person.
+import {type Ability, can, canSome, type Translate} from '#core'
+import {startPath} from '../../order/order.ts'
+import {type Card, cardFormPath} from '../change/index.ts'
+import {civilServant, officialPath} from '../official.ts'
+import type {OfficialRow} from '../official-row.ts'
+import {isGone, statusOf} from '../official-status.ts'
+
+/** The links for a reader who may not change the file, or who looks at a past day. */
+export const noFileActions = {
+  change: {person: null, post: null, days: null, followUp: null},
+  changeMenu: [],
+  orderMenu: [],
+}
+
+export function fileActions(row: OfficialRow, ability: Ability, t: Translate) {
+  if (!can(ability, 'correct', 'Official', row)) return noFileActions
+  const link = (card: Card) => ({href: cardFormPath(row.id, card), label: t(`official.card.${card}`)})
+  const isCivilServant = row.personnelType === civilServant
+  const wholeForm = {href: `${officialPath(row.id)}/correction`, label: t('official.file.correct')}
+  const inMenu = [link('status'), ...(isCivilServant ? [link('followUp')] : []), wholeForm]
+  return {
+    change: {person: link('person'), post: link('post'), days: link('days'), followUp: link('followUp')},
+    changeMenu: inMenu.map((item) => ({...item, icon: 'pencil'})),
+    orderMenu: canSome(ability, 'draft', 'Order') && !isGone(statusOf(row)) ? orderLinks(row, t) : [],
+  }
+}
+
+function orderLinks({id, personnelType, onProbationSince}: OfficialRow, t: Translate) {
+  const kinds = [
+    ...(onProbationSince === null ? [] : (['probation-passed', 'probation-failed'] as const)),
+    ...(personnelType === civilServant ? (['relocate', 'transfer', 'promote'] as const) : (['relocate'] as const)),
+  ]
+  return kinds.map((kind) => ({href: startPath(kind, id), label: t(`order.kind.${kind}`), icon: 'file'}))
+}

@@ -1,0 +1,60 @@
+// The baseline of a versioned form: a short hash of each stored value that the page was drawn with. The page sends the
+// baseline back, which tells the fields that the person changed from those that somebody else changed meanwhile.
+import {hash} from 'node:crypto'
+import {blindIndex, type Keys} from '#lib'
+import type {Ctx} from '../http/context.ts'
+import type {FormValues} from './form.ts'
+
+/** The number of characters in the hash of a name, and in the hash of a value. */
+const hashLength = 6
+const entryPattern = new RegExp(`.{${2 * hashLength}}`, 'g')
+
+const shortHash = (text: string): string => hash('sha256', text, 'base64url').slice(0, hashLength)
+
+/** Browsers send line ends as CRLF, a single ticked box as a string, and nothing for an empty group of boxes. */
+const normalize = (value: unknown): string => [value ?? []].flat().sort().join('\n').replaceAll('\r\n', '\n').trim()
+
+export const isSameValue = (one: unknown, other: unknown): boolean => normalize(one) === normalize(other)
+
+/** The hashes of values depend on a key of the server and on the account, so nobody can test a guess against them. */
+function valueHasher(keys: Keys, {state}: Ctx) {
+  const secret = blindIndex(keys, 'form baseline', state.caller.actor.accountId ?? '')
+  return (name: string, value: unknown) => shortHash(`${secret}\n${name}\n${normalize(value)}`)
+}
+
+/** The baseline for a page that shows these fields of this version of a record. */
+export function createBaseline(keys: Keys, ctx: Ctx, version: number, names: readonly string[], stored: FormValues) {
+  const hashValue = valueHasher(keys, ctx)
+  return `${version}.${names.map((name) => shortHash(name) + hashValue(name, stored[name])).join('')}`
+}
+
+/** Removes fields whose original value is not known, such as those of a draft that began from an older version. */
+export function omitFromBaseline(baseline: string, names: readonly string[]): string {
+  const [version, entries = ''] = baseline.split('.')
+  const omitted = new Set(names.map(shortHash))
+  return `${version}.${entries.replace(entryPattern, (entry) => (omitted.has(entry.slice(0, hashLength)) ? '' : entry))}`
+}
+
+export type Baseline = {
+  /** The number of fields that the page had. */
+  size: number
+  has(name: string): boolean
+  /** Whether the field had this value when the page was drawn. */
+  matches(name: string, value: unknown): boolean
+}
+
+/** The baseline of a request. Null if none was sent, or if it belongs to another version than the one that was sent. */
+export function readBaseline(keys: Keys, ctx: Ctx): Baseline | null {
+  const {baseline, version} = ctx.state.body
+  const [, ofVersion, entries = ''] = /^(\d+)\.([\w-]+)$/.exec(String(baseline)) ?? []
+  if (ofVersion === undefined || ofVersion !== version) return null
+  const hashes = new Map(
+    (entries.match(entryPattern) ?? []).map((entry) => [entry.slice(0, hashLength), entry.slice(hashLength)]),
+  )
+  const hashValue = valueHasher(keys, ctx)
+  return {
+    size: hashes.size,
+    has: (name) => hashes.has(shortHash(name)),
+    matches: (name, value) => hashes.get(shortHash(name)) === hashValue(name, value),
+  }
+}

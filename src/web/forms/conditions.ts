@@ -1,0 +1,29 @@
+// Fields that appear only while another field has a certain value. Each condition of a form gets a number. The field
+// carries that number, and so do the choices that meet the condition; `conditions.css` does the rest, without a script.
+
+/** `field` is a select, a group of radios or a checkbox. A ticked checkbox has the value `yes`. */
+export type Condition = {field: string; is: readonly string[]}
+
+/** `conditions.css` has one rule for each number. Fields with further conditions are always shown. */
+const maxConditions = 8
+
+const keyOf = ({field, is}: Condition): string => JSON.stringify([field, is])
+
+/** Numbers the conditions of a form. A condition on a field that the form does not have is ignored. */
+export function numberConditions(fields: readonly {name: string; shownIf?: Condition | undefined}[]) {
+  const declared = fields.flatMap(({shownIf}) =>
+    shownIf && fields.some(({name}) => name === shownIf.field) ? shownIf : [],
+  )
+  const conditions = [...new Map(declared.map((each) => [keyOf(each), each])).values()].slice(0, maxConditions)
+  return {
+    /** The number of a field's condition, or null for a field that is always shown. */
+    numberOf: (condition: Condition | undefined): number | null =>
+      (condition && conditions.map(keyOf).indexOf(keyOf(condition)) + 1) || null,
+    /** The numbers of the conditions that this choice meets, separated by spaces. */
+    metBy: (name: string, value: string): string | null =>
+      conditions.flatMap(({field, is}, index) => (field === name && is.includes(value) ? index + 1 : [])).join(' ') ||
+      null,
+  }
+}
+
+export type Conditions = ReturnType<typeof numberConditions>

@@ -1,0 +1,64 @@
+// Merges what a person typed into an outdated page with what somebody else has saved since that page was drawn.
+import type {State} from '../http/context.ts'
+import {type Baseline, isSameValue} from './baseline.ts'
+import type {FieldDefinition, FormValues} from './form.ts'
+
+export type Merge = {
+  /** What was sent, with the other person's value in each field that only the other person changed. */
+  values: State['body']
+  /** The names of the fields that both people changed. */
+  conflicts: string[]
+  /** The names of the fields that took the other person's value. */
+  adopted: string[]
+  /** Whether the result can be saved unseen: nothing conflicts, and the form still has the fields that it had. */
+  isClean: boolean
+}
+
+/** The fields of a form as it would be drawn now, and their stored values as a person would type them. */
+export type CurrentForm = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
+
+export const namesIn = ({visible, hidden}: CurrentForm): string[] => [...visible, ...hidden].map(({name}) => name)
+
+/** What each field shows before anything is typed. */
+export const shownValuesOf = ({visible, stored}: CurrentForm): FormValues => ({
+  ...Object.fromEntries(visible.map(({name, initial}) => [name, initial])),
+  ...stored,
+})
+
+/** A row that is known only by its number may be another row by now, because rows before it were added or removed. */
+const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test(rowKey ?? '')
+
+/** Returns null if a hidden value has changed, since the visible fields may then be about something else. */
+export function mergeChanges(baseline: Baseline, form: CurrentForm, sent: State['body']): Merge | null {
+  const {visible, hidden} = form
+  const stored = shownValuesOf(form)
+  const isChangedByOther = ({name}: FieldDefinition) => !baseline.matches(name, stored[name])
+  if (hidden.some(isChangedByOther)) return null
+  const differing = visible.filter(({name}) => !isSameValue(sent[name], stored[name]))
+  const mine = new Set(
+    differing.filter(({name}) => (baseline.has(name) ? !baseline.matches(name, sent[name]) : name in sent)),
+  )
+  const theirs = differing.filter(isChangedByOther)
+  const myGroups = new Set([...mine].flatMap(({mergeGroup}) => mergeGroup ?? []))
+  const keepsMyRows = [...mine].some(isInNumberedRow)
+  const keepsMine = (field: FieldDefinition) => mine.has(field) || (keepsMyRows && isInNumberedRow(field))
+  const conflicts = theirs.filter((field) => keepsMine(field) || myGroups.has(field.mergeGroup ?? ''))
+  const adopted = theirs.filter((field) => !keepsMine(field))
+  const values: State['body'] = Object.assign(Object.create(null), sent)
+  for (const {name, kind} of adopted) putValue(values, name, kind, stored[name])
+  const names = namesIn(form)
+  const isSameForm = names.length === baseline.size && names.every(baseline.has)
+  return {
+    values,
+    conflicts: conflicts.map(({name}) => name),
+    adopted: adopted.map(({name}) => name),
+    isClean: conflicts.length === 0 && isSameForm,
+  }
+}
+
+/** Sets a value as a browser would send it. A browser sends nothing for boxes that are not ticked. */
+function putValue(body: State['body'], name: string, kind: FieldDefinition['kind'], value: FormValues[string]): void {
+  const [first = '', ...more] = [value ?? []].flat()
+  if (first === '' && (kind === 'checkbox' || kind === 'checkboxes')) delete body[name]
+  else body[name] = more.length > 0 ? [first, ...more] : first
+}

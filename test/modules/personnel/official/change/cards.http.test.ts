@@ -1,0 +1,103 @@
+import test, {type ExecutionContext} from 'ava'
+import {serve, testDeps} from '../../../../support/app.ts'
+import {htmlProblems} from '../../../../support/html.ts'
+import {person} from '../../../../support/people.ts'
+import {asShown, correct, type Fields, officialIn} from '../../../../support/personnel/official-form.ts'
+import {office} from '../../../../support/personnel/personnel-file.ts'
+import {province} from '../../../../support/personnel/province.ts'
+
+/** The province's head of HR, and one official. */
+async function hrOffice(t: ExecutionContext, more: Fields = {}) {
+  const deps = await testDeps(t)
+  const unitId = (await province(deps)).id(office)
+  const {provinceId} = await deps.db.selectFrom('unit').selectAll().where('id', '=', unitId).executeTakeFirstOrThrow()
+  const nobody = await serve(t, deps)
+  const client = nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId})).cookie)
+  const {id} = await officialIn(deps, 1, unitId)
+  if (Object.keys(more).length > 0) t.is((await correct(client, id, more)).status, 303)
+  const path = `/personnel/officials/${id}`
+  const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+
+  /** Opens the form of a card. `send` submits that page later, with some fields typed over. */
+  async function openCard(card: string) {
+    const {form, action} = (await client.getJson(`${path}/correction?card=${card}`)).json()
+    const shown = {...asShown(form), baseline: form.baseline, reason: 'ตามเอกสาร'}
+    return {names: Object.keys(form.fields), send: (typed: Fields) => client.post(action, {...shown, ...typed})}
+  }
+  return {deps, nobody, client, unitId, id, path, row, openCard}
+}
+
+test('the form of a card has only its fields, and leaves all other values as they are', async (t) => {
+  const {row, openCard} = await hrOffice(t, {onProbationSince: '1/10/2569', probationExtended: 'yes'})
+  const before = await row()
+  const {names, send} = await openCard('person')
+  t.deepEqual(names, ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', 'phone', 'email', 'reason'])
+  t.is((await send({phone: '042-111-111', salary: '1'})).status, 303)
+  const after = await row()
+  t.deepEqual(after, {...before, phone: after.phone, version: before.version + 1, changedAt: after.changedAt})
+  t.is(after.phone, '042-111-111')
+})
+
+test('every field of the whole form is on a card, and each card saves its change', async (t) => {
+  const {row, openCard} = await hrOffice(t)
+  const changes = {
+    person: {surname: 'ใจงาม'},
+    post: {salary: '26,000', salaryManner: 'correction'},
+    days: {birthDate: '6/3/2531'},
+    status: {status: 'ช่วยราชการ', statusManner: 'change', statusSince: '1/1/2570'},
+    followUp: {onProbationSince: '1/10/2569'},
+  }
+  const onCards = new Set<string>()
+  for (const [card, typed] of Object.entries(changes)) {
+    const {names, send} = await openCard(card)
+    for (const name of names) onCards.add(name)
+    t.is((await send(typed)).status, 303, card)
+  }
+  t.deepEqual([...onCards].sort(), (await openCard('unknown')).names.sort())
+  t.like(await row(), {surname: 'ใจงาม', salary: 2_600_000, birthDate: '1988-03-06', onProbationSince: '2026-10-01'})
+})
+
+test('a change that is refused at a field of another card shows that card too', async (t) => {
+  const {openCard} = await hrOffice(t, {onProbationSince: '1/10/2556'})
+  const {status, text} = await (await openCard('days')).send({enteredOn: '1/10/2557'})
+  t.is(status, 422)
+  t.regex(text, /name="onProbationSince"[^>]*value="1\/10\/2556"/)
+  t.true(text.includes('days%2CfollowUp'))
+  t.false(text.includes('name="surname"'))
+  t.deepEqual(await htmlProblems(text), [])
+})
+
+for (const card of ['person', ''])
+  test(`a birth date that was corrected meanwhile survives saving ${card ? 'a card' : 'the whole form'}`, async (t) => {
+    const {client, id, row, openCard} = await hrOffice(t)
+    const {send} = await openCard(card)
+    await correct(client, id, {birthDate: '5/3/2532'})
+    t.is((await send({phone: '042-111-111'})).status, 303)
+    t.like(await row(), {birthDate: '1989-03-05', retiresOn: '2049-10-01', phone: '042-111-111'})
+  })
+
+test('two changes to one posting conflict, and the conflict lists only what the other person changed', async (t) => {
+  const {client, id, openCard} = await hrOffice(t)
+  const {send} = await openCard('post')
+  await correct(client, id, {positionNumber: '77', postingManner: 'correction', phone: '042-111-111'})
+  const {status, text} = await send({positionTitle: 'นักจัดการงานทั่วไป', postingManner: 'correction'})
+  t.is(status, 409)
+  t.deepEqual(text.match(/href="#f-\w+"/g), ['href="#f-positionNumber"'])
+  t.regex(text, /name="positionNumber"[^>]*value="77"/)
+})
+
+test('the file offers its cards and orders to HR, and neither to a mere reader', async (t) => {
+  const {deps, nobody, client, unitId, path} = await hrOffice(t, {onProbationSince: '1/10/2569'})
+  const {text} = await client.get(path)
+  t.deepEqual(await htmlProblems(text), [])
+  t.is(new Set(text.match(/correction\?card(=|&#x3D;)\w+/g)).size, 5)
+  const {orderMenu} = (await client.getJson(path)).json()
+  const started = []
+  for (const {href} of orderMenu) started.push((await client.getJson(href)).json().form.fields.kind.value)
+  t.deepEqual(started, ['probation-passed', 'probation-failed', 'relocate', 'transfer', 'promote'])
+  const head = nobody.as((await person(deps, {roles: ['unit-head'], unitId})).cookie)
+  const read = await head.get(path)
+  t.is(read.status, 200)
+  t.notRegex(read.text, /\/correction\?|orders\/new/)
+  t.is((await head.get(`${path}/correction?card=person`)).status, 403)
+})
