@@ -194,7 +194,9 @@ test('a file costs the same number of queries however long its history is', asyn
     t.is((await client.get(`${file(at.here.id)}${query}`)).status, 200)
     return queries.count()
   }
+  // The first request for a day also reads who is on study leave, which is then cached for all files.
   await cost('')
+  await cost('?asOf=2020-01-01')
   const short = await cost('')
   const then = await cost('?asOf=2020-01-01')
   const rows = Array.from({length: 60}, (_, n) => ({
