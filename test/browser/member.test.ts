@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {committeeOf, send} from '../support/committee/meetings.ts'
+import {committeeOf, matter, send} from '../support/committee/meetings.ts'
 import {comingMeeting} from '../support/committee/member-acts.ts'
 import {samples} from '../support/services/files.ts'
 import {houseFor} from './support.ts'
@@ -79,6 +79,28 @@ test.serial('on his phone a member asks, declares an interest and proposes an it
   await member.locator('main a[href*="/items/"]').click()
   t.is(await member.locator('h1').innerText(), 'แผนสืบทอดตำแหน่ง')
 })
+
+test.serial(
+  'on a small phone the proposal of an item is on the first screen, below a top bar of one row',
+  async (t) => {
+    const {secretary, mali, meeting} = await comingMeeting(t)
+    const title =
+      'การพิจารณาให้ความเห็นชอบหลักเกณฑ์และวิธีการประเมินผลการปฏิบัติราชการของข้าราชการพลเรือนสามัญ รอบที่ 1 ประจำปีงบประมาณ พ.ศ. 2570'
+    const proposal = 'เห็นชอบหลักเกณฑ์และวิธีการประเมินตามที่ฝ่ายเลขานุการเสนอ และให้แจ้งส่วนราชการถือปฏิบัติ'
+    const item = await send(t, secretary, `${meeting}/items`, matter({title, proposal}))
+    const page = await pageOf(mali.client, item, {viewport: {width: 375, height: 667}})
+    async function edgesOf(selector: string) {
+      const {y = Number.NaN, height = Number.NaN} = (await page.locator(selector).boundingBox()) ?? {}
+      return {top: y, bottom: y + height}
+    }
+    await see(page, proposal)
+    t.true((await edgesOf('.item-proposal')).bottom <= (await edgesOf('.item-turn')).top)
+    t.true((await edgesOf('.item-turn')).bottom <= 667)
+    t.true((await edgesOf('.topbar')).bottom <= 56)
+    await page.getByRole('searchbox').click()
+    t.true(((await page.getByRole('searchbox').boundingBox())?.width ?? 0) > 300)
+  },
+)
 
 test.serial('on his phone a member adds a photo to a site visit, and takes it back', async (t) => {
   const {secretary, members, committeeId} = await committeeOf(t, {kind: 'good-governance'})
