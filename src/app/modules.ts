@@ -41,6 +41,11 @@ import {newYear} from './new-year/index.ts'
 import {officeStart} from './office-start/index.ts'
 import {tours} from './tours.ts'
 
+const searchPages: Module = {
+  name: 'search-pages',
+  searchPages: async () => (await import('./search-pages.ts')).pages,
+}
+
 /** All modules, lower ones first: a department may use only those before it. */
 export const modules: Module[] = [
   home,
@@ -85,6 +90,7 @@ export const modules: Module[] = [
   traffic,
   help,
   search,
+  searchPages,
   officeStart,
   newYear,
   tours,

@@ -164,7 +164,7 @@ export const audit: Module = {
     'audit-results': counting(auditRecords, auditResults),
   },
   search: {
-    hears: ['Finding', 'Engagement', 'Unit', 'TortCase', 'DocumentRequest'],
+    hears: ['Finding', 'Engagement', 'WorkingPaper', 'Unit', 'TortCase', 'DocumentRequest'],
     sources: async () => (await import('./search.store.ts')).sources,
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},

@@ -5,6 +5,7 @@ import {indexed} from '#services/search'
 import {bangkokDay} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
+import {paperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
 import {requestsPath} from './fieldwork/request/document-request.ts'
 import {agencyFindingPath, agencyRequestPath, noticePath} from './follow-up/auditee/notice.ts'
@@ -59,6 +60,30 @@ const engagements = indexed({
     href: (can(ability, 'read', 'Engagement', row) ? engagementPath : noticePath)(row.id),
     title: row.title,
     under: `${withAgency(row).agencyName} · ${row.fiscalYear}`,
+  }),
+})
+
+const papers = indexed({
+  kind: 'papers',
+  part: 19,
+  erasable: true,
+  table: 'workingPaper',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('workingPaper')
+      .innerJoin('engagement', 'engagement.id', 'workingPaper.engagementId')
+      .select(['workingPaper.id', 'workingPaper.engagementId', 'workingPaper.reference', 'workingPaper.title'])
+      .select(['workingPaper.recordedAt', 'engagement.title as engagementTitle', 'engagement.fiscalYear']),
+  follows: {WorkingPaper: 'workingPaper.id'},
+  texts: ({reference, title}) => [reference, title],
+  day: ({recordedAt}) => bangkokDay(recordedAt),
+  may: (ability) => canSome(ability, 'read', 'WorkingPaper'),
+  readable: (ability) =>
+    sql<SqlBool>`(${visible(ability, 'read', 'WorkingPaper', 'workingPaper')} and ${visible(ability, 'read', 'Engagement', 'engagement')})`,
+  show: (row) => ({
+    href: paperPath(row),
+    title: `${row.reference} ${row.title}`,
+    under: `${row.engagementTitle} · ${row.fiscalYear}`,
   }),
 })
 
@@ -155,4 +180,4 @@ const repliesToOthers = indexed({
   show: ({letter, findingId, title}) => ({href: findingPath(findingId), title: letter, under: title}),
 })
 
-export const sources = [findings, engagements, tortLetters, requestLetters, sentLetters, repliesToOthers]
+export const sources = [findings, engagements, papers, tortLetters, requestLetters, sentLetters, repliesToOthers]

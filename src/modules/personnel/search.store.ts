@@ -1,4 +1,4 @@
-// What the search finds of personnel: people, posts, orders, and the numbers of certificates and letters.
+// What the search finds of personnel: units, people, posts, orders, and the numbers of certificates and letters.
 
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
@@ -12,6 +12,8 @@ import {officialPath} from './official/official.ts'
 import {bucketsForAll, columns, isFoundNow, lotsOf} from './official/search/index.ts'
 import {orderPath, writtenOrder} from './order/order.ts'
 import {positionPath} from './position/position.ts'
+import {similarlyNamed} from './similar-names.store.ts'
+import {unitSource} from './unit/unit-search.ts'
 
 // Officials for the search of the whole program, from their own shelves.
 
@@ -36,6 +38,19 @@ function withoutTitles(words: string[]): string[] {
   return names.length > 0 ? names.sort((a, b) => b.length - a.length) : words
 }
 
+const officialsInOrder = (db: Reader) =>
+  db
+    .selectFrom('official')
+    .select([
+      'official.id',
+      'official.sortKey',
+      'official.positionTitle',
+      sql<string>`${sql.raw(columns.name)}`.as('name'),
+    ])
+    .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+
 async function officialsFound(db: Reader, ability: Ability, {after, limit, ...question}: Question) {
   const words = withoutTitles(question.words)
   const from = after ? {id: after.slice(0, 26), sortKey: after.slice(26)} : null
@@ -49,19 +64,9 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
     const begins = sql`instr(lower(official.first_name), ${name}) = 1 or instr(${name}, lower(official.first_name)) = 1`
     return sql`(${has(word)} or ${has(name)} and (${begins}))`
   }
-  const query = db
-    .selectFrom('official')
-    .select([
-      'official.id',
-      'official.sortKey',
-      'official.positionTitle',
-      sql<string>`${sql.raw(columns.name)}`.as('name'),
-    ])
-    .select(sql<string>`(select name from unit where unit.id = official.unit_id)`.as('unit'))
+  const query = officialsInOrder(db)
     .where(withoutIndex(sql`${sql.join(words.map(hasOrIsCalled), sql` and `)}`))
     .$if(from !== null, (all) => all.where(withoutIndex(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
-    .orderBy('official.sortKey')
-    .orderBy('official.id')
     .limit(limit)
   const readable = visible(ability, 'read', 'Official', 'official')
   const {units} = scopeOf(ability, 'read')
@@ -75,17 +80,24 @@ async function officialsFound(db: Reader, ability: Ability, {after, limit, ...qu
   return found.slice(0, limit)
 }
 
+type FoundOfficial = {id: string; name: string; sortKey: string; positionTitle: string | null; unit: string}
+
+const personHit = ({id, name, sortKey, positionTitle, unit}: FoundOfficial) => ({
+  href: officialPath(id),
+  title: name,
+  under: [positionTitle, unit].filter(Boolean).join(' · '),
+  day: null,
+  place: id + sortKey,
+})
+
 const people: Source = {
   kind: 'people',
   may: (ability) => canSome(ability, 'read', 'Official'),
-  find: async (db, ability, question) =>
-    (await officialsFound(db, ability, question)).map(({id, name, sortKey, positionTitle, unit}) => ({
-      href: officialPath(id),
-      title: name,
-      under: [positionTitle, unit].filter(Boolean).join(' · '),
-      day: null,
-      place: id + sortKey,
-    })),
+  find: async (db, ability, question) => (await officialsFound(db, ability, question)).map(personHit),
+  async findSimilar(db, ability, {words, limit}) {
+    const ids = (await similarlyNamed(db, ability, withoutTitles(words).map(withoutAddress))).slice(0, limit)
+    return ids.length === 0 ? [] : (await officialsInOrder(db).where('official.id', 'in', ids).execute()).map(personHit)
+  },
 }
 
 const posts = indexed({
@@ -163,4 +175,4 @@ const letters = indexed({
   }),
 })
 
-export const sources = [people, posts, orders, certificates, letters]
+export const sources = [unitSource, people, posts, orders, certificates, letters]

@@ -59,3 +59,7 @@ export function tasksWith(readings: string[][], actor: Actor, lang: Lang) {
     .sort((a, b) => b.rank - a.rank)
     .map(({guide, task, inTitle}) => ({href: sectionPath(guide, task), title: task.title, under: guide.title, inTitle}))
 }
+
+/** The paths that are named by the tasks which have all words of one reading in their title or keywords. */
+export const pathsOfTasks = (readings: string[][]): string[] =>
+  [...tasksIn('th'), ...tasksIn('en')].flatMap(({task}) => (hasAll(keysOf(task).title, readings) ? task.pages : []))

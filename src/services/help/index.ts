@@ -1,7 +1,7 @@
 // The manual under `docs/`, as pages of the program.
 import type {Module} from '#core'
 
-export {tasksWith} from './find-tasks.ts'
+export {pathsOfTasks, tasksWith} from './find-tasks.ts'
 
 export const help: Module = {
   name: 'help',

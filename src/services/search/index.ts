@@ -5,6 +5,7 @@ import {once} from '#lib'
 import {indexAll} from './sources.ts'
 
 export {indexed} from './entry.store.ts'
+export type {SearchPage} from './pages.ts'
 export {leadingOf, startOf} from './search.ts'
 export type {Question, Source} from './source.ts'
 

@@ -1,13 +1,38 @@
-// Finds pages by name, among those that the reader's navigation offers, and tasks of the help.
-import {type Caller, type Deps, langs, type Translate, translator} from '#core'
-import {tasksWith} from '#services/help'
-import {type Lang, searchText} from '#thai'
-import {entriesFor} from '#web'
+// Finds the pages and forms that the reader may open, and tasks of the help.
+import {type Ability, type Actor, type Caller, type Deps, langs, modulesFor, type Translate, translator} from '#core'
+import {cacheFor} from '#lib'
+import {pathsOfTasks, tasksWith} from '#services/help'
+import {type Lang, searchText, splitWords} from '#thai'
+import {entriesFor, entryAt} from '#web'
 import type {Reading} from './query.ts'
+
+/** A page or form that the search offers although it has no entry in the navigation. */
+export type SearchPage = {
+  /** The message key of its name. */
+  label: string
+  /** `:own` stands for the id of the reader's personnel file. A reader without a file is not offered such a page. */
+  href: string
+  /** Other words by which people look for it, in both languages. */
+  keywords?: string
+  shows(ability: Ability, actor: Actor): boolean
+}
+
+declare module '#core' {
+  interface Module {
+    searchPages?(): Promise<SearchPage[]>
+  }
+}
 
 export type PageHit = {href: string; title: string; under: string}
 
-function pagesOf(deps: Deps, caller: Caller) {
+/** `under` is a message key. `names` are the search keys of the label in both languages; `text` adds the keywords. */
+type OpenPage = {label: string; href: string; under: string; names: string[]; text: string}
+
+/** People type abbreviations with or without their dots. */
+const keyOf = (text: string): string => searchText(text).replaceAll('.', '')
+
+async function readOpenPages(deps: Deps, caller: Caller): Promise<OpenPage[]> {
+  const {ability, actor} = caller
   const hasMail = deps.config.mail !== null || deps.config.demo
   const own = [
     {label: 'layout.account', href: '/account'},
@@ -15,26 +40,65 @@ function pagesOf(deps: Deps, caller: Caller) {
     {label: 'job.list', href: '/jobs'},
     {label: 'help.title', href: '/help'},
   ]
+  const entries = entriesFor(deps, caller)
+  const others = (await Promise.all(modulesFor(deps, caller).map((module) => module.searchPages?.() ?? [])))
+    .flat()
+    .filter(({href}) => actor.officialId !== null || !href.includes(':own'))
+    .filter(({shows}) => shows(ability, actor))
+    .map(({label, href, keywords = ''}) => ({
+      label,
+      keywords,
+      href: href.replace(':own', actor.officialId ?? ''),
+      under: entryAt(href.replace(':own', 'own'), entries)?.label ?? 'search.ownPages',
+    }))
   return [
-    ...entriesFor(deps, caller).map(({label, href, group}) => ({label, href, under: `layout.group.${group}`})),
-    ...own.map((page) => ({...page, under: 'search.ownPages'})),
-  ]
+    ...entries.map(({label, href, group}) => ({label, href, keywords: '', under: `layout.group.${group}`})),
+    ...own.map((page) => ({...page, keywords: '', under: 'search.ownPages'})),
+    ...others,
+  ].map(({keywords, ...page}) => {
+    const names = langs.map((lang) => keyOf(translator(lang)(page.label)))
+    return {...page, names, text: [...names, ...keywords.split(' ').map(keyOf)].join(' ')}
+  })
 }
 
-const mostHelp = 5
+const cachedPages = cacheFor<Ability, Promise<OpenPage[]>>(1)
+
+const maxHelpTasks = 5
+const maxPages = 8
 
 export const helpAbout = ({actor}: Caller, readings: readonly Reading[], lang: Lang) =>
   tasksWith(
     readings.map(({words}) => words),
     actor,
     lang,
-  ).slice(0, mostHelp)
+  ).slice(0, maxHelpTasks)
 
-/** Pages with all words in their Thai or English name. A shorter name is nearer to what was typed, and comes first. */
-export function pagesNamed(deps: Deps, caller: Caller, readings: readonly Reading[], t: Translate): PageHit[] {
-  const matches = (name: string) => readings.some(({words}) => words.every((word) => name.includes(word)))
-  return pagesOf(deps, caller)
-    .filter(({label}) => langs.some((lang) => matches(searchText(translator(lang)(label)))))
+const hasAll = (text: string, readings: string[][]): boolean =>
+  readings.some((words) => words.length > 0 && words.every((word) => text.includes(word)))
+
+/**
+ * Finds pages by their Thai or English name, then by their keywords, then by the single words of a Thai phrase. A
+ * shorter name is nearer to what was typed, and comes first. If none matches, the pages of matching help tasks do.
+ */
+export async function findPages(
+  deps: Deps,
+  caller: Caller,
+  readings: readonly Reading[],
+  t: Translate,
+): Promise<PageHit[]> {
+  const pages = await cachedPages(caller.ability, '', () => readOpenPages(deps, caller))
+  const typed = readings.map(({words}) => words.map(keyOf).filter(Boolean))
+  // a single letter is in nearly every name
+  const split = typed.map((words) => words.flatMap(splitWords)).filter((words) => words.every(({length}) => length > 1))
+  const shortestFirst = pages.toSorted((a, b) => t(a.label).length - t(b.label).length)
+  const named = [
+    ...shortestFirst.filter(({names}) => names.some((name) => hasAll(name, typed))),
+    ...shortestFirst.filter(({text}) => hasAll(text, typed)),
+  ]
+  const direct = named.length > 0 ? named : shortestFirst.filter(({text}) => hasAll(text, split))
+  const ofTasks = direct.length > 0 ? [] : pathsOfTasks(readings.map(({words}) => words))
+  const found = [...direct, ...ofTasks.flatMap((path) => pages.filter(({href}) => href === path && href !== '/'))]
+  return [...new Map(found.map((page) => [page.href, page])).values()]
+    .slice(0, maxPages)
     .map(({label, href, under}) => ({href, title: t(label), under: t(under)}))
-    .sort((a, b) => a.title.length - b.title.length)
 }

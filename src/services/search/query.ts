@@ -1,5 +1,6 @@
 // Reads a search query as people type and say it: phrases in quotes, numbers with their labels, short forms.
 import {arabicDigits, cleanText, searchText} from '#thai'
+import type {ShortForms} from './short-forms.ts'
 import type {Kind} from './source.ts'
 
 /** `words`: search keys, the longest first. `spaced`: the same words with the spaces that a phrase has. */
@@ -54,7 +55,7 @@ function otherWriting(text: string): string {
     })
 }
 
-/** Each word with another writing doubles the readings, and each reading is a search of its own. */
+/** Each other writing of a word multiplies the readings, and each reading is a search of its own. */
 const mostReadings = 8
 
 function readingOf(texts: string[]): Reading {
@@ -63,16 +64,18 @@ function readingOf(texts: string[]): Reading {
   return {words: sorted.map(([key]) => key), spaced: sorted.map(([, text]) => text)}
 }
 
-export function parseQuery(query: string): ParsedQuery {
+export function parseQuery(query: string, shortForms: ShortForms = new Map()): ParsedQuery {
   const text = arabicDigits(cleanText(query.replace(/\p{Cc}/gu, ' '))).toLowerCase()
   const phrases = [...text.matchAll(quoted)].map(([, double, single]) => double ?? single ?? '')
   const rest = cleanText(text.replace(quoted, ' ').replace(strayQuote, ' ')).replace(/ ?\/ ?/g, '/')
   const typed = [...new Set(rest.replace(numberLabel, '').match(word))]
   let others: string[][] = []
   for (const each of typed) {
-    const other = otherWriting(each)
-    if (other === each || others.length + 1 >= mostReadings) continue
-    others = [...others, ...[typed, ...others].map((texts) => texts.map((it) => (it === each ? other : it)))]
+    const earlier = [typed, ...others]
+    for (const other of [otherWriting(each), shortForms.get(each.replaceAll('.', '')) ?? each]) {
+      if (other === each || others.length + earlier.length >= mostReadings) continue
+      others = [...others, ...earlier.map((texts) => texts.map((it) => (it === each ? other : it)))]
+    }
   }
   const [, marked, unmarked, number = ''] = [...rest.matchAll(numberLabel)][0] ?? []
   const kind = nouns.get(marked ?? unmarked ?? '')

@@ -10,6 +10,8 @@ export type Found = {
   asked: SearchQuery
   readings: Reading[]
   pages: PageHit[]
+  /** Records whose names differ slightly from what was typed. */
+  similar: Hit[]
   help: (PageHit & {inTitle: boolean})[]
   groups: {kind: Kind; hits: Hit[]; more: boolean}[]
 }
@@ -22,17 +24,18 @@ const mostSuggested = 8
 const mostPagesSuggested = 3
 
 /** Pages come first, help last. Every kind of record gets its first hit before any gets a second. */
-export function suggestions({pages, help, groups}: Found, typed: Typed, t: Translate) {
+export function suggestions({pages, help, groups, similar}: Found, typed: Typed, t: Translate) {
   const all = groups.flatMap(({kind, hits}) =>
     hits.map(({href, title, under, day}, rank) => ({href, title, under, day, rank, kind: t(`search.kind.${kind}`)})),
   )
   const best = new Set(all.toSorted((a, b) => a.rank - b.rank).slice(0, mostSuggested))
   const named = pages.slice(0, mostPagesSuggested).map((page) => ({...page, day: null, kind: t('search.page')}))
+  const near = similar.map(({href, title, under}) => ({href, title, under, day: null, kind: t('search.similar')}))
   const tasks = help
-    .filter(({inTitle}) => inTitle || named.length + all.length === 0)
+    .filter(({inTitle}) => inTitle || named.length + all.length + near.length === 0)
     .slice(0, mostPagesSuggested)
     .map((task) => ({...task, day: null, kind: t('help.title')}))
-  return {items: [...named, ...all.filter((item) => best.has(item)), ...tasks], all: resultsPath(typed)}
+  return {items: [...named, ...all.filter((item) => best.has(item)), ...near, ...tasks], all: resultsPath(typed)}
 }
 
 type Shown = {typed: Typed; problems: Problem[]; offered: Kind[]; found: Found | null}
@@ -58,6 +61,7 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
   }))
   const pages = found?.pages ?? []
   const help = found?.help ?? []
+  const similar = (found?.similar ?? []).map(({href, title, under}) => ({href, title, under}))
   const [group] = found?.groups ?? []
   const next = only && group?.more ? resultsPath(typed, {kind: only, after: group.hits.at(-1)?.place ?? ''}) : null
   const first = only && after ? resultsPath(typed, {kind: only}) : null
@@ -70,9 +74,10 @@ export function searchPage({typed, problems, offered, found}: Shown, t: Translat
     pages,
     help,
     groups,
+    similar,
     pager: pagerOf(first, next),
     empty:
-      found && pages.length + help.length + groups.length === 0
+      found && pages.length + help.length + groups.length + similar.length === 0
         ? {why: t('search.none'), todo: t('search.noneTodo'), action: everywhere}
         : null,
   }

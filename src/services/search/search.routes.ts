@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {invalid, statusOf} from '#lib'
 import {type Ctx, queryOf, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodProblems} from '#web/fields'
-import {helpAbout, pagesNamed} from './pages.ts'
+import {findPages, helpAbout} from './pages.ts'
 import {parseQuery} from './query.ts'
 import {type Found, searchPage, suggestions} from './search.page.ts'
 import {isEnough, type SearchQuery, searchForm, searchPath} from './search.ts'
 import {type Kind, kinds, undated} from './source.ts'
-import {hitsOf, sourcesOf} from './sources.ts'
+import {hitsOf, shortFormsFor, similarHitsOf, sourcesOf} from './sources.ts'
 
 const shown = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
@@ -47,7 +47,7 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
 async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, most: number): Promise<Found | null> {
   const {q, kind: only, from, to} = params
   const {caller, lang} = ctx.state
-  const {readings, named} = parseQuery(q ?? '')
+  const {readings, named} = parseQuery(q ?? '', await shortFormsFor(deps, caller.ability))
   if (!isEnough(readings[0].words)) return null
   const limits = {from, to, after: only && params.after, limit: most + 1, lang}
   const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undated.includes(kind)))
@@ -59,10 +59,12 @@ async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, 
       return {kind, hits: hits.slice(0, most), more: hits.length > most}
     }),
   )
+  const notFound = limits.after ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))
   return {
     asked: params,
+    similar: await similarHitsOf(deps, caller.ability, notFound, {...readings[0], ...limits, limit: most, number: ''}),
     readings,
-    pages: only || from || to ? [] : pagesNamed(deps, caller, readings, translatorFor(ctx)),
+    pages: only || from || to ? [] : await findPages(deps, caller, readings, translatorFor(ctx)),
     help: only || from || to ? [] : helpAbout(caller, readings, lang),
     groups: groups
       .filter(({hits}) => hits.length > 0)

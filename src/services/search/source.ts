@@ -4,11 +4,13 @@ import type {Day, Lang} from '#thai'
 
 /** In the order in which they are shown. The labels are the messages `search.kind.<kind>`. */
 export const kinds = [
+  'units',
   'people',
   'posts',
   'orders',
   'findings',
   'engagements',
+  'papers',
   'meetings',
   'items',
   'enclosures',
@@ -20,7 +22,7 @@ export const kinds = [
 export type Kind = (typeof kinds)[number]
 
 /** These have no day, and are left out when days are asked for. */
-export const undated: readonly Kind[] = ['people', 'posts', 'rules']
+export const undated: readonly Kind[] = ['units', 'people', 'posts', 'rules']
 
 /** `words`: search keys, all of which must be found. `after`: the `place` of the last hit on the page before. */
 export type Question = {
@@ -63,6 +65,10 @@ export type Source = {
   kind: Kind
   may(ability: Ability): boolean
   find(db: Reader, ability: Ability, question: Question, deps: Deps): Promise<Hit[]>
+  /** Records whose names are spelt nearly like the words. It is asked only when nothing of its kind was found. */
+  findSimilar?(db: Reader, ability: Ability, question: Question): Promise<Hit[]>
+  /** The abbreviations of its records, without dots, each with the words that it stands for. */
+  shortForms?(db: Reader): Promise<[short: string, full: string][]>
   index?: Index
 }
 

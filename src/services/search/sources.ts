@@ -2,6 +2,7 @@
 import {type Ability, type Deps, type Module, transact, yieldToEventLoop} from '#core'
 import {cacheFor} from '#lib'
 import type {JobRunner} from '#services/jobs'
+import {type ShortForms, usualShortForms} from './short-forms.ts'
 import {type Hit, type Kind, type Question, type Source, undated} from './source.ts'
 
 const cache = cacheFor<readonly Module[], Promise<Source[]>>(1)
@@ -19,6 +20,19 @@ export async function hitsOf(deps: Deps, ability: Ability, kind: Kind, questions
   if (undated.includes(kind)) return lists.find((hits) => hits.length > 0) ?? []
   const byPlace = new Map(lists.flat().map((hit) => [hit.place, hit]))
   return [...byPlace.values()].sort((a, b) => (a.place < b.place ? 1 : -1)).slice(0, questions[0]?.limit)
+}
+
+/** The near matches of names in these kinds. */
+export async function similarHitsOf(deps: Deps, ability: Ability, among: Kind[], question: Question): Promise<Hit[]> {
+  const sources = (await sourcesOf(deps)).filter((source) => among.includes(source.kind) && source.may(ability))
+  return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, question) ?? []))).flat()
+}
+
+/** The usual abbreviations and those of the office's own records, which take precedence. */
+export async function shortFormsFor(deps: Deps, ability: Ability): Promise<ShortForms> {
+  const sources = (await sourcesOf(deps)).filter((source) => source.shortForms && source.may(ability))
+  const own = await Promise.all(sources.map(({shortForms}) => shortForms?.(deps.db) ?? []))
+  return new Map([...usualShortForms, ...own.flat()])
 }
 
 /**

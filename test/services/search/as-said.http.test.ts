@@ -65,7 +65,7 @@ test('pages are found by their name in either language, and only those that the 
   t.deepEqual(await pages(admin, 'settings', {kind: 'rules'}), [])
   t.deepEqual(await pages(official, 'background'), ['/jobs'])
   t.deepEqual(await pages(official, 'account'), ['/account'])
-  t.deepEqual(await pages(official, 'mail'), [], 'mail is not set up')
+  t.false((await pages(official, 'mail')).includes('/account/mail'), 'mail is not set up')
   const {text} = await admin.get(searchFor('การตั้งค่า'), {'hx-request': 'true'})
   t.is(/href="([^"]+)"/.exec(text)?.[1], '/settings')
   t.is((await admin.getJson(searchFor('traffic log'))).json().empty, null)

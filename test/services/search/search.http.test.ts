@@ -145,7 +145,7 @@ onceOf(test)('a reader is offered only the kinds of which he may read some', asy
   const {options} = (await (await staff('administrator', 'ผู้ดูแล')).client.getJson('/search')).json().form.fields.kind
   t.deepEqual(
     options.map(({value}: {value: string}) => value),
-    ['rules'],
+    ['units', 'rules'],
   )
   const numbers = (await sourcesOf(deps)).flatMap(({index}) => index?.part ?? [])
   t.is(new Set(numbers).size, numbers.length, 'no two sources share a part of the index')

@@ -1,0 +1,47 @@
+// What the search finds of units: the open ones, by name or abbreviation.
+import {can, canSome} from '#core'
+import {cacheFor} from '#lib'
+import type {Source} from '#services/search'
+import {searchText} from '#thai'
+import {isGroup, unitsPath} from './unit.ts'
+import {type Directory, directoryOn} from './unit-directory.ts'
+
+const withoutDots = (text: string) => text.replaceAll('.', '')
+
+/** The open units with their search keys. Offices come before groups. */
+const searchedUnitsOf = (directory: Directory) =>
+  [...directory.values()]
+    .filter(({closedOn}) => closedOn === null)
+    .sort((one, other) => Number(isGroup(one)) - Number(isGroup(other)))
+    .map((unit) => ({unit, nameKey: searchText(unit.name), shortKey: withoutDots(searchText(unit.abbreviation ?? ''))}))
+
+const cachedUnits = cacheFor<Directory, ReturnType<typeof searchedUnitsOf>>(1)
+const searchedUnits = (directory: Directory) => cachedUnits(directory, '', () => searchedUnitsOf(directory))
+
+export const unitSource: Source = {
+  kind: 'units',
+  may: (ability) => canSome(ability, 'read', 'Unit'),
+  async find(db, ability, {words, after, limit}) {
+    const found = searchedUnits(await directoryOn(db))
+      .filter(({nameKey, shortKey}) =>
+        words.every((word) => nameKey.includes(word) || shortKey.includes(withoutDots(word) || word)),
+      )
+      .map(({unit}) => unit)
+      .filter((unit) => can(ability, 'read', 'Unit', unit))
+    const start = found.findIndex(({id}) => id === after) + 1
+    return found.slice(start, start + limit).map(({id, label, abbreviation}) => ({
+      href: `${unitsPath}/${id}`,
+      title: label,
+      under: abbreviation,
+      day: null,
+      place: id,
+    }))
+  },
+  /** An agency's abbreviation without the province's letters stands for its name: สขจ.มห gives สขจ for ขนส่งจังหวัด. */
+  shortForms: async (db) =>
+    searchedUnits(await directoryOn(db)).flatMap(({unit: {kind, name, abbreviation}}): [string, string][] => {
+      if (kind !== 'agency' || !abbreviation) return []
+      const short = withoutDots(abbreviation.replace(/\.[^.]{2,}\.?$/, ''))
+      return [[searchText(short), name.replace(/^(?:สำนักงาน|ที่ทำการ)(?!จังหวัด)|(?<=จังหวัด).*/g, '') || name]]
+    }),
+}

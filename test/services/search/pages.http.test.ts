@@ -1,0 +1,73 @@
+// The pages and forms that the search offers, compared with what opens for each person of the example.
+import test from 'ava'
+import {langs, translator} from '#core'
+import {actorNamed} from '#services/accounts/account-actor.ts'
+import {entriesFor} from '#web'
+import {pages} from '../../../src/app/search-pages.ts'
+import {type Client, serve} from '../../support/app.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {searchFor} from '../../support/services/search.ts'
+
+const pagesFound = async (client: Client, q: string): Promise<string[]> =>
+  (await client.getJson(searchFor(q))).json().pages.map(({href}: {href: string}) => href.replace(/\w{26}/, ':own'))
+
+test('every page that is offered to a person opens for that person, and every page is offered to somebody', async (t) => {
+  t.timeout(600_000)
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const accounts = await deps.db.selectFrom('account').select('accountName').where('closedAt', 'is', null).execute()
+  const found = new Set<string>()
+  const triedRoles = new Set<string>()
+  const faults: string[] = []
+  for (const {accountName} of accounts) {
+    const actor = await actorNamed(deps, accountName)
+    const roles = `${actor.grants.map(({role}) => role).sort()} ${actor.officialId === null}`
+    if (triedRoles.has(roles)) continue
+    triedRoles.add(roles)
+    const ability = await deps.abilityOf(actor)
+    const client = await signedIn(deps, nobody, accountName)
+    const offered = pages.filter(
+      ({shows, href}) => shows(ability, actor) && (actor.officialId || !href.includes(':own')),
+    )
+    for (const {href} of offered) {
+      const {status} = await client.getJson(href.replace(':own', actor.officialId ?? ''))
+      if (status >= 400) faults.push(`${accountName} is offered ${href}, which answers ${status}`)
+    }
+    for (const {href, label} of [...offered, ...entriesFor(deps, {ability, actor})]) {
+      if (found.has(href)) continue
+      found.add(href)
+      for (const lang of langs)
+        if (!(await pagesFound(client, translator(lang)(label))).includes(href))
+          faults.push(`${accountName} does not find ${href} by its name in ${lang}`)
+    }
+  }
+  t.deepEqual(faults, [])
+  t.deepEqual(
+    pages.filter(({href}) => !found.has(href)),
+    [],
+  )
+})
+
+/** Who asks, what is typed, the page that is meant, and somebody who is not offered that page. */
+const cases = [
+  ['official', 'ยื่นใบลา', '/personnel/leave/new', 'admin'],
+  ['official', 'ลาป่วย', '/personnel/leave/new', 'admin'],
+  ['official', 'ก.พ.7', '/personnel/officials/:own/record', 'admin'],
+  ['official', 'กพ ๗', '/personnel/officials/:own/record', 'admin'],
+  ['hr-officer', 'เกษียณ', '/personnel/officials/retirements', 'official'],
+  ['hr-officer', 'ทดลองงาน', '/personnel/officials/probations', 'official'],
+  ['hr-officer', 'เลื่อนขั้น', '/personnel/salary-rounds', 'official'],
+  ['secretary', 'นัดประชุม', '/meetings/new', 'member'],
+  ['control-secretary', 'ปค5', '/duties/control', 'admin'],
+  ['admin', 'แบ็กอัป', '/health', 'auditor'],
+] as const
+
+test('everyday words and the keywords of the help lead to their page first, but only for those who may open it', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  for (const [account, q, href, other] of cases) {
+    t.is((await pagesFound(await signedIn(deps, nobody, account), q))[0], href, q)
+    t.false((await pagesFound(await signedIn(deps, nobody, other), q)).includes(href), q)
+  }
+})
