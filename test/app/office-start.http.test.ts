@@ -35,9 +35,9 @@ test('one form names the province and sets its letters, districts and numbers; T
   t.deepEqual(await readSetting(deps.db, 'centre.places', testDay), ['เมืองยโสธร ในเมือง ตาดทอง', 'กุดชุม'])
   const province = (await provinceUnit(deps.db)) ?? ''
   t.is(await nextOrderNumber(deps.db, province, 2570), 121)
-  const next = await hrefsOn(admin)
+  const next = (await admin.getJson('/')).json().awaits.map(({href}: {href: string}) => href)
   t.false(next.includes('/start'))
-  t.true(next.includes('/personnel/units/import'))
+  t.true(next.includes('/start/units'))
 
   const stored = () => deps.db.selectFrom('setting').select('id').execute()
   const before = await stored()

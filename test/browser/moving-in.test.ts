@@ -90,7 +90,8 @@ async function setUp(): Promise<Page> {
   const {modules: _, ...start} = yasothon
   await send(await open(admin, '/', '/start'), {...start, recordsBegin: '25/1/2570'})
   const units = readFileSync(shippedUnits, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
-  await send(await open(admin, '/', '/personnel/units/import'), {}, table(units))
+  await followLink(await open(admin, '/', '/start/units'), '/personnel/units/import')
+  await send(admin, {}, table(units))
   return admin
 }
 

@@ -26,6 +26,13 @@ test.serial(
     await page.getByText('บันทึกข้อมูลเริ่มต้นของสำนักงานแล้ว').waitFor()
     t.deepEqual(await deps.modulesOff(), ['damrongtham'])
 
+    await page.getByRole('link', {name: 'สร้างหน่วยงานของจังหวัด'}).click()
+    await page.getByRole('button', {name: 'สร้างหน่วยงานมาตรฐาน'}).click()
+    await page.getByRole('link', {name: 'สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล'}).click()
+    await page.getByRole('combobox', {name: 'บทบาท'}).first().fill('หัวหน้าหน่วยตรวจสอบภายใน')
+    await page.keyboard.press('Enter')
+    t.is(await page.getByRole('combobox', {name: 'ขอบเขต'}).inputValue(), 'จังหวัดยโสธร')
+
     const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
     const auditor = await holding(cookie, {viewport: {width: 375, height: 700}})
     await auditor.goto('/')

@@ -856,6 +856,8 @@ export const addresses: Record<string, May> = {
   'POST /settings/holidays/:day/restoration': keepsHolidays,
   'GET /start': administers,
   'POST /start': administers,
+  'GET /start/units': administers,
+  'POST /start/units': administers,
   'GET /settings': administers,
   'GET /settings/:key': administers,
   'POST /settings/:key': administers,

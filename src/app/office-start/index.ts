@@ -1,9 +1,13 @@
 import type {Module} from '#core'
 import {renewAbilities} from '#services/accounts'
+import {tasksFor, whoCan} from '#services/tasks'
+import {setupSteps, setupTasks} from './setup-steps.ts'
 
 export const officeStart: Module = {
   name: 'start',
   pages: {under: ['start'], read: async () => (await import('./office-start.routes.ts')).startRoutes},
+  firstSteps: setupSteps,
+  tasks: [tasksFor(whoCan('read', 'Health'), setupTasks)],
   listeners: [
     {
       hears: ['Setting'],

@@ -5,8 +5,10 @@ import {isSettingStored, modulesOff, optionalModules, readSettings, settingKeys,
 import {type DefinePages, formGroup} from '#web'
 import {officeSoFar, startOffice} from './office-start.actions.ts'
 import {lastNumberField, lastNumberRows, startFields, startProblems} from './office-start.fields.ts'
+import {standardUnitsRoutes} from './standard-units.routes.ts'
 
 export const startRoutes: DefinePages = (router, deps) => {
+  standardUnitsRoutes(router, deps)
   formGroup(router, deps, {messages: 'start'})('start', {
     path: startPath,
     load(ctx) {

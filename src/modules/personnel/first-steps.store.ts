@@ -12,3 +12,5 @@ const anyRow = {
 /** Whether this register is empty, whoever asks. */
 export const isEmpty = async (db: Reader, register: 'unit' | 'official'): Promise<boolean> =>
   (await anyRow[register](db, {})).length === 0
+
+export const hasUnits = async (db: Reader): Promise<boolean> => !(await isEmpty(db, 'unit'))

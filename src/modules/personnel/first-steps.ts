@@ -9,12 +9,8 @@ const step = (name: string, href: string): Task[] => [
   {label: {key: `personnel.first.${name}`}, about: {key: 'personnel.first.about'}, href},
 ]
 
-/**
- * The next step for a new installation, shown to those who can take it. There is only one at a time, because each
- * needs the one before.
- */
+/** Asks HR to import the officials while the register is empty. */
 export const firstSteps: ReadTasks = async ({db}, {ability}) => {
-  if (canSome(ability, 'import', 'Unit') && (await isEmpty(db, 'unit'))) return step('units', '/personnel/units/import')
   if (canSome(ability, 'apply', 'Import') && (await isEmpty(db, 'official'))) return step('officials', importsPath)
   return []
 }

@@ -17,7 +17,7 @@ import {
 } from './tasks.ts'
 
 export const taskSources: TaskSource[] = [
-  tasksFor(anyOf(whoCan('import', 'Unit'), whoCan('apply', 'Import')), firstSteps),
+  tasksFor(whoCan('apply', 'Import'), firstSteps),
   tasksFor(whoCan('read', 'Official'), retiring),
   tasksFor(whoCan('correct', 'Official'), exitsToRecord),
   tasksFor(whoCan('draft', 'Order'), ordersToNumber),

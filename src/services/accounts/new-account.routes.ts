@@ -14,9 +14,8 @@ import {linkEnd} from './account-link.ts'
 import {officialsCalled} from './called.store.ts'
 import {formView, sent} from './form-page.ts'
 import {findPeople, openUnits, peopleByIds, personById} from './person.store.ts'
-import {grantFields, grantFromForm, unitWidget} from './role-grant.routes.ts'
+import {grantFields, grantFromForm, grantQuestions, grantWidgets} from './role-grant.routes.ts'
 import {grantedRoles, grantProblems} from './role-grant.ts'
-import {twoHoldersWarnings} from './two-holders.ts'
 
 const withRole = {optional: true, neededWhen: 'identity.account.withRole'} as const
 
@@ -82,11 +81,12 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
     postTo: '/accounts',
     fields,
     async widgets(_, t, ctx, {values}) {
-      const unitId = {...(await unitWidget(deps)), ...withRole}
       const text = values ? cleanText(sent(ctx, 'person')).slice(0, 240) : ''
       const officialId = values ? sent(ctx, 'officialId') : String(ctx.query.official ?? '')
       const {found, person} = await search(db, {person: text, officialId})
-      if (person && !text) return {unitId, person: null}
+      const {role, unitId: unitChoice} = await grantWidgets(deps, person?.id ?? null)
+      const unitId = {...unitChoice, ...withRole}
+      if (person && !text) return {role, unitId, person: null}
       const options = found.map(({id, name, post, positionNumber: number, unit, accountName}) => ({
         value: id,
         label: name,
@@ -95,7 +95,7 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
           .join(' · '),
       }))
       const choice = {kind: 'radios', label: 'identity.account.personFound', options} as const
-      return {unitId, officialId: found.length > 0 ? choice : undefined}
+      return {role, unitId, officialId: found.length > 0 ? choice : undefined}
     },
     values: async (_, {query}) => ({
       lang: 'th',
@@ -122,7 +122,7 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
     },
     questions(_, input) {
       const grant = grantOf(input)
-      return grant ? twoHoldersWarnings(db, {...grant, accountId: '', scopeId: grant.unitId}) : []
+      return grant ? grantQuestions(deps, '', grant) : []
     },
     async run(tx, _, input) {
       const {person} = await search(tx.db, input)

@@ -10,6 +10,7 @@ import {type GrantState, grantState, lastDayOf} from './role-grant.ts'
 import {mayRefuse} from './second-person.ts'
 import type {RoleGrantTable} from './tables.ts'
 import {twoHoldersWarnings} from './two-holders.ts'
+import {scopeWarnings} from './usual-scope.store.ts'
 
 const tones: Record<GrantState, string> = {
   'in-force': 'good',
@@ -93,12 +94,17 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
   const others = (await rolesOf(deps.db, [account.id], deps.clock.today())).get(account.id) ?? []
   const warnings = row.over ? [] : await twoHoldersWarnings(deps.db, grant)
   const twoHolders = warnings.map(({key, values}) => t(key, values)).join(' ')
+  const [unusual] =
+    row.over || grant.scopeKind !== 'unit' ? [] : await scopeWarnings(deps.db, grant.role, grant.scopeId)
   const mayOpen = can(ability, 'create', 'Account', {})
   return {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
     crumbs: [crumbOf(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
     ...row,
     twoHolders: twoHolders ? callout('attention', t('identity.twoHolders.title'), twoHolders) : null,
+    unusualScope: unusual
+      ? callout('attention', t('identity.grant.scope.title'), t(unusual.key, unusual.values))
+      : null,
     isCorrectable:
       ['ended', 'revoked'].includes(grantState(grant, deps.clock.today())) &&
       can(ability, 'revoke', 'RoleGrant', grant),

@@ -16,6 +16,7 @@ import {mayRefuse} from './second-person.ts'
 import {signedAfterWarnings} from './signed-after.store.ts'
 import type {RoleGrantTable} from './tables.ts'
 import {twoHoldersWarnings} from './two-holders.ts'
+import {proposedScopes, scopeWarnings} from './usual-scope.store.ts'
 
 const roleOptions = (t: Translate) =>
   grantedRoles.map((role) => ({
@@ -35,10 +36,20 @@ export const grantFields = {
   reason: field.textarea(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', rows: 3}),
 }
 
-export async function unitWidget({db, clock}: Deps) {
+/** The choice of units, and the unit that each role proposes for the holder of this personnel file. */
+export async function grantWidgets({db, clock}: Deps, officialId: string | null) {
   const options = (await openUnits(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
-  return {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'}
+  return {
+    role: {fills: await proposedScopes(db, officialId, clock.today())},
+    unitId: {options, help: options.length > 0 ? 'identity.grant.unitHelp' : 'identity.grant.noUnits'},
+  }
 }
+
+/** What the administrator is asked once before a role is granted. `accountId` is empty for a new account. */
+export const grantQuestions = async ({db}: Deps, accountId: string, input: Input<typeof grantFields>) => [
+  ...(await scopeWarnings(db, input.role, input.unitId)),
+  ...(await twoHoldersWarnings(db, {...input, accountId, scopeId: input.unitId})),
+]
 
 export async function grantFromForm(tx: Tx, accountId: string, input: Input<typeof grantFields>): Promise<void> {
   const problems = grantProblems(input, idsOf(await openUnits(tx.db, tx.today)))
@@ -55,9 +66,9 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     postTo: '/accounts/:id/grants',
     load: (ctx) => grantee(ctx, deps),
     fields: grantFields,
-    widgets: async () => ({unitId: await unitWidget(deps)}),
+    widgets: ({officialId}) => grantWidgets(deps, officialId),
     values: () => ({fromDay: deps.clock.today()}),
-    questions: ({id}, input) => twoHoldersWarnings(deps.db, {...input, accountId: id, scopeId: input.unitId}),
+    questions: ({id}, input) => grantQuestions(deps, id, input),
     view: 'accounts/role-grant/form',
     model: (account, shown, ctx) => newGrantPage(ctx, deps, account, shown),
     run: (tx, {id}, input) => grantFromForm(tx, id, input),

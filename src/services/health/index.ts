@@ -6,7 +6,7 @@ import {tasksFor, whoCan} from '#services/tasks'
 import type {Middleware} from '#web'
 import type {HealthCheck} from './check.ts'
 import {confirmations} from './clock.store.ts'
-import {firstSteps} from './first-steps.ts'
+import {failedBackupTasks} from './failed-backup.tasks.ts'
 
 declare module '#core' {
   interface Module {
@@ -43,7 +43,7 @@ export const health: Module = {
       readable: (db, ability) => (canSome(ability, 'read', 'Health') ? confirmations(db) : null),
     },
   },
-  tasks: [tasksFor(whoCan('read', 'Health'), firstSteps)],
+  tasks: [tasksFor(whoCan('read', 'Health'), failedBackupTasks)],
   nav: [
     {
       label: 'health.nav',

@@ -13,7 +13,7 @@ test('a new installation tells its administrator all that is left to do, until i
     'กรอกข้อมูลเริ่มต้นของสำนักงาน',
     'คัดลอกไฟล์กุญแจเข้ารหัสเก็บไว้อีกที่หนึ่ง',
     'กำหนดการสำรองข้อมูล',
-    'นำเข้าหน่วยงานของจังหวัด',
+    'สร้างหน่วยงานของจังหวัด',
   ])
   const {units} = await seededUnits(deps)
   t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])

@@ -1,0 +1,53 @@
+// What a new installation still lacks. Its administrator sees the steps as one numbered list until all are done.
+import {type Ability, can, type Deps} from '#core'
+import {hasUnits} from '#modules/personnel'
+import {holdersOf} from '#services/accounts'
+import {isKeyCopied, lastBackup} from '#services/backup'
+import {isSettingStored, startPath} from '#services/settings'
+import type {FirstSteps, ReadTasks} from '#services/tasks'
+
+export const standardUnitsPath = `${startPath}/units`
+
+const newAccountPath = '/accounts/new'
+
+/** The steps in their order. The head of HR gets her account before the others, because she confirms their roles. */
+async function readSteps({db, clock, config}: Deps, ability: Ability) {
+  if (config.demo || !can(ability, 'read', 'Health', {})) return []
+  const today = clock.today()
+  const [isNamed, isCopied, backup, areUnitsThere, heads, administrators] = await Promise.all([
+    isSettingStored(db, 'office.name'),
+    isKeyCopied(db),
+    lastBackup(db),
+    hasUnits(db),
+    holdersOf(db, 'hr-head', today),
+    holdersOf(db, 'administrator', today),
+  ])
+  const backupLabel = config.backupDir ? 'health.first.backupNow' : 'health.first.backup'
+  return [
+    {label: 'health.first.office', about: 'start.step.office', href: startPath, isDone: isNamed},
+    {label: 'health.first.key', about: 'start.step.key', href: '/health', isDone: isCopied},
+    {label: backupLabel, about: 'start.step.backup', href: '/health', isDone: backup !== null},
+    {label: 'personnel.first.units', about: 'start.step.units', href: standardUnitsPath, isDone: areUnitsThere},
+    {label: 'health.first.hr', about: 'start.step.hr', href: newAccountPath, isDone: heads.length > 0},
+    {
+      label: 'health.first.administrator',
+      about: 'start.step.administrator',
+      href: newAccountPath,
+      isDone: administrators.length > 1,
+    },
+  ]
+}
+
+export const setupSteps = async (ability: Ability, deps: Deps): Promise<FirstSteps> => ({
+  title: 'start.step.title',
+  steps: await readSteps(deps, ability),
+})
+
+/** The open steps as tasks, for programs and reminders. The accounts wait for the units, because a role needs a unit. */
+export const setupTasks: ReadTasks = async (deps, {ability}) => {
+  const open = (await readSteps(deps, ability)).filter(({isDone}) => !isDone)
+  const lacksUnits = open.some(({href}) => href === standardUnitsPath)
+  return open
+    .filter(({href}) => !lacksUnits || href !== newAccountPath)
+    .map(({label, href}) => ({label: {key: label}, about: {key: 'health.first.about'}, href}))
+}

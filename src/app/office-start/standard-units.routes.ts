@@ -1,0 +1,56 @@
+// The page whose button creates the standard units of the office's province.
+import {canSome, type Deps, type Reader} from '#core'
+import {conflict, forbidden} from '#lib'
+import {provinceUnit} from '#modules/compliance'
+import {isGroup, seedUnits} from '#modules/personnel'
+import {provinceName} from '#services/registers'
+import {readSetting, startPath} from '#services/settings'
+import type {Day} from '#thai'
+import {field, formGroup, type Routes} from '#web'
+import {problemAt} from '#web/fields'
+import {standardUnitsPath} from './setup-steps.ts'
+import {districtsIn, standardUnits} from './standard-units.ts'
+
+const maxDistrictLength = 30
+
+/** Null until the office has named its province. */
+async function provinceOf(db: Reader, today: Day) {
+  const id = await provinceUnit(db)
+  if (id === null) return null
+  return {name: await provinceName(db, id), letterPrefix: await readSetting(db, 'centre.letterPrefix', today)}
+}
+
+const typedDistricts = (text: string | null | undefined) => districtsIn(text?.split('\n') ?? [])
+
+export function standardUnitsRoutes(router: Routes, deps: Deps): void {
+  const {db, clock} = deps
+  formGroup(router, deps, {messages: 'start'})('units', {
+    path: standardUnitsPath,
+    async load(ctx) {
+      if (!canSome(ctx.state.caller.ability, 'import', 'Unit')) throw forbidden()
+      return {province: await provinceOf(db, clock.today())}
+    },
+    elsewhere: ({province}) => (province ? null : {location: startPath, flash: {key: 'start.provinceFirst'}}),
+    fields: {districts: field.textarea(2000, {help: true, rows: 4, optional: true})},
+    values: async () => ({districts: districtsIn(await readSetting(db, 'centre.places', clock.today())).join('\n')}),
+    lead: ({province}) => ({province: province?.name ?? ''}),
+    view: 'standard-units',
+    async model({province}, {page}) {
+      const units = province ? await standardUnits({...province, districts: []}) : []
+      const offices = units.filter((unit) => unit.parent !== null && !isGroup(unit))
+      const groupsOf = (office: string) => units.filter(({parent}) => parent === office).map(({name}) => name)
+      return {...(await page()), offices: offices.map(({name}) => ({name, groups: groupsOf(name).join(' · ')}))}
+    },
+    check: ({districts}) =>
+      typedDistricts(districts).some(({length}) => length > maxDistrictLength)
+        ? [problemAt('districts', 'start.districtTooLong', {most: maxDistrictLength})]
+        : [],
+    async run(tx, _, {districts}) {
+      const province = await provinceOf(tx.db, tx.today)
+      if (!province) throw conflict('start.provinceFirst')
+      return seedUnits(tx, await standardUnits({...province, districts: typedDistricts(districts)}))
+    },
+    redirect: () => '/',
+    flash: ({added}) => ({key: 'start.form.units.said', values: {count: added}}),
+  })
+}

@@ -1,0 +1,45 @@
+// The units that every province has. They are those of the shipped table, under the name of the office's province.
+import {readFile} from 'node:fs/promises'
+import {readUnits, shippedUnits} from '#modules/personnel'
+import {cleanText} from '#thai'
+
+/** The names of districts, from a text with one district on each line. Subdistricts may follow a district's name. */
+export const districtsIn = (lines: readonly string[]): string[] => [
+  ...new Set(
+    lines.flatMap(
+      (line) =>
+        cleanText(line)
+          .replace(/^(?:อำเภอ|อ\.) ?/, '')
+          .split(' ')[0] || [],
+    ),
+  ),
+]
+
+/** `name` begins with the word for province. `letterPrefix` begins with the province's two letters, as ยส 0017.1 does. */
+type Province = {name: string; letterPrefix: string; districts: readonly string[]}
+
+/** The rows for `seedUnits`, beginning with the province. Without the province's letters, abbreviations have no suffix. */
+export async function standardUnits({name: province, letterPrefix, districts}: Province) {
+  const shipped = readUnits(await readFile(shippedUnits))
+  const shippedProvince = shipped.find(({kind}) => kind === 'province')?.name ?? ''
+  const letters = /^[ก-ฮ]{2}(?![ก-๎])/.exec(letterPrefix)?.[0] ?? ''
+  const renamed = (name: string) => name.replace(shippedProvince, () => province)
+  const common = shipped
+    .filter(({kind}) => kind !== 'district-office')
+    .map((row) => ({
+      ...row,
+      name: renamed(row.name),
+      abbreviation: row.abbreviation?.replace(/[^.]+$/, letters) ?? null,
+      parent: row.parent && renamed(row.parent),
+      reportsTo: row.reportsTo && renamed(row.reportsTo),
+    }))
+  const districtOffices = districts.map((district) => ({
+    name: `ที่ทำการปกครองอำเภอ${district}`,
+    abbreviation: `ปค.อ.${district}`,
+    parent: province,
+    reportsTo: null,
+    ministry: 'กระทรวงมหาดไทย',
+    kind: 'district-office' as const,
+  }))
+  return [...common, ...districtOffices]
+}

@@ -1,0 +1,62 @@
+// The unit over which each role is usually held. The forms propose it, and ask once before they accept another kind.
+import {type Reader, type Role, rowById} from '#core'
+import type {Message} from '#lib'
+import type {Day} from '#thai'
+import {grantedRoles} from './role-grant.ts'
+
+/** These roles are held over the holder's own agency, or over a part of it. */
+const agencyRoles: readonly Role[] = [
+  'unit-head',
+  'agency-hr-clerk',
+  'auditee-contact',
+  'centre-contact',
+  'control-contact',
+  'official',
+]
+
+function usualScopeOf(role: Role) {
+  if (role === 'administrator') return null
+  if (role === 'head-of-office') return 'provincial-office'
+  return agencyRoles.includes(role) ? 'agency' : 'province'
+}
+
+/**
+ * What choosing each role fills into the field `unitId`. It is empty where there is nothing to propose, so that the
+ * province never stays in the field from a role that was chosen before.
+ */
+export async function proposedScopes(db: Reader, officialId: string | null, today: Day) {
+  const all = await db.selectFrom('unit').select(['id', 'kind', 'parentId', 'provinceId', 'closedOn']).execute()
+  const units = all.filter(({closedOn}) => closedOn === null || closedOn > today)
+  const official = officialId === null ? undefined : await rowById(db, 'official', officialId)
+  let agency = units.find(({id}) => id === official?.unitId)
+  while (agency && ['group', 'audit-unit'].includes(agency.kind)) {
+    const parentId: string | null = agency.parentId
+    agency = units.find(({id}) => id === parentId)
+  }
+  function onlyOfKind(wanted: string | null) {
+    const found = units.filter(({kind, provinceId}) => kind === wanted && (!agency || provinceId === agency.provinceId))
+    return found.length === 1 ? found[0] : undefined
+  }
+  const proposalFor = (role: Role) => {
+    const usual = usualScopeOf(role)
+    if (usual !== 'agency') return onlyOfKind(usual)
+    return agency?.kind === 'province' ? undefined : agency
+  }
+  return Object.fromEntries([
+    ['', {unitId: ''}],
+    ...grantedRoles.map((role) => [role, {unitId: proposalFor(role)?.id ?? ''}] as const),
+  ])
+}
+
+/** A warning if the role is not usually held over this kind of unit. It says what the holder would miss or gain. */
+export async function scopeWarnings(db: Reader, role: Role, unitId: string | null): Promise<Message[]> {
+  const usual = usualScopeOf(role)
+  const unit = usual && unitId && role !== 'official' ? await rowById(db, 'unit', unitId) : null
+  if (!unit) return []
+  const warning = (key: string) => [{key, values: {unit: unit.name}}]
+  if (usual === 'agency') return unit.kind === 'province' ? warning('identity.grant.scope.tooWide') : []
+  if (unit.kind === usual || unit.kind === 'province') return []
+  if (usual === 'provincial-office') return warning('identity.grant.scope.notOffice')
+  const opensNoPlan = (role === 'chief-auditor' || role === 'auditor') && unit.kind !== 'audit-unit'
+  return warning(opensNoPlan ? 'identity.grant.scope.noAuditUnit' : 'identity.grant.scope.tooNarrow')
+}

@@ -1,0 +1,86 @@
+// The administrator's list of steps, the standard units, and the scope that a role proposes.
+import test from 'ava'
+import type {Client} from '../support/app.ts'
+import {newOffice} from '../support/new-office.ts'
+import {person} from '../support/people.ts'
+import {officialIn} from '../support/personnel/officials.ts'
+
+type Step = {place: number; href: string; isDone: boolean}
+const stepsOf = async (client: Client): Promise<Step[]> =>
+  (await client.getJson('/')).json().firstSteps.flatMap(({rows}: {rows: Step[]}) => rows)
+
+test('the administrator has one numbered list, in which a step keeps its number when others are done', async (t) => {
+  const {admin, start} = await newOffice(t)
+  const marks = async () => (await stepsOf(admin)).map(({place, isDone}) => (isDone ? 'x' : place)).join('')
+  t.is(await marks(), '123456')
+  t.is((await admin.get('/')).text.split('href="/start/units"').length, 2, 'a step is not shown as a task too')
+  await start()
+  await admin.post('/start/units', {})
+  t.is(await marks(), 'x23x56')
+  for (const {href} of await stepsOf(admin)) t.is((await admin.get(href)).status, 200, href)
+})
+
+test('one button creates the standard units of the typed province with its districts, and only once', async (t) => {
+  const {deps, admin, as, start} = await newOffice(t)
+  const units = () => deps.db.selectFrom('unit').select(['id', 'name', 'abbreviation', 'kind', 'reportsToId']).execute()
+  t.like(await admin.get('/start/units'), {status: 303, location: '/start'})
+  t.is((await admin.post('/start/units', {})).status, 409)
+  await start()
+  const districts = (await admin.getJson('/start/units')).json().form.fields.districts.value
+  t.is(districts, 'เมืองยโสธร\nกุดชุม')
+  t.is((await (await as('hr-head', null)).post('/start/units', {})).status, 403)
+  t.is((await admin.post('/start/units', {districts: 'ก'.repeat(31)})).status, 422)
+  t.is((await units()).length, 1)
+
+  t.is((await admin.post('/start/units', {districts: `${districts}\nอำเภอกุดชุม\n\nอ. ป่าติ้ว`})).status, 303)
+  const created = await units()
+  t.notRegex(JSON.stringify(created), /มุกดาหาร|\.มห/)
+  const ofKind = (wanted: string) => created.filter(({kind}) => kind === wanted)
+  t.is(ofKind('district-office').length, 3)
+  t.like(ofKind('provincial-office'), [{name: 'สำนักงานจังหวัดยโสธร', abbreviation: 'สนจ.ยส'}])
+  t.like(ofKind('audit-unit'), [{reportsToId: ofKind('province')[0]?.id}])
+  t.is((await admin.post('/start/units', {districts})).status, 303)
+  t.deepEqual(await units(), created)
+})
+
+test("the standard units are created when the letter prefix lacks the province's letters", async (t) => {
+  const {deps, admin, start} = await newOffice(t)
+  await start({letterPrefix: '0017'})
+  t.is((await admin.post('/start/units', {})).status, 303)
+  const office = deps.db.selectFrom('unit').select('abbreviation').where('kind', '=', 'provincial-office')
+  t.deepEqual(await office.execute(), [{abbreviation: 'สนจ.'}])
+})
+
+test('a role proposes its usual scope, and another kind of scope is asked about before it is saved', async (t) => {
+  const {deps, admin, start, addUnits} = await newOffice(t)
+  await start()
+  const {named} = await addUnits()
+  const [province, group] = [named('จังหวัดยโสธร').id, named('กลุ่มงานควบคุมโรคติดต่อ').id]
+  const {accountId} = await person(deps, {officialId: await officialIn(deps, group)})
+  const fillsAt = async (path: string) => JSON.parse((await admin.getJson(path)).json().form.fields.role.fills)
+  t.like(await fillsAt(`/accounts/${accountId}/grants/new`), {
+    'chief-auditor': {unitId: province},
+    'head-of-office': {unitId: named('สำนักงานจังหวัดยโสธร').id},
+    'auditee-contact': {unitId: named('สำนักงานสาธารณสุขจังหวัดยโสธร').id},
+    administrator: {unitId: ''},
+  })
+  t.like(await fillsAt('/accounts/new'), {'hr-head': {unitId: province}, 'unit-head': {unitId: ''}})
+
+  const fields = {fromDay: '15/1/2570', reason: 'คำสั่งที่ 1/2570', confirmed: 'none'}
+  const grant = (role: string, unitId: string, more = {}) =>
+    admin.post(`/accounts/${accountId}/grants`, {...fields, role, unitId, ...more})
+  const warning = 'ไม่ใช่หน่วยตรวจสอบภายใน'
+  const asked = await grant('chief-auditor', group)
+  t.true(asked.status === 409 && asked.text.includes(warning))
+  const account = {accountName: 'somsri', name: 'สมศรี', lang: 'th', role: 'auditor', unitId: group}
+  t.true((await admin.post('/accounts', {...fields, ...account})).text.includes(warning))
+  t.is((await grant('hr-officer', group)).status, 409)
+  t.is((await grant('auditee-contact', province)).status, 409)
+  t.is((await grant('auditee-contact', group)).status, 303)
+  t.is((await grant('auditor', province)).status, 303)
+
+  const confirmed = /name="confirmed" value="(\w+)"/.exec(asked.text)?.[1]
+  t.is((await grant('chief-auditor', group, {confirmed})).status, 303)
+  const stored = deps.db.selectFrom('roleGrant').select('id').where('role', '=', 'chief-auditor')
+  t.true((await admin.get(`/accounts/grants/${(await stored.executeTakeFirst())?.id}`)).text.includes(warning))
+})
