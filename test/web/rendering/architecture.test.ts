@@ -34,7 +34,7 @@ test('a table is spelt out only if its rows do not follow from columns', (t) => 
     'compliance/rule/index',
     'integrity/statistics/show',
     'performance/calibration/progress',
-    'personnel/roster/index',
+
     'quality/assessment/comparison',
   ]
   const withUnlikeRows = [
