@@ -83,6 +83,7 @@ export {activeLeaveOf, leaveEventSubjects, leaveOfId, officialsOfLeaveEvents} fr
 export {isIllness, leaveTotalOfPath, leaveTotalsPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {describeDifference} from './liaison/difference.page.ts'
+export {agencyColumn} from './list-columns.ts'
 export {officeHolders} from './office-holders.store.ts'
 export {implausibleSalary} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'

@@ -71,6 +71,11 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
     total: all?.length ?? null,
     /** The arrangement as parameters of an address, for a link that `complete` does not know. */
     parameters: arrangementParameters(arrangement),
+    /** Adds the arrangement to links that `complete` does not know, such as years or a menu of filters. */
+    keptIn: <Part extends Link>(links: readonly Part[]): readonly Part[] =>
+      all
+        ? links.map((link) => ({...link, href: withArrangement(link.href, arrangementParameters(arrangement))}))
+        : links,
     /** Adds `arrangement` and `counts` to the page. An arranged list also gets another pager, and more chips. */
     complete<Page extends ListModel>(page: Page) {
       const model = arrangementModel(view)
@@ -92,17 +97,21 @@ export async function arrangeList<Row>(ctx: Ctx, source: ListSource<Row>, paging
   }
 }
 
+function withArrangement(href: string, parameters: [string, string][]): string {
+  const [target = '', query = ''] = href.split('?')
+  const own = [...new URLSearchParams(query)].filter(([name]) => !isArrangementParameter(name))
+  return withQuery(target, [...own, ...parameters])
+}
+
 /** Adds parameters to those links and forms of a page that lead to the same list, its filters or its export. */
 function carryParameters(page: ListModel, path: string, parameters: [string, string][]) {
   function carry<Part extends object>(part: Part): Part {
     if ('keep' in part && Array.isArray(part.keep))
       return {...part, keep: [...part.keep, ...parameters.map(([name, value]) => ({name, value}))]}
     if (!('href' in part) || typeof part.href !== 'string') return part
-    const [target = '', query = ''] = part.href.split('?')
+    const [target = ''] = part.href.split('?')
     const isSameList = [path, `${path}/filters`, `${path}/export.xlsx`].includes(target)
-    if (!isSameList) return part
-    const own = [...new URLSearchParams(query)].filter(([name]) => !isArrangementParameter(name))
-    return {...part, href: withQuery(target, [...own, ...parameters])}
+    return isSameList ? {...part, href: withArrangement(part.href, parameters)} : part
   }
   return {
     chips: (page.chips ?? []).map(carry),

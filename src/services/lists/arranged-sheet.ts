@@ -37,6 +37,11 @@ export async function arrangeSheet<Row>(
   }
 }
 
+/** Divides arranged rows, for a sheet that reads further data for each batch. */
+export function* batchesOf<Row>(rows: readonly Row[], size: number) {
+  for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size)
+}
+
 const figureCells = <Row>({count, sums}: CountedGroup, summed: readonly ListColumn<Row>[]): number[] => [
   count,
   ...sums.map((sum, index) => (summed[index]?.kind === 'money' ? sum / 100 : sum)),

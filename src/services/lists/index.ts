@@ -1,7 +1,7 @@
 // Lists: the page, its filters, its paging, its sorting, its counts and its export, served from one declaration.
 export type {ListSource} from './arrange-rows.ts'
 export {arrangeList} from './arranged-list.ts'
-export {arrangeSheet} from './arranged-sheet.ts'
+export {arrangeSheet, batchesOf} from './arranged-sheet.ts'
 export {listRoutes, sendSheet, takeSheet} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
 export {plainList} from './plain-list.ts'

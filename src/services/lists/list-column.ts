@@ -1,6 +1,6 @@
 // The columns by which a list can be sorted and counted, and the order and labels of their values.
 import type {Translate} from '#core'
-import {fiscalYearOf, formatBaht, grouped, inThaiOrder} from '#thai'
+import {fiscalYearOf, formatBaht, formatNumber, inThaiOrder} from '#thai'
 
 /** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
 export const hiddenValue = Symbol('hidden')
@@ -46,7 +46,7 @@ export function groupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string
 }
 
 export const formatSum = <Row>({kind}: ListColumn<Row>, sum: number): string =>
-  kind === 'money' ? formatBaht(sum) : grouped(sum)
+  kind === 'money' ? formatBaht(sum) : formatNumber(sum)
 
 /** Returns the distinct values of a column in ascending order. */
 export function sortValues<Row, Value extends string | number>(column: ListColumn<Row>, values: Iterable<Value>) {

@@ -22,3 +22,9 @@ export const earlierWork = async (
   {today, t}: {today: Day; t: Translate},
   read: () => Promise<OpenItem[]>,
 ) => (year === fiscalYearOf(today) ? openWork('earlier', t('list.earlier'), await read()) : null)
+
+/** Links for `partials/list/quick-filters`, which announce on the first screen the cards that stand below the rows. */
+export const linksToOpenWork = (...cards: ReturnType<typeof openWork>[]) =>
+  cards.flatMap((card) =>
+    card ? {label: card.title, href: `#${card.id}`, value: card.rows.length + card.more.length} : [],
+  )

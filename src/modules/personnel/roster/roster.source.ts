@@ -27,11 +27,14 @@ export const rosterListColumns = (ability: Ability, directory: Directory, t: Tra
     .filter((name) => !notArranged.includes(name) && isOffered(ability, name))
     .map((name) => {
       const {as: kind} = columns[name]
+      // An address can select any text, and only the known levels of education have a message.
+      const hasLabel = (value: string) =>
+        name !== 'educationLevel' || facets.educationLevel.some((each) => each === value)
       return {
         name,
         label: t(`roster.field.${name}`),
         value: ({values}) => values[name] ?? null,
-        ...(kind ? {kind} : {valueLabel: (value) => labelOf(name, value, directory, t)}),
+        ...(kind ? {kind} : {valueLabel: (value) => (hasLabel(value) ? labelOf(name, value, directory, t) : value)}),
         ...options[name],
       }
     })

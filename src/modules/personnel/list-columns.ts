@@ -1,0 +1,26 @@
+// The columns that several lists of people and posts share for sorting and counting.
+import type {Translate} from '#core'
+import type {ListColumn} from '#services/lists'
+import type {Directory} from './unit/unit-directory.ts'
+
+type Named = {firstName: string; surname: string}
+
+/** People are sorted by first name, without their titles. */
+export const nameColumn = <Row extends Named>(t: Translate): ListColumn<Row> => ({
+  name: 'name',
+  label: t('personnel.official.name'),
+  value: ({firstName, surname}) => `${firstName} ${surname}`,
+  sortOnly: true,
+})
+
+/** A row counts under the agency to which its unit belongs. */
+export const agencyColumn = <Row>(
+  directory: Directory,
+  unitOf: (row: Row) => string,
+  t: Translate,
+): ListColumn<Row> => ({
+  name: 'agency',
+  label: t('roster.field.agency'),
+  value: (row) => directory.get(unitOf(row))?.officeId ?? null,
+  valueLabel: (id) => directory.get(id)?.name ?? t('layout.none'),
+})
