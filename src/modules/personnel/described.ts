@@ -77,7 +77,7 @@ export const lists: Record<string, DescribedList> = {
   },
   [positionsPath]: {
     summary: 'Positions with their holders',
-    query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(orders)},
+    query: {q, unit, ministry: text, ...ranks, state: z.enum(occupancies), order: z.enum(orders), ...arrangementQuery},
     item: {
       id,
       href,
@@ -95,6 +95,8 @@ export const lists: Record<string, DescribedList> = {
     },
     page: {
       ...usualFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      ...usualFields('arrangement', 'counts'),
+      quickFilters: parts.describe('Links to the usual questions.'),
       upload: linkTo('the import of positions'),
     },
   },
@@ -106,6 +108,7 @@ export const lists: Record<string, DescribedList> = {
       official: id.describe('Only orders that name this official.'),
       ...{kind: z.enum(ofOrders.kind), state: z.enum(ofOrders.state), origin: z.enum(ofOrders.origin)},
       order: z.enum(orderings),
+      ...arrangementQuery,
     },
     item: {
       id,
@@ -120,6 +123,7 @@ export const lists: Record<string, DescribedList> = {
     },
     page: {
       ...usualFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
+      ...usualFields('arrangement', 'counts'),
       record: linkTo('the form for an order that is already issued'),
     },
   },

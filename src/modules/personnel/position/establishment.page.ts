@@ -12,15 +12,14 @@ type Fields = [string, string][]
 export const establishmentFields = ({unit, kind}: EstablishmentFilter, without = ''): Fields =>
   Object.entries({unit, kind}).filter(([name, value]) => value !== '' && name !== without)
 
-/** The tabs for the three views of posts. Each keeps those filters that the next view also has. */
+/** The tabs for the two views of posts. Each keeps those filters that the next view also has. */
 export const tabsOfPositions = (current: (typeof positionTabs)[number], fields: Fields, t: Translate) =>
   positionTabs.map((tab) => {
     const isTable = tab === 'establishment'
     const carried = fields.filter(([name]) => name !== 'order' && (!isTable || name === 'unit' || name === 'kind'))
-    const order: Fields = tab === 'title' ? [['order', tab]] : []
     return {
-      label: t(isTable ? 'establishment.tab' : `position.order.${tab}`),
-      href: withQuery(isTable ? establishmentPath : positionsPath, [...carried, ...order]),
+      label: t(isTable ? 'establishment.tab' : 'position.list.tab'),
+      href: withQuery(isTable ? establishmentPath : positionsPath, carried),
       current: tab === current,
     }
   })

@@ -5,7 +5,7 @@ import {levelsName} from './position.ts'
 import {levelRank, type PositionLevel, type PositionType, positionTypes} from './position-level.ts'
 
 export const establishmentPath = '/personnel/establishment'
-export const positionTabs = ['number', 'title', 'establishment'] as const
+export const positionTabs = ['list', 'establishment'] as const
 
 /** A group of equal posts. Occupied posts have only a count; a vacant post is a row of its own with `openId`. */
 export type EstablishmentRow = {

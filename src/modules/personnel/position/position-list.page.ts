@@ -8,6 +8,7 @@ import {levelsName, type Occupancy, positionPath, positionsPath} from './positio
 import {positionImportsPath} from './position-import.ts'
 import {choiceNames, choices, cursorOf, fieldsOf, type PositionFilter, pageSize} from './position-list.ts'
 import type {ShownPosition} from './read-positions.ts'
+import type {PositionColumns} from './tables.ts'
 
 const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as const
 
@@ -22,7 +23,7 @@ export const stateBadge = (state: Occupancy, t: Translate) => ({
 })
 
 /** A type and its range of levels in words. */
-const rankOf = ({row}: Pick<ShownPosition, 'row'>): string =>
+export const rankOf = (row: Pick<PositionColumns, 'positionType' | 'levelLow' | 'levelHigh'>): string =>
   [row.positionType, levelsName(row)].filter(Boolean).join(' ')
 
 type PositionListPageData = {
@@ -62,7 +63,12 @@ export function positionsPage(
     filters: {href: withQuery(`${positionsPath}/filters`, fields), count: chipsOf(filter, directory, t).length},
     chips: chipsOf(filter, directory, t),
     clear: positionsPath,
-    tabs: tabsOfPositions(filter.order, fields, t),
+    tabs: tabsOfPositions('list', fields, t),
+    quickFilters: (['level', 'agency'] as const).map((countBy) => ({
+      label: t(`position.list.vacantBy.${countBy}`),
+      href: withQuery(positionsPath, {q: filter.text, state: 'vacant', countBy}),
+      value: null,
+    })),
     items: page.map((each) => itemOf(each, directory, lang, t)),
     next,
     total,
@@ -87,7 +93,7 @@ function itemOf(each: ShownPosition, directory: Directory, lang: Lang, t: Transl
     number: row.number,
     title: row.title,
     kind: row.kind,
-    rank: rankOf(each),
+    rank: rankOf(row),
     unit: directory.get(row.unitId)?.label ?? '',
     department: row.department,
     occupancy: state,

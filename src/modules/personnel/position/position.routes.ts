@@ -2,7 +2,7 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {timelineFor} from '#services/history'
-import {listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, correctionForm, formGroup, idParam, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -22,9 +22,10 @@ import {positionPage, shownFields} from './position.page.ts'
 import {holdersOf, holdingsOfPositions, latestState, officialsNamed, positions, statesOf} from './position.store.ts'
 import {positionPath, positionsPath} from './position.ts'
 import {occupancyOf, positionFilters, positionsPage} from './position-list.page.ts'
+import {positionsSource} from './position-list.source.ts'
 import {countPositions, ministriesOf} from './position-list.store.ts'
 import {type Place, pageSize, readPlace} from './position-list.ts'
-import {readPositions, requestedPositions, type ShownPosition} from './read-positions.ts'
+import {readPositions, requestedPositions, type ShownPosition, withHolders} from './read-positions.ts'
 import type {PositionTable} from './tables.ts'
 
 const stretch = 500
@@ -35,7 +36,9 @@ const columns = ['kind', ...shownFields] as const
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
-  const {filter, directory, asks} = await requestedPositions(deps, queryOf(ctx))
+  const query = queryOf(ctx)
+  const params = await requestedPositions(deps, query)
+  const {filter, directory, asks} = params
   const t = translatorFor(ctx)
   async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
     for (let from: Place | null = null; ; ) {
@@ -46,8 +49,17 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       from = {id: last.id, key: filter.order === 'title' ? last.sortKey : last.numberKey}
     }
   }
+  async function* arrangedRows(arranged: ShownPosition[]) {
+    const shown = await withHolders(
+      deps,
+      caller.ability,
+      arranged.map(({row}) => row),
+    )
+    for (const each of shown) yield cellsOf(each, directory, t)
+  }
   const unitId = unitTaken(directory, filter.unit)
-  return {
+  const source = positionsSource(deps, caller.ability, params, t)
+  return arrangeSheet(source, {query, lang: ctx.state.lang}, (arranged) => ({
     name: t('position.many'),
     sheet: t('position.many'),
     headings: [
@@ -56,10 +68,10 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       t('position.holder'),
       t('position.vacantSinceLabel'),
     ],
-    rows: rows(),
+    rows: arranged ? arrangedRows(arranged) : rows(),
     count: null,
     eventOf: exportEvent('personnel.position.exported', unitId),
-  }
+  }))
 }
 
 function cellsOf(each: ShownPosition, directory: Directory, t: Translate): WrittenCell[] {
@@ -191,16 +203,21 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const {ability} = caller
   if (!canSome(ability, 'read', 'Position')) throw notFound()
   const query = queryOf(ctx)
-  const {filter, directory, asks} = await requestedPositions(deps, query)
+  const t = translatorFor(ctx)
+  const params = await requestedPositions(deps, query)
+  const {filter, directory, asks} = params
   const from = readPlace(query.after)
-  const shown = await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
-  const total = await countPositions(deps.db, ability, asks)
-  const canEdit = canSome(ability, 'edit', 'Position')
-  return positionsPage(
-    {shown, filter, directory, total, onFirst: from === null, keeps: canEdit},
-    lang,
-    translatorFor(ctx),
-  )
+  const list = await arrangeList(ctx, positionsSource(deps, ability, params, t), {pageSize})
+  const shown = list.rows
+    ? await withHolders(
+        deps,
+        ability,
+        list.rows.map(({row}) => row),
+      )
+    : await readPositions(deps, ability, asks, {from, limit: pageSize + 1})
+  const total = list.total ?? (await countPositions(deps.db, ability, asks))
+  const keeps = canSome(ability, 'edit', 'Position')
+  return list.complete(positionsPage({shown, filter, directory, total, onFirst: from === null, keeps}, lang, t))
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

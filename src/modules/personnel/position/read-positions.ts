@@ -13,7 +13,7 @@ import type {PositionTable} from './tables.ts'
 export type Holder = NonNullable<Awaited<ReturnType<typeof holdersOf>> extends Map<string, infer H> ? H : never>[number]
 export type ShownPosition = {row: PositionTable; holders: Holder[]; since: string | null}
 
-type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
+export type PositionsParams = {filter: PositionFilter; directory: Directory; asks: PositionListQuery}
 
 export async function requestedPositions(deps: Deps, query: Query): Promise<PositionsParams> {
   const filter = readPositionFilter(query)
@@ -23,12 +23,19 @@ export async function requestedPositions(deps: Deps, query: Query): Promise<Posi
 }
 
 export async function readPositions(
-  {db, clock}: Deps,
+  deps: Deps,
   ability: Ability,
   asks: PositionListQuery,
   {from, limit}: {from: Place | null; limit: number},
 ): Promise<ShownPosition[]> {
-  const rows = await listPositions(db, ability, asks, from, limit)
+  return withHolders(deps, ability, await listPositions(deps.db, ability, asks, from, limit))
+}
+
+export async function withHolders(
+  {db, clock}: Deps,
+  ability: Ability,
+  rows: PositionTable[],
+): Promise<ShownPosition[]> {
   const ids = idsOf(rows)
   const holders = await holdersOf(db, ability, ids)
   const vacant = ids.filter((id) => !holders.has(id))

@@ -1,16 +1,17 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {forbidden, idsOf} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, batchesOf, listRoutes, type Sheet} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, pageHead, pagerOf, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {officialsNamed} from '../../position/position.store.ts'
-import {cursorOf, type Place, readPlace} from '../../position/position-list.ts'
+import {cursorOf, readPlace} from '../../position/position-list.ts'
 import {exportEvent, unitDirectory} from '../../unit/unit-directory.ts'
 import {countLines} from '../order.store.ts'
 import {orderPath, ordersPath, stateBadge, writtenOrder} from '../order.ts'
 import {kindText, reinstatementsIn} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
+import {batchSize, ordersSource, readOrderBatches} from './list.source.ts'
 import {countOrders, listOrders, yearsOfOrders} from './list.store.ts'
 import {
   type Choice,
@@ -28,14 +29,15 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   const query = queryOf(ctx)
   const filter = readOrderFilter(query)
   const from = readPlace(query.after)
-  const rows = await listOrders(db, ability, filter, {from, limit: pageSize + 1})
+  const t = translatorFor(ctx)
+  const list = await arrangeList(ctx, ordersSource(db, ability, filter, t), {pageSize})
+  const rows = list.rows ?? (await listOrders(db, ability, filter, {from, limit: pageSize + 1}))
   const {officialId} = filter
   const official = officialId === null ? undefined : (await officialsNamed(db, ability, [officialId])).get(officialId)
   const counts = await countLines(db, idsOf(rows))
   const reinstatements = await reinstatementsIn(db, rows)
-  const total = await countOrders(db, ability, filter)
+  const total = list.total ?? (await countOrders(db, ability, filter))
 
-  const t = translatorFor(ctx)
   const page = rows.slice(0, pageSize)
   const last = page.at(-1)
   const drafts = canSome(ability, 'draft', 'Order')
@@ -46,7 +48,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
       : null
   const chips = chipsOf(filter, official ? fullName(official) : null, t)
   const narrowed = chips.length > 0 || filter.text !== ''
-  return {
+  return list.complete({
     ...pageHead(t('order.title')),
     lead: t('order.list.sentence', {count: total}),
     add: drafts ? `${ordersPath}/new` : null,
@@ -86,7 +88,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
       todo: drafts && !narrowed ? t('order.noneTodo') : null,
       action: narrowed ? {label: t('list.clear'), href: ordersPath} : null,
     },
-  }
+  })
 }
 
 const named = (name: Choice, value: string, t: Translate): string => t(`order.${name}.${value}`)
@@ -126,8 +128,6 @@ async function filtersOf(ctx: Ctx, {db}: Deps) {
   }
 }
 
-const stretch = 500
-
 const columns = [
   'number',
   'subject',
@@ -149,25 +149,25 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
   const [unitId = ''] = (await unitDirectory(db)).keys()
   const filter = readOrderFilter(queryOf(ctx))
   const t = translatorFor(ctx)
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
-    for (let from: Place | null = null; ; ) {
-      const some: OrderTable[] = await listOrders(db, ability, filter, {from, limit: stretch})
-      const counts = await countLines(db, idsOf(some))
-      const reinstatements = await reinstatementsIn(db, some)
-      for (const row of some) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
-      const last = some.at(-1)
-      if (!last || some.length < stretch) return
-      from = {id: last.id, key: last.effectiveOn}
+  async function* rows(arranged: OrderTable[] | null): AsyncGenerator<WrittenCell[], undefined> {
+    for await (const batch of arranged ? batchesOf(arranged, batchSize) : readOrderBatches(db, ability, filter)) {
+      const counts = await countLines(db, idsOf(batch))
+      const reinstatements = await reinstatementsIn(db, batch)
+      for (const row of batch) yield cellsOf(row, counts.get(row.id) ?? 0, reinstatements.has(row.id), t)
     }
   }
-  return {
-    name: t('order.title'),
-    sheet: t('order.nav'),
-    headings: columns.map((column) => t(`order.${column}`)),
-    rows: rows(),
-    count: null,
-    eventOf: exportEvent('personnel.order.exported', unitId),
-  }
+  return arrangeSheet(
+    ordersSource(db, ability, filter, t),
+    {query: queryOf(ctx), lang: ctx.state.lang},
+    (arranged) => ({
+      name: t('order.title'),
+      sheet: t('order.nav'),
+      headings: columns.map((column) => t(`order.${column}`)),
+      rows: rows(arranged),
+      count: null,
+      eventOf: exportEvent('personnel.order.exported', unitId),
+    }),
+  )
 }
 
 const cellsOf = (row: OrderTable, people: number, isReinstatement: boolean, t: Translate): WrittenCell[] => [

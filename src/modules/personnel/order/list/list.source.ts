@@ -1,0 +1,72 @@
+// The columns by which the list of orders can be sorted and counted.
+import type {Ability, Reader, Translate} from '#core'
+import {idsOf} from '#lib'
+import type {ListSource} from '#services/lists'
+import {countLines} from '../order.store.ts'
+import {orderStates} from '../order.ts'
+import {kindText, reinstatementsIn} from '../reinstatement.ts'
+import type {OrderTable} from '../tables.ts'
+import {listOrders} from './list.store.ts'
+import type {OrderFilter} from './list.ts'
+
+/** `people` and `isReinstatement` are read only when the list is arranged by a column that needs them. */
+type ListedOrder = OrderTable & {people?: number; isReinstatement?: boolean}
+
+export const batchSize = 500
+
+/** Reads the orders that the reader may read and that pass a filter in batches, in the order of the filter. */
+export async function* readOrderBatches(db: Reader, ability: Ability, filter: OrderFilter) {
+  for (let last: OrderTable | undefined; ; ) {
+    const from = last ? {id: last.id, key: last.effectiveOn} : null
+    const batch: OrderTable[] = await listOrders(db, ability, filter, {from, limit: batchSize})
+    yield batch
+    if (batch.length < batchSize) return
+    last = batch.at(-1)
+  }
+}
+
+export const ordersSource = (
+  db: Reader,
+  ability: Ability,
+  filter: OrderFilter,
+  t: Translate,
+): ListSource<ListedOrder> => ({
+  columns: [
+    {name: 'subject', label: t('order.subject'), value: (row) => row.subject, sortOnly: true},
+    {
+      name: 'number',
+      label: t('order.number'),
+      // The year comes first, and padding sorts order 9 before order 10.
+      value: ({number, numberYear}) => number && `${numberYear} ${number.padStart(20, '0')}`,
+      sortOnly: true,
+    },
+    {name: 'kind', label: t('order.kindTitle'), value: (row) => kindText(row.kind, row.isReinstatement ?? false, t)},
+    {name: 'issuer', label: t('order.issuer'), value: (row) => row.issuer},
+    {
+      name: 'people',
+      label: t('order.people'),
+      kind: 'number',
+      value: (row) => row.people ?? 0,
+      sortOnly: true,
+      summed: true,
+    },
+    {name: 'effectiveOn', label: t('order.effectiveOn'), kind: 'day', value: (row) => row.effectiveOn},
+    {
+      name: 'state',
+      label: t('order.stateTitle'),
+      value: (row) => row.state,
+      valueLabel: (state) => (orderStates.some((each) => each === state) ? t(`order.state.${state}`) : state),
+      order: orderStates,
+    },
+  ],
+  async readAll(columnNames) {
+    const rows: ListedOrder[] = []
+    for await (const batch of readOrderBatches(db, ability, filter)) {
+      const people = await countLines(db, columnNames.includes('people') ? idsOf(batch) : [])
+      const reinstatements = await reinstatementsIn(db, columnNames.includes('kind') ? batch : [])
+      for (const row of batch)
+        rows.push({...row, people: people.get(row.id) ?? 0, isReinstatement: reinstatements.has(row.id)})
+    }
+    return rows
+  },
+})

@@ -1,0 +1,57 @@
+// The columns by which the list of posts can be sorted and counted.
+import type {Ability, Deps, Translate} from '#core'
+import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {agencyColumn} from '../list-columns.ts'
+import {personnelTypes} from '../official/official.ts'
+import {occupancies} from './position.ts'
+import {levelsOf, type PositionLevel, positionTypes} from './position-level.ts'
+import {occupancyOf, rankOf} from './position-list.page.ts'
+import {listPositions} from './position-list.store.ts'
+import {type PositionsParams, type ShownPosition, withHolders} from './read-positions.ts'
+
+/** Every level and range of levels, type by type, from the lowest level. */
+const ranks = positionTypes.flatMap((positionType) => {
+  const levels: readonly PositionLevel[] = levelsOf[positionType]
+  return levels.flatMap((levelLow, index) =>
+    levels.slice(index).map((levelHigh) => rankOf({positionType, levelLow, levelHigh})),
+  )
+})
+
+const columnsOfHolders = ['state', 'holder', 'vacantSince']
+
+function holderName({holders: [holder]}: ShownPosition): ColumnValue {
+  if (!holder) return null
+  return holder.official ? `${holder.official.firstName} ${holder.official.surname}` : hiddenValue
+}
+
+/** The rows have their holders only if a column needs them, so whoever shows the rows must read the holders. */
+export const positionsSource = (
+  deps: Deps,
+  ability: Ability,
+  {directory, asks}: PositionsParams,
+  t: Translate,
+): ListSource<ShownPosition> => ({
+  columns: [
+    // Padding sorts position 9 before position 10.
+    {name: 'number', label: t('position.field.number'), value: ({row}) => row.number.padStart(20, '0'), sortOnly: true},
+    {name: 'title', label: t('position.field.title'), value: ({row}) => row.title},
+    {name: 'level', label: t('position.rank'), value: ({row}) => rankOf(row), order: ranks},
+    agencyColumn<ShownPosition>(directory, ({row}) => row.unitId, t),
+    {name: 'department', label: t('position.field.department'), value: ({row}) => row.department},
+    {name: 'kind', label: t('position.field.kind'), value: ({row}) => row.kind, order: personnelTypes},
+    {
+      name: 'state',
+      label: t('position.stateLabel'),
+      value: occupancyOf,
+      valueLabel: (state) => (occupancies.some((each) => each === state) ? t(`position.state.${state}`) : state),
+      order: occupancies,
+    },
+    {name: 'holder', label: t('position.holder'), value: holderName, sortOnly: true},
+    {name: 'vacantSince', label: t('position.vacantSinceLabel'), kind: 'day', value: ({since}) => since},
+  ],
+  async readAll(columnNames) {
+    const rows = await listPositions(deps.db, ability, asks, null, Number.MAX_SAFE_INTEGER)
+    if (columnNames.some((name) => columnsOfHolders.includes(name))) return withHolders(deps, ability, rows)
+    return rows.map((row) => ({row, holders: [], since: null}))
+  },
+})
