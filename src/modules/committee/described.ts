@@ -1,12 +1,24 @@
 // The list of meetings, as programs are told of it.
-import {badge, type DescribedList, day, href, id, linkTo, parts, text, usualFields, year} from '#services/api'
+import {
+  arrangementQuery,
+  badge,
+  type DescribedList,
+  day,
+  href,
+  id,
+  linkTo,
+  parts,
+  text,
+  usualFields,
+  year,
+} from '#services/api'
 import {meetingsPath} from './meeting/meeting.ts'
 
 export const lists: Record<string, DescribedList> = {
   [meetingsPath]: {
     summary: 'Meetings, the latest first',
     place: 'before',
-    query: {committee: id, year},
+    query: {committee: id, year, ...arrangementQuery},
     item: {
       id,
       href,
@@ -18,7 +30,7 @@ export const lists: Record<string, DescribedList> = {
       badge,
     },
     page: {
-      ...usualFields('first', 'pager', 'lead', 'add'),
+      ...usualFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'arrangement', 'counts'),
       addPast: linkTo('the form for a meeting from paper'),
       coming: parts.describe('On the first page the next three meetings, as items with `days` in words.'),
       committees: parts.describe('A link for each committee.'),

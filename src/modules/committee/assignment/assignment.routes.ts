@@ -126,8 +126,8 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
     allows: (ability) => canSome(ability, 'answer', taskSubject) || canSome(ability, 'answer', letterSubject),
     items: (reader) => ownAssignments(deps, reader),
     columns: [
-      {label: 'resolution.task.dueOn', of: (it) => it.dueOn, isDay: true, as: 'nowrap'},
-      {label: 'assignment.field.state', of: (it) => it.badge},
+      {label: 'resolution.task.dueOn', arranged: {name: 'dueOn'}, of: (it) => it.dueOn, isDay: true, as: 'nowrap'},
+      {label: 'assignment.field.state', arranged: {name: 'state'}, of: (it) => it.badge},
     ],
   })
   listRoutes(router, deps, list)

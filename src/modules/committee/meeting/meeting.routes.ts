@@ -10,7 +10,7 @@ import {
   signerNote,
 } from '#services/documents'
 import {timelineFor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {type Ctx, correctionForm, done, field, formGroup, optionsOf, panelsOf, type Routes, readerOf, show} from '#web'
 import {changesNotice} from '../agenda/agenda-change.page.ts'
 import {visibleItems} from '../agenda/agenda-item.store.ts'
@@ -56,6 +56,7 @@ import {
 import {readMeeting, readSitting} from './meeting-file.ts'
 import {editableMeetingOf, idIn, mayEdit, meetingCrumbs, meetingOf} from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
+import {meetingsSource} from './meetings.source.ts'
 import {noticeCorrection, postponeMeeting, replyToNotice, sendNotice} from './notice.actions.ts'
 import {nowPage} from './now.page.ts'
 import {seatsOn} from './seat.store.ts'
@@ -246,21 +247,23 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
   }
   const [day, id] = params.before?.split(' ') ?? []
-  const rows = await visibleMeetings(deps.db, ability, {
+  const filter = {
     ...(params.committeeId ? {committeeId: params.committeeId} : {}),
     ...(params.year ? {year: params.year} : {}),
-    ...(day && id ? {day, id} : {}),
-  })
+  }
+  const list = await arrangeList(ctx, meetingsSource(deps.db, reader, filter), {pageSize: meetingsAtOnce})
+  const rows = list.rows ?? (await visibleMeetings(deps.db, ability, {...filter, ...(day && id ? {day, id} : {})}))
   const read = {
     asked: params,
     rows: rows.slice(0, meetingsAtOnce),
     more: rows.length > meetingsAtOnce,
     // only the first page of the list shows the coming meetings
-    next: params.before ? [] : await nextMeetings(deps.db, ability, today, 3),
+    next: params.before || list.rows ? [] : await nextMeetings(deps.db, ability, today, 3),
     committees: await committeesFor(deps.db, ability, 'read'),
     years: await meetingYears(deps.db, ability),
   }
-  return meetingsPage(read, reader)
+  const page = meetingsPage(read, reader)
+  return list.complete({...page, committees: list.keptIn(page.committees), years: list.keptIn(page.years)})
 }
 
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {

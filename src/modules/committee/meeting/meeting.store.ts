@@ -107,13 +107,13 @@ export const meetingsAtOnce = 30
  * Filters of the list; a missing one selects everything. `day` and `id` are those of the last meeting on the page
  * before.
  */
-type Wanted = {committeeId?: string; year?: number; day?: string; id?: string}
+type Wanted = {committeeId?: string; year?: number; day?: string; id?: string; limit?: number}
 
 /** The latest first. */
 export function visibleMeetings(
   db: Reader,
   ability: Ability,
-  {committeeId, year, day, id}: Wanted,
+  {committeeId, year, day, id, limit = meetingsAtOnce + 1}: Wanted,
 ): Promise<MeetingListRow[]> {
   let query = listed(db).where(visible(ability, 'read', 'Meeting', 'meeting'))
   if (committeeId !== undefined) query = query.where('meeting.committeeId', '=', committeeId)
@@ -122,11 +122,7 @@ export function visibleMeetings(
     query = query
       .where('meeting.heldOn', '<=', day)
       .where((where) => where.or([where('meeting.heldOn', '<', day), where('meeting.id', '<', id)]))
-  return query
-    .orderBy('meeting.heldOn', 'desc')
-    .orderBy('meeting.id', 'desc')
-    .limit(sql.lit(meetingsAtOnce + 1))
-    .execute()
+  return query.orderBy('meeting.heldOn', 'desc').orderBy('meeting.id', 'desc').limit(sql.lit(limit)).execute()
 }
 
 const coming = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>

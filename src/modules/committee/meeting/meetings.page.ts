@@ -27,6 +27,9 @@ const pathOf = ({committeeId, year, before}: Partial<MeetingsParams>) =>
 
 const cachedBadges = cacheFor<Translate, ReturnType<typeof meetingBadge>>(Object.keys(meetingTones).length)
 
+export const placeText = (row: MeetingListRow, t: Translate): string =>
+  row.place ?? t(row.electronic === 1 ? 'meeting.online' : 'pastMeeting.unrecorded')
+
 const rowOf = (row: MeetingListRow, t: Translate) => ({
   id: row.id,
   href: meetingPath(row.id),
@@ -34,7 +37,7 @@ const rowOf = (row: MeetingListRow, t: Translate) => ({
   committee: row.committeeName,
   heldOn: row.heldOn,
   startsAt: row.startsAt,
-  place: row.place ?? t(row.electronic === 1 ? 'meeting.online' : 'pastMeeting.unrecorded'),
+  place: placeText(row, t),
   badge: cachedBadges(t, row.state, () => meetingBadge(row, t)),
 })
 

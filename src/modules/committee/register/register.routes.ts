@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound, orNotFound} from '#lib'
 import {departedAmong} from '#modules/personnel'
 import {filesFor} from '#services/files'
 import {scanChoice} from '#services/from-paper'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {
   type Ctx,
   correctionForm,
@@ -34,6 +34,7 @@ import {
   taskCorrection,
   taskCorrectionFields,
 } from './register.actions.ts'
+import {isOverdue, outcomeBadge, resolutionsSource, tasksSource} from './register.source.ts'
 import {
   openTasks,
   type ResolutionRow,
@@ -97,16 +98,7 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
       committee: row.committeeName,
       meeting: `${row.number}/${row.year}`,
       resolvedOn: row.resolvedOn,
-      badge: {
-        tone: row.carried === 1 && row.way !== 'minutes' ? 'good' : 'neutral',
-        label: t(
-          row.way === 'minutes'
-            ? 'resolution.outcome.minutes'
-            : row.carried === 1
-              ? 'resolutions.carried'
-              : 'resolutions.lost',
-        ),
-      },
+      badge: outcomeBadge(row, t),
     })),
     next,
     total: null,
@@ -128,7 +120,6 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
   function itemOf(row: TaskRow) {
     const canEdit = can(ability, 'edit', resolutionSubject, row)
     const isOwned = hasOwner(row) && !departed.has(row.ownerOfficialId ?? '')
-    const late = row.dueOn !== null && row.dueOn < today
     return {
       id: row.id,
       href: itemPath({id: row.itemId, meetingId: row.meetingId}),
@@ -141,7 +132,7 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
       about: row.title,
       committee: row.committeeName,
       dueOn: row.dueOn,
-      badge: late ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
+      badge: isOverdue(row, today) ? {tone: 'attention', label: t('resolutions.tasks.late')} : null,
       done: canEdit ? taskPath(row.id) : null,
     }
   }
@@ -155,7 +146,15 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
       if (owners.length === 1) return {...owners[0], owners: null, correct: null}
       return {...owners[0], who, owners, correct: owners[0]?.done ? sharedCorrectionPath(id) : null}
     }),
+    quickFilters: [
+      {
+        label: t('resolutions.tasks.overdueByAgency'),
+        href: withQuery(tasksPath, {'is.state': 'overdue', countBy: 'agency'}),
+        value: null,
+      },
+    ],
     next: null,
+    pager: null,
     total: rows.length,
     empty: {why: t('resolutions.tasks.none'), todo: t('resolutions.tasks.noneTodo'), action: null},
   }
@@ -233,12 +232,14 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
   const [day, id] = params.after.split(' ')
-  const rows = await visibleResolutions(deps.db, reader.ability, {
+  const filter = {
     text: params.q,
     ...(params.committee ? {committeeId: params.committee} : {}),
     ...(params.kind ? {kind: params.kind} : {}),
-    ...(day && id ? {day, id} : {}),
-  })
+  }
+  const list = await arrangeList(ctx, resolutionsSource(deps.db, reader, filter), {pageSize: resolutionsAtOnce})
+  const rows =
+    list.rows ?? (await visibleResolutions(deps.db, reader.ability, {...filter, ...(day && id ? {day, id} : {})}))
   const committees = await committeesFor(deps.db, reader.ability, 'read')
   const found = {
     rows: rows.slice(0, resolutionsAtOnce),
@@ -246,12 +247,15 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
     asked: params,
     committees,
   }
-  return resolutionsPage(found, reader)
+  const page = resolutionsPage(found, reader)
+  return list.complete({...page, committees: list.keptIn(page.committees), kinds: list.keptIn(page.kinds)})
 }
 
 async function loadTasks(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
-  return await tasksPage(deps, await openTasks(deps.db, reader.ability, maxTaskRows), reader)
+  const list = await arrangeList(ctx, await tasksSource(deps.db, reader), {pageSize: maxTaskRows})
+  const rows = list.rows ?? (await openTasks(deps.db, reader.ability, maxTaskRows))
+  return list.complete(await tasksPage(deps, rows, reader))
 }
 
 async function editableTaskOf(ctx: Ctx, deps: Deps) {

@@ -69,7 +69,7 @@ const lots = [32, 256, 2048]
 export function visibleResolutions(
   db: Reader,
   ability: Ability,
-  {text, ...wanted}: Wanted & {text: string},
+  {text, ...wanted}: Wanted & {text: string; limit?: number},
 ): Promise<ResolutionRow[]> {
   return text === '' ? resolutions(db, ability, wanted) : resolutionsWith(db, ability, [text], wanted)
 }

@@ -1,0 +1,27 @@
+// The columns by which the list of meetings can be sorted and counted.
+import type {Reader} from '#core'
+import type {ListSource} from '#services/lists'
+import type {PageReader} from '#web'
+import {type MeetingListRow, visibleMeetings} from './meeting.store.ts'
+import {meetingBadge, placeText} from './meetings.page.ts'
+
+export const meetingsSource = (
+  db: Reader,
+  {ability, t}: PageReader,
+  filter: {committeeId?: string; year?: number},
+): ListSource<MeetingListRow> => ({
+  columns: [
+    {
+      name: 'number',
+      label: t('meeting.one'),
+      kind: 'number',
+      value: (row) => row.year * 10_000 + row.number,
+      sortOnly: true,
+    },
+    {name: 'committee', label: t('meeting.field.committee'), value: (row) => row.committeeName},
+    {name: 'heldOn', label: t('meeting.field.heldOn'), kind: 'day', value: (row) => row.heldOn},
+    {name: 'place', label: t('meeting.field.place'), value: (row) => placeText(row, t)},
+    {name: 'state', label: t('meeting.stateHead'), value: (row) => meetingBadge(row, t).label},
+  ],
+  readAll: () => visibleMeetings(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),
+})

@@ -1,0 +1,61 @@
+// The columns by which resolutions and their tasks can be sorted and counted.
+import type {Reader, Translate} from '#core'
+import {unitDirectory} from '#modules/personnel'
+import type {ListSource} from '#services/lists'
+import type {Day} from '#thai'
+import type {PageReader} from '#web'
+import {openTasks, type ResolutionRow, type TaskRow, visibleResolutions, type Wanted} from './register.store.ts'
+
+export function outcomeBadge({way, carried}: ResolutionRow, t: Translate) {
+  if (way === 'minutes') return {tone: 'neutral', label: t('resolution.outcome.minutes')}
+  return carried === 1
+    ? {tone: 'good', label: t('resolutions.carried')}
+    : {tone: 'neutral', label: t('resolutions.lost')}
+}
+
+export const resolutionsSource = (
+  db: Reader,
+  {ability, t}: PageReader,
+  filter: Wanted & {text: string},
+): ListSource<ResolutionRow> => ({
+  columns: [
+    {name: 'title', label: t('resolutions.matter'), value: (row) => row.title, sortOnly: true},
+    {name: 'committee', label: t('resolutions.committee'), value: (row) => row.committeeName},
+    {
+      name: 'meeting',
+      label: t('resolutions.meeting'),
+      kind: 'number',
+      value: (row) => row.year * 10_000 + row.number,
+      sortOnly: true,
+    },
+    {name: 'resolvedOn', label: t('resolutions.resolvedOn'), kind: 'day', value: (row) => row.resolvedOn},
+    {name: 'outcome', label: t('resolutions.outcome'), value: (row) => outcomeBadge(row, t).label},
+  ],
+  readAll: () => visibleResolutions(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),
+})
+
+export const isOverdue = ({dueOn}: TaskRow, today: Day): boolean => dueOn !== null && dueOn < today
+
+/** A task for several owners has one row for each owner, so it counts once for every agency that has not finished. */
+export async function tasksSource(db: Reader, {ability, today, t}: PageReader): Promise<ListSource<TaskRow>> {
+  const directory = await unitDirectory(db)
+  /** A task that was given to a person, or to a body outside the register, counts under the name that the list shows. */
+  const agencyOf = ({ownerUnitId, who}: TaskRow) =>
+    directory.get(directory.get(ownerUnitId ?? '')?.officeId ?? '')?.name ?? who
+  return {
+    columns: [
+      {name: 'what', label: t('resolution.task.what'), value: (row) => row.what, sortOnly: true},
+      {name: 'agency', label: t('resolutions.tasks.agency'), value: agencyOf},
+      {name: 'committee', label: t('resolutions.committee'), value: (row) => row.committeeName},
+      {name: 'dueOn', label: t('resolution.task.dueOn'), kind: 'day', value: (row) => row.dueOn},
+      {
+        name: 'state',
+        label: t('assignment.field.state'),
+        value: (row) => (isOverdue(row, today) ? 'overdue' : 'open'),
+        valueLabel: (state) => t(state === 'overdue' ? 'resolutions.tasks.late' : 'resolutions.tasks.notLate'),
+        order: ['overdue', 'open'],
+      },
+    ],
+    readAll: () => openTasks(db, ability, Number.MAX_SAFE_INTEGER),
+  }
+}
