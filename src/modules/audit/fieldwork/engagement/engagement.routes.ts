@@ -1,12 +1,13 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {timelineFor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {
   type Ctx,
   field,
   formGroup,
   idParam,
+  linksToOpenWork,
   panelsOf,
   queryOf,
   type Routes,
@@ -36,6 +37,7 @@ import {agreementFields, planFields, specialFields} from './engagement.fields.ts
 import {engagementPage} from './engagement.page.ts'
 import {type EngagementRow, objectivesOf, visibleOrDestroyed} from './engagement.store.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
+import {engagementsSource} from './engagement-list.source.ts'
 import {carriedInto, engagementYears, listEngagements, unopenedItems, yearsBeside} from './engagement-list.store.ts'
 import {engagementFilters, engagementsPage, pageSize, readEngagementFilter} from './engagements.page.ts'
 import {lastAuditPanels, lastScope} from './last-audit.panel.ts'
@@ -64,11 +66,13 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const planning = unit?.id ?? null
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: pageSize + 1, planning})
   const [first] = rows
+  const reader = readerOf(ctx, deps)
+  const list = await arrangeList(ctx, await engagementsSource(db, reader, unitIds, filter), {pageSize})
   const read = {
     filter,
     before,
-    rows,
-    carried: before === null ? await carriedInto(db, ability, filter) : [],
+    rows: list.rows ?? rows,
+    carried: before === null && !list.rows ? await carriedInto(db, ability, filter) : [],
     agencies: await agenciesById(db),
     years: first ? yearsBeside(first) : await engagementYears(db, ability, unitIds),
     outside: !unit,
@@ -77,9 +81,14 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  const reader = readerOf(ctx, deps)
-  const earlier = before === null ? await earlierAudits(db, planning, filter, reader) : null
-  return {...engagementsPage(read, reader), earlier}
+  const earlier = before === null && !list.rows ? await earlierAudits(db, planning, filter, reader) : null
+  const page = engagementsPage(read, reader)
+  // The cards of unopened and earlier work stand below the rows, so these links announce them on the first screen.
+  const quickFilters = [
+    {label: reader.t('engagement.unopened'), href: '#unopened', value: page.unopened.length},
+    ...linksToOpenWork(earlier),
+  ].filter(({value}) => value > 0)
+  return list.complete({...page, years: list.keptIn(page.years), earlier, quickFilters})
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {

@@ -21,7 +21,7 @@ export const pageSize = 50
 
 const filtersPath = `${engagementsPath}/filters`
 
-const states = [...assurancePath, 'cancelled'] as const
+export const states = [...assurancePath, 'cancelled'] as const
 
 export function readEngagementFilter(
   query: Record<string, string>,

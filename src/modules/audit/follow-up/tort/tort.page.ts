@@ -33,7 +33,7 @@ function daysText(day: Day, today: Day, t: Translate): string {
 
 const isLate = ({due}: Pick<Standing, 'due'>, today: Day): boolean => due !== null && due.on < today
 
-function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
+export function tortBadge(tort: Pick<Tort, 'next' | 'due' | 'caseId'>, today: Day, t: Translate) {
   if (tort.next === null) return {tone: 'good', label: t('tort.state.closed')}
   if (isLate(tort, today)) return {tone: 'attention', label: t('tort.state.late')}
   return tort.caseId ? {tone: 'info', label: t('tort.state.open')} : {tone: 'neutral', label: t('tort.state.waiting')}
@@ -55,11 +55,19 @@ function moneyFacts({amount, basis, recovered, outstanding}: Standing, finding: 
   ]
 }
 
-/** The open cases, what is due first at the top, or the closed ones, the latest at the top. */
-export function tortsPage(
-  {torts, closed, agencies}: {torts: Tort[]; closed: boolean; agencies: ReadonlyMap<string, Agency>},
-  {lang, today, t}: PageReader,
-) {
+export type TortList = {torts: readonly Tort[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
+
+/** The day on which a case was closed, or else the day on which its next step is due. */
+export const listedDay = (tort: Tort): Day | null => tort.closedOn ?? tort.due?.on ?? null
+
+/** Open cases begin with the one that is due first, and closed cases with the latest. */
+export const sortTortsByDay = (torts: readonly Tort[], closed: boolean): Tort[] =>
+  torts.toSorted(
+    (one, other) => (closed ? -1 : 1) * (listedDay(one) ?? endOfTime).localeCompare(listedDay(other) ?? endOfTime),
+  )
+
+/** The list of open or of closed cases. */
+export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}: PageReader) {
   const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
   const late = torts.filter((tort) => isLate(tort, today)).length
   const sums = {
@@ -76,35 +84,36 @@ export function tortsPage(
       {label: t('tort.list.open'), href: tortsPath, current: !closed},
       {label: t('tort.state.closed'), href: `${tortsPath}?state=closed`, current: closed},
     ],
+    clear: closed ? `${tortsPath}?state=closed` : tortsPath,
     empty: {why: t(closed ? 'tort.list.noneClosed' : 'tort.list.none'), todo: t('tort.list.todo'), action: null},
   }
-  const items = torts
-    .map((tort) => ({
-      href: tortPath(tort.id),
-      name: tort.title,
-      under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
-      next: tort.next,
-      day: tort.closedOn ?? tort.due?.on ?? null,
-      amount: tort.amount,
-      recovered: tort.recovered,
-      outstanding: tort.outstanding,
-      badge: tortBadge(tort, today, t),
-    }))
-    .sort((one, other) => (closed ? -1 : 1) * (one.day ?? endOfTime).localeCompare(other.day ?? endOfTime))
+  const items = torts.map((tort) => ({
+    href: tortPath(tort.id),
+    name: tort.title,
+    under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
+    next: tort.next,
+    day: listedDay(tort),
+    amount: tort.amount,
+    recovered: tort.recovered,
+    outstanding: tort.outstanding,
+    badge: tortBadge(tort, today, t),
+  }))
   type Item = (typeof items)[number]
   const columns = [
-    ...(closed ? [] : [{label: 'tort.list.next', of: ({next}: Item) => next && t(`tort.next.${next}`)}]),
+    ...(closed ? [] : [{name: 'next', label: 'tort.list.next', of: ({next}: Item) => next && t(`tort.next.${next}`)}]),
     {
+      name: 'day',
       label: closed ? 'tort.field.closedOn' : 'tort.list.dueOn',
       of: ({day}: Item) => day && formatDay(day, lang, 'short'),
       as: 'nowrap' as const,
     },
     ...(['amount', 'recovered', 'outstanding'] as const).map((part) => ({
+      name: part,
       label: `tort.list.${part}`,
       of: (item: Item) => formatBaht(item[part]),
       as: 'number' as const,
     })),
-    {label: 'followUp.column.state', of: ({badge}: Item) => badge, as: 'nowrap' as const},
+    {name: 'state', label: 'followUp.column.state', of: ({badge}: Item) => badge, as: 'nowrap' as const},
   ]
   return listPage(place, 'finding.one', items, columns, t)
 }

@@ -3,7 +3,7 @@ import {conflict, forbidden, idsOf, notFound, orNotFound} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {filesForMany} from '#services/files'
 import {timelineFor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
@@ -14,7 +14,8 @@ import {barsOf, requireUnbarred} from '../finding/bars.ts'
 import {findingOf} from '../finding/finding.routes.ts'
 import type {StepKind} from './tables.ts'
 import {correctStep, handOver, recordStep, withdrawStep} from './tort.actions.ts'
-import {type TortRead, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {sortTortsByDay, type TortRead, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {tortsSource} from './tort.source.ts'
 import {caseOf, cases, limitsOn, stepFiles, stepsOf, tortsOf} from './tort.store.ts'
 import {counting, hasDamage, moneyOf, nextStage, possibleSteps, stepKinds, tortPath, tortsPath} from './tort.ts'
 import {aroundStep, fieldsOfStep, outcomes, type Part, stepProblems} from './tort-step.ts'
@@ -209,8 +210,10 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
   const closed = queryOf(ctx).state === 'closed'
-  const torts = await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today)
-  const page = tortsPage({torts, closed, agencies: await agenciesById(deps.db)}, reader)
+  const torts = sortTortsByDay(await tortsOf(deps.db, ability, closed ? 'closed' : 'open', today), closed)
+  const read = {torts, closed, agencies: await agenciesById(deps.db)}
+  const list = await arrangeList(ctx, tortsSource(read, reader))
+  const page = list.complete(tortsPage({...read, torts: list.rows ?? torts}, reader))
   const [unit] = closed ? await ownAuditUnits(deps.db, ability, 'read', 'TortCase') : []
   return unit ? await sayingGap(page, deps.db, {unitId: unit.id}, reader.t) : page
 }

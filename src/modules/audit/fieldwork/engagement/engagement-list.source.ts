@@ -1,0 +1,59 @@
+// The columns by which the engagements of a year can be sorted and counted.
+import type {Reader} from '#core'
+import type {ListSource} from '#services/lists'
+import type {PageReader} from '#web'
+import {agenciesById} from '../../agencies.ts'
+import {engagementBadge} from './engagement.page.ts'
+import {carriedInto, type EngagementFilter, type ListedEngagement, listEngagements} from './engagement-list.store.ts'
+import {pageSize, states} from './engagements.page.ts'
+
+type Row = ListedEngagement & {carriedFrom?: number}
+
+export async function engagementsSource(
+  db: Reader,
+  {ability, t}: PageReader,
+  unitIds: readonly string[],
+  filter: EngagementFilter,
+): Promise<ListSource<Row>> {
+  const agencies = await agenciesById(db)
+  return {
+    columns: [
+      {name: 'title', label: t('engagement.one'), value: (row) => row.title, sortOnly: true},
+      {
+        name: 'number',
+        label: t('engagement.number'),
+        kind: 'number',
+        value: (row) => (row.carriedFrom ?? filter.year) * 10_000 + row.number,
+        sortOnly: true,
+      },
+      {
+        name: 'agency',
+        label: t('followUp.column.agency'),
+        value: (row) => row.agencyId,
+        valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
+      },
+      {name: 'kind', label: t('audit.planForm.item.kind'), value: (row) => t(`audit.kind.${row.kind}`)},
+      {
+        name: 'state',
+        label: t('audit.state.title'),
+        value: (row) => row.state,
+        valueLabel(value) {
+          const state = states.find((each) => each === value)
+          return state ? engagementBadge({state}, t).label : value
+        },
+        order: states,
+      },
+      {name: 'steppedOn', label: t('engagement.latest'), kind: 'day', value: (row) => row.steppedOn, sortOnly: true},
+    ],
+    async readAll() {
+      const rows: Row[] = [...(await carriedInto(db, ability, filter))]
+      const limit = pageSize + 1
+      for (let before: string | null = null; ; ) {
+        const batch: Row[] = await listEngagements(db, ability, unitIds, filter, {before, limit, planning: null})
+        rows.push(...batch)
+        if (batch.length < limit) return rows
+        before = batch.at(-1)?.id ?? null
+      }
+    },
+  }
+}

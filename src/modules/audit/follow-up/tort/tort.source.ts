@@ -1,0 +1,38 @@
+// The columns by which the list of tort cases can be sorted and counted.
+import type {ListColumn, ListSource} from '#services/lists'
+import type {PageReader} from '#web'
+import {listedDay, type TortList, tortBadge} from './tort.page.ts'
+import type {Tort} from './tort.store.ts'
+
+export function tortsSource({torts, closed, agencies}: TortList, {today, t}: PageReader): ListSource<Tort> {
+  const nextStep: ListColumn<Tort> = {
+    name: 'next',
+    label: t('tort.list.next'),
+    value: ({next}) => next && t(`tort.next.${next}`),
+  }
+  return {
+    columns: [
+      {name: 'name', label: t('finding.one'), value: (tort) => tort.title, sortOnly: true},
+      {
+        name: 'agency',
+        label: t('followUp.column.agency'),
+        value: (tort) => tort.agencyId,
+        valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
+      },
+      ...(closed ? [] : [nextStep]),
+      {name: 'day', label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'), kind: 'day', value: listedDay},
+      ...(['amount', 'recovered', 'outstanding'] as const).map(
+        (name): ListColumn<Tort> => ({
+          name,
+          label: t(`tort.list.${name}`),
+          kind: 'money',
+          value: (tort) => tort[name],
+          sortOnly: true,
+          summed: true,
+        }),
+      ),
+      {name: 'state', label: t('followUp.column.state'), value: (tort) => tortBadge(tort, today, t).label},
+    ],
+    readAll: () => torts,
+  }
+}
