@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, batchesOf, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
 import {type Ctx, pageHead, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace, writePlace} from '../day-place.ts'
@@ -12,6 +12,7 @@ import {officialPath, officialsPath} from '../official/official.ts'
 import {ordersUnderWay} from '../order/list/list.store.ts'
 import {orderPath, ordersPath, startPath} from '../order/order.ts'
 import {unitDirectory, unitFilter} from '../unit/unit-directory.ts'
+import {contractsSource} from './contract.source.ts'
 import {type ContractRow, contractRows, countContracts, noEnd} from './contract.store.ts'
 import {contractsPath, contractTabs, fieldsOf, foreseenUntil, readContractFilter} from './contract.ts'
 
@@ -89,19 +90,24 @@ const rowsAtOnce = 500
 
 /** The list of contracts as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {ability, filter, directory, today, asked: question} = await readRequest(ctx, deps)
+  const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
   const t = translatorFor(ctx)
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.contract.head.${name}`)
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  const question = {...params, may: 'export' as const}
+  async function* readBatches() {
     for (let after: DayPlace | null = null; ; ) {
-      const page = {tab: filter.tab, after, limit: rowsAtOnce}
-      const some = await contractRows(db, ability, {...question, may: 'export'}, page)
+      const some: ContractRow[] = await contractRows(db, ability, question, {tab: filter.tab, after, limit: rowsAtOnce})
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.endsOn}
+      yield some
+    }
+  }
+  async function* rows(arranged: ContractRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
+    for await (const some of arranged ? batchesOf(arranged, rowsAtOnce) : readBatches()) {
       const ids = idsOf(some)
       const contracts = await contractsOf(db, ids)
       const renewals = await ordersUnderWay(db, ability, ids, ['renew'])
@@ -115,14 +121,15 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       }
     }
   }
-  return {
+  const source = contractsSource(db, ability, {question, tab: filter.tab, directory}, t)
+  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.contract.many'),
     sheet: t('personnel.contract.many'),
     headings: [of('name'), of('position'), of('unit'), head('number'), head('from'), head('to'), head('renewal')],
-    rows: rows(),
+    rows: rows(arranged),
     count: null,
     eventOf: exportedBy(ability, filter.unit, directory),
-  }
+  }))
 }
 
 /** The contracts that end soon, and whether their renewal is under way, as a page and a workbook. */
@@ -132,7 +139,7 @@ export function contractRoutes(router: Routes, deps: Deps): void {
     view: 'personnel/official/contracts',
     async page(ctx) {
       const read = await readContracts(ctx, deps, readPlace(queryOf(ctx).after ?? ''))
-      return contractsPage(read, ctx.state.caller.ability, translatorFor(ctx))
+      return read.list.complete({...contractsPage(read, ctx.state.caller.ability, translatorFor(ctx)), lead: null})
     },
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
@@ -153,10 +160,13 @@ async function readContracts(ctx: Ctx, deps: Deps, after: DayPlace | null) {
   const {db} = deps
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   const reading = {...params, may: 'read' as const}
-  const found = await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1})
+  const source = contractsSource(db, ability, {question: reading, tab: filter.tab, directory}, translatorFor(ctx))
+  const list = await arrangeList(ctx, source, {pageSize})
+  const found = list.rows ?? (await contractRows(db, ability, reading, {tab: filter.tab, after, limit: pageSize + 1}))
   const rows = found.slice(0, pageSize)
   const ids = idsOf(rows)
   return {
+    list,
     rows,
     later: found.length > pageSize,
     counts: await countContracts(db, ability, reading),

@@ -12,7 +12,7 @@ import type {ContractTab} from './contract.ts'
  * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
  * export.
  */
-type ContractQuestion = {units: readonly string[] | null; until: Day; may: 'read' | 'export'}
+export type ContractQuestion = {units: readonly string[] | null; until: Day; may: 'read' | 'export'}
 
 /** The last day for people without a contract, which sorts them after all others. */
 export const noEnd = '9999-12-31'

@@ -1,14 +1,16 @@
 import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, pageHead, queryOf, type Routes, readerOf, show, withQuery} from '#web'
+import {pageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {leaveOfPath, leavesPath, leaveYearPath} from './leave.ts'
 import {leaveTabs, overviewPage, personPage, seesOthers, yearLinks} from './overview.page.ts'
-import {filterOf, officeOptions, peopleTable, yearColumns, yearItems, yearSheet} from './people.page.ts'
+import {filterOf, officeOptions, peopleShown, peopleTable, yearColumns, yearItems, yearSheet} from './people.page.ts'
 import {peopleOf} from './person.store.ts'
 import type {Person} from './person.ts'
+import {leaveYearSource} from './year.source.ts'
 
 /** The official of `:official`, or another. @throws Refusal not-found */
 export async function personOf(ctx: Ctx, {db}: Deps, id = String(ctx.params.official)): Promise<Person> {
@@ -38,18 +40,28 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
       const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: yearColumns}
       const directory = await unitDirectory(deps.db)
       const offices = officeOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
-      return {
-        ...peopleTable(ctx, table, await yearItems(deps, ctx, year, true), offices, reader),
+      const list = await arrangeList(ctx, await leaveYearSource(deps, ctx, year), {
+        pageSize,
+        pagingParameters: ['from'],
+      })
+      const items = await yearItems(deps, list.rows ?? (await peopleShown(deps.db, ctx)), year)
+      return list.complete({
+        ...peopleTable(ctx, table, items, offices, reader),
         ...pageHead(t('leave.year.title', {year}), {label: t('leave.many'), href: leavesPath}),
         lead: t('leave.year.lead'),
         tabs: leaveTabs('year', today, t),
-        years: yearLinks(year, leaveYearPath, filterOf(ctx)),
+        years: list.keptIn(yearLinks(year, leaveYearPath, filterOf(ctx))),
+        clear: withQuery(leaveYearPath, {year}),
         export: {href: withQuery(`${leaveYearPath}/export.xlsx`, {...filterOf(ctx), year}), count: null},
-      }
+      })
     },
     async sheet(ctx) {
       const reader = ofOthers(ctx)
-      return yearSheet(await yearItems(deps, ctx, yearOf(ctx), false), yearOf(ctx), reader)
+      const year = yearOf(ctx)
+      const source = await leaveYearSource(deps, ctx, year)
+      return arrangeSheet(source, {query: queryOf(ctx), lang: reader.lang}, async (arranged) =>
+        yearSheet(await yearItems(deps, arranged ?? (await peopleShown(deps.db, ctx, false)), year), year, reader),
+      )
     },
   })
   router.get(leaveOfPath(':official'), async (ctx) => {

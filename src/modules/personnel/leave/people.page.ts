@@ -40,6 +40,8 @@ export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
   return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
 }
 
+export type ListedPerson = Awaited<ReturnType<typeof peopleShown>>[number]
+
 export const halfYearColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
 type Figures = Record<string, unknown> & {contradictions?: Contradiction[]; laterForms?: Contradiction[]}
@@ -76,6 +78,7 @@ export function peopleTable(
   } as const
   const fields = formModel({fields: [unit], submission: null}, filter, [], t).list
   const cells = columns.map((name) => ({
+    name,
     label: `${messages}.${name}`,
     as: 'number' as const,
     of: ({figures}: Item) => figureText(figures, name, t),
@@ -118,8 +121,7 @@ export function yearFigures(all: Person, year: number, law: LeaveLaw) {
   }
 }
 
-export async function yearItems(deps: Deps, ctx: Ctx, year: number, isPage: boolean) {
-  const rows = await peopleShown(deps.db, ctx, isPage)
+export async function yearItems(deps: Deps, rows: readonly ListedPerson[], year: number) {
   const law = await leaveLaw(deps, deps.db)
   const ids = idsOf(rows)
   const people = await peopleOf(deps.db, ids)

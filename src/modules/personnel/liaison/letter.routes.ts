@@ -110,10 +110,22 @@ const letterList = (deps: Deps) =>
     },
     head: 'commissionLetter.field.title',
     columns: [
-      {label: 'commissionLetter.field.datedOn', of: ({datedOn}) => datedOn, isDay: true, as: 'nowrap'},
-      {label: 'commissionLetter.field.dueOn', of: ({dueOn}) => dueOn, isDay: true, as: 'nowrap'},
+      {
+        label: 'commissionLetter.field.datedOn',
+        arranged: {name: 'datedOn'},
+        of: ({datedOn}) => datedOn,
+        isDay: true,
+        as: 'nowrap',
+      },
+      {
+        label: 'commissionLetter.field.dueOn',
+        arranged: {name: 'dueOn'},
+        of: ({dueOn}) => dueOn,
+        isDay: true,
+        as: 'nowrap',
+      },
       {label: 'commissionLetter.field.answerer', of: ({answerer, answeredOn}, {t}) => byWhom(answerer, answeredOn, t)},
-      {label: 'comparison.field.state', of: (row, {today, t}) => stateOf(row, today, t)},
+      {label: 'comparison.field.state', arranged: {name: 'state'}, of: (row, {today, t}) => stateOf(row, today, t)},
     ],
     add: {
       path: `${lettersPath}/new`,

@@ -1,7 +1,7 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {isUnsure} from '#core/rules'
 import {idsOf, notFound} from '#lib'
-import {listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
 import {type Ctx, pageHead, queryOf, type Routes, translatorFor, withQuery} from '#web'
 import {type DayPlace, readPlace, writePlace} from '../day-place.ts'
@@ -11,9 +11,9 @@ import {officialPath, officialsPath, postName} from '../official/official.ts'
 import {ordersUnderWay, type UnderWay} from '../order/list/list.store.ts'
 import {orderPath, startPath} from '../order/order.ts'
 import {type Directory, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
+import {type Probation, probationsSource} from './probation.source.ts'
 import {onProbation, type ProbationRow} from './probation.store.ts'
 import {
-  type Evaluations,
   evaluationPath,
   evaluationsOf,
   fieldsOf,
@@ -26,8 +26,6 @@ import {
   readProbationFilter,
   standingOf,
 } from './probation.ts'
-
-type Probation = ProbationRow & DayPlace & {evaluations: Evaluations; standing: Exclude<ProbationTab, 'all'>}
 
 /** The day for people who only need an order, which sorts them after all evaluations. */
 const nothingDue = '9999-12-31'
@@ -174,10 +172,15 @@ const describeLaw = ({law: {firstMonths, all}, t}: Reading) => ({
 
 /** The probation calendar as a workbook, limited to what the reader may export. */
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
-  const {all, filter, readingOf} = await readAll(ctx, deps, 'export')
-  const rows = within(all, filter.tab)
-  const reading = await readingOf(rows)
-  const {ability, directory, today, t} = reading
+  const {all, filter, source, readingOf} = await readAll(ctx, deps, 'export')
+  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, async (arranged) => {
+    const rows = arranged ?? within(all, filter.tab)
+    return probationsSheet(rows, await readingOf(rows))
+  })
+}
+
+function probationsSheet(rows: readonly Probation[], reading: Reading): Sheet {
+  const {ability, filter, directory, today, t} = reading
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.probation.head.${name}`)
   return {
@@ -244,15 +247,18 @@ async function readAll(ctx: Ctx, deps: Deps, may: 'read' | 'export') {
     const orders = await ordersUnderWay(db, ability, ids, ['probation-passed', 'probation-failed'])
     return {law, filter, directory, today, ability, orders, lang, t: translatorFor(ctx)}
   }
-  return {all, filter, readingOf}
+  const source = probationsSource(within(all, filter.tab), directory, translatorFor(ctx))
+  return {all, filter, source, readingOf}
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
-  const {all, filter, readingOf} = await readAll(ctx, deps, 'read')
+  const {all, filter, source, readingOf} = await readAll(ctx, deps, 'read')
+  const list = await arrangeList(ctx, source, {pageSize})
   const after = readPlace(queryOf(ctx).after ?? '')
   const rest = within(all, filter.tab).filter((row) => after === null || before(after, row) < 0)
-  const rows = rest.slice(0, pageSize)
-  return probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
+  const rows = list.rows ?? rest.slice(0, pageSize)
+  const page = probationsPage(all, rows, rest.length > pageSize, await readingOf(rows))
+  return list.complete({...page, lead: null})
 }
 
 async function filtersOf(ctx: Ctx, deps: Deps) {

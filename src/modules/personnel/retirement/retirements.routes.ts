@@ -3,9 +3,19 @@ import {conflict, idsOf, notFound} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {signersOf} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
-import {listRoutes, type Sheet} from '#services/lists'
+import {arrangeList, arrangeSheet, listRoutes, type Sheet} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
-import {type Ctx, earlierWork, maxOpenItems, queryOf, type Routes, readerOf, translatorFor, withQuery} from '#web'
+import {
+  type Ctx,
+  earlierWork,
+  linksToOpenWork,
+  maxOpenItems,
+  queryOf,
+  type Routes,
+  readerOf,
+  translatorFor,
+  withQuery,
+} from '#web'
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
@@ -13,7 +23,15 @@ import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
 import {editableNotice, noticePath, noticeWordingId, retirementNotice} from './notice.paper.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
 import {retirementFilters, retirementsDocument, retirementsPage} from './retirements.page.ts'
-import {countOrdered, countRetirements, ordersToLeave, retirementCounts, retirements} from './retirements.store.ts'
+import {retirementsSource} from './retirements.source.ts'
+import {
+  countOrdered,
+  countRetirements,
+  ordersToLeave,
+  type Retirement,
+  retirementCounts,
+  retirements,
+} from './retirements.store.ts'
 
 const rowsAtOnce = 500
 
@@ -25,27 +43,32 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   const unitId = unitTaken(directory, filter.unit)
   const t = translatorFor(ctx)
   const of = (name: string) => t(`personnel.official.${name}`)
-  async function* rows(): AsyncGenerator<WrittenCell[], undefined> {
+  const question = {...params, may: 'export' as const}
+  async function* usualRows() {
     for (let after: DayPlace | null = null; ; ) {
-      const some = await retirements(db, ability, {...params, may: 'export'}, {after, limit: rowsAtOnce})
+      const some: Retirement[] = await retirements(db, ability, question, {after, limit: rowsAtOnce})
       const last = some.at(-1)
       if (!last) return
       after = {...last, day: last.retiresOn ?? ''}
-      for (const row of some)
-        yield [
-          fullName(row),
-          row.personnelType,
-          row.positionNumber,
-          row.positionTitle,
-          row.positionType,
-          row.positionLevel,
-          directory.get(row.unitId)?.label ?? null,
-          row.retiresOn === null ? null : {date: row.retiresOn},
-          row.retiresOn === null ? null : yearOfLeaving(row.retiresOn),
-        ]
+      yield* some
     }
   }
-  return {
+  async function* rows(arranged: Retirement[] | null): AsyncGenerator<WrittenCell[], undefined> {
+    for await (const row of arranged ?? usualRows())
+      yield [
+        fullName(row),
+        row.personnelType,
+        row.positionNumber,
+        row.positionTitle,
+        row.positionType,
+        row.positionLevel,
+        directory.get(row.unitId)?.label ?? null,
+        row.retiresOn === null ? null : {date: row.retiresOn},
+        row.retiresOn === null ? null : yearOfLeaving(row.retiresOn),
+      ]
+  }
+  const source = retirementsSource(db, ability, {question, directory}, t)
+  return arrangeSheet(source, {query: queryOf(ctx), lang: ctx.state.lang}, (arranged) => ({
     name: t('personnel.retirement.many'),
     sheet: t('personnel.retirement.many'),
     headings: [
@@ -59,10 +82,10 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
       t('personnel.retirement.on'),
       t('personnel.retirement.fiscalYear'),
     ],
-    rows: rows(),
+    rows: rows(arranged),
     count: null,
     eventOf: exportEvent('personnel.official.exported', unitId),
-  }
+  }))
 }
 
 /** The people who leave service in the next ten years, as a page, a print page and a workbook. */
@@ -70,11 +93,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: retirementsPath,
     view: 'personnel/official/retirements',
-    async page(ctx) {
-      const read = await readList(ctx, deps, pageSize)
-      const page = retirementsPage(read, await readOrdered(ctx, deps, read), translatorFor(ctx))
-      return {...page, earlier: await stillInService(ctx, deps, read)}
-    },
+    page: (ctx) => loadPage(ctx, deps),
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
   })
@@ -84,6 +103,17 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
     await showDocument(ctx, deps, 'personnel/official/retirements-print', document)
   })
   router.get(noticePath, (ctx) => printNotice(ctx, deps))
+}
+
+async function loadPage(ctx: Ctx, deps: Deps) {
+  const {ability, t} = readerOf(ctx, deps)
+  const usual = await readList(ctx, deps, pageSize)
+  const source = retirementsSource(deps.db, ability, {question: usual.reading, directory: usual.directory}, t)
+  const list = await arrangeList(ctx, source, {pageSize})
+  const read = {...usual, rows: list.rows ?? usual.rows}
+  const page = retirementsPage(read, await readOrdered(ctx, deps, read), t)
+  const earlier = await stillInService(ctx, deps, read)
+  return list.complete({...page, lead: null, earlier, quickFilters: linksToOpenWork(earlier)})
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */

@@ -10,7 +10,7 @@ import type {Breakdown, Choice, Span} from './retirement-filter.ts'
  * `units` is null for all units. `may` selects the officials whom the reader may read, or only those he may also
  * export.
  */
-type RetirementQuestion = {
+export type RetirementQuestion = {
   span: Span
   units: readonly string[] | null
   only: Partial<Record<Choice, string>>

@@ -1,0 +1,38 @@
+// The columns by which the probation calendar can be sorted and counted.
+import type {Translate} from '#core'
+import type {ListSource} from '#services/lists'
+import type {DayPlace} from '../day-place.ts'
+import {agencyColumn, nameColumn} from '../list-columns.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import type {ProbationRow} from './probation.store.ts'
+import {type Evaluations, type ProbationTab, probationTabs} from './probation.ts'
+
+export type Probation = ProbationRow & DayPlace & {evaluations: Evaluations; standing: Exclude<ProbationTab, 'all'>}
+
+export const probationsSource = (
+  rows: readonly Probation[],
+  directory: Directory,
+  t: Translate,
+): ListSource<Probation> => ({
+  columns: [
+    nameColumn<Probation>(t),
+    {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},
+    agencyColumn<Probation>(directory, (row) => row.unitId, t),
+    {name: 'since', label: t('personnel.probation.head.since'), kind: 'day', value: (row) => row.onProbationSince},
+    ...(['first', 'last'] as const).map((name) => ({
+      name,
+      label: t(`personnel.probation.head.${name}`),
+      kind: 'day' as const,
+      value: ({evaluations}: Probation) => evaluations[name].dueOn,
+      sortOnly: true,
+    })),
+    {
+      name: 'state',
+      label: t('personnel.probation.head.standing'),
+      value: (row) => row.standing,
+      valueLabel: (state) => (probationTabs.some((tab) => tab === state) ? t(`personnel.probation.${state}`) : state),
+      order: probationTabs,
+    },
+  ],
+  readAll: () => rows,
+})

@@ -1,0 +1,51 @@
+// The columns by which the list of people leaving service can be sorted and counted.
+import type {Ability, Reader, Translate} from '#core'
+import type {ListSource} from '#services/lists'
+import {agencyColumn, nameColumn} from '../list-columns.ts'
+import {levelName, personnelTypes} from '../official/official.ts'
+import {levelsOf, positionTypes} from '../position/position-level.ts'
+import type {Directory} from '../unit/unit-directory.ts'
+import {yearOfLeaving} from './retirement-filter.ts'
+import {type Retirement, type RetirementQuestion, retirements} from './retirements.store.ts'
+
+const levels = positionTypes.flatMap((type) => levelsOf[type].map((level) => levelName(type, level) ?? level))
+
+export const retirementsSource = (
+  db: Reader,
+  ability: Ability,
+  {question, directory}: {question: RetirementQuestion; directory: Directory},
+  t: Translate,
+): ListSource<Retirement> => ({
+  columns: [
+    nameColumn<Retirement>(t),
+    {name: 'positionTitle', label: t('personnel.official.position'), value: (row) => row.positionTitle},
+    {
+      name: 'level',
+      label: t('personnel.official.positionLevel'),
+      value: (row) => levelName(row.positionType, row.positionLevel),
+      order: levels,
+    },
+    agencyColumn<Retirement>(directory, (row) => row.unitId, t),
+    {
+      name: 'kind',
+      label: t('personnel.official.personnelType'),
+      value: (row) => row.personnelType,
+      order: personnelTypes,
+    },
+    // The first day out of service, 1 October, is in the following fiscal year, so the year is a column of its own.
+    {
+      name: 'retiresOn',
+      label: t('personnel.retirement.on'),
+      kind: 'day',
+      value: (row) => row.retiresOn,
+      sortOnly: true,
+    },
+    {
+      name: 'year',
+      label: t('personnel.retirement.fiscalYear'),
+      value: ({retiresOn}) => retiresOn && String(yearOfLeaving(retiresOn)),
+      order: [],
+    },
+  ],
+  readAll: () => retirements(db, ability, question, {after: null, limit: Number.MAX_SAFE_INTEGER}),
+})
