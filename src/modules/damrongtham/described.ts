@@ -1,6 +1,18 @@
 // The list of matters, as programs are told of it.
 import {z} from 'zod'
-import {badge, type DescribedList, day, href, id, maybeText, part, text, usualFields, year} from '#services/api'
+import {
+  arrangementQuery,
+  badge,
+  type DescribedList,
+  day,
+  href,
+  id,
+  maybeText,
+  part,
+  text,
+  usualFields,
+  year,
+} from '#services/api'
 import {matterStates, mattersPath, natures} from './matter/matter.ts'
 
 export const lists: Record<string, DescribedList> = {
@@ -13,6 +25,7 @@ export const lists: Record<string, DescribedList> = {
       year: year.describe('A fiscal year of the Buddhist Era.'),
       ...{district: text, topic: text, channel: text, nature: z.enum(natures)},
       concern: z.enum(['unasked']).describe('Those of which nobody has said whom they concern.'),
+      ...arrangementQuery,
     },
     item: {
       id,
@@ -32,7 +45,7 @@ export const lists: Record<string, DescribedList> = {
       place: maybeText.describe('Subdistrict and district; null without them, or once it is handed over.'),
     },
     page: {
-      ...usualFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add'),
+      ...usualFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),
       person: part.describe('The box that searches for a petitioner.'),
     },
   },

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, queryOf, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -10,8 +10,9 @@ import {listsOn} from '../lists.ts'
 import {matterSubject, mattersPath} from '../matter/matter.ts'
 import {foundByPerson} from './alike.ts'
 import {mattersPage} from './list.page.ts'
+import {mattersSource} from './list.source.ts'
 import {listed} from './list.store.ts'
-import {parseQuery} from './list.ts'
+import {atOnce, parseQuery} from './list.ts'
 
 const view = 'damrongtham/list/index'
 
@@ -36,13 +37,19 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   if (!(person === null ? canSome(caller.ability, 'know', matterSubject) : canEdit)) throw notFound()
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseQuery(queryOf(ctx)) : {}
+  const source = mattersSource(deps.db, caller.ability, params, t)
+  // The search for a petitioner has no address, so it offers no columns to sort or count by.
+  const list = await arrangeList(ctx, person === null ? source : {...source, columns: []}, {pageSize: atOnce})
   const [rows, lists] = await Promise.all([
     person === null
-      ? listed(deps.db, caller.ability, params)
+      ? (list.rows ?? listed(deps.db, caller.ability, params))
       : foundByPerson(deps, caller, {name: person, phone: person}, mostOfPerson),
     listsOn(deps.db, today),
   ])
-  const page = mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t)
-  const tabs = centreTabs(caller.ability, mattersPath, t)
-  return {...page, tabs, add: canEdit ? entryPath : null}
+  const page = {
+    ...mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t),
+    tabs: centreTabs(caller.ability, mattersPath, t),
+    add: canEdit ? entryPath : null,
+  }
+  return list.complete({...page, ...(list.total !== null && {lead: t('list.selected', {count: list.total})})})
 }

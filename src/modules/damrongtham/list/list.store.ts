@@ -83,6 +83,10 @@ export function listed(db: Reader, ability: Ability, query: ListQuery): Promise<
   return cache(ability, Object.keys(values).join(), () => queryFor(ability))(db, values)
 }
 
+/** The matters on all pages of the list. */
+export const allListed = (db: Reader, ability: Ability, {before: _, ...query}: ListQuery): Promise<Listed[]> =>
+  listQuery(db, ability, valuesOf(query)).clearLimit().execute()
+
 export const numbered = (db: Reader, ability: Ability, numbers: readonly MatterNumber[]): Promise<Listed[]> =>
   mattersFor(db, ability, 'know')
     .where('unitId', 'in', provinces(db))

@@ -50,6 +50,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
     add: `${giftsPath}/new`,
     addLabel: t('gift.add'),
     ...giftTabs(giftsPath, reader),
+    clear: `${giftsPath}?year=${year}`,
     year,
     years: years
       .filter((each) => each !== year)
@@ -69,11 +70,16 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
     'gift.field.what',
     items,
     [
-      {label: 'gift.field.reporter', of: ({reporter}) => reporter},
-      {label: 'gift.field.giver', of: ({giver}) => giver},
-      {label: 'gift.field.receivedOn', of: ({receivedOn}) => formatDay(receivedOn, lang, 'short'), as: 'nowrap'},
-      {label: 'gift.baht', of: ({amount}) => formatBaht(amount), as: 'number'},
-      {label: 'gift.standing', of: ({badge}) => badge},
+      {name: 'reporter', label: 'gift.field.reporter', of: ({reporter}) => reporter},
+      {name: 'giver', label: 'gift.field.giver', of: ({giver}) => giver},
+      {
+        name: 'receivedOn',
+        label: 'gift.field.receivedOn',
+        of: ({receivedOn}) => formatDay(receivedOn, lang, 'short'),
+        as: 'nowrap',
+      },
+      {name: 'amount', label: 'gift.baht', of: ({amount}) => formatBaht(amount), as: 'number'},
+      {name: 'state', label: 'gift.standing', of: ({badge}) => badge},
     ],
     t,
   )

@@ -7,7 +7,7 @@ import {duplicateNumberQuestions, showIssued} from '#services/documents'
 import {filesFor} from '#services/files'
 import {offerSigners, scanChoice, signerNotes, wrongScans} from '#services/from-paper'
 import {timelineFor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, isCalled} from '#thai'
 import {
   type Ctx,
@@ -32,6 +32,7 @@ import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
 import {giftMemorandum} from './gift.paper.ts'
+import {giftsSource} from './gift.source.ts'
 import {firstGiftOn, gifts, giftsListed, standingGifts} from './gift.store.ts'
 import {giftFromPaperPath, giftName, giftPath, giftSubject, giftsPath, itemsOf, missingParticulars} from './gift.ts'
 import {giftLaw} from './law.ts'
@@ -296,7 +297,9 @@ async function loadGifts(ctx: Ctx, deps: Deps) {
   const year = years.find((each) => each === Number(queryOf(ctx).year)) ?? now
   const rows = await giftsListed(deps.db, reader.ability, year)
   const deleted = await deletedOfYear(deps.db, giftSubject, (await provinceUnit(deps.db)) ?? '', year)
-  return giftsPage(rows, {year, years, deleted}, reader)
+  const list = await arrangeList(ctx, giftsSource(rows, reader.t))
+  const page = giftsPage(list.rows ?? rows, {year, years, deleted}, reader)
+  return list.complete({...page, years: list.keptIn(page.years)})
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {

@@ -1,13 +1,24 @@
 import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, formModel, pageHead, pagerOf, queryOf, type Routes, translatorFor} from '#web'
 import {stateBadge} from '../docket.page.ts'
 import {complaintsPath, docketPath} from '../docket.ts'
 import {docketTabs, hasLists, mayEnter} from '../tabs.ts'
+import {accusedText, categoryText, docketsSource} from './list.source.ts'
 import {type Listed, listed} from './list.store.ts'
-import {fieldsOf, type ListName, type ListQuery, listPath, listStates, lists, parseQuery, usualState} from './list.ts'
+import {
+  atOnce,
+  fieldsOf,
+  type ListName,
+  type ListQuery,
+  listPath,
+  listStates,
+  lists,
+  parseQuery,
+  usualState,
+} from './list.ts'
 
 const yearsOffered = 12
 
@@ -64,16 +75,16 @@ function docketsPage({rows, more}: Listed, params: ListQuery, ability: Ability, 
       keep: hiddenFields(params, 'year', 'state'),
     },
     ...filtersOf(params, today, t),
-    items: rows.map(({id, reference, kind, title, against, category, receivedOn, state, accused}) => ({
-      id,
-      href: docketPath(id),
-      reference,
-      title,
-      accused: accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null,
-      sort: t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`),
-      receivedOn,
-      state,
-      badge: stateBadge(state, t),
+    items: rows.map((row) => ({
+      id: row.id,
+      href: docketPath(row.id),
+      reference: row.reference,
+      title: row.title,
+      accused: accusedText(row),
+      sort: categoryText(row, t),
+      receivedOn: row.receivedOn,
+      state: row.state,
+      badge: stateBadge(row.state, t),
     })),
     next,
     pager: pagerOf(after && listPath({...params, after: null}), next),
@@ -94,6 +105,8 @@ async function loadList(ctx: Ctx, deps: Deps, list: ListName) {
   const {ability} = ctx.state.caller
   if (!hasLists(ability)) throw notFound()
   const params = parseQuery(list, queryOf(ctx))
-  const found = await listed(deps.db, ability, params)
-  return docketsPage(found, params, ability, deps.clock.today(), translatorFor(ctx))
+  const t = translatorFor(ctx)
+  const arranged = await arrangeList(ctx, docketsSource(deps.db, ability, params, t), {pageSize: atOnce})
+  const found = arranged.rows ? {rows: arranged.rows, more: false} : await listed(deps.db, ability, params)
+  return arranged.complete(docketsPage(found, params, ability, deps.clock.today(), t))
 }

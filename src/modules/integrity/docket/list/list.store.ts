@@ -33,6 +33,7 @@ export function listQuery(
   ability: Ability,
   {list, state}: ListQuery,
   {from, to, day, id, ...labels}: Values,
+  limit = atOnce + 1,
 ) {
   let query = db
     .selectFrom('docket')
@@ -47,11 +48,7 @@ export function listQuery(
       .where((where) => where.or([where('receivedOn', '<', day), where('docket.id', '<', id)]))
   for (const word of Map.groupBy(Object.keys(labels), (name) => name.split(' ')[1]).values())
     query = query.where(bears(word.map((name) => labels[name])))
-  const page = query
-    .select('id')
-    .orderBy('receivedOn', 'desc')
-    .orderBy('id', 'desc')
-    .limit(sql.lit(atOnce + 1))
+  const page = query.select('id').orderBy('receivedOn', 'desc').orderBy('id', 'desc').limit(sql.lit(limit))
   const names = sql<
     string | null
   >`(select group_concat(name) from accused where docket_id = docket.id and removed_reason is null)`
@@ -85,5 +82,9 @@ export async function listed(db: Reader, ability: Ability, query: ListQuery) {
   const found = await cache(ability, shape, () => queryFor(ability, query))(db, values)
   return {rows: found.slice(0, atOnce), more: found.length > atOnce}
 }
+
+/** The dockets on all pages of the list. */
+export const allListed = (db: Reader, ability: Ability, query: ListQuery) =>
+  listQuery(db, ability, query, valuesOf({...query, after: null}), Number.MAX_SAFE_INTEGER).execute()
 
 export type Listed = Awaited<ReturnType<typeof listed>>

@@ -1,0 +1,30 @@
+// The columns by which the list of matters can be sorted and counted.
+import type {Ability, Reader, Translate} from '#core'
+import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {itemOf} from './list.page.ts'
+import {allListed, type Listed} from './list.store.ts'
+import type {ListQuery} from './list.ts'
+
+/** Of a matter that was handed over, the list shows only the number, the days and the state. */
+const unlessHandedOver =
+  (name: 'title' | 'topic' | 'district') =>
+  (row: Listed): ColumnValue =>
+    row.state === 'handed-over' ? hiddenValue : row[name]
+
+export const mattersSource = (db: Reader, ability: Ability, query: ListQuery, t: Translate): ListSource<Listed> => ({
+  columns: [
+    {name: 'title', label: t('matter.field.title'), value: unlessHandedOver('title'), sortOnly: true},
+    {
+      name: 'number',
+      label: t('matter.field.number'),
+      kind: 'number',
+      value: (row) => row.fiscalYear * 10_000_000 + row.number,
+      sortOnly: true,
+    },
+    {name: 'receivedOn', label: t('matter.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},
+    {name: 'topic', label: t('matter.field.topic'), value: unlessHandedOver('topic')},
+    {name: 'district', label: t('matter.field.district'), value: unlessHandedOver('district')},
+    {name: 'state', label: t('matter.field.state'), value: (row) => itemOf(row, t).badge.label},
+  ],
+  readAll: () => allListed(db, ability, query),
+})

@@ -1,0 +1,33 @@
+// The columns by which complaints and disciplinary cases can be sorted and counted.
+import type {Ability, Reader, Translate} from '#core'
+import type {ListSource} from '#services/lists'
+import {docketStates} from '../docket.ts'
+import {allListed, type Listed} from './list.store.ts'
+import type {ListQuery} from './list.ts'
+
+type Row = Listed['rows'][number]
+
+export const accusedText = ({accused, against}: Row): string | null =>
+  accused?.replace(/, */g, ', ') ?? against?.slice(0, 120) ?? null
+
+export const categoryText = ({kind, category}: Row, t: Translate): string =>
+  t(kind === 'grievance' ? 'docket.kind.grievance' : `docket.category.${category}`)
+
+export const docketsSource = (db: Reader, ability: Ability, query: ListQuery, t: Translate): ListSource<Row> => ({
+  columns: [
+    {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
+    {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},
+    // A count by the accused would put their names into addresses.
+    {name: 'accused', label: t('docket.accused'), value: accusedText, sortOnly: true},
+    {name: 'category', label: t('docket.field.category'), value: (row) => categoryText(row, t)},
+    {name: 'receivedOn', label: t('docket.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},
+    {
+      name: 'state',
+      label: t('docket.field.state'),
+      value: (row) => row.state,
+      valueLabel: (state) => (docketStates.some((each) => each === state) ? t(`docket.state.${state}`) : state),
+      order: docketStates,
+    },
+  ],
+  readAll: () => allListed(db, ability, query),
+})

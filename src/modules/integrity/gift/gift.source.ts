@@ -1,0 +1,24 @@
+// The columns by which the gifts of a year can be sorted and counted.
+import type {Translate} from '#core'
+import type {ListSource} from '#services/lists'
+import {giftBadge} from './gift.page.ts'
+import {giftName} from './gift.ts'
+import type {GiftTable} from './tables.ts'
+
+export const giftsSource = (gifts: readonly GiftTable[], t: Translate): ListSource<GiftTable> => ({
+  columns: [
+    {name: 'name', label: t('gift.field.what'), value: giftName, sortOnly: true},
+    {name: 'reporter', label: t('gift.field.reporter'), value: (gift) => gift.reporter},
+    {name: 'giver', label: t('gift.field.giver'), value: (gift) => gift.giver},
+    {
+      name: 'receivedOn',
+      label: t('gift.field.receivedOn'),
+      kind: 'day',
+      value: (gift) => gift.receivedOn,
+      sortOnly: true,
+    },
+    {name: 'amount', label: t('gift.baht'), kind: 'money', value: (gift) => gift.amount, sortOnly: true, summed: true},
+    {name: 'state', label: t('gift.standing'), value: (gift) => giftBadge(gift, t).label},
+  ],
+  readAll: () => gifts,
+})
