@@ -1,7 +1,18 @@
 // The list of results, as programs are told of it.
 import {z} from 'zod'
 import {authorities, outcomes, severities} from '#core/rules'
-import {type DescribedList, day, href, id, linkTo, maybeText, parts, text, usualFields} from '#services/api'
+import {
+  arrangementQuery,
+  type DescribedList,
+  day,
+  href,
+  id,
+  linkTo,
+  maybeText,
+  parts,
+  text,
+  usualFields,
+} from '#services/api'
 import {paths} from './addresses.ts'
 import {missedAnswers, progressAnswers} from './result-list.ts'
 
@@ -26,6 +37,7 @@ export const lists: Record<string, DescribedList> = {
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
+      ...arrangementQuery,
     },
     item: {
       id,
@@ -56,7 +68,18 @@ export const lists: Record<string, DescribedList> = {
       nextOn: day.nullable().describe('When a recurring duty is next due; else null.'),
     },
     page: {
-      ...usualFields('total', 'pager', 'sentence', 'search', 'filters', 'chips', 'clear', 'export'),
+      ...usualFields(
+        'total',
+        'pager',
+        'sentence',
+        'search',
+        'filters',
+        'chips',
+        'clear',
+        'export',
+        'arrangement',
+        'counts',
+      ),
       records: parts.describe('The items again, with further breaches of the same record under `others`.'),
       exceptions: linkTo('the list of exceptions'),
       makeFinding: linkTo('the form that makes a finding of these breaches'),

@@ -158,7 +158,7 @@ function filtersOf({catalogue, lang, t, judged}: Reading, filter: Filter) {
     [],
     t,
   )
-  const carried = [...(filter.text ? [['q', filter.text]] : []), ...(filter.unit ? [['unit', filter.unit]] : [])]
+  const carried = fieldsOf(filter).filter(([name]) => name === 'q' || name === 'unit')
   return {
     action: paths.results,
     count: fieldsOf(filter, 'text').length,

@@ -1,10 +1,11 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
 import type {WrittenCell} from '#lib/sheets'
-import type {SheetOf} from '#services/lists'
+import {arrangeSheet, batchesOf, type SheetOf} from '#services/lists'
 import {catalogueOf} from './catalogue.ts'
 import {exceptedAmong, type Marks, marksOf} from './follow-up/follow-up.store.ts'
 import {type Reading, readingOf, resultItem} from './reading.ts'
+import {resultsSource} from './result-list.source.ts'
 import {countResults, listResults, type Place, type ResultRow} from './result-list.store.ts'
 import {fieldsOf, readFilter, resultQueryOf} from './result-list.ts'
 import {visibleResults} from './visible-results.store.ts'
@@ -26,16 +27,11 @@ const workbookForm = ({t}: Reading) => ({
 
 const stretch = 1000
 
-/** The rows of a workbook, fetched in parts in the order of the list. */
-async function* workbookRows(
-  reading: Reading,
-  fetch: (from: Place | null, limit: number) => Promise<ResultRow[]>,
-  marksOf: (rows: ResultRow[]) => Promise<Marks>,
-): AsyncGenerator<WrittenCell[], undefined> {
+/** The rows of the list in batches, in its usual order. */
+async function* readBatches(fetch: (from: Place | null, limit: number) => Promise<ResultRow[]>) {
   for (let from: Place | null = null; ; ) {
     const rows: ResultRow[] = await fetch(from, stretch)
-    const marks = await marksOf(rows)
-    for (const row of rows) yield cellsOf(reading, row, marks(row))
+    yield rows
     from = rows.at(-1) ?? null
     if (rows.length < stretch) return
   }
@@ -68,20 +64,23 @@ export const resultsSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   const known = visibleResults(deps.db, deps, ability)
   const visible = filter.excepted ? exceptedAmong(known, today) : known
   const reading = readingOf(deps, ability, lang)
-  return {
+  async function* cellRows(arranged: ResultRow[] | null): AsyncGenerator<WrittenCell[], undefined> {
+    const fetch = (from: Place | null, limit: number) => listResults(deps.db, visible, params, {from, limit})
+    for await (const batch of arranged ? batchesOf(arranged, stretch) : readBatches(fetch)) {
+      const marks = await marksOf(deps.db, batch, today)
+      for (const row of batch) yield cellsOf(reading, row, marks(row))
+    }
+  }
+  return arrangeSheet(resultsSource(deps.db, reading, visible, params), {query, lang}, async (arranged) => ({
     ...workbookForm(reading),
     name: reading.t('compliance.result.list.file', {day: today}),
-    rows: workbookRows(
-      reading,
-      (from, limit) => listResults(deps.db, visible, params, {from, limit}),
-      (rows) => marksOf(deps.db, rows, today),
-    ),
-    count: await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER),
+    rows: cellRows(arranged),
+    count: arranged?.length ?? (await countResults(deps.db, visible, params, Number.MAX_SAFE_INTEGER)),
     eventOf: (count) => ({
       type: 'compliance.results.exported',
       subject: 'Check',
       subjectId: 'all',
       after: {count, filter: Object.fromEntries(fieldsOf(filter))},
     }),
-  }
+  }))
 }

@@ -1,7 +1,7 @@
 import {cached, type Deps, type SqlCondition} from '#core'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {type Ctx, idParam, type Routes, readerOf, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
@@ -12,11 +12,12 @@ import {checkState} from './check.store.ts'
 import {followUpModel} from './follow-up/follow-up.page.ts'
 import {exceptedAmong, marksOf, resultIdBehind} from './follow-up/follow-up.store.ts'
 import {daysAhead, overviewPage, shortList} from './overview.page.ts'
-import {readingOf} from './reading.ts'
+import {byRecord, readingOf} from './reading.ts'
 import {findResolution} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
 import {countOf, knownCounts, openCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
+import {resultsSource} from './result-list.source.ts'
 import {
   comingResults,
   countResults,
@@ -55,18 +56,25 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const visible = filter.excepted ? exceptedAmong(known, today) : known
   const params = resultQueryOf(filter, catalogueOf(deps))
   const from = readPlace(ctx.query)
-  const rows = await listResults(deps.db, visible, params, {from, limit: pageSize + 1})
+  const reading = readingOf(deps, ability, ctx.state.lang)
+  const list = await arrangeList(ctx, resultsSource(deps.db, reading, visible, params), {pageSize})
+  const rows = list.rows ?? (await listResults(deps.db, visible, params, {from, limit: pageSize + 1}))
   const counted =
-    filter.text || filter.excepted || filter.progress
+    list.total ??
+    (filter.text || filter.excepted || filter.progress
       ? rows.length > pageSize || from
         ? await countResults(deps.db, visible, params, mostCounted + 1)
         : rows.length
-      : countOf(await knownCounts(deps.db, deps, ability), params)
+      : countOf(await knownCounts(deps.db, deps, ability), params))
   const named = filter.unit ? await unitNames(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
-  const reading = readingOf(deps, ability, ctx.state.lang)
   const marks = await marksOf(deps.db, rows, today)
-  return resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
+  const page = resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
+  if (!list.rows) return list.complete(page)
+  // Grouping by record would undo the order. A finding is made from the filters alone, which do not hold a selection.
+  const records = page.items.flatMap((item) => byRecord([item]))
+  const hasSelection = list.parameters.some(([name]) => name.startsWith('is.'))
+  return list.complete({...page, records, makeFinding: hasSelection ? null : page.makeFinding})
 }
 
 const mostPast = 50

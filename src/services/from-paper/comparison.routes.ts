@@ -24,10 +24,10 @@ const comparisonList = (deps: Deps) =>
       })
     },
     columns: [
-      {label: 'paperRecord.field.signer', of: (it) => it.signer},
-      {label: 'paperRecord.field.doneOn', of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
-      {label: 'paperRecord.column.recordedBy', of: (it) => it.recordedBy},
-      {label: 'alert.column.state', of: (it) => it.badge},
+      {label: 'paperRecord.field.signer', arranged: {name: 'signer'}, of: (it) => it.signer},
+      {label: 'paperRecord.field.doneOn', arranged: {name: 'doneOn'}, of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
+      {label: 'paperRecord.column.recordedBy', arranged: {name: 'recordedBy'}, of: (it) => it.recordedBy},
+      {label: 'alert.column.state', arranged: {name: 'state'}, of: (it) => it.badge},
     ],
     perPage: 50,
   })

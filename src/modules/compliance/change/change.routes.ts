@@ -43,8 +43,14 @@ const changeList = (deps: Deps) =>
       }))
     },
     columns: [
-      {label: 'ruleChange.field.fromDay', of: ({fromDay}) => fromDay, isDay: true, as: 'nowrap'},
-      {label: 'ruleChange.field.state', of: ({badge}) => badge},
+      {
+        label: 'ruleChange.field.fromDay',
+        arranged: {name: 'fromDay'},
+        of: ({fromDay}) => fromDay,
+        isDay: true,
+        as: 'nowrap',
+      },
+      {label: 'ruleChange.field.state', arranged: {name: 'state'}, of: ({badge}) => badge},
     ],
     perPage: 50,
     add: {path: paths.change('new'), label: 'ruleChange.form.add.title', allows: keeps},

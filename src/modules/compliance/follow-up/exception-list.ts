@@ -52,9 +52,14 @@ export const exceptionList = (deps: Deps) =>
       })
     },
     columns: [
-      {label: 'resultFollowUp.field.approver', of: ({approver}) => approver},
-      {label: 'resultFollowUp.field.approvedOn', of: ({approvedOn}) => approvedOn, isDay: true},
-      {label: 'resultFollowUp.field.untilOn', of: ({untilOn}) => untilOn, isDay: true},
+      {label: 'resultFollowUp.field.approver', arranged: {name: 'approver'}, of: ({approver}) => approver},
+      {
+        label: 'resultFollowUp.field.approvedOn',
+        arranged: {name: 'approvedOn'},
+        of: ({approvedOn}) => approvedOn,
+        isDay: true,
+      },
+      {label: 'resultFollowUp.field.untilOn', arranged: {name: 'untilOn'}, of: ({untilOn}) => untilOn, isDay: true},
       {
         label: 'resultFollowUp.field.revokedOn',
         of: ({revokedOn}, {lang}) => (revokedOn ? formatDay(revokedOn, lang, 'short') : '–'),

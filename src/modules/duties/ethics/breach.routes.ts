@@ -107,9 +107,10 @@ const breachList = (deps: Deps) =>
     columns: [
       {
         label: 'misconduct.field.measure',
+        arranged: {name: 'measure'},
         of: (row, {t}) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
       },
-      {label: 'misconduct.field.orderedOn', of: (row) => row.orderedOn, isDay: true},
+      {label: 'misconduct.field.orderedOn', arranged: {name: 'orderedOn'}, of: (row) => row.orderedOn, isDay: true},
     ],
     place({ability, t}) {
       if (!canSome(ability, 'edit', breachSubject)) return {}

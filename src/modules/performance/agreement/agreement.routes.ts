@@ -5,9 +5,20 @@ import {signedSides} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {paperEntriesOf} from '#services/from-paper'
 import {timelineFor} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, earlierWork, formGroup, type PageReader, panelsOf, queryOf, type Routes, readerOf, show} from '#web'
+import {
+  type Ctx,
+  earlierWork,
+  formGroup,
+  linksToOpenWork,
+  type PageReader,
+  panelsOf,
+  queryOf,
+  type Routes,
+  readerOf,
+  show,
+} from '#web'
 import {readDeviations} from '../cascade/negotiation.store.ts'
 import {findClosingLink} from '../closing/closing.store.ts'
 import {scoredAgreements} from '../dashboard/standing.ts'
@@ -35,6 +46,7 @@ import {
 } from './agreement.ts'
 import {agreementOf} from './agreement-of.routes.ts'
 import {agreementsPage, listedStates} from './agreements.page.ts'
+import {agreementsSource} from './agreements.source.ts'
 import {changesOf} from './change.store.ts'
 import {partyFinder} from './parties.ts'
 
@@ -99,23 +111,29 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   }
   const place = idPattern.test(after) ? after : null
   const agreed = await agreedYears(deps.db, ability)
-  const found = agreed.includes(filter.fiscalYear)
-    ? await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
-    : []
+  const list = await arrangeList(ctx, agreementsSource(deps.db, reader, filter), {pageSize})
+  const found =
+    list.rows ??
+    (agreed.includes(filter.fiscalYear)
+      ? await agreementsFound(deps.db, ability, {...filter, after: place, most: pageSize + 1})
+      : [])
   const rows = found.slice(0, pageSize)
   const scored =
     rows.length > 0 ? scoredAgreements(await readAgreements(deps.db, ability, {ids: idsOf(rows)}), reader.today) : []
   const years = [...new Set([filter.fiscalYear, ...agreed])].sort((a, b) => b - a)
-  const total = !place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter)
+  const total =
+    list.total ?? (!place && found.length <= pageSize ? found.length : await countAgreements(deps.db, ability, filter))
   const data = {rows, scored, years, filter, after: place, more: found.length > pageSize, total}
-  const isWhole = !place && !filter.text && !filter.state && !filter.framework
+  const isWhole = !list.rows && !place && !filter.text && !filter.state && !filter.framework
   const isPresent = filter.fiscalYear === fiscalYearOf(reader.today)
   const open =
     isWhole && isPresent && agreed.length > 0
       ? await stillOpen(deps, filter.fiscalYear, reader)
       : {waiting: null, earlier: null}
   const closing = agreed.includes(filter.fiscalYear) ? await findClosingLink(deps.db, ability, filter.fiscalYear) : null
-  return {...agreementsPage(data, reader), ...open, closing}
+  const page = agreementsPage(data, reader)
+  const quickFilters = linksToOpenWork(open.waiting, open.earlier)
+  return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
 }
 
 const stillOpen = async ({db}: Deps, year: number, reader: PageReader) => ({

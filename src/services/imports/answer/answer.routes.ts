@@ -65,8 +65,8 @@ const answerList = (deps: Deps) =>
     },
     head: 'table.field.written',
     columns: [
-      {label: 'table.field.answer', of: ({means}) => means},
-      {label: 'table.answer.office', of: ({office}) => office},
-      {label: 'table.answer.by', of: ({by}) => by},
+      {label: 'table.field.answer', arranged: {name: 'answer', sortOnly: true}, of: ({means}) => means},
+      {label: 'table.answer.office', arranged: {name: 'office'}, of: ({office}) => office},
+      {label: 'table.answer.by', arranged: {name: 'by'}, of: ({by}) => by},
     ],
   })

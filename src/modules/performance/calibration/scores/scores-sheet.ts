@@ -4,12 +4,13 @@ import {translator} from '#core'
 import {forbidden} from '#lib'
 import {periodSheetName, targetOfDays} from '#lib/tables'
 import {postName, unitDirectory} from '#modules/personnel'
-import type {SheetOf} from '#services/lists'
+import {arrangeSheet, type SheetOf} from '#services/lists'
 import {fullName} from '#thai'
 import {officeNamed, unitsOfOffice} from '../calibration.ts'
 import {knowsScores, readRound} from '../round-read.ts'
 import {sheetOfRound, stretches} from '../round-sheet.ts'
 import {scoresWithin} from '../spread/index.ts'
+import {scoresSource} from './scores.source.ts'
 import {listScores, type ScoredRow} from './scores.store.ts'
 
 const columns = ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'grade'] as const
@@ -26,7 +27,7 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
   const directory = await unitDirectory(db)
   const {unit, grade} = params
   const units = unit === null ? null : unitsOfOffice(directory, unit)
-  const rows = stretches((last: ScoredRow | null, limit) =>
+  const readRows = (limit: number, last: ScoredRow | null = null) =>
     listScores(db, scoresWithin(ability, screens), {
       roundId: round?.id ?? '',
       units,
@@ -34,9 +35,18 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
       after: last && {score: last.score ?? 0, id: last.id},
       officialId: actor.officialId,
       limit,
-    }),
-  )
-  return {
+    })
+  const usualRows = stretches((last: ScoredRow | null, limit) => readRows(limit, last))
+  const cellsOf = (row: ScoredRow) => [
+    fullName(row),
+    postName(row),
+    officeNamed(directory, row.unitId),
+    points(row.resultsScore),
+    points(row.behaviourScore),
+    points(row.score),
+    row.grade,
+  ]
+  return arrangeSheet(scoresSource({round, directory, readRows}, t), {query, lang}, (arranged) => ({
     ...sheetOfRound(round, {
       title: t('calibration.scores.title'),
       list: 'scores',
@@ -46,15 +56,7 @@ export const scoresSheet: SheetOf = async (deps, caller, {query, lang}) => {
     sheet: (round && periodSheetName(targetOfDays(round.startsOn, round.endsOn))) ?? t('calibration.scores.tab'),
     headings: columns.map((name) => t(`calibration.column.${name}`)),
     widths: [32, 40, 48, 14, 14, 14, 16],
-    rows: rows((row) => [
-      fullName(row),
-      postName(row),
-      officeNamed(directory, row.unitId),
-      points(row.resultsScore),
-      points(row.behaviourScore),
-      points(row.score),
-      row.grade,
-    ]),
+    rows: arranged?.map(cellsOf) ?? usualRows(cellsOf),
     count: null,
-  }
+  }))
 }

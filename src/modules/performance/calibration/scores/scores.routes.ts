@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {idsOf} from '#lib'
 import {postName, unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {arrangeList, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, pageHead, pagerOf, queryOf, type Routes, withQuery} from '#web'
 import {formPath} from '../../appraisal/appraisal.ts'
@@ -20,6 +20,7 @@ import {noRoundPage, type Reading, readingOfScores} from '../round-read.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import {type OpinionRow, opinionsOf, underScreening, visibleScreening} from '../screening/index.ts'
 import {score, scoresWithin} from '../spread/index.ts'
+import {scoresSource} from './scores.source.ts'
 import {listScores, readableForms, type ScoredRow} from './scores.store.ts'
 import {scoresSheet} from './scores-sheet.ts'
 
@@ -127,14 +128,12 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const directory = await unitDirectory(db)
   const after = readCursor(queryOf(ctx).after)
   const {unit, grade} = params
-  const rows = await listScores(db, scoresWithin(ability, screens), {
-    roundId: round.id,
-    units: unit === null ? null : unitsOfOffice(directory, unit),
-    grade,
-    after,
-    officialId: actor.officialId,
-    limit: pageSize + 1,
-  })
+  const units = unit === null ? null : unitsOfOffice(directory, unit)
+  const query = {roundId: round.id, units, grade, officialId: actor.officialId}
+  const readRows = (limit: number, after: Cursor | null = null) =>
+    listScores(db, scoresWithin(ability, screens), {...query, after, limit})
+  const list = await arrangeList(ctx, scoresSource({round, directory, readRows}, reading.reader.t), {pageSize})
+  const rows = list.rows ?? (await readRows(pageSize + 1, after))
   const screening = await visibleScreening(db, ability, round.id)
   const read = {
     round,
@@ -145,5 +144,6 @@ async function loadScores(ctx: Ctx, deps: Deps) {
     opinions: await opinionsOf(db, round.id),
     opines: screening !== undefined && can(ability, 'opine', screeningSubject, screening),
   }
-  return scoresPage(read, reading)
+  const page = scoresPage(read, reading)
+  return list.complete({...page, grades: list.keptIn(page.grades)})
 }

@@ -1,0 +1,51 @@
+// The columns by which the list of results can be sorted and counted.
+import type {Reader} from '#core'
+import {findStatedDeadline, outcomes, severities} from '#core/rules'
+import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import {evaluationOf, outcomeOf, type Reading, seesValues} from './reading.ts'
+import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
+
+const outcomeNames: readonly string[] = [...outcomes, 'missed']
+
+/** `visible` is the condition for the results that the reader may know of. */
+export function resultsSource(
+  db: Reader,
+  reading: Reading,
+  visible: Parameters<typeof listResults>[1],
+  query: ResultListQuery,
+): ListSource<ResultRow> {
+  const {catalogue, lang, t} = reading
+  function deadlineOf(row: ResultRow): ColumnValue {
+    const rule = catalogue.rules.get(row.ruleId)
+    return rule && seesValues(reading, rule, row) ? findStatedDeadline(rule, evaluationOf(row)) : hiddenValue
+  }
+  return {
+    columns: [
+      {name: 'record', label: t('compliance.result.of'), value: (row) => row.label, sortOnly: true},
+      {name: 'unit', label: t('compliance.workbook.unit'), value: (row) => row.unitName},
+      {
+        name: 'outcome',
+        label: t('compliance.outcome'),
+        value: (row) => outcomeOf(row).outcomeName,
+        valueLabel: (name) => (outcomeNames.includes(name) ? t(`outcome.${name}`) : name),
+        order: outcomeNames,
+      },
+      {
+        name: 'rule',
+        label: t('compliance.rule.one'),
+        value: (row) => row.ruleId,
+        valueLabel: (id) => catalogue.rules.get(id)?.title[lang] ?? id,
+      },
+      {
+        name: 'severity',
+        label: t('compliance.severity'),
+        value: (row) => catalogue.rules.get(row.ruleId)?.severity ?? null,
+        valueLabel: (name) => (severities.some((each) => each === name) ? t(`rules.severity.${name}`) : name),
+        order: severities,
+      },
+      {name: 'dueOn', label: t('compliance.result.dueOn'), kind: 'day', value: deadlineOf},
+      {name: 'since', label: t('compliance.result.since'), kind: 'day', value: (row) => row.since},
+    ],
+    readAll: () => listResults(db, visible, query, {from: null, limit: Number.MAX_SAFE_INTEGER}),
+  }
+}

@@ -1,0 +1,61 @@
+// The columns by which the agreements of a year can be sorted and counted.
+import type {Reader} from '#core'
+import {idsOf} from '#lib'
+import {batchesOf, type ListSource} from '#services/lists'
+import type {PageReader} from '#web'
+import {scoredAgreements} from '../dashboard/standing.ts'
+import {readAgreements} from '../dashboard/year.store.ts'
+import {frameworkName} from '../framework/framework.ts'
+import {type AgreementFilter, agreementsFound, type NamedAgreement} from './agreement.store.ts'
+import {listedStates} from './agreements.page.ts'
+
+/** `latestScore` is calculated only when the list is sorted by it. */
+type Row = NamedAgreement & {latestScore?: number | null}
+
+export function agreementsSource(db: Reader, reader: PageReader, filter: AgreementFilter): ListSource<Row> {
+  const {ability, lang, today, t} = reader
+  async function withScores(rows: NamedAgreement[]): Promise<Row[]> {
+    const scores = new Map<string, number | null>()
+    for (const batch of batchesOf(rows, 500))
+      for (const {agreement, score} of scoredAgreements(await readAgreements(db, ability, {ids: idsOf(batch)}), today))
+        scores.set(agreement.id, score)
+    return rows.map((row) => ({...row, latestScore: scores.get(row.id) ?? null}))
+  }
+  return {
+    columns: [
+      {
+        name: 'name',
+        label: t('agreement.field.maker'),
+        value: (row) => (row.officialId === null ? row.unitName : row.makerName),
+        sortOnly: true,
+      },
+      {name: 'unit', label: t('calibration.column.unit'), value: (row) => row.unitName},
+      {name: 'framework', label: t('agreement.field.framework'), value: (row) => frameworkName(row.framework, lang)},
+      {
+        name: 'state',
+        label: t('agreement.field.state'),
+        value: (row) => row.state,
+        valueLabel: (state) => (listedStates.some((each) => each === state) ? t(`agreement.state.${state}`) : state),
+        order: listedStates,
+      },
+      {
+        name: 'signedOn',
+        label: t('agreement.field.signedOn'),
+        kind: 'day',
+        value: (row) => row.signedOn,
+        sortOnly: true,
+      },
+      {
+        name: 'score',
+        label: t('agreement.field.latestScore'),
+        kind: 'number',
+        value: (row) => row.latestScore ?? null,
+        sortOnly: true,
+      },
+    ],
+    async readAll(columnNames) {
+      const rows = await agreementsFound(db, ability, {...filter, after: null, most: Number.MAX_SAFE_INTEGER})
+      return columnNames.includes('score') ? withScores(rows) : rows
+    },
+  }
+}
