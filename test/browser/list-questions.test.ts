@@ -1,0 +1,76 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Locator, Page} from 'playwright-core'
+import {arrangedLists} from '../support/arranged-lists.ts'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+const viewport = {width: 1366, height: 768}
+
+test.serial('every main list shows five whole rows, or all its rows, on the first screen of a laptop', async (t) => {
+  const mainLists = arrangedLists.filter(({isMain}) => isMain)
+  for (const [account, lists] of Map.groupBy(mainLists, (list) => list.account)) {
+    const page = await house().as(account, {viewport})
+    for (const {path} of lists) {
+      await page.goto(path)
+      const rows = page.locator('table.list:has(.sort-link) tbody tr')
+      const box = await rows.nth(Math.min(5, await rows.count()) - 1).boundingBox()
+      const bottom = box ? box.y + box.height : Number.POSITIVE_INFINITY
+      t.true(bottom <= viewport.height, `${path}: the rows end at ${bottom}`)
+    }
+  }
+})
+
+/** Opens a menu entry from Today and follows the steps. Opening the entry's group counts as one of the five clicks. */
+async function ask(
+  t: ExecutionContext,
+  account: string,
+  entry: string,
+  steps: (main: Locator) => Locator[],
+): Promise<Page> {
+  const page = await house().as(account, {viewport})
+  await page.goto('/')
+  const link = page.locator(`#rail a[href="${entry}"]`)
+  const group = page.locator(`#rail details:has(a[href="${entry}"]) > summary`)
+  const clicks = [...((await link.isVisible()) ? [] : [group]), link, ...steps(page.locator('main'))]
+  t.true(clicks.length <= 5)
+  for (const target of clicks) await target.click()
+  return page
+}
+
+const linkNamed = (main: Locator, name: string) => main.getByRole('link', {name, exact: true})
+const countHeadings = (page: Page) => page.locator('.list-counts thead th').allInnerTexts()
+
+/** Opens the rows behind the first count, and checks that they are as many as the count says. */
+async function openFirstCount(t: ExecutionContext, page: Page): Promise<Locator> {
+  const link = page.locator('.list-counts tbody td a').first()
+  const count = Number(await link.innerText())
+  await link.click()
+  const rows = page.locator('table.list tbody tr')
+  t.true(count > 0)
+  t.is(await rows.count(), count)
+  return rows
+}
+
+test.serial('HR finds the vacant posts by level within five clicks', async (t) => {
+  const page = await ask(t, 'hr-head', '/personnel/positions', (main) => [linkNamed(main, 'ตำแหน่งว่าง แยกตามระดับ')])
+  t.is((await countHeadings(page))[0], 'ประเภทและระดับ')
+  for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /ว่าง/)
+})
+
+test.serial('a secretary finds the overdue tasks of resolutions by agency within five clicks', async (t) => {
+  const page = await ask(t, 'secretary', '/meetings', (main) =>
+    ['ทะเบียนมติ', 'งานตามมติ', 'งานเกินกำหนด แยกตามหน่วยงาน'].map((name) => linkNamed(main, name)),
+  )
+  t.is((await countHeadings(page))[0], 'หน่วยงานหรือผู้รับผิดชอบ')
+  for (const row of await (await openFirstCount(t, page)).allInnerTexts()) t.regex(row, /เกินกำหนด/)
+})
+
+test.serial('an auditor finds the open findings and the money owed by agency within five clicks', async (t) => {
+  const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => {
+    const menu = main.locator('.list-arrange', {hasText: 'นับจำนวนตาม'})
+    return [menu.locator('summary'), linkNamed(menu, 'หน่วยรับตรวจ')]
+  })
+  t.regex((await countHeadings(page)).join(), /^หน่วยรับตรวจ,จำนวน,.*ค้าง/)
+  t.regex(await page.locator('.list-counts tfoot td').last().innerText(), /^[1-9][\d,]+/)
+  await openFirstCount(t, page)
+})

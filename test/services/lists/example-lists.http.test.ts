@@ -1,0 +1,67 @@
+import test, {type ExecutionContext} from 'ava'
+import {sum} from '#lib'
+import {type Client, serve} from '../../support/app.ts'
+import {arrangedLists} from '../../support/arranged-lists.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {signedIn} from '../../support/people.ts'
+import {workbook} from '../../support/traces.ts'
+
+type Link = {label: string; href: string}
+type Count = Link & {count: number}
+type Item = {id?: string; href: string | null; name?: string}
+
+/** Identifies the rows on all pages of a list, in their order. */
+async function readAllRows(client: Client, address: string): Promise<string[]> {
+  const rows: string[] = []
+  for (let next: string | null = address; next; ) {
+    const page: {items: Item[]; next?: string | null; pager?: {next: string | null}} = (
+      await client.getJson(next)
+    ).json()
+    rows.push(...page.items.map(({id, href, name}) => id ?? `${href} ${name}`))
+    next = page.next ?? page.pager?.next ?? null
+  }
+  return rows
+}
+
+async function checkSorting(t: ExecutionContext, client: Client, headings: Link[], rows: string[]) {
+  for (const {href} of headings) t.is((await client.get(href)).status, 200, href)
+  const href = headings[0]?.href ?? ''
+  t.deepEqual((await readAllRows(client, href)).sort(), rows.toSorted(), href)
+  const sorted = (await client.getJson(href)).json()
+  if (!sorted.export?.href) return
+  const reversed = (await client.getJson(href.replace('sort=', 'sort=-'))).json()
+  const ascending = await workbook(client, sorted.export.href)
+  t.is(ascending.status, 200, href)
+  t.not(ascending.text, (await workbook(client, reversed.export.href)).text, href)
+}
+
+async function checkCounts(t: ExecutionContext, client: Client, href: string, rowCount: number) {
+  t.is((await client.get(href)).status, 200, href)
+  const page = (await client.getJson(href)).json()
+  const lines: Count[] = page.counts.lines
+  t.is(sum(lines.map(({count}) => count)), rowCount, href)
+  for (const line of lines) t.is((await readAllRows(client, line.href)).length, line.count, line.href)
+  if (!page.export?.href) return
+  const {text} = await workbook(client, page.export.href)
+  t.regex(text, new RegExp(`\nรวม,${rowCount}\\b`), href)
+}
+
+test('every arranged list sorts its own rows, and its counts add up and lead to their rows', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  for (const {account, path, isMain} of arrangedLists) {
+    const client = await signedIn(deps, nobody, account)
+    const answer = await client.getJson(path)
+    t.is(answer.status, 200, path)
+    const {headings, menus} = answer.json().arrangement
+    const rows = await readAllRows(client, path)
+    if (isMain) t.true(rows.length > 1, path)
+    await checkSorting(t, client, Object.values(headings), rows)
+    const countLinks: Link[] = menus[1].items
+    for (const {href} of rows.length > 0 ? countLinks : []) await checkCounts(t, client, href, rows.length)
+    // A value that no row has gives an empty list, in any column.
+    const unknown = Object.keys(headings).map((name) => `is.${name}=unknown`)
+    const empty = await client.get(`${path}${path.includes('?') ? '&' : '?'}${unknown.join('&')}`)
+    t.is(empty.status, 200, path)
+  }
+})

@@ -1,0 +1,116 @@
+// Sorting and counting must not reveal a record, or a value, that the list hides from its reader.
+import test from 'ava'
+import {transact} from '#core'
+import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {addLine} from '#modules/personnel/order/line/line.actions.ts'
+import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
+import {type Client, serve, testDeps} from '../../support/app.ts'
+import {resolvedMeeting} from '../../support/committee/assignments.ts'
+import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {exampleProvince, seeded} from '../../support/example.ts'
+import {person, signedIn} from '../../support/people.ts'
+import {officialIn} from '../../support/personnel/official-form.ts'
+import {lineOf, orderHead} from '../../support/personnel/orders.ts'
+import {office} from '../../support/personnel/personnel-file.ts'
+import {province} from '../../support/personnel/province.ts'
+import {workbook} from '../../support/traces.ts'
+
+type Link = {href: string}
+type Count = {label: string; count: number}
+
+/** Asks for every sort and every count of a list. Returns the distinct totals, and all answers as one text. */
+async function readArrangements(client: Client, path: string) {
+  const {menus} = (await client.getJson(path)).json().arrangement
+  const totals = new Set<number>()
+  let text = ''
+  for (const {href} of menus.flatMap(({items}: {items: Link[]}) => items)) {
+    const answer = await client.getJson(href)
+    const page = answer.json()
+    totals.add(page.counts?.total.count ?? page.items.length)
+    text += answer.text + (page.export ? (await workbook(client, page.export.href)).text : '')
+  }
+  return {totals: [...totals], text}
+}
+
+test('a secret order is sorted and counted for the governor, but not for a deputy', async (t) => {
+  const deps = await testDeps(t)
+  const {id, units} = await province(deps)
+  const unitId = units[0]?.provinceId ?? ''
+  const {caller} = await person(deps, {roles: ['hr-head'], unitId})
+  for (const [index, head] of [{number: '11'}, {number: '12', subject: 'เรื่องที่ปกปิด', secret: true}].entries()) {
+    const official = await officialIn(deps, index + 1, id(office))
+    await transact(deps, caller, async (tx) => {
+      const orderId = await recordOrder(tx, deps, unitId, orderHead({effectiveOn: '2027-01-10', ...head}))
+      await addLine(tx, orderId, lineOf(official.id, {toSalary: 2_600_000}))
+      await enforceRecorded(tx, deps, orderId, {version: 1})
+    })
+  }
+  const nobody = await serve(t, deps)
+  for (const [role, total] of [
+    ['governor', 2],
+    ['deputy-governor', 1],
+  ] as const) {
+    const client = nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+    const {totals, text} = await readArrangements(client, '/personnel/orders')
+    t.deepEqual([totals, text.includes('เรื่องที่ปกปิด')], [[total], role === 'governor'], role)
+  }
+})
+
+test('the resolution and tasks of a secret item are not sorted or counted for the member whom it concerns', async (t) => {
+  const title = 'ย้ายปิติไปต่างอำเภอ'
+  const {secretary, members, give} = await resolvedMeeting(t, {title, secrecy: 'secret', parties: 'นายปิติ ยินดี'})
+  await give()
+  const concerned = members[3]!.client
+  for (const path of ['/resolutions', '/resolutions/tasks']) {
+    const open = await readArrangements(secretary, path)
+    const closed = await readArrangements(concerned, path)
+    t.deepEqual([open.totals, open.text.includes(title)], [[1], true], path)
+    t.deepEqual([closed.totals, closed.text.includes(title)], [[0], false], path)
+  }
+})
+
+test('complaints and cases are sorted and counted only for those who work on them', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const head = await signedIn(deps, nobody, 'hr-head')
+  const chief = await signedIn(deps, nobody, 'head-of-office')
+  let hiddenCount = 0
+  for (const path of ['/integrity/complaints?state=all', '/integrity/cases?state=all'])
+    for (const [reader, other] of [
+      [head, chief],
+      [chief, head],
+    ] as const) {
+      const idsFor = async (client: Client): Promise<string[]> =>
+        (await client.getJson(path)).json().items.map(({id}: {id: string}) => id)
+      const own = await idsFor(reader)
+      const hidden = (await idsFor(other)).filter((id) => !own.includes(id))
+      const {totals, text} = await readArrangements(reader, path)
+      t.deepEqual(totals, [own.length], path)
+      t.deepEqual(
+        [...own, ...hidden].filter((id) => text.includes(id)),
+        own,
+        path,
+      )
+      hiddenCount += hidden.length
+    }
+  t.true(hiddenCount > 0)
+})
+
+test('a matter that was handed over is neither placed by its title nor counted under its topic', async (t) => {
+  const {officer, matter} = await centreOffice(t)
+  await matter({title: 'ขอถนน', topic: 'หนี้สิน'})
+  await (await matter({title: 'คนเรียกเงิน', topic: 'หนี้สิน'})).put({state: 'handed-over'})
+  await matter({title: 'งบซ่อมฝาย', topic: 'หนี้สิน'})
+  const read = async (query: string) => (await officer.getJson(`/damrongtham/matters?${query}`)).json()
+  t.like((await read('sort=title')).items, [{title: 'ขอถนน'}, {title: 'งบซ่อมฝาย'}, {title: null}])
+  t.like((await read('sort=-title')).items, [{title: 'งบซ่อมฝาย'}, {title: 'ขอถนน'}, {title: null}])
+  for (const column of ['topic', 'district']) {
+    const lines: Count[] = (await read(`countBy=${column}`)).counts.lines
+    t.deepEqual(
+      lines.map(({count}) => count),
+      [2, 1],
+      column,
+    )
+  }
+  t.is((await read('is.topic=หนี้สิน')).total, 2)
+})

@@ -1,0 +1,40 @@
+// The lists that can be sorted and counted, each with an account of the example province that reads it.
+
+/** `isMain`: the list must show five rows on the first screen of a laptop. */
+type ArrangedList = {account: string; path: string; isMain: boolean}
+
+const main = (account: string, ...paths: string[]): ArrangedList[] =>
+  paths.map((path) => ({account, path, isMain: true}))
+const further = (account: string, ...paths: string[]) => paths.map((path) => ({account, path, isMain: false}))
+
+export const arrangedLists: ArrangedList[] = [
+  ...main(
+    'hr-head',
+    // The staff list has so many columns that all its counts are tested on a part of the staff.
+    `/personnel/officials?${new URLSearchParams({status: 'in-service', kind: 'พนักงานราชการ'})}`,
+    '/personnel/positions',
+    '/personnel/orders',
+    '/personnel/leave/officials',
+    '/personnel/officials/retirements',
+    '/personnel/officials/contracts',
+    '/personnel/officials/probations',
+    '/integrity/cases',
+    '/integrity/complaints',
+    '/integrity/gifts',
+    '/compliance/results?outcome=breached',
+    '/agreements',
+    '/appraisal/scores',
+  ),
+  ...main('secretary', '/meetings', '/resolutions', '/resolutions/tasks'),
+  ...main('chief-auditor', '/audit/findings', '/audit/engagements', '/audit/torts'),
+  ...main('centre-head', '/damrongtham/matters'),
+  ...further(
+    'hr-head',
+    '/personnel/liaison/letters',
+    '/duties/ethics/breaches',
+    '/compliance/rule-changes',
+    '/settings/words',
+  ),
+  ...further('chief-auditor', '/recorded-later', '/recorded-later/comparisons', '/compliance/exceptions'),
+  ...further('unit-head', '/assignments'),
+]
