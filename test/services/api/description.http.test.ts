@@ -88,7 +88,9 @@ once("the example's lists answer as they are described", async (t) => {
     for (let page = first; page; page = page.next && (await read(page.next))) for (const {id} of page.items) ids.add(id)
     t.is(ids.size, first.total ?? ids.size, path)
     const [{rule, record}] = first.items
-    const known: Record<string, string> = {...values, rule: rule?.id, subject: record?.subject}
+    const {headings, menus} = first.arrangement
+    const arrangement = {sort: Object.keys(headings)[0] ?? '', countBy: menus[1].items[0].href.split('countBy=')[1]}
+    const known: Record<string, string> = {...values, ...arrangement, rule: rule?.id, subject: record?.subject}
     for (const {name, schema} of (parameters as Parameter[]).filter(
       ({name}) => !/after|before/.test(name ?? 'after'),
     )) {
