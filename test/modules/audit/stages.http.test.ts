@@ -206,25 +206,34 @@ test('only the agency’s head confirms the one response, as he read it and in i
   t.is((await head.client.get(responses)).status, 409)
 })
 
-test('a letter replaces what the contact prepared only if no head can confirm that, and it has no files', async (t) => {
-  const {contact, auditor, engagement, responses, ofFinding, deps, made} = await officeAt(t, 'response')
+test('a signed letter replaces an unconfirmed response and its files, but not a confirmed response', async (t) => {
+  const {contact, head, auditor, engagement, responses, ofFinding, deps, made} = await officeAt(t, 'response')
   await (await open(contact, responses)).upload(ofFinding({stance: 'agree', action: 'เรียกคืน'}), `files-${made.finding}`)
+  const draftFiles = () => deps.db.selectFrom('file').select('id').where('subject', '=', 'AgencyAnswer').execute()
+  t.is((await draftFiles()).length, 1)
+  const confirmation = await open(head, responses)
   const form = await open(auditor, `${engagement}/response-letter`)
   t.deepEqual(wrongFields(await form.post()), ['doneOn', 'scans', 'stance'])
-  const record = () =>
-    form.upload({doneOn: today, signer: 'คลังจังหวัด', ...ofFinding({stance: 'disagree', reasons: 'มีครบ'})}, 'scans')
-  const headed = await record()
-  t.is(headed.status, 409)
-  t.notRegex(headed.text, /นำไฟล์ออกก่อน/)
+  const letter = {doneOn: today, signer: head.caller.actor.name}
+  const record = () => form.upload({...letter, ...ofFinding({stance: 'disagree', reasons: 'มีครบ'})}, 'scans')
+  t.is((await record()).status, 303)
+  t.deepEqual(await draftFiles(), [])
+  t.is((await confirmation.post({confirm: 'yes'})).status, 409)
+  const finding = `/audit/findings/${made.finding}`
+  const second = await open(auditor, `${finding}/answer-letter`)
+  t.is((await second.upload({...letter, stance: 'disagree', reasons: 'ฉบับที่สอง'}, 'scans')).status, 409)
+  t.deepEqual(await deps.db.selectFrom('findingResponse').select(['reasons', 'owner', 'actionDueOn']).execute(), [
+    {reasons: 'มีครบ', owner: null, actionDueOn: null},
+  ])
+  t.is((await auditor.client.get(finding)).status, 200)
+  t.is((await contact.client.get(`/audits/findings/${made.finding}`)).status, 200)
+})
+
+test('the contact is told if the agency’s head has no account to confirm a response with', async (t) => {
+  const {contact, responses, deps} = await officeAt(t, 'response')
+  t.notRegex((await contact.client.get(responses)).text, /ยังไม่มีบัญชีผู้ใช้/)
   await deps.db.deleteFrom('roleGrant').where('role', '=', 'unit-head').execute()
   t.regex((await contact.client.get(responses)).text, /ยังไม่มีบัญชีผู้ใช้/)
-  t.regex((await record()).text, /นำไฟล์ออกก่อน/)
-  await send(t, contact, (await read(contact, `/audits/findings/${made.finding}`)).removals[0].action)
-  t.is((await record()).status, 303)
-  t.deepEqual(await deps.db.selectFrom('findingResponse').select(['stance', 'owner', 'actionDueOn']).execute(), [
-    {stance: 'disagree', owner: null, actionDueOn: null},
-  ])
-  t.is((await auditor.client.get(`/audit/findings/${made.finding}`)).status, 200)
 })
 
 test('the report goes up only from the head, after the agency was heard and its objection has a reply', async (t) => {

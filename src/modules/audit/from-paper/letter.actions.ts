@@ -3,11 +3,10 @@
 import {can, type Deps, type Reasoned, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {headPower} from '#services/approvals'
-import {filesOfRecord} from '#services/files'
+import {filesOfRecord, removeFile} from '#services/files'
 import {markFromPaper, type PaperAct, paperFields, requiredScans} from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
 import {field, type Versioned} from '#web'
-import {isHeaded} from '../follow-up/auditee/notice.store.ts'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
 import {currentOf} from '../follow-up/auditee/response.ts'
 import {answerFiles} from '../follow-up/finding/answer/answer.ts'
@@ -38,20 +37,25 @@ async function findingOfLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: s
   return finding
 }
 
-/** Where the agency's head has no account, nobody can confirm what its contact prepared: his letter replaces it. */
-async function dropUnconfirmable(tx: Tx, {id, agencyId, unitId}: FindingTable): Promise<void> {
+/**
+ * Deletes the response that the agency has prepared but not confirmed, because the signed letter is its official answer.
+ * The files of the draft are deleted too, because the agency never released them to the auditors.
+ */
+async function discardDraftResponse(tx: Tx, {id, unitId}: FindingTable): Promise<void> {
   const {waiting} = currentOf(await responsesOf(tx.db, id))
   if (!waiting) return
-  if (await isHeaded(tx.db, agencyId, tx.today)) throw conflict('auditPaper.problem.answered')
-  if ((await filesOfRecord(tx.db, answerFiles, waiting.id)).length > 0) throw conflict('stage.problem.draftHasFiles')
+  for (const file of await filesOfRecord(tx.db, answerFiles, waiting.id)) await removeFile(tx, file.id)
   await answers.remove(tx, waiting, 'response-replaced', {unitId})
 }
 
-/** @throws Refusal conflict: it has its answer, or the agency is writing one; invalid at `doneOn` */
+/**
+ * Records an agency's signed letter as its answer, in place of an unconfirmed draft.
+ * @throws Refusal conflict: the finding has a confirmed answer; invalid at `doneOn`
+ */
 export async function recordAnswer(tx: Tx, deps: Deps, id: string, input: Versioned<typeof answerFields>) {
   const finding = await findingOfLetter(tx, id, input)
   if (finding.state !== 'issued') throw conflict('auditPaper.problem.answered')
-  await dropUnconfirmable(tx, finding)
+  await discardDraftResponse(tx, finding)
   const {doneOn, signer, paperNumber: _number, scans: _scans, version: _version, ...answer} = input
   const {unitId, edition} = finding
   const signed = {givenByName: signer, givenOn: doneOn, confirmedByName: signer, confirmedOn: doneOn}
