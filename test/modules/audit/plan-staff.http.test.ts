@@ -1,8 +1,11 @@
 import test from 'ava'
+import type {FormModel} from '#web'
 import {fill} from '../../support/audit/audit-paper.ts'
 import {approval, item, planned, read, send} from '../../support/audit/audit-plans.ts'
 import {thing} from '../../support/audit/auditables.ts'
+import {accepting} from '../../support/audit/schedule.ts'
 import {restingWith, retires} from '../../support/personnel/leaving.ts'
+import {asShown} from '../../support/personnel/official-form.ts'
 import {retype} from '../../support/retype.ts'
 import {fourAccounts} from '../../support/services/four-accounts.ts'
 import {planItem, record} from '../../support/services/paper-acts.ts'
@@ -39,6 +42,39 @@ test('neither a carried nor a suggested audit names a barred auditor', async (t)
   const auditors = JSON.stringify([chief.caller.actor.officialId])
   t.like((await deps.db.selectFrom('planItem').selectAll().orderBy('id').execute()).slice(1), [{auditors}, {auditors}])
 })
+
+for (const forms of [
+  ['carry-over', 'draft'],
+  ['draft', 'carry-over'],
+])
+  test(`a new plan is spread around a known departure, and all its days can be scheduled: ${forms}`, async (t) => {
+    const office = await planned(t)
+    const {deps, chief, auditor, governor, plan} = office
+    const approve = async (path: string) =>
+      send(t, governor, `${await send(t, chief, `${path}/proposal`, proposal)}/signature`, approval)
+    for (const what of ['ตรวจถนน', 'ตรวจพัสดุ', 'ตรวจเงินยืม']) await send(t, chief, `${plan}/items`, item(office, {what}))
+    await approve(plan)
+    deps.clock.today = () => '2028-08-15'
+    await retires(deps, auditor, '2028-11-01')
+    for (const form of forms) {
+      const path = `/audit/plans/${form}?year=2572`
+      const shown = (await read(chief, path)).form
+      const ticks = shown.list.flatMap(({name, kind, options}: FormModel['list'][number]) =>
+        kind === 'checkboxes' ? [[name, options.filter(({selected}) => selected).map(({value}) => value)]] : [],
+      )
+      await send(t, chief, path, {...asShown(shown), ...Object.fromEntries(ticks), reason: 'ผู้ตรวจสอบไม่พอ'})
+    }
+    const {id} = await deps.db
+      .selectFrom('annualAuditPlan')
+      .select('id')
+      .where('fiscalYear', '=', 2572)
+      .executeTakeFirstOrThrow()
+    t.is((await read(chief, `/audit/plans/${id}`)).capacity.value, 5 * 30, 'three carried audits and two high risks')
+    await approve(`/audit/plans/${id}`)
+    const schedule = '/audit/schedule/proposal?year=2572'
+    await send(t, chief, schedule, accepting(await read(chief, schedule)))
+    t.deepEqual((await read(chief, '/audit/schedule?year=2572')).unplaced, [])
+  })
 
 for (const way of ['proposal', 'from-paper', 'typed'])
   test(`a draft counts no auditor who leaves before its year, or warns of it: ${way}`, async (t) => {

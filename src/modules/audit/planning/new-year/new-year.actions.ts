@@ -8,11 +8,11 @@ import {editions, editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.s
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
 import {drops, engagementsOfLineages, nameInPlan, type UnfinishedAudit} from '../plan/carry-over.store.ts'
 import {deleteOmission, items, itemsOf, leftOutOf} from '../plan/plan-item.store.ts'
-import {isSameAudit} from '../plan/plan-matching.ts'
 import {listsOf, type StaffedAudit, withBarred} from '../plan/plan-staff.store.ts'
 import {carryScores} from '../risk/risk-assessment.actions.ts'
 import {copyFromLastYear} from '../universe/auditable.actions.ts'
-import {auditorsOf, type NewYear, type NewYearRead, readNewYear} from './new-year.store.ts'
+import {auditorsOf, type NewYear, type NewYearRead, readNewYear, twinOf} from './new-year.store.ts'
+import {proposeMonths} from './proposed-months.store.ts'
 import {suggestedItems} from './suggestions.ts'
 
 const thai = translator('th')
@@ -60,12 +60,6 @@ export const decisionFields = {
   reason: field.textarea(4000, {label: 'trail.reason', optional: true, neededWhen: 'carryOver.ifOwn', rows: 2}),
 }
 type Decision = Input<typeof decisionFields> & {key: string}
-
-/** The item that somebody has typed or imported for the same audit. It becomes the carried one. */
-export const twinOf = ({planned}: NewYearRead, audit: UnfinishedAudit) =>
-  audit.carried || audit.isFieldworkOver
-    ? undefined
-    : planned.find((item) => item.carriedFromYear === null && isSameAudit(item, audit))
 
 export function checkDecision({key, outcome, ...input}: Decision, audit: UnfinishedAudit): Problem[] {
   const faults: [isWrong: boolean, field: string, key: string][] = [
@@ -165,12 +159,15 @@ type Drafting = {items: string[]; scoresReason: string | null; omissionReason: s
 export async function draftPlan(tx: Tx, before: NewYearRead, input: Drafting): Promise<string> {
   const draft = await openDraft(tx, before)
   const {unitId, year, edition, basis} = draft
-  const ticked = suggestedItems(draft).filter(({id}) => input.items.includes(id))
+  const suggestions = suggestedItems(draft)
+  const ticked = suggestions.filter(({id}) => input.items.includes(id))
   if (ticked.length < input.items.length) throw invalidField('items', 'planDraft.problem.gone')
   if (input.scoresReason)
     await carryScores(tx, unitId, {year, things: idsOf(draft.scoresToCarry), reason: input.scoresReason})
   const unordered = {orderedBy: null, orderLetter: null, orderedOn: null, version: 0}
-  for (const {values} of ticked) {
+  const proposed = await proposeMonths(tx.db, draft, suggestions)
+  for (const suggestion of ticked) {
+    const values = {...suggestion.values, months: proposed.ofSuggestion(suggestion.id).months}
     const auditors = await defaultAuditors(tx, draft, values)
     await addItem(tx, edition.planId, {...values, kind: values.kind as AuditKind, auditors, ...unordered})
   }

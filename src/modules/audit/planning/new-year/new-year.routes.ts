@@ -11,9 +11,10 @@ import {loadOwnUnit} from '../../load-own-unit.ts'
 import {requireAuditors, toItems} from '../../set-up.ts'
 import {carryOverPath, planDraftPath, planPath, plansPath, yearPlanned} from '../plan/annual-audit-plan.ts'
 import {universeOf} from '../universe/auditable.ts'
-import {checkDecision, decideUnfinished, decisionFields, draftPlan, twinOf} from './new-year.actions.ts'
-import {daysLeftOf, type NewYearRead, readNewYear} from './new-year.store.ts'
-import {monthsLeft, sourceOf, suggestedItems} from './suggestions.ts'
+import {checkDecision, decideUnfinished, decisionFields, draftPlan} from './new-year.actions.ts'
+import {daysLeftOf, type NewYearRead, readNewYear, twinOf} from './new-year.store.ts'
+import {proposeMonths} from './proposed-months.store.ts'
+import {sourceOf, suggestedItems} from './suggestions.ts'
 
 /** Only this fiscal year and the next are planned so. */
 async function loadYear(ctx: Ctx, deps: Deps): Promise<NewYearRead> {
@@ -38,11 +39,13 @@ const formsOf = (router: Routes, deps: Deps, messages: string) =>
 
 async function loadUnfinished(ctx: Ctx, deps: Deps) {
   const read = await loadYear(ctx, deps)
+  const proposed = await proposeMonths(deps.db, read)
   const audits = await Promise.all(
     read.unfinished.map(async (audit, at) => ({
       ...audit,
       number: at + 1,
       twin: twinOf(read, audit),
+      proposedMonths: proposed.ofUnfinished(audit.id).months,
       daysLeft: await daysLeftOf(deps.db, audit, read.year),
     })),
   )
@@ -96,7 +99,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
           outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
           personDays: item?.personDays ?? daysLeft,
           budget: (item ?? audit.item)?.budget ?? 0,
-          months: item ? JSON.parse(item.months) : monthsLeft(read).slice(0, 3),
+          months: item ? JSON.parse(item.months) : audit.proposedMonths,
           reason: carried?.why ?? drop?.reason,
         }
       }),
@@ -115,19 +118,22 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const optionsOf = (read: NewYearRead, t: Translate) =>
-  suggestedItems(read).map(({id, source, values, isUnfinished}) => ({
-    value: id,
-    label: values.what,
-    help: [
+async function optionsOf({db}: Deps, read: NewYearRead, t: Translate) {
+  const suggestions = suggestedItems(read)
+  const proposed = await proposeMonths(db, read, suggestions)
+  return suggestions.map(({id, source, values, isUnfinished}) => {
+    const {months, fits} = proposed.ofSuggestion(id)
+    const help = [
       read.agencies.get(values.agencyId)?.name,
       sourceOf(source, t),
       t(`audit.kind.${values.kind}`),
-      values.months.map((month) => t(`audit.month.${month}`)).join(' '),
+      fits ? months.map((month) => t(`audit.month.${month}`)).join(' ') : t('planDraft.noRoom'),
       t('audit.plan.days', {count: values.personDays}),
       ...(isUnfinished ? [t('planDraft.unfinished')] : []),
-    ].join(' · '),
-  }))
+    ]
+    return {value: id, label: values.what, help: help.join(' · ')}
+  })
+}
 
 export function planDraftRoutes(router: Routes, deps: Deps): void {
   const form = formsOf(router, deps, 'planDraft')
@@ -149,10 +155,10 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
       items: field.custom({kind: 'checkboxes', help: true, optional: true}, anyTicked()),
       omissionReason: reason,
     },
-    widgets(read, t, {state}) {
+    async widgets(read, t, {state}) {
       const {unitId, scoresToCarry} = read
       const carries = scoresToCarry.length > 0 && can(state.caller.ability, 'conclude', 'RiskAssessment', {unitId})
-      const options = optionsOf(read, t)
+      const options = await optionsOf(deps, read, t)
       return {
         items: options.length > 0 ? {options} : null,
         scoresReason: carries ? {values: {number: scoresToCarry.length}} : null,

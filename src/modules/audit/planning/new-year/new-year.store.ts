@@ -14,6 +14,7 @@ import {itemsOf as longTermItemsOf} from '../long-term-plan/long-term-item.store
 import {editionsOfPlans, planOfYear} from '../plan/annual-audit-plan.store.ts'
 import {type UnfinishedAudit, unfinishedAudits} from '../plan/carry-over.store.ts'
 import {itemsInForce, itemsOf, omissionsOf} from '../plan/plan-item.store.ts'
+import {isSameAudit} from '../plan/plan-matching.ts'
 import {basisOfYear} from '../plan/planning-basis.store.ts'
 import {assessmentOf} from '../risk/risk-assessment.store.ts'
 import {isConcluded} from '../risk/risk-assessment.ts'
@@ -51,12 +52,19 @@ export async function readNewYear(db: Reader, ability: Ability, {unitId, year}: 
     unfinished: await unfinishedAudits(db, unitId, year, today),
     basis: await basisOfYear(db, unitId, year),
     agencies: await agenciesById(db),
+    postedIds: idsOf(auditors),
     // whoever leaves during the year is named by hand, for the months that he has
     auditorIds: staying.length > 0 ? staying : idsOf(auditors),
   }
 }
 
 export type NewYearRead = Awaited<ReturnType<typeof readNewYear>>
+
+/** The item that somebody has typed or imported for the same audit. It becomes the carried one. */
+export const twinOf = ({planned}: NewYearRead, audit: UnfinishedAudit) =>
+  audit.carried || audit.isFieldworkOver
+    ? undefined
+    : planned.find((item) => item.carriedFromYear === null && isSameAudit(item, audit))
 
 type Item = {auditableId: string | null; agencyId: string; what: string}
 

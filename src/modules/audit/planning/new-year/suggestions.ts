@@ -53,15 +53,14 @@ function candidatesOf(read: NewYearRead): Candidate[] {
   )
 }
 
-/** Without what the plan has already. An audit keeps last year's values; a new one goes into the emptiest month. */
+export type Suggestion = ReturnType<typeof suggestedItems>[number]
+
+/**
+ * Returns the items that the plan does not have yet. An audit keeps last year's values. Its `months` are last year's too,
+ * and `proposeMonths` decides whether it can keep them.
+ */
 export function suggestedItems(read: NewYearRead) {
   const {year, planned, lastItems, unfinished, omissions} = read
-  const open = monthsLeft(read)
-  const load = new Map<number, number>()
-  function book(months: number[], personDays: number) {
-    for (const month of months) load.set(month, (load.get(month) ?? 0) + personDays / months.length)
-  }
-  for (const {months, personDays} of planned) book(JSON.parse(months), personDays)
   const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
   // an audit that only owes its report does not stand for the new year's
   const toCome = planned.filter(({lineageId}) => !unfinished.some((it) => it.id === lineageId && it.isFieldworkOver))
@@ -74,11 +73,8 @@ export function suggestedItems(read: NewYearRead) {
       : candidate.what
     if (toCome.some(isIt) || planned.some((item) => isSameAudit(item, {what, agencyId}))) return []
     const last = lastItems.find((item) => item.id === id) ?? lastItems.find(isIt)
-    const asLast = open.filter((month) => JSON.parse(last?.months ?? '[]').includes(month))
-    const months =
-      asLast.length > 0 ? asLast : open.toSorted((a, b) => (load.get(a) ?? 0) - (load.get(b) ?? 0)).slice(0, 1)
+    const months: number[] = JSON.parse(last?.months ?? '[]')
     const personDays = last?.personDays ?? days[Math.floor(days.length / 2)] ?? usualPersonDays
-    book(months, personDays)
     const kind = candidate.kind ?? 'compliance'
     const isUnfinished = leftover !== undefined && !leftover.isFieldworkOver
     const isLeftOut = omissions.some(({auditableId}) => auditableId === thing?.id)

@@ -1,0 +1,69 @@
+// The months that the two forms of a new year propose for unfinished audits and for the items of the draft.
+import type {Reader} from '#core'
+import {holidayCalendar} from '#services/settings'
+import {daysGone} from '../../fieldwork/team/departure.store.ts'
+import {listsOf, withBarred} from '../plan/plan-staff.store.ts'
+import {freeDays} from '../schedule/free-days.ts'
+import {leavesOf} from '../schedule/schedule.store.ts'
+import {monthsIn, overlap, spanOfYear} from '../schedule/working-time.ts'
+import {daysLeftOf, type NewYearRead, twinOf} from './new-year.store.ts'
+import {type MonthlyCapacity, spreadOverMonths} from './spread-months.ts'
+import {monthsLeft, type Suggestion} from './suggestions.ts'
+
+/** Each auditor's working days by month from today on, less recorded absences and the days after a known departure. */
+async function readCapacity(db: Reader, {unitId, year, today, postedIds}: NewYearRead): Promise<MonthlyCapacity[]> {
+  const {fromDay, toDay} = spanOfYear(year)
+  const rest = {fromDay: today > fromDay ? today : fromDay, toDay}
+  const leaves = [...(await leavesOf(db, postedIds, rest)), ...(await daysGone(db, unitId, postedIds, rest))]
+  const diary = {slots: [], leaves, calendar: await holidayCalendar(db)}
+  return monthsIn(rest).flatMap((month) =>
+    postedIds.map((officialId) => ({
+      officialId,
+      month: month.month,
+      days: freeDays(diary, officialId, overlap(month, rest) ?? month).length,
+    })),
+  )
+}
+
+/**
+ * Undecided audits of earlier years come first, also in the draft, because the two forms can be sent in either order.
+ * Suggestions that are not ticked come last, so that they take no months from the ticked ones.
+ * @returns functions that give the months for the id of an unfinished audit or of a suggestion
+ */
+export async function proposeMonths(db: Reader, read: NewYearRead, suggestions: readonly Suggestion[] = []) {
+  const {unitId, year, today, postedIds} = read
+  const openMonths = monthsLeft(read)
+  type Audit = Pick<Parameters<typeof withBarred>[2][number], 'what' | 'agencyId' | 'kind' | 'lineageId'>
+  async function withBars<A extends Audit>(audits: readonly A[]) {
+    const staffed = audits.map((audit) => ({...audit, months: openMonths, auditors: postedIds}))
+    const judged = audits.length > 0 ? await withBarred(db, {unitId, fiscalYear: year}, staffed, today) : []
+    return audits.map((audit, at) => {
+      const barred = judged[at]?.barred ?? []
+      // An audit that nobody may do today still needs months, and will be staffed in another way.
+      return {...audit, barred: barred.length < postedIds.length ? barred : []}
+    })
+  }
+  const unfinished = []
+  for (const audit of read.unfinished) {
+    if (audit.isDecided || audit.isCancelled || twinOf(read, audit)) continue
+    const {id, what, agencyId, item, engagement} = audit
+    const kind = item?.kind ?? engagement?.kind ?? 'compliance'
+    const personDays = await daysLeftOf(db, audit, year)
+    unfinished.push({id, lineageId: id, what, agencyId, kind, personDays, months: [], times: 1, isUrgent: true})
+  }
+  // A suggestion can have the same id as the unfinished audit that it repeats.
+  const suggested = await withBars(
+    suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
+  )
+  const planned = await withBars(read.planned.map((item) => ({...item, ...listsOf(item)})))
+  const chosen = spreadOverMonths({openMonths, capacity: await readCapacity(db, read), planned}, [
+    await withBars(unfinished),
+    suggested.filter(({isTicked}) => isTicked),
+    suggested.filter(({isTicked}) => !isTicked),
+  ])
+  const firstMonths = {months: openMonths.slice(0, 3), fits: true}
+  return {
+    ofUnfinished: (id: string) => chosen.get(id) ?? firstMonths,
+    ofSuggestion: (id: string) => chosen.get(`suggestion.${id}`) ?? firstMonths,
+  }
+}

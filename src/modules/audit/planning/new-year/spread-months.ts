@@ -1,0 +1,102 @@
+// Chooses the months of a plan's audits, so that the auditors have enough working days in each month.
+import {sum} from '#lib'
+
+/** The working days that an auditor has in a calendar month (1 to 12). */
+export type MonthlyCapacity = {officialId: string; month: number; days: number}
+
+export type Demand = {
+  personDays: number
+  /** The auditors who may not work on the audit. */
+  barred: readonly string[]
+  /** The months that the plan gives the audit. For an audit that is not planned yet, the months that it had last year. */
+  months: readonly number[]
+}
+
+/** `isUrgent`: the audit takes the first months with room instead of the emptiest months. */
+export type NewDemand = Demand & {id: string; times: number; isUrgent: boolean}
+
+/** `fits` is false if the rest of the year has too few working days. The audit then gets all remaining months. */
+export type ChosenMonths = {months: number[]; fits: boolean}
+
+type Cell = MonthlyCapacity & {load: number}
+
+/** Months are filled to this share first, which leaves room for leave, follow-up and ordered audits. */
+const comfortableShare = 0.8
+
+const cellsFor = (cells: readonly Cell[], {barred}: Demand, months: readonly number[]) =>
+  cells.filter(({officialId, month, days}) => days > 0 && months.includes(month) && !barred.includes(officialId))
+
+const roomIn = (cells: readonly Cell[], share: number) =>
+  sum(cells.map(({days, load}) => Math.max(0, Math.floor(days * share) - load)))
+
+const loadShareOf = (cells: readonly Cell[]) => sum(cells.map(({load}) => load)) / sum(cells.map(({days}) => days))
+
+/** Books each person-day on the auditor and month that are least loaded. */
+function book(cells: readonly Cell[], personDays: number): void {
+  if (cells.length === 0) return
+  const shareAfter = ({load, days}: Cell) => (load + 1) / days
+  for (let left = personDays; left > 0; left--)
+    cells.reduce((best, cell) => (shareAfter(cell) < shareAfter(best) ? cell : best)).load += 1
+}
+
+/** Returns the best run of consecutive months with room for the audit, or undefined if no run has room. */
+function findMonths(cells: readonly Cell[], openMonths: readonly number[], audit: NewDemand, share: number) {
+  const runs = openMonths.flatMap((_, last) =>
+    openMonths.slice(0, last + 1).map((_, first) => {
+      const months = openMonths.slice(first, last + 1)
+      return {months, last, cells: cellsFor(cells, audit, months)}
+    }),
+  )
+  return (
+    runs
+      // The schedule divides the months of an audit with several rounds among these rounds, so it needs the whole year.
+      .filter(({months}) => audit.times === 1 || months.length === openMonths.length)
+      .filter((run) => roomIn(run.cells, share) >= audit.personDays)
+      .sort(
+        (a, b) =>
+          (audit.isUrgent ? a.last - b.last : 0) ||
+          a.months.length - b.months.length ||
+          loadShareOf(a.cells) - loadShareOf(b.cells),
+      )[0]?.months
+  )
+}
+
+type Year = {
+  /** The months that have not passed, in order. */
+  openMonths: readonly number[]
+  capacity: readonly MonthlyCapacity[]
+  planned: readonly Demand[]
+}
+
+/**
+ * Chooses months for audits, batch after batch, around the audits that are planned already. An audit keeps last year's
+ * months if they have room. Every other audit gets the shortest run of months with room, and of those the emptiest.
+ * @returns the months by the id of the audit
+ */
+export function spreadOverMonths(
+  {openMonths, capacity, planned}: Year,
+  batches: readonly (readonly NewDemand[])[],
+): Map<string, ChosenMonths> {
+  const cells = capacity.map((each) => ({...each, load: 0}))
+  const openOf = ({months}: Demand) => openMonths.filter((month) => months.includes(month))
+  // Audits with few months have the least choice, so they are booked first.
+  for (const audit of planned.toSorted((a, b) => a.months.length - b.months.length)) {
+    const months = openOf(audit)
+    book(cellsFor(cells, audit, months), Math.ceil((audit.personDays * months.length) / (audit.months.length || 1)))
+  }
+  const chosen = new Map<string, ChosenMonths>()
+  function choose(audit: NewDemand, months: readonly number[] | undefined) {
+    const usable = cellsFor(cells, audit, months ?? openMonths)
+    book(usable, audit.personDays)
+    const staffed = months?.filter((month) => usable.some((cell) => cell.month === month))
+    chosen.set(audit.id, {months: staffed ?? [...openMonths], fits: months !== undefined})
+  }
+  for (const batch of batches) {
+    for (const audit of batch)
+      if (roomIn(cellsFor(cells, audit, openOf(audit)), comfortableShare) >= audit.personDays)
+        choose(audit, openOf(audit))
+    for (const audit of batch.filter(({id}) => !chosen.has(id)))
+      choose(audit, findMonths(cells, openMonths, audit, comfortableShare) ?? findMonths(cells, openMonths, audit, 1))
+  }
+  return chosen
+}
