@@ -1,5 +1,6 @@
-import test from 'ava'
+import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
+import {translator} from '#core'
 import {read, send} from '../support/audit/audit-plans.ts'
 import {accepting, proposalYear, scheduleYear, toPlace, yearToSchedule} from '../support/audit/schedule.ts'
 import {desk, problemsOf} from './soundness.ts'
@@ -75,42 +76,124 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   t.deepEqual(await faultsOn(page), [])
 })
 
-test.serial('a bar is moved by mouse and by keyboard, and what speaks against it is told in its form', async (t) => {
-  const {deps, chief, place, head, other} = await toPlace(t)
+/** The chart of November 2570 in a browser, with one slot of the head from Monday 1 to Friday 5. */
+async function chartOfNovember(t: ExecutionContext) {
+  const office = await toPlace(t)
+  const {deps, chief, place, head} = office
   await place(head, {fromDay: '1/11/2570', toDay: '5/11/2570', personDays: '5'})
-  const slot = () => deps.db.selectFrom('engagementSlot').selectAll().executeTakeFirstOrThrow()
-  const page = await house().holding(chief.cookie)
-  const bar = page.locator('.gantt-bar')
-  async function drag(days: number, officialId: string) {
-    const from = (await bar.locator('rect').boundingBox())!
-    const row = (await page.locator(`[data-auditor="${officialId}"]`).boundingBox())!
-    await page.mouse.move(from.x + 4, from.y + 8)
-    await page.mouse.down()
-    await page.mouse.move(from.x + 4 + (from.width / 5) * days, row.y + 14, {steps: 3})
-    await page.mouse.up()
-  }
-  await page.goto(chief.client.url + scheduleYear)
-  await drag(130, head)
-  await page.getByLabel('แผนที่อนุมัติไม่ได้กำหนดให้ตรวจในเดือน').waitFor()
-  t.like(await slot(), {version: 1})
-
+  const page = await house().holding(chief.cookie, {refusals: 'expected'})
   const month = `${chief.client.url + scheduleYear}&month=2027-11`
   await page.goto(month)
-  await drag(9, other)
-  await page.getByText('แก้ไขช่วงเวลาแล้ว').waitFor()
-  t.like(await slot(), {officialId: other, fromDay: '2027-11-10', toDay: '2027-11-16'})
-  t.is(page.url(), month)
+  /** Days are counted from 1 November, and have fractions: 5.9 is near the end of the fifth. */
+  async function pointAt(officialId: string, day: number) {
+    const track = (await page.locator(`[data-auditor="${officialId}"] .gantt-track`).boundingBox())!
+    await page.mouse.move(track.x + ((day - 1) * track.width) / 30, track.y + 14, {steps: 2})
+  }
+  return {
+    ...office,
+    page,
+    month,
+    panel: page.getByRole('dialog'),
+    async drag(officialId: string, from: number, to: number, toOfficialId = officialId) {
+      await pointAt(officialId, from)
+      await page.mouse.down()
+      await pointAt(toOfficialId, to)
+      await page.mouse.up()
+    },
+    async type(...keys: string[]) {
+      for (const key of keys) await page.keyboard.press(key)
+    },
+    /** Waits for a message in the status line, and returns the stored slots. */
+    async slotsAfter(message: string) {
+      await page.locator('.gantt-status').getByText(message).waitFor()
+      const slots = await deps.db.selectFrom('engagementSlot').selectAll().orderBy('fromDay').execute()
+      return slots.map(
+        ({officialId, fromDay, toDay, personDays}) =>
+          `${officialId === head ? 'head' : 'other'} ${fromDay.slice(8)}-${toDay.slice(8)}:${personDays}`,
+      )
+    },
+  }
+}
 
-  await page.goto(`${month}&lang=en`)
-  await bar.focus()
-  for (const key of ['ArrowLeft', 'Escape', 'Shift+ArrowRight', 'ArrowRight', 'ArrowDown'])
-    await page.keyboard.press(key)
-  t.regex(await page.locator('.gantt-status').innerText(), /หนึ่ง.*18.*24/)
-  await page.keyboard.press('Enter')
-  await page.locator('.flash').waitFor()
-  t.like(await slot(), {officialId: head, fromDay: '2027-11-18', toDay: '2027-11-24'})
-  await bar.click()
+const said = {moved: 'แก้ไขช่วงเวลาแล้ว', placed: 'จัดลงปฏิทินแล้ว', undone: 'เลิกทำการเปลี่ยนแปลงแล้ว'}
+
+test.serial('bars are moved, resized and added by mouse, and each change is undone in turn', async (t) => {
+  const {page, month, panel, head, other, drag, slotsAfter} = await chartOfNovember(t)
+  await drag(head, 3.5, 12.5, other)
+  t.deepEqual(await slotsAfter(said.moved), ['other 10-16:5'])
+  await drag(other, 16.95, 18.9)
+  t.deepEqual(await slotsAfter(said.moved), ['other 10-18:7'])
+  await drag(other, 10.05, 15.1)
+  t.deepEqual(await slotsAfter(said.moved), ['other 15-18:4'])
+  await drag(head, 24.5, 21.5)
+  t.is(await panel.getByLabel('คนวัน').inputValue(), '3')
+  await panel.getByRole('button', {name: 'บันทึก'}).click()
+  t.deepEqual(await slotsAfter(said.placed), ['other 15-18:4', 'head 22-24:3'])
+  t.regex(await page.locator('#unplaced').innerText(), /23/)
+  t.is(page.url(), month)
+  for (const expected of ['other 15-18:4', 'other 10-18:7', 'other 10-16:5', 'head 01-05:5']) {
+    await press(page, 'เลิกทำ')
+    t.deepEqual(await slotsAfter(said.undone), [expected])
+  }
+  t.true(await page.getByRole('button', {name: 'เลิกทำ'}).isDisabled())
+  await page.locator('.gantt-bar').click()
   await page.waitForURL(/slots\/\w+$/)
+})
+
+test.serial('bars are moved, resized and added by keyboard, and a change is undone', async (t) => {
+  const {page, month, other, type, slotsAfter} = await chartOfNovember(t)
+  await page.goto(`${month}&lang=en`)
+  await page.locator('.gantt-bar').focus()
+  await type('ArrowRight', 'Escape', 'Shift+ArrowRight', 'ArrowRight')
+  t.regex(await page.locator('.gantt-status').innerText(), /9.*15.*Person-days: 5/)
+  await type('Enter')
+  t.deepEqual(await slotsAfter('The period was changed'), ['head 09-15:5'])
+  await type('End', 'ArrowRight', 'ArrowRight', 'Home', 'ArrowLeft', 'Enter')
+  t.deepEqual(await slotsAfter('The period was changed'), ['head 08-17:8'])
+  await type('Control+z')
+  t.deepEqual(await slotsAfter('The change was undone'), ['head 09-15:5'])
+  await page.locator(`[data-auditor="${other}"] .gantt-add`).focus()
+  await type('Enter', 'ArrowRight', 'End', 'ArrowLeft', 'Enter', 'Tab', 'Enter')
+  t.deepEqual(await slotsAfter('Placed'), ['other 02-05:4', 'head 09-15:5'])
+})
+
+test.serial('a conflict is shown beside the bar, where a warning is accepted with a reason', async (t) => {
+  const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
+  const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
+  await send(t, chief, '/audit/schedule/leaves', leave)
+  await place(head, {fromDay: '22/11/2570', toDay: '26/11/2570', personDays: '5'})
+  await drag(head, 3.5, 24.5)
+  await panel.getByText('22 พ.ย. 2570').waitFor()
+  t.is(await panel.getByRole('button', {name: 'บันทึก'}).count(), 0, 'no reason allows one audit twice on a day')
+  await type('Escape', 'Shift+ArrowRight', 'Enter')
+  await panel.getByLabel('ไม่อยู่ในช่วงนี้').waitFor()
+  const preview = (await page.locator('.gantt-preview').boundingBox())!
+  const box = (await panel.boundingBox())!
+  t.true(Math.abs(box.x - preview.x) < 2 && Math.abs(box.y - preview.y - preview.height) < 10)
+  await type('Space')
+  await panel.getByRole('button', {name: 'บันทึก'}).click()
+  await panel.locator('#f-reason-error').waitFor()
+  await page.keyboard.insertText('อบรมเฉพาะช่วงเช้า')
+  await type('Tab', 'Enter')
+  t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5', 'head 22-26:5'])
+  t.is(page.url(), month)
+})
+
+test.serial('a bar that somebody else has changed meanwhile is refused beside the bar', async (t) => {
+  const {deps, panel, head, drag} = await chartOfNovember(t)
+  await deps.db.updateTable('engagementSlot').set({version: 2}).execute()
+  await drag(head, 3.5, 10.5)
+  await panel.getByText(translator('th')('refusal.changed')).waitFor()
+  t.like(await deps.db.selectFrom('engagementSlot').selectAll().execute(), [{fromDay: '2027-11-01'}])
+})
+
+test.serial('without scripts the button in an auditor’s row opens the form with that auditor ticked', async (t) => {
+  const {chief, other} = await toPlace(t)
+  const page = await house().holding(chief.cookie, {scripts: 'aborted'})
+  await page.goto(chief.client.url + scheduleYear)
+  t.false(await page.locator('[data-undo]').isVisible())
+  await page.locator(`[data-auditor="${other}"] .gantt-add`).click()
+  t.is(await page.locator('[name=officialId]:checked').inputValue(), other)
 })
 
 test.serial('a team is given the first days when all are free', async (t) => {

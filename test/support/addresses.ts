@@ -255,6 +255,8 @@ const schedule: Record<string, May> = {
   'GET /audit/schedule': seesAuditors,
   'GET /audit/schedule/print': seesAuditors,
   'GET /audit/schedule/comparison': seesAuditors,
+  'GET /audit/schedule/export.xlsx': seesAuditors,
+  'POST /audit/schedule/undo': headsAudit,
   'GET /audit/schedule/proposal': headsAudit,
   'POST /audit/schedule/proposal': headsAudit,
   'GET /audit/schedule/slots/new': headsAudit,

@@ -70,7 +70,9 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   }
   if (has('chief-auditor')) {
     allow('read', 'Reading', {subject: {$in: readingsRecorded}})
-    allow('read', 'Reading', {type: {$in: ['audit.universe.exported', 'audit.findings.exported']}})
+    allow('read', 'Reading', {
+      type: {$in: ['audit.universe.exported', 'audit.findings.exported', 'audit.schedule.exported']},
+    })
   }
   if (has(...audience)) {
     const published = {provinceId: {$in: provinces(...audience)}, publishedOn: {$ne: null}}

@@ -75,6 +75,7 @@ export function schedulePage(read: ScheduleRead, reader: PageReader) {
     addLeave: read.auditors.some((row) => can(ability, 'leave', 'Auditor', row)) ? `${leavesPath}/new` : null,
     comparison: `${schedulePath}/comparison?year=${year}`,
     print: `${schedulePath}/print?year=${year}`,
+    workbook: `${schedulePath}/export.xlsx?year=${year}`,
     empty: {why: t('audit.auditors.none'), todo: t('audit.auditors.noneTodo'), action: null},
   }
 }
@@ -221,7 +222,7 @@ const holidaysOf = (month: Month, calendar: Calendar, lang: Lang) =>
   holidaysIn(month, calendar).map(({day, name}) => ({on: formatDay(day, lang, 'short'), name}))
 
 /** Items of the plan without an engagement, and engagements with person-days still to be placed. */
-function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
+export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boolean, t: Translate) {
   const place = (key: string, id: string) => (leads ? placePath(year, `${key}.${id}`) : null)
   return [
     ...toPlace

@@ -2,8 +2,9 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {officeNames, postOf} from '#services/approvals'
 import {showDocument} from '#services/documents'
+import {sendSheet} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show} from '#web'
+import {type Ctx, field, formGroup, queryOf, type Routes, readerOf, show, translatorFor} from '#web'
 import {chiefAuditorName} from '../../chief-auditor.store.ts'
 import {hasGap, sayingGap} from '../../disposal/gap.store.ts'
 import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -20,6 +21,7 @@ import {quartersPage} from './quarters.page.ts'
 import {quartersOf} from './quarters.ts'
 import {readRequest, readSchedule} from './read-schedule.ts'
 import {schedulePage, scheduleSheet, scheduleWarnings} from './schedule.page.ts'
+import {scheduleWorkbook} from './schedule.sheet.ts'
 import {engagementDays, leaveById, minutesByDay, plannedItems} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, onlyAuditor, spanFields} from './schedule-forms.ts'
 import {slotRoutes} from './slot.routes.ts'
@@ -101,6 +103,9 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const notes = await notesForSigner(ctx, (t, lang) => scheduleWarnings(read, {...readerOf(ctx, deps), lang, t}))
     await showDocument(ctx, deps, 'audit/schedule/print', {...scheduleSheet(read, gap), signer, signerName}, notes)
   })
+  router.get(`${schedulePath}/export.xlsx`, async (ctx) =>
+    sendSheet(ctx, deps, scheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
+  )
   router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   proposalRoutes(router, deps)
   slotRoutes(router, deps)
@@ -119,6 +124,7 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
     {label: t('proposal.anew'), href: page.proposeAnew, icon: 'history'},
     {label: t('schedule.comparison.title'), href: page.comparison, icon: 'chart'},
     {label: t('timeline.sheet'), href: page.print, icon: 'printer'},
+    {label: t('list.export'), href: page.workbook, icon: 'download'},
   ]
   show(ctx, deps, 'audit/schedule/index', {
     ...page,

@@ -29,11 +29,11 @@ import {
 } from './slot.ts'
 import {monthAround, spread} from './working-time.ts'
 
-const nameOf = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
+export const auditorOfSlot = async (tx: Tx, {officialId}: Pick<Placing, 'officialId'>) => ({
   auditor: (await auditorNames(tx.db, [officialId])).get(officialId) ?? null,
 })
 
-async function requireInService(
+export async function requireInService(
   tx: Tx,
   {unitId}: EngagementTable,
   officialIds: readonly string[],
@@ -50,7 +50,7 @@ async function requireInService(
 const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 
 /** @returns the slots, each with the reason to store, or null if there are no objections to it */
-async function checkPlacings(
+export async function checkPlacings(
   tx: Tx,
   engagement: EngagementTable,
   team: readonly Placing[],
@@ -99,7 +99,7 @@ async function aroundOf(
     times.find((each) => each.fiscalYear <= fiscalYearOf(slot.fromDay)) ??
     times.find((each) => each.fiscalYear === fiscalYear)
   return {
-    name: (await nameOf(tx, slot)).auditor ?? '',
+    name: (await auditorOfSlot(tx, slot)).auditor ?? '',
     engagementId: id,
     fiscalYear: Math.max(fiscalYear, planned?.fiscalYear ?? 0),
     plannedMonths: planned?.months ?? null,
@@ -114,7 +114,7 @@ async function aroundOf(
  * Checked after the slot is saved, because the engagement may begin with it.
  * @throws Refusal invalid at `officialId`
  */
-async function refuseImpaired(
+export async function refuseImpaired(
   tx: Tx,
   engagement: EngagementTable,
   officialIds: readonly string[],
@@ -125,7 +125,7 @@ async function refuseImpaired(
   if (barring.length === 0) return
   const problems: Problem[] = []
   for (const {officialId, kind, reference, what} of barring) {
-    const name = (await nameOf(tx, {officialId})).auditor ?? ''
+    const name = (await auditorOfSlot(tx, {officialId})).auditor ?? ''
     const until = kind === 'look-back' && reference ? await lookBackEnds(tx.db, officialId, reference) : null
     const message: Message = until
       ? {key: 'schedule.problem.lookBack', values: {name, what, until}}
@@ -170,7 +170,7 @@ export async function placeTeam(
   for (const slot of await checkPlacings(tx, engagement, team, {accept, reason}))
     await slots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
       unitId: engagement.unitId,
-      after: await nameOf(tx, slot),
+      after: await auditorOfSlot(tx, slot),
       ...(slot.reason ? {reason: slot.reason} : {}),
     })
   await refuseImpaired(tx, engagement, officialIds, fromDay)
@@ -201,8 +201,8 @@ export async function moveSlot(
   for (const [at, after] of checked.entries())
     await slots.change(tx, moves[at]!.row, after, 'slot-moved', {
       unitId: engagement.unitId,
-      before: await nameOf(tx, moves[at]!.row),
-      after: await nameOf(tx, after),
+      before: await auditorOfSlot(tx, moves[at]!.row),
+      after: await auditorOfSlot(tx, after),
       ...(after.reason ? {reason: after.reason} : {}),
     })
   if (assigns) {
@@ -254,7 +254,7 @@ async function mergeAround(tx: Tx, {id, unitId}: EngagementTable, {officialId, f
     const whole = merged(first, second, calendar)
     if (!whole) continue
     const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
-    const event = {unitId, after: await nameOf(tx, first), ...(reason && {reason})}
+    const event = {unitId, after: await auditorOfSlot(tx, first), ...(reason && {reason})}
     await slots.remove(tx, second, 'slot-merged', event)
     await slots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', event)
   }
@@ -270,14 +270,14 @@ export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Da
   const [first, second] = splitAt(row, onDay, calendar)
   const {engagementId, officialId, reason} = row
   await slots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
-  const after = {...(await nameOf(tx, row)), day: onDay}
+  const after = {...(await auditorOfSlot(tx, row)), day: onDay}
   await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {unitId: engagement.unitId, after})
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
 export async function removeSlot(tx: Tx, id: string, version: number): Promise<string> {
   const {row, engagement} = await slotFor(tx, id, version)
-  await slots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await nameOf(tx, row)})
+  await slots.remove(tx, row, 'slot-removed', {unitId: engagement.unitId, before: await auditorOfSlot(tx, row)})
   return scheduleOf(fiscalYearOf(row.fromDay))
 }
 
@@ -292,7 +292,7 @@ export async function endSlot(tx: Tx, {id, version}: EngagementSlotTable, day: D
   const [first, rest] = splitAt(row, day, calendar)
   await slots.change(tx, row, withWorkingDays(first, calendar), 'slot-moved', {
     unitId: engagement.unitId,
-    after: await nameOf(tx, row),
+    after: await auditorOfSlot(tx, row),
   })
   return rest
 }

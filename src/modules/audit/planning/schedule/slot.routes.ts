@@ -1,9 +1,10 @@
-import {can, canSome, type Deps, type Translate} from '#core'
+import {can, canSome, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, once, orNotFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
+  done,
   type FormState,
   field,
   formGroup,
@@ -29,11 +30,13 @@ import {teamValues} from './first-free.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, spanFields} from './schedule-forms.ts'
-import {moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
+import {engagementToPlace, moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {mostPersonDays, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {mostPersonDays, scheduleOf, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
 import {hrefOf, viewOf} from './timeline/timeline.ts'
+import {trackSlots, undoSlotChange} from './undo.actions.ts'
+import {type Undo, undoPath, undoText} from './undo.ts'
 import {lengthOf} from './working-time.ts'
 
 const slots = `${schedulePath}/slots`
@@ -87,12 +90,35 @@ function warningWidgets({detail}: FormState, t: Translate) {
   return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
 }
 
+/** `letter` is the address of the letter that tells a notified agency of the new days, if that letter is due. */
+type Saved = {location: string; undo: Undo; letter: string | null}
+
+async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null> {
+  return (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) ? newDaysPath(engagementId) : null
+}
+
+/**
+ * Returns how a form of slots answers after saving. The chart sends the same forms with `chart=yes` in the query. It stays
+ * on its page, so it gets the message and what undoes the change instead of a redirect.
+ */
+const answering = (key: string, created = false) => ({
+  redirect: ({location}: Saved) => location,
+  async respond({location, undo, letter}: Saved, _: unknown, ctx: Ctx) {
+    if (ctx.query.chart !== 'yes') return done(ctx, location, {key}, created)
+    ctx.body = {message: translatorFor(ctx)(key), undo, letter}
+  },
+})
+
+function requireLeader({state}: Ctx): void {
+  if (!canSome(state.caller.ability, 'lead', 'Engagement')) throw forbidden()
+}
+
 export function slotRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'schedule', above: (_, t) => aboveSchedule(t)})('place', {
     path: `${slots}/new`,
     postTo: slots,
     load(ctx) {
-      if (!canSome(ctx.state.caller.ability, 'lead', 'Engagement')) throw forbidden()
+      requireLeader(ctx)
       // Read once when the form is shown, and not at all when it is sent.
       return once(() => readChoices(ctx, deps))
     },
@@ -117,10 +143,21 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     },
     values: async (offer) => (await offer()).values,
     check: checkDays,
-    run: (tx, _, {officialId, ...input}) => placeTeam(tx, officialId, input),
-    redirect: (location) => location,
-    flash: 'schedule.said.placed',
-    created: true,
+    async run(tx, _, {officialId, ...input}): Promise<Saved> {
+      const id = await engagementToPlace(tx, input.what)
+      const undo = await trackSlots(tx, id, () => placeTeam(tx, officialId, {...input, what: `engagement.${id}`}))
+      return {location: scheduleOf(fiscalYearOf(input.fromDay)), undo, letter: await dueLetterOf(tx, id)}
+    },
+    ...answering('schedule.said.placed', true),
+  })
+  formGroup(router, deps, {messages: 'schedule', load: requireLeader})('undo', {
+    postTo: undoPath,
+    fields: {undo: field.hidden(undoText)},
+    async run(tx, _, {undo: sent}): Promise<Saved> {
+      const undo = await trackSlots(tx, sent.engagementId, () => undoSlotChange(tx, sent))
+      return {location: schedulePath, undo, letter: await dueLetterOf(tx, sent.engagementId)}
+    },
+    ...answering('schedule.said.undone'),
   })
   router.get(one, (ctx) => showSlot(ctx, deps))
   changeRoutes(router, deps)
@@ -141,7 +178,6 @@ function changeRoutes(router: Routes, deps: Deps): void {
       if (isOver(slot)) throw forbidden('engagement.problem.over')
     },
     version: (slot: SlotRow) => slot.version,
-    redirect: (location: string) => location,
   }
   form('move', {
     path: `${one}/edit`,
@@ -155,25 +191,27 @@ function changeRoutes(router: Routes, deps: Deps): void {
     }),
     values: (slot) => slot,
     check: checkDays,
-    async run(tx, {id, engagementId}, input, {version, ctx}) {
-      await moveSlot(tx, id, {...input, version})
-      if (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) return newDaysPath(engagementId)
-      // A bar that was dragged in a month leads back to that month.
-      return hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay)))
+    async run(tx, {id, engagementId}, input, {version, ctx}): Promise<Saved> {
+      const undo = await trackSlots(tx, engagementId, () => moveSlot(tx, id, {...input, version}))
+      const letter = await dueLetterOf(tx, engagementId)
+      // A form that was sent from the view of a month leads back to that month.
+      return {location: letter ?? hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay))), undo, letter}
     },
-    flash: 'schedule.said.moved',
+    ...answering('schedule.said.moved'),
   })
   form('split', {
     path: `${one}/split`,
     ...ofSlot,
     fields: {onDay: field.date({label: 'schedule.slot.splitDay', help: 'schedule.slot.splitHelp'})},
     run: (tx, {id}, {onDay}, {version}) => splitSlot(tx, id, {onDay, version}),
+    redirect: (location) => location,
     flash: 'schedule.said.split',
   })
   form('removal', {
     postTo: `${one}/removal`,
     ...ofSlot,
     run: (tx, {id}, _, {version}) => removeSlot(tx, id, version),
+    redirect: (location) => location,
     flash: 'schedule.said.removed',
   })
 }

@@ -1,10 +1,13 @@
 // The schedule as bars on an axis: the year by months, or a month by days.
+import {can} from '#core'
 import {sum} from '#lib'
 import {addDays, dayOf, formatDay, formatMonth, isWorkingDay, weekdayOf} from '#thai'
 import type {PageReader} from '#web'
+import {placeablesOf} from '../placeable.ts'
 import {rowsOf, type ScheduleRead} from '../schedule.page.ts'
 import {holidaysIn} from '../schedule.ts'
-import {scheduleOf} from '../slot.ts'
+import {scheduleOf, schedulePath} from '../slot.ts'
+import {undoPath} from '../undo.ts'
 import {lengthOf, monthsOfYear, overlap, spanOfYear, workingDaysIn} from '../working-time.ts'
 import {extentOf, rounded} from './lanes.ts'
 import {agencyRows, auditorRows, type Drawing, loadsOf} from './rows.ts'
@@ -49,7 +52,32 @@ export function timelineOf(read: ScheduleRead, all: readonly Entry[], view: View
     })),
     hasLoads: rows.some(({loads}) => loads.length > 0),
     isMovable: rows.some(({groups}) => groups.some(({bars}) => bars.some(({drag}) => drag))),
+    editor: editorOf(drawing),
     printSize: printable.filter((most) => height > most).length,
+  }
+}
+
+/** Returns what the script needs to change slots on the chart, or null if the reader may not change them in this view. */
+function editorOf({read, axis, view, reader: {ability, today, t}}: Drawing) {
+  const {unitId, year, toPlace, unopened} = read
+  if (view.path !== schedulePath || view.byAgency || !can(ability, 'lead', 'Engagement', {unitId})) return null
+  const placeables = placeablesOf(
+    toPlace,
+    unopened.map((item) => ({...item, year})),
+    t,
+  )
+  const works = placeables.map(({value, label, personDays}) => {
+    const isScheduled = toPlace.some((row) => value === `engagement.${row.id}` && row.placed >= row.personDays)
+    return {value, isScheduled, label: isScheduled ? label : t('timeline.workLeft', {label, days: personDays})}
+  })
+  return {
+    fromDay: axis.fromDay,
+    // A bar that is added with the keyboard begins on this day.
+    startDay: axis.fromDay <= today && today <= axis.toDay ? today : axis.fromDay,
+    placeAction: `${schedulePath}/slots`,
+    placeForm: `${schedulePath}/slots/new?year=${year}`,
+    undoAction: undoPath,
+    works: works.toSorted((a, b) => Number(a.isScheduled) - Number(b.isScheduled)),
   }
 }
 

@@ -1,0 +1,59 @@
+// The schedule of a year as a workbook: a row for each slot, for each work with unscheduled days, and for each absence.
+import type {Translate} from '#core'
+import type {WrittenCell} from '#lib/sheets'
+import type {Sheet} from '#services/lists'
+import {fullName} from '#thai'
+import {type ScheduleRead, unplacedOf} from './schedule.page.ts'
+import {monthsOfYear, personDaysByMonth, type Span} from './working-time.ts'
+
+export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
+  const {unitId, year, auditors, calendar} = read
+  const months = monthsOfYear(year)
+  const datesOf = ({fromDay, toDay}: Span) => [{date: fromDay}, {date: toDay}]
+  const scheduled = read.slots.map((slot) => {
+    const byMonth = personDaysByMonth(slot, calendar)
+    return [
+      ...[t('timeline.kind.placed'), slot.name, slot.title, slot.agencyName, ...datesOf(slot), slot.personDays],
+      ...months.map(({key}) => byMonth.get(key) || null),
+    ]
+  })
+  const unscheduled = unplacedOf(read, false, t).map(({title, left}) => [
+    t('schedule.unplaced'),
+    null,
+    title,
+    null,
+    null,
+    null,
+    left,
+  ])
+  // A workbook is passed on, so it does not say why somebody is absent.
+  const absences = read.leaves.flatMap((leave) => {
+    const auditor = auditors.find(({id}) => id === leave.officialId)
+    return auditor ? [[t('schedule.export.away'), fullName(auditor), null, null, ...datesOf(leave)]] : []
+  })
+  const rows: WrittenCell[][] = [...scheduled, ...unscheduled, ...absences]
+  return {
+    name: t('schedule.sheet', {year}),
+    sheet: t('audit.year', {year}),
+    headings: [
+      t('schedule.export.status'),
+      t('schedule.slot.auditor'),
+      t('schedule.slot.what'),
+      t('schedule.export.agency'),
+      t('schedule.slot.fromDay'),
+      t('schedule.slot.toDay'),
+      t('schedule.slot.personDays'),
+      ...months.map(({month}) => t(`audit.month.${month}`)),
+    ],
+    widths: [18, 28, 50, 40, 14, 14, 12, ...months.map(() => 7)],
+    rows,
+    count: rows.length,
+    eventOf: (count) => ({
+      type: 'audit.schedule.exported',
+      subject: 'Unit',
+      subjectId: unitId,
+      unitId,
+      after: {rows: count, year},
+    }),
+  }
+}

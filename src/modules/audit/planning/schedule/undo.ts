@@ -1,0 +1,63 @@
+// What the chart needs to undo a change of slots. The browser keeps it, and sends it back as it was given.
+import {z} from 'zod'
+import {idPattern} from '#lib'
+import {isDay} from '#thai'
+import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
+import {mostPersonDays, type Placing, schedulePath} from './slot.ts'
+import {lengthOf} from './working-time.ts'
+
+export const undoPath = `${schedulePath}/undo`
+
+/** A slot lies within two fiscal years. */
+const maxSlotDays = 731
+const maxChanges = 200
+
+const day = z.string().refine((text) => isDay(text) && text > '1900' && text < '2200', {abort: true})
+const placing = z.object({
+  officialId: z.string().regex(idPattern),
+  fromDay: day,
+  toDay: day,
+  personDays: z.number().int().min(1).max(mostPersonDays),
+})
+const previous = placing
+  .extend({reason: z.string().max(20_000).nullable()})
+  .refine((slot) => slot.personDays <= lengthOf(slot) && lengthOf(slot) <= maxSlotDays)
+
+/** `saved` is null for a slot that the change removed by merging it, and `previous` is null for a slot that it added. */
+const undoSchema = z.object({
+  engagementId: z.string().regex(idPattern),
+  changes: z.array(z.object({saved: placing.nullable(), previous: previous.nullable()})).max(maxChanges),
+})
+
+export type Undo = z.output<typeof undoSchema>
+
+function parseUndo(text: unknown): Undo | undefined {
+  try {
+    return undoSchema.parse(JSON.parse(String(text)))
+  } catch {
+    return undefined
+  }
+}
+
+/** Validates the JSON text of an `Undo`, as a form sends it. */
+export const undoText = z
+  .string()
+  .catch('')
+  .refine((text) => parseUndo(text) !== undefined, 'form.pageIncomplete')
+  .transform((text) => parseUndo(text) as Undo)
+
+export const isSamePlacing = (a: Placing, b: Placing): boolean =>
+  a.officialId === b.officialId && a.fromDay === b.fromDay && a.toDay === b.toDay && a.personDays === b.personDays
+
+const placingOf = ({officialId, fromDay, toDay, personDays}: Placing) => ({officialId, fromDay, toDay, personDays})
+
+/** Compares an engagement's slots before and after a change, which may have moved a whole team or merged slots. */
+export function undoOf(engagementId: string, before: EngagementSlotTable[], after: EngagementSlotTable[]): Undo {
+  const changes = [...new Set([...before, ...after].map(({id}) => id))].flatMap((id) => {
+    const old = before.find((row) => row.id === id)
+    const saved = after.find((row) => row.id === id)
+    if (old && saved && isSamePlacing(old, saved)) return []
+    return {saved: saved ? placingOf(saved) : null, previous: old ? {...placingOf(old), reason: old.reason} : null}
+  })
+  return {engagementId, changes}
+}

@@ -1,0 +1,15 @@
+// The bars of a proposal fade when their item is unticked.
+const ticks = [...document.querySelectorAll('.proposal [name="items"]')]
+const all = document.querySelector('[data-tick-all]')
+
+function showTicks(event) {
+  for (const tick of ticks) {
+    if (event?.target === all) tick.checked = all.checked
+    for (const bar of document.querySelectorAll(`[data-what="${tick.value}"] .gantt-proposed`))
+      bar.classList.toggle('gantt-unticked', !tick.checked)
+  }
+  all.checked = ticks.every(({checked}) => checked)
+}
+
+all?.form.addEventListener('change', showTicks)
+if (all) showTicks()
