@@ -169,7 +169,9 @@ test.serial('a conflict is shown beside the bar, where a warning is accepted wit
   await panel.getByLabel('ไม่อยู่ในช่วงนี้').waitFor()
   const preview = (await page.locator('.gantt-preview').boundingBox())!
   const box = (await panel.boundingBox())!
-  t.true(Math.abs(box.x - preview.x) < 2 && Math.abs(box.y - preview.y - preview.height) < 10)
+  const bar = (await page.locator('.gantt-moving').boundingBox())!
+  t.true(Math.abs(preview.x - bar.x - (bar.width * 7) / 5) < 3 && Math.abs(preview.y - bar.y) < 3, 'a week later')
+  t.true(Math.abs(box.x - preview.x) < 2 && Math.abs(box.y - preview.y - preview.height) < 10, 'under the preview')
   await type('Space')
   await panel.getByRole('button', {name: 'บันทึก'}).click()
   await panel.locator('#f-reason-error').waitFor()

@@ -52,6 +52,7 @@ export const own = [
   'matrix',
   'schedule',
   'timeline',
+  'timeline-editor',
   'quality',
   'assessment',
   'meeting',

@@ -4,7 +4,7 @@ import {sum} from '#lib'
 /** The working days that an auditor has in a calendar month (1 to 12). */
 export type MonthlyCapacity = {officialId: string; month: number; days: number}
 
-export type Demand = {
+type Demand = {
   personDays: number
   /** The auditors who may not work on the audit. */
   barred: readonly string[]
@@ -16,7 +16,7 @@ export type Demand = {
 export type NewDemand = Demand & {id: string; times: number; isUrgent: boolean}
 
 /** `fits` is false if the rest of the year has too few working days. The audit then gets all remaining months. */
-export type ChosenMonths = {months: number[]; fits: boolean}
+type ChosenMonths = {months: number[]; fits: boolean}
 
 type Cell = MonthlyCapacity & {load: number}
 

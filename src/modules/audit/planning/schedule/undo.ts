@@ -2,6 +2,7 @@
 import {z} from 'zod'
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
+import {optionalText} from '#web/fields'
 import type {EngagementSlotTable} from '../../fieldwork/engagement/tables.ts'
 import {mostPersonDays, type Placing, schedulePath} from './slot.ts'
 import {lengthOf} from './working-time.ts'
@@ -20,7 +21,7 @@ const placing = z.object({
   personDays: z.number().int().min(1).max(mostPersonDays),
 })
 const previous = placing
-  .extend({reason: z.string().max(20_000).nullable()})
+  .extend({reason: optionalText(20_000).nullable()})
   .refine((slot) => slot.personDays <= lengthOf(slot) && lengthOf(slot) <= maxSlotDays)
 
 /** `saved` is null for a slot that the change removed by merging it, and `previous` is null for a slot that it added. */
