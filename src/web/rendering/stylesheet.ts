@@ -52,7 +52,6 @@ export const own = [
   'matrix',
   'schedule',
   'timeline',
-  'timeline-editor',
   'quality',
   'assessment',
   'meeting',
