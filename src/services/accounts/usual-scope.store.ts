@@ -11,7 +11,6 @@ const agencyRoles: readonly Role[] = [
   'auditee-contact',
   'centre-contact',
   'control-contact',
-  'official',
 ]
 
 function usualScopeOf(role: Role) {
@@ -51,7 +50,7 @@ export async function proposedScopes(db: Reader, officialId: string | null, toda
 /** A warning if the role is not usually held over this kind of unit. It says what the holder would miss or gain. */
 export async function scopeWarnings(db: Reader, role: Role, unitId: string | null): Promise<Message[]> {
   const usual = usualScopeOf(role)
-  const unit = usual && unitId && role !== 'official' ? await rowById(db, 'unit', unitId) : null
+  const unit = usual && unitId ? await rowById(db, 'unit', unitId) : null
   if (!unit) return []
   const warning = (key: string) => [{key, values: {unit: unit.name}}]
   if (usual === 'agency') return unit.kind === 'province' ? warning('identity.grant.scope.tooWide') : []

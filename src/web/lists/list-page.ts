@@ -55,7 +55,7 @@ export const listPage = <P extends ListPlace, Item extends Named>(
   columns: readonly Column<Item>[],
   t: Translate,
 ) => ({
-  ...nothing,
+  ...(nothing as Omit<typeof nothing, keyof P>),
   ...place,
   head: t(head),
   columns: columns.map(({label, as, name = null}) => ({

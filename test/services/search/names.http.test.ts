@@ -37,7 +37,7 @@ test('a name with one wrong letter is offered as similar, only to those who may 
     t.deepEqual(await similar(clerk, q), [], q)
   }
   for (const q of ['ทองสุก', 'ทองศุข', 'สมชาย ทองสุข']) t.deepEqual(await similar(hr, q), [], q)
-  for (const headers of [{}, {'hx-request': 'true'}])
+  for (const headers of [undefined, {'hx-request': 'true'}])
     t.true((await hr.get(searchFor('ทองสุข'), headers)).text.includes(file))
 })
 

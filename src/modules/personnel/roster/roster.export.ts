@@ -2,7 +2,7 @@
 import {type Caller, canSome, type Deps, type NewEvent, recordSeen, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, type ColumnValue, type SheetOf} from '#services/lists'
+import {arrangeSheet, batchesOf, type ColumnValue, type SheetOf} from '#services/lists'
 import {formatDay} from '#thai'
 import {filtersOf, readChoice} from './choice.ts'
 import {type ColumnName, cellOf, columns, labelOf} from './columns.ts'
@@ -17,7 +17,7 @@ export const rosterSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
   const t = translator(lang)
   const names = roster.choice.columns
   async function* rows(arranged: RosterRow[] | null) {
-    for await (const batch of arranged ? inBatches(arranged) : roster.batches()) {
+    for await (const batch of arranged ? batchesOf(arranged, atOnce) : roster.batches()) {
       const facts = await roster.factsOf(batch, names)
       for (const row of batch)
         yield [row.name, ...names.map((name) => written(name, cellOf(name, row, facts), roster, t))]
@@ -38,10 +38,6 @@ export const rosterSheet: SheetOf = async (deps, {ability}, {query, lang}) => {
     eventOf: (count) =>
       rosterEvent('personnel.official.exported', roster, [...columnsUsed(roster), ...arrangedBy], count),
   }))
-}
-
-function* inBatches(rows: RosterRow[]) {
-  for (let start = 0; start < rows.length; start += atOnce) yield rows.slice(start, start + atOnce)
 }
 
 function written(name: ColumnName, value: ColumnValue, {directory}: Roster, t: Translate): WrittenCell {

@@ -3,12 +3,12 @@
 import {type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
-import {arrangeSheet, type SheetOf} from '#services/lists'
+import {arrangeSheet, batchesOf, type SheetOf} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {balanceOf} from '../balance.ts'
 import {assessedOutstanding, type Owed, owedFor} from './board.owed.ts'
 import {standingBadge} from './board.page.ts'
-import {findingsSource, inBatches, readFindingBatches} from './board.source.ts'
+import {batchSize, findingsSource, readFindingBatches} from './board.source.ts'
 import {boardToExport, type ExportedFinding, unitsInspected} from './board.store.ts'
 import {boardFields, readBoardFilter} from './board.ts'
 
@@ -53,7 +53,7 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
   const source = await findingsSource(db, {ability, today, lang, t}, units, filter, boardToExport)
   async function* cellRows(arranged: ExportedFinding[] | null) {
     for await (const batch of arranged
-      ? inBatches(arranged)
+      ? batchesOf(arranged, batchSize)
       : readFindingBatches(db, units, filter, today, boardToExport)) {
       const owed = await owedFor(db, ability, batch, today)
       for (const row of batch) yield cellsOf(row, owed(row.id), agencies, t)

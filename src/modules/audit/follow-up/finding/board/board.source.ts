@@ -16,7 +16,7 @@ type Listed<Row> = Row & {outstanding?: number | null}
 /** Reads one page of findings. The workbook reads more columns than the page. */
 type ReadPage<Row> = (...query: Parameters<typeof listBoard>) => Promise<Row[]>
 
-const batchSize = 1000
+export const batchSize = 1000
 
 /** Reads the findings that pass a filter in batches, in the order of the filter. */
 export async function* readFindingBatches<Row extends BoardRow>(
@@ -34,10 +34,6 @@ export async function* readFindingBatches<Row extends BoardRow>(
     if (batch.length < batchSize) return
     last = batch.at(-1)
   }
-}
-
-export function* inBatches<Row>(rows: readonly Row[]) {
-  for (let start = 0; start < rows.length; start += batchSize) yield rows.slice(start, start + batchSize)
 }
 
 export async function findingsSource<Row extends BoardRow>(
