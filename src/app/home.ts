@@ -6,6 +6,9 @@ import {readSetting} from '#services/settings'
 import {availableTasks, openFirstSteps} from '#services/tasks'
 import {type Ctx, entriesFor, show, translatorFor, wantsJson} from '#web'
 import {fieldsForPrograms} from './home-json.ts'
+import {releasedCards} from './home-json-cards.ts'
+import {paperForms} from './paper-forms.ts'
+import {shortcutsFor} from './shortcuts.ts'
 import {rememberCounts} from './task-counts.ts'
 import {todayPage} from './today.page.ts'
 
@@ -15,6 +18,7 @@ export const home: Module = {
     under: [''],
     read: async () => (router, deps) => void router.get('/', (ctx) => showHome(ctx, deps)),
   },
+  paperForms,
   nav: [{label: 'layout.today', href: '/', group: 'work', order: 1, under: ['/line', '/new-year'], shows: () => true}],
 }
 
@@ -24,15 +28,24 @@ const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
-  const found = await availableTasks(deps, caller)
-  const signs = found.tasks.some(({href}) => href === decisionsPath)
-  const [toSign = null] = signs ? await requestsToSign(deps, caller) : []
+  const {tasks, incomplete} = await availableTasks(deps, caller)
   const entries = entriesFor(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
   const firstSteps = await openFirstSteps(deps, caller, () => isNewOffice(deps), reader.t)
-  const hasYearCalendar = modulesFor(deps, caller).some(({name}) => name === 'duties')
-  const page = {...todayPage({...found, toSign, entries, firstSteps}, reader), hasYearCalendar}
-  if (wantsJson(ctx)) return show(ctx, deps, 'home', {...page, ...(await fieldsForPrograms(ctx, deps, found.tasks))})
-  rememberCounts(ctx, deps, found.tasks)
-  show(ctx, deps, 'home', page)
+  const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
+  const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
+  const page = {
+    ...todayPage({tasks, entries, openSteps, counted}, reader),
+    shortcuts: counted ? [] : shortcutsFor(caller, reader.t),
+    firstSteps: counted ? [] : firstSteps,
+    hasYearCalendar: modulesFor(deps, caller).some(({name}) => name === 'duties'),
+    incomplete,
+  }
+  if (!wantsJson(ctx)) {
+    rememberCounts(ctx, deps, tasks)
+    return show(ctx, deps, 'home', page)
+  }
+  const [toSign = null] = tasks.some(({href}) => href === decisionsPath) ? await requestsToSign(deps, caller) : []
+  const cards = releasedCards({tasks, toSign, entries, firstSteps}, reader)
+  show(ctx, deps, 'home', {...page, ...cards, ...(await fieldsForPrograms(ctx, deps, tasks))})
 }

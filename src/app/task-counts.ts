@@ -1,7 +1,8 @@
-// The counts in the navigation. They are cached, because working them out costs as much as Today itself.
+// The counts in the navigation, and the task that is offered after a form was saved. The counts are cached, because
+// working them out costs as much as Today itself.
 
 import type {Ability, Deps} from '#core'
-import {availableTasks, type Task, toDo} from '#services/tasks'
+import {availableTasks, buildQueue, type QueuedTask, type Task} from '#services/tasks'
 import {
   type Ctx,
   entriesFor,
@@ -9,6 +10,7 @@ import {
   followsChange,
   type Middleware,
   type NavCounts,
+  type NavEntry,
   type State,
   wantsJson,
 } from '#web'
@@ -18,24 +20,53 @@ const freshForMs = 5 * 60_000
 
 const mostAccounts = 5000
 
-type Cached = {counts: NavCounts; ability: WeakRef<Ability>; until: number}
+/** `totals`: how many things of each kind were in the queue, by the key of their label. */
+type Cached = {counts: NavCounts; totals: ReadonlyMap<string, number>; ability: WeakRef<Ability>; until: number}
 
 const byAccount = new Map<string, Cached>()
 
-export function rememberCounts({state}: {state: State}, deps: Deps, tasks: readonly Task[]): void {
+const pathOf = (href: string) => href.replace(/[?#].*/, '')
+
+/** The entry of the navigation under which a task is counted. */
+export const entryOf = (href: string, entries: readonly NavEntry[]): NavEntry | null => entryAt(pathOf(href), entries)
+
+function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
+  const totals = new Map<string, number>()
+  for (const {label, count = 1} of queue) totals.set(label.key, (totals.get(label.key) ?? 0) + count)
+  return totals
+}
+
+/** Offers another task of the kind that the reader has just finished, or else the first of the queue. */
+function offerNextTask(
+  ctx: Pick<Ctx, 'state' | 'path'>,
+  queue: readonly QueuedTask[],
+  before: Cached | undefined,
+): void {
+  const totals = totalsByKind(queue)
+  const others = queue.filter(({section, href, form = href}) => section !== 'later' && pathOf(form) !== ctx.path)
+  const next = others.find(({label: {key}}) => (totals.get(key) ?? 0) < (before?.totals.get(key) ?? 0)) ?? others[0]
+  if (next)
+    ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: next.form ?? next.href}
+}
+
+/** Returns the queue that was counted. */
+export function rememberCounts({state}: {state: State}, deps: Deps, tasks: readonly Task[]): QueuedTask[] {
   const {account, caller} = state
-  if (!account) return
+  if (!account) return []
   const entries = entriesFor(deps, caller)
   const counts = new Map<string, number>()
-  for (const {href, count, dueOn} of toDo(tasks)) {
-    const entry = entryAt(href.replace(/[?#].*/, ''), entries)
-    // what is due later does not wait yet
-    const isAhead = count === undefined && dueOn && dueOn > deps.clock.today()
-    if (entry && !isAhead) counts.set(entry.href, (counts.get(entry.href) ?? 0) + (count ?? 1))
+  const add = (href: string, count: number) => {
+    const entry = entryOf(href, entries)
+    if (entry) counts.set(entry.href, (counts.get(entry.href) ?? 0) + count)
   }
+  for (const {href} of tasks) add(href, 0)
+  const queue = buildQueue(tasks, deps.clock.today())
+  for (const {href, count = 1, isCounted} of queue) if (isCounted) add(href, count)
   if (byAccount.size >= mostAccounts) byAccount.clear()
-  byAccount.set(account.id, {counts, ability: new WeakRef(caller.ability), until: performance.now() + freshForMs})
+  const until = performance.now() + freshForMs
+  byAccount.set(account.id, {counts, totals: totalsByKind(queue), ability: new WeakRef(caller.ability), until})
   state.navCounts = counts
+  return queue
 }
 
 /** Images, parts of pages and answers to programs have no navigation. */
@@ -56,7 +87,9 @@ export const showCounts = (deps: Deps): Middleware =>
     }
     // `followsChange` also knows of a change that another program of a cluster has saved
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
-    if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx))
-      rememberCounts(ctx, deps, (await availableTasks(deps, caller)).tasks)
+    if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
+      const queue = rememberCounts(ctx, deps, (await availableTasks(deps, caller)).tasks)
+      if (followsChange(ctx)) offerNextTask(ctx, queue, cached)
+    }
     return next()
   }

@@ -1,86 +1,103 @@
-// Today: what to sign, what to do first, what waits, what is coming, and a few figures. One rule ranks the work of all
-// modules: by its last day, the longest overdue first.
+// Today: three shortcuts for the reader's role, and one queue of the work of all modules.
 
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
-import type {BriefingNews} from '#services/briefing'
-import {type openFirstSteps, type Task, toDo, waits} from '#services/tasks'
-import {addDays, type Day, daysBetween, formatDay, formatNumber, type Lang, weekdayOf} from '#thai'
-import {entryAt, type NavEntry} from '#web'
+import {buildQueue, type QueuedTask, queueDays, type Section, type Task, waits} from '#services/tasks'
+import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
+import type {NavEntry} from '#web'
+import {entryOf} from './task-counts.ts'
 
-/** How many rows of each card show; the others are folded. */
-const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
+/** So many tasks of one kind share a row. Documents to sign keep their own rows a little longer. */
+const minGroupSize = {signature: 4, other: 3}
 
-const weeksShown = 4
+/** So many rows are sure to be on the first screen of a small PC. */
+const firstScreenRows = 7
 
-type Reader = {actor: Actor; today: Day; lang: Lang; t: Translate}
-type Found = {
+const icons: Record<Section, string> = {
+  running: 'play',
+  signature: 'pencil',
+  request: 'user',
+  overdue: 'alert-triangle',
+  meeting: 'calendar',
+  soon: 'clipboard',
+  later: 'clock',
+}
+
+export type TodayReader = {actor: Actor; today: Day; lang: Lang; t: Translate}
+
+type TodayData = {
   tasks: readonly Task[]
-  incomplete: boolean
-  toSign: BriefingNews | null
   entries: readonly NavEntry[]
-  firstSteps: Awaited<ReturnType<typeof openFirstSteps>>
+  /** The addresses of the first steps that are still open. A task that only repeats such a step is left out. */
+  openSteps: readonly string[]
+  /** The entry of the navigation whose count the reader has opened, or null for the whole queue. */
+  counted: NavEntry | null
 }
 
 export const dayText = (day: Day, lang: Lang, t: Translate): string =>
   t('home.date', {weekday: t(`setting.weekday.${weekdayOf(day)}`), day: formatDay(day, lang, 'long')})
 
-const folded = <T>(rows: T[], shown: number) => ({
-  rows: rows.slice(0, shown),
-  more: rows.slice(shown),
-  moreCount: Math.max(0, rows.length - shown),
-})
+/** Says when a task is due, or for how long it has waited. */
+function timing({section, kind, dueOn, cameOn}: QueuedTask, {today, lang, t}: TodayReader) {
+  if (section === 'running') return {when: t('home.running'), tone: 'info'}
+  if (!dueOn) {
+    const days = cameOn ? daysBetween(cameOn, today) : 0
+    return {when: days > 0 ? t('home.waited', {count: days}) : null, tone: section === 'overdue' ? 'danger' : 'quiet'}
+  }
+  if (dueOn < today) return {when: t('home.daysLate', {count: daysBetween(dueOn, today)}), tone: 'danger'}
+  if (dueOn === today) return {when: t(kind === 'meeting' ? 'home.today' : 'home.dueToday'), tone: 'attention'}
+  if (kind === 'meeting') return {when: t('home.inDays', {count: daysBetween(today, dueOn)}), tone: 'quiet'}
+  return {when: t('home.dueOn', {day: formatDay(dueOn, lang, 'short')}), tone: 'quiet'}
+}
 
-/** Without a last day, what the law finds comes first, then what has waited longest. */
-const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
-
-const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
-
-export function todayPage(found: Found, reader: Reader) {
+export function todayPage({tasks, entries, openSteps, counted}: TodayData, reader: TodayReader) {
   const {actor, today, lang, t} = reader
-  const {toSign, entries, firstSteps, incomplete} = found
-  const running = found.tasks.filter(({isRunning}) => isRunning)
-  const tasks = found.tasks.filter(({isRunning}) => !isRunning)
   const text = ({key, values}: Message) => t(key, values)
-  const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
-  const rowOf = ({label, about, href, count}: Task) => {
-    const place = placeOf(href)
-    const note = about ? text(about) : place ? t(place) : null
-    return {label: text(label), note, href, count: count === undefined ? null : formatNumber(count)}
+  const total = (some: readonly Task[]) => some.reduce((sum, {count = 1}) => sum + count, 0)
+  /** A task that names no record shows its entry of the navigation instead. */
+  const recordOf = ({about, href}: Task) => {
+    if (about) return text(about)
+    const entry = entryOf(href, entries)
+    return entry ? t(entry.label) : ''
+  }
+  const noteOf = (task: Task) => {
+    const {count = 1} = task
+    return [count > 1 && t('home.count', {count}), recordOf(task)].filter(Boolean).join(' · ')
+  }
+  const rowOf = (task: QueuedTask) => ({
+    section: task.section,
+    icon: icons[task.section],
+    label: text(task.verb ?? task.label),
+    note: noteOf(task),
+    href: task.form ?? task.href,
+    ...timing(task, reader),
+  })
+  /** A shared row has the place and the date of its most urgent task, and unfolds into its tasks. */
+  const rowsOf = (queued: readonly QueuedTask[]) => {
+    const kinds = Map.groupBy(queued, (task) => `${task.section} ${text(task.verb ?? task.label)}`)
+    return queued.flatMap((task) => {
+      const row = rowOf(task)
+      const alike = kinds.get(`${task.section} ${row.label}`) ?? []
+      const isShared = !counted && alike.length >= minGroupSize[task.section === 'signature' ? 'signature' : 'other']
+      if (!isShared) return [{...row, items: [] as (typeof row)[]}]
+      if (task !== alike[0]) return []
+      return [{...row, note: t('home.shared', {count: total(alike), first: recordOf(task)}), items: alike.map(rowOf)}]
+    })
   }
 
-  const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
-  const all = toDo(tasks)
-    .filter(
-      ({href, count, dueOn}) => href !== toSign?.href && !(count === undefined && !dueOn && openSteps.includes(href)),
-    )
-    .sort((one, other) => rank(one).localeCompare(rank(other)) || namedFirst(one, other))
-  const first = all.flatMap((each) => {
-    if (!each.dueOn || each.dueOn > today) return []
-    const days = daysBetween(each.dueOn, today)
-    const when = days === 0 ? t('home.dueToday') : t('home.daysLate', {count: days})
-    return [{...rowOf(each), when, tone: days === 0 ? 'attention' : 'danger'}]
-  })
-  const isQueued = ({dueOn, count}: Task) => !dueOn || (dueOn > today && count !== undefined)
-  const queues = all.filter(isQueued).map((each) => {
-    const row = rowOf(each)
-    const waited = each.cameOn ? daysBetween(each.cameOn, today) : 0
-    const since = waited > 0 ? t('home.waited', {count: waited}) : null
-    const due = each.dueOn ? t('home.dueOn', {day: formatDay(each.dueOn, lang, 'short')}) : null
-    const note = [row.note, since ?? due].filter(Boolean).join(' · ')
-    return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}
-  })
-  const dated = [...all.filter((each) => !isQueued(each)), ...tasks.filter((task) => !waits(task))]
-    .flatMap((each) => (each.dueOn && each.dueOn >= today ? [{...each, dueOn: each.dueOn}] : []))
-    .filter((each) => each.dueOn > today || !waits(each))
-    .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
-  const coming = dated.map((each) => {
-    const [dayOfMonth, month] = formatDay(each.dueOn, lang, 'short').split(' ')
-    return {...rowOf(each), on: each.dueOn, dayOfMonth, month}
-  })
-  const others = tasks.filter((task) => !waits(task) && !task.dueOn)
-  const figures = others.flatMap((task) => (task.count === undefined ? [] : [rowOf(task)]))
-  const waiting = queues.length + (toSign?.count ?? 0)
+  const queued = buildQueue(tasks, today).filter((task) =>
+    counted
+      ? task.isCounted && entryOf(task.href, entries) === counted
+      : task.count !== undefined || task.dueOn || !openSteps.includes(task.href),
+  )
+  const rows = rowsOf(queued.filter(({section}) => section !== 'later'))
+  // However much is overdue, the next meeting stays on the first screen.
+  const meetingAt = rows.findIndex(({section}) => section === 'meeting')
+  if (meetingAt >= firstScreenRows) rows.splice(firstScreenRows - 1, 0, ...rows.splice(meetingAt, 1))
+  const firstOverdue = rows.find(({section}) => section === 'overdue')
+  const later = queued.filter(({section}) => section === 'later')
+  const isNote = (task: Task) =>
+    task.kind ? task.kind === 'note' : task.isReminder || (!waits(task) && task.count === undefined && !task.dueOn)
 
   return {
     title: t('home.title'),
@@ -88,45 +105,20 @@ export function todayPage(found: Found, reader: Reader) {
     date: dayText(today, lang, t),
     today,
     greeting: t('home.greeting', {name: actor.name}),
-    summary: [
-      ...(first.length > 0 ? [t('home.summary.first', {count: first.length})] : []),
-      ...(waiting > 0 ? [t('home.summary.waiting', {count: waiting})] : []),
-    ],
-    running: running.map(rowOf),
-    toSign: toSign && {
-      count: toSign.count,
-      href: toSign.href,
-      rows: toSign.lines
-        .slice(0, most.toSign)
-        .map((row) => ({label: text(row.text), note: text(row.note), href: row.href})),
-    },
-    firstSteps,
-    first: folded(first, most.first),
-    queues: folded(queues, most.queues),
-    coming: folded(coming, most.coming),
-    isIdle: running.length + first.length + waiting + firstSteps.length === 0,
-    weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
-    figures: folded(figures, most.figures),
-    notes: [...tasks.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === undefined)].map(
-      rowOf,
-    ),
-    incomplete,
-    lost: actor.grants.length === 0 && all.length + figures.length === 0 ? t('home.noRole') : null,
-  }
-}
-
-/** This week and the next ones, from Sunday. */
-function weeksFrom(marked: ReadonlySet<Day>, {today, t}: Reader) {
-  const sunday = addDays(today, -weekdayOf(today))
-  return {
-    weekdays: t('home.weekdays').split(' '),
-    days: Array.from({length: weeksShown * 7}, (_, at) => {
-      const day = addDays(sunday, at)
-      const isOff = day < today || at % 7 === 0 || at % 7 === 6
-      return {
-        date: Number(day.slice(8)),
-        kind: day === today ? 'now' : marked.has(day) ? 'due' : isOff ? 'off' : 'plain',
-      }
-    }),
+    counted: counted && t('home.counted', {entry: t(counted.label), count: total(queued)}),
+    // the briefing links to `/#overdue`
+    queue: rows.map((row) => ({...row, anchor: row === firstOverdue ? 'overdue' : null})),
+    later:
+      later.length === 0
+        ? null
+        : {
+            label: t('home.dueLater', {day: addDays(today, queueDays), count: total(later)}),
+            rows: later.map(rowOf),
+          },
+    footLinks: (counted ? [] : tasks.filter(isNote)).map(({label, about, href}) => ({
+      label: [label, about].flatMap((part) => (part ? text(part) : [])).join(' · '),
+      href,
+    })),
+    lost: actor.grants.length === 0 && queued.length === 0 ? t('home.noRole') : null,
   }
 }

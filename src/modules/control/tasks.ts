@@ -28,6 +28,7 @@ const task = (
   about: {key: `control.name.${name}`, values},
   href,
   dueOn,
+  isAboutPublic: true,
   ...(what === 'returned' && {notice: 'returned' as const}),
 })
 

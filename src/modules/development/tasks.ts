@@ -18,7 +18,7 @@ export async function developmentTasks({db, clock}: Deps, {ability}: Caller): Pr
       about: {key: 'individualPlan.about', values: {name: fullName(plan), year: plan.fiscalYear}},
       href: planPath(plan.id),
       dueOn: plan.state === 'agreed' ? (plan.dueOn as string | null) : null,
-      ...(plan.state !== 'agreed' && {notice: 'decide' as const}),
+      ...(plan.state !== 'agreed' && {notice: 'decide' as const, kind: 'request' as const}),
     })),
     ...courses.map(({id, title, endsOn}) => ({
       label: {key: 'course.task'},

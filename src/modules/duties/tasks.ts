@@ -20,7 +20,12 @@ export async function laggingTasks({db, clock}: Deps, {ability}: Caller): Promis
   const today = clock.today()
   const items = await lagging(db, ability, 'edit', today)
   const dueOn = items.find((item) => item.dueOn !== null && item.dueOn < today)?.dueOn ?? null
-  return countTask('duty.tile', items.length, latePath, {about: {key: 'duty.tileAbout'}, dueOn})
+  const named = items.map((item) => ({
+    about: asText(`${item.code} ${item.title}`),
+    form: itemPath(item.id),
+    dueOn: item.dueOn !== null && item.dueOn < today ? item.dueOn : null,
+  }))
+  return countTask('duty.tile', items.length, latePath, {about: {key: 'duty.tileAbout'}, dueOn, items: named})
 }
 
 export async function briefingNews({db, clock}: Deps, {ability}: Caller): Promise<BriefingNews[]> {

@@ -105,7 +105,7 @@ export const integrity: Module = {
   ],
   // a docket's deadlines stay out of the calendar, even without a name
   calendar: {
-    deadline: ({label}) => (label.key.startsWith('postChange.') ? {label: {key: 'calendar.task'}, href: '/'} : null),
+    deadline: ({label}) => (label.key.startsWith('postChange.') ? {label, href: '/'} : null),
   },
   responsibilities: async () => (await import('./docket/people/people.responsibilities.ts')).responsibilities,
   discreet: true,

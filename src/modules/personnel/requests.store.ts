@@ -20,17 +20,17 @@ export const visibleRequestIds = (db: Reader, ability: Ability, table: RequestTa
 const waitingIn = (table: RequestTable) =>
   cachedQuery((db: Reader, {officials}: {officials: SqlCondition}) =>
     requests(db, table, officials)
-      .select(({fn}) => fn.countAll<number>().as('count'))
-      .where('state', '=', 'waiting'),
+      .select([`${table}.id`, 'official.title', 'official.firstName', 'official.surname'])
+      .where('state', '=', 'waiting')
+      .orderBy(`${table}.id`),
   )
 
 const waiting = {certificate: waitingIn('certificate'), correctionRequest: waitingIn('correctionRequest')}
 
-/** The number waiting for somebody who may answer them. */
-export async function countWaiting(db: Reader, ability: Ability, table: RequestTable): Promise<number> {
+/** The requests that wait for somebody who may answer them, the oldest first, each with the name of the official. */
+export function waitingRequests(db: Reader, ability: Ability, table: RequestTable) {
   const {answers, subject} = requestKinds[table]
-  const [row] = await waiting[table](db, {officials: visible(ability, answers, subject, 'official')})
-  return Number(row?.count ?? 0)
+  return waiting[table](db, {officials: visible(ability, answers, subject, 'official')})
 }
 
 /** The event by which an official has seen all answers given until then. */

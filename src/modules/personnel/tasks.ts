@@ -1,7 +1,8 @@
 import {canSome} from '#core'
 import {idsOf} from '#lib'
+import {asText} from '#services/briefing'
 import {countTask, type ReadTasks} from '#services/tasks'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
 import {contractsPath, foreseenUntil} from './contract/contract.ts'
@@ -9,13 +10,13 @@ import {timelines} from './departure/departure.store.ts'
 import {retiredSince} from './departure/departure.ts'
 import {unreadRefusals} from './leave/leave.store.ts'
 import {leavePath, leavesPath} from './leave/leave.ts'
-import {waitingFor} from './leave/waiting.ts'
+import {may, waitingFor} from './leave/waiting.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
 import {countOrdersToNumber} from './order/list/list.store.ts'
 import {ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
-import {countUnread, countWaiting} from './requests.store.ts'
+import {countUnread, waitingRequests} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
 import {countAllRetirements, pastRetirement} from './retirement/retirements.store.ts'
 
@@ -39,28 +40,47 @@ export const exitsToRecord: ReadTasks = async ({db, clock}, {ability}) => {
 export const ordersToNumber: ReadTasks = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const count = await countOrdersToNumber(db, ability)
-  return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`)
+  return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {isFromPaper: true})
 }
 
 export const contractsEnding: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countDue(db, ability, foreseenUntil(clock.today()))
-  return figure('personnel.tile.contracts', due, contractsPath)
+  return figure('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note'}))
 }
 
-export const requestsWaiting: ReadTasks = async ({db}, {ability}) =>
-  countTask('entry.waiting', await countWaiting(db, ability, 'correctionRequest'), requestsPath)
+export const requestsWaiting: ReadTasks = async ({db}, {ability}) => {
+  const rows = await waitingRequests(db, ability, 'correctionRequest')
+  const items = rows.map((row) => ({about: asText(fullName(row)), form: `${requestsPath}#request-${row.id}`}))
+  return countTask('entry.waiting', rows.length, requestsPath, {kind: 'request', items})
+}
 
-export const certificatesWaiting: ReadTasks = async ({db}, {ability}) =>
-  countTask('certificate.tile', await countWaiting(db, ability, 'certificate'), certificatesPath)
+export const certificatesWaiting: ReadTasks = async ({db}, {ability}) => {
+  const rows = await waitingRequests(db, ability, 'certificate')
+  const items = rows.map((row) => ({about: asText(fullName(row)), form: `${certificatesPath}/${row.id}/issue`}))
+  return countTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
+}
 
-export const leaveWaiting: ReadTasks = async ({db}, caller) =>
-  countTask('leave.tile', (await waitingFor(db, caller)).length, leavesPath)
+export const leaveWaiting: ReadTasks = async ({db}, caller) => {
+  const items = (await waitingFor(db, caller)).map((row) => ({
+    about: {
+      key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
+      values: {name: fullName(row), day: row.cancelFrom ?? row.fromDay},
+    },
+    form: `${leavePath(row.id)}/decision`,
+    isFromPaper: may(caller.ability, 'record', row),
+  }))
+  return countTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
+}
 
 export const ownNews: ReadTasks = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
   const unread = await countUnread(db, officialId, clock.now())
-  return countTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {tone: 'info'})
+  return countTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {
+    tone: 'info',
+    kind: 'request',
+    verb: {key: 'entry.owner.readNews'},
+  })
 }
 
 export const leaveRefused: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>

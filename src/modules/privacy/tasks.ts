@@ -21,6 +21,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
         label: {key: `dataRequest.task.${action}`},
         about,
         href: requestPath(row.id),
+        ...(action === 'answer' && {kind: 'request' as const, form: `${requestPath(row.id)}/answer`}),
         dueOn: action === 'answer' ? row.dueOn : null,
         cameOn: row.answeredOn ?? row.receivedOn,
       }

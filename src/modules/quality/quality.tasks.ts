@@ -2,14 +2,15 @@
 
 import {type Actor, can, type Deps, hasRole} from '#core'
 import {ownAuditUnits} from '#modules/audit'
-import {countTask, type ReadTasks, type Task} from '#services/tasks'
+import {asText} from '#services/briefing'
+import {countTask, type ReadTasks, soleItem, type Task} from '#services/tasks'
 import {addMonths} from '#thai'
 import {awaitingHead, countToAnswer} from './assessment/assessment.store.ts'
 import {assessmentPath, assessmentsPath} from './assessment/assessment.ts'
 import {stepsDue} from './cycle/cycle.store.ts'
 import {unitCycle} from './cycle/unit-cycle.ts'
 import {countLateActions, countUnplannedActions} from './improvement/improvement.store.ts'
-import {improvementsPath} from './improvement/improvement.ts'
+import {improvementPath, improvementsPath} from './improvement/improvement.ts'
 
 export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db, clock} = deps
@@ -42,7 +43,10 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
       steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath,
       {dueOn: steps[0]?.dueOn ?? null},
     ),
-    ...countTask('quality.tile.late', late.count, improvementsPath, {dueOn: late.dueOn}),
+    ...countTask('quality.tile.late', late.count, improvementsPath, {
+      dueOn: late.dueOn,
+      ...soleItem(late.count, {about: asText(late.remedy), form: `${improvementPath(late.id)}/follow-ups/new`}),
+    }),
   ]
 }
 

@@ -1,5 +1,5 @@
 import {z} from 'zod'
-import {canSome, type Deps, transact} from '#core'
+import {type Deps, transact} from '#core'
 import {idPattern, idsOf, type Message, notFound, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
 import {type Ctx, callerOf, correctionReason, field, formGroup, parseFields, type Routes, translatorFor} from '#web'
@@ -14,6 +14,7 @@ import {inboxPage, type ListedRow, type ListName, listPath, lists} from './inbox
 import {countWaiting, proposedByOffice, signedBy, waiting} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {onPaperRoutes} from './on-paper.routes.ts'
+import {otherPapers, recordsFromPaper} from './paper-list.ts'
 import {showPrint} from './print.routes.ts'
 import {correctProposalDay} from './proposal-day.actions.ts'
 import {mayRecall, requestForms, requestOf, requestPage, requestView, whileAllowed} from './request-forms.ts'
@@ -99,13 +100,17 @@ async function loadList(ctx: Ctx, deps: Deps, name: ListName) {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
-  if (name === 'paper' && !canSome(caller.ability, 'record', 'DecisionStep')) throw notFound()
+  if (name === 'paper' && !recordsFromPaper(deps, caller.ability)) throw notFound()
   const rows: ListedRow[] = await rowsOf(deps, ctx, name, accountId, after)
   const read = await hasRead(deps.db, accountId, idsOf(rows))
   const action = permissionOfList[name]
   const counted = action ? Number((await countWaiting(deps.db, caller.ability, action)).count) : null
   const kinds = await approvalKinds(deps.modules)
-  return inboxPage({name, rows, read, kinds, after, counted}, caller, translatorFor(ctx))
+  const t = translatorFor(ctx)
+  return {
+    ...inboxPage({name, rows, read, kinds, after, counted}, caller, t),
+    otherPapers: name === 'paper' ? await otherPapers(deps, caller, t) : null,
+  }
 }
 
 /** The permission that a list's requests need from its reader. */

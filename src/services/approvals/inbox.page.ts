@@ -40,7 +40,7 @@ export function inboxPage(
   {ability, actor}: Caller,
   t: Translate,
 ) {
-  const title = t('decision.nav')
+  const title = t(name === 'paper' ? 'decision.navPaper' : 'decision.nav')
   const page = rows.slice(0, perPage)
   const last = page.at(-1)
   const path = listPath(name)

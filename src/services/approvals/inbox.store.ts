@@ -46,7 +46,7 @@ const currentSteps = cachedQuery((db: Reader, {rows, after}: {rows: SqlCondition
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(listed)
-    .select('step.id as stepId')
+    .select(['step.id as stepId', 'step.since'])
     .where('step.state', '=', 'current')
     .where(rows)
     .$if(after !== undefined, (query) => query.where((where) => begunAfter(where, after ?? '')))

@@ -1,14 +1,14 @@
 // Approval requests: plans, orders, reports and minutes are all submitted and decided the same way.
 import {canSome, type Module} from '#core'
-import {countTask, everybody, type ReadTasks, type Task} from '#services/tasks'
+import {everybody} from '#services/tasks'
 import {abilities} from './abilities.ts'
-import {decisionPath, decisionsPath} from './decision.ts'
+import {decisionsPath} from './decision.ts'
 import {overview, requestsToSign} from './inbox.briefing.ts'
 import {listPath} from './inbox.page.ts'
-import {countUnsettled, countWaiting, noRequests, ownToAmend} from './inbox.store.ts'
+import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
+import {recordsFromPaper} from './paper-list.ts'
 import {records} from './records.ts'
 import {editableRequests} from './request-wording.ts'
-import {isSecretRequest} from './secret-paper.ts'
 import {signedScans} from './signed-original.ts'
 
 export {proposerActions} from './abilities.ts'
@@ -49,6 +49,7 @@ export {
   shownDocument,
   text,
 } from './paper.ts'
+export {paperForm} from './paper-list.ts'
 export {approvalPower, headPower, officePower, ownDuty, whenAmended} from './power.ts'
 export {memo} from './print.page.ts'
 export {proposalDay} from './proposal-day.ts'
@@ -74,40 +75,6 @@ export {
   yearlyDocumentRoutes,
 } from './yearly-document.ts'
 
-const inboxTasks: ReadTasks = async ({db, modules}, {ability, actor}) => {
-  const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
-  const [waiting, paper, {returned, open}] = await Promise.all([
-    canSome(ability, 'decide', 'DecisionStep') ? countWaiting(db, ability, 'decide', secrets) : noRequests,
-    canSome(ability, 'record', 'DecisionStep') ? countWaiting(db, ability, 'record', secrets) : noRequests,
-    countUnsettled(db, {actor, ability}, secrets),
-  ])
-  const task = (name: string, count: number, href: string, more: Partial<Task>): Task[] =>
-    countTask(`decision.tile.${name}`, Number(count), href, more)
-  const about = (name: string) => ({key: `decision.tile.${name}About`})
-  const news = ({latest, latestSecret}: typeof waiting) => ({latest, unlisted: latest === latestSecret})
-  return [
-    ...task('waiting', waiting.count, decisionsPath, {notice: 'decide', ...news(waiting)}),
-    ...task('paper', paper.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(paper)}),
-    ...task('returned', returned.count, listPath('proposed'), {
-      about: about('returned'),
-      notice: 'returned',
-      ...news(returned),
-    }),
-    ...task('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info'}),
-  ]
-}
-
-const amendmentTasks: ReadTasks = async (deps, {ability}) =>
-  Array.fromAsync(await ownToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
-    label: {key: 'decision.amendment.task'},
-    about: (await isSecretRequest(deps, request))
-      ? {key: 'decision.amendment.secret'}
-      : {key: 'decision.amendment.about', values: {title}},
-    href: decisionPath(id),
-    cameOn: toAmendSince ?? '',
-    secret: true,
-  }))
-
 export const approvals: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
@@ -129,6 +96,7 @@ export const approvals: Module = {
       href: decisionsPath,
       group: 'work',
       order: 3,
+      hidesWhenEmpty: true,
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {
@@ -138,7 +106,7 @@ export const approvals: Module = {
       order: 4,
       // for whoever does not have the entry above
       under: [decisionsPath],
-      shows: (ability) => canSome(ability, 'record', 'DecisionStep'),
+      shows: (ability, _, deps) => recordsFromPaper(deps, ability),
     },
   ],
 }

@@ -15,6 +15,8 @@ export type CalendarEntry = {
   label: Message
   /** Replaces `label` in English, where the values filled into it differ by language. */
   english?: Message
+  /** The record, which follows the label in the title. */
+  about?: Message
   note?: Message
   place?: Message
   href: string
@@ -30,14 +32,14 @@ export type CalendarEntry = {
 
 type CalendarSource = {
   /** The label of one of the module's tasks that has a due date. Without this, or for null, the task is left out. */
-  deadline?(task: Task): {label: Message; href?: string} | null
+  deadline?(task: Task): {label: Message; about?: Message; href?: string} | null
   /** May return entries outside `days`; those are dropped afterwards. */
   entries?(deps: Deps, caller: Caller, days: Days): Promise<CalendarEntry[]>
 }
 
-/** Uses the task's own label, or a generic one when values are filled into it. A secret is left out. */
-export const plainDeadline = ({label, secret, unlisted}: Task) =>
-  secret || unlisted ? null : {label: label.values ? {key: 'calendar.task'} : label}
+/** Names a task as Today does, with its record if that may be shown outside. A secret task is left out. */
+export const plainDeadline = ({label, verb = label, about, isAboutPublic, secret, unlisted}: Task) =>
+  secret || unlisted ? null : {label: verb, ...(about && isAboutPublic && {about})}
 
 declare module '#core' {
   interface Module {

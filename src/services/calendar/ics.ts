@@ -29,7 +29,8 @@ function eventOf(entry: CalendarEntry, {lang, site, now}: Writing): ICalEventDat
   const {day, lastDay = day, startsAt, status = 'confirmed'} = entry
   const start = new Date(startsAt ? `${day}T${startsAt}:00+07:00` : day)
   const url = site === null ? null : site + entry.href
-  const title = formatMessage((lang === 'en' && entry.english) || entry.label)
+  const label = formatMessage((lang === 'en' && entry.english) || entry.label)
+  const title = entry.about ? `${label} · ${formatMessage(entry.about)}` : label
   return {
     id: `${entry.key}@mukda`,
     sequence: entry.sequence ?? 0,

@@ -80,6 +80,7 @@ export const fromPaper: Module = {
       href: comparisonsPath,
       group: 'office',
       order: 5,
+      hidesWhenEmpty: true,
       shows: (_, actor) => hasRole(actor, ...usualComparers),
     },
   ],

@@ -1,5 +1,6 @@
 // What waits for a person. Modules offer tasks; Today, the navigation, briefing, calendar and notifications read them.
 export {availableTasks, collectTasks} from './collect.ts'
 export {type FirstSteps, openFirstSteps} from './first-steps.ts'
+export {buildQueue, type QueuedTask, queueDays, type Section, splitIntoItems} from './queue.ts'
 export {anyOf, anyOfficial, everybody, type ReadTasks, type TaskSource, tasksFor, whoCan} from './source.ts'
-export {countTask, type Task, type Tone, toDo, waits} from './task.ts'
+export {countTask, soleItem, type Task, type Tone, toDo, waits} from './task.ts'

@@ -1,8 +1,11 @@
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 
-/** `due` and `breached` wait for the reader. The others only inform him: as a figure, a coming day or a note. */
+/** `due` and `breached` wait for the reader. The others only inform him, and a count among them is not on Today. */
 export type Tone = 'due' | 'breached' | 'info' | 'neutral'
+
+/** One of the records that a count stands for. */
+type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'isFromPaper'> & {about: Message; form: string}
 
 /** A row of somebody's Today. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
 export type Task = {
@@ -13,7 +16,23 @@ export type Task = {
   label: Message
   /** Its second line on Today. By default that is the name of its entry in the navigation. */
   about?: Message
+  /** The record or list that the task is about. Notifications and calendars know a task by this address too. */
   href: string
+  /** The form that finishes the task, if that is not at `href`. Today opens the form. */
+  form?: string
+  /** What Today and calendars say in place of `label`, if the next step can be named more exactly. */
+  verb?: Message
+  /**
+   * Places the task on Today whatever its day and tone. A `request` comes from a person who waits for the answer. A `note`
+   * is a link below the queue. A `standing` task needs no action now, and is left out.
+   */
+  kind?: 'signature' | 'request' | 'meeting' | 'note' | 'standing'
+  /** All the records of a count. Today shows these in place of the count. */
+  items?: TaskItem[]
+  /** The task is to record what happened on paper, so 'Record from paper' lists it. */
+  isFromPaper?: boolean
+  /** `about` names no person and nothing secret, so a calendar on an outside server may show it. */
+  isAboutPublic?: boolean
   /** How many things it stands for, if it names none of them. `dueOn` is then the earliest of their days. */
   count?: number
   dueOn?: Day | null
@@ -41,6 +60,9 @@ export type Task = {
 /** One task for `count` things, or none if there are none. */
 export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
   count > 0 ? [{label: {key}, count, href, ...more}] : []
+
+/** Names the record of a count of one, from the columns that the counting query has read with `min`. */
+export const soleItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
 
 export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 

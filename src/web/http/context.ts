@@ -3,7 +3,7 @@
 import type {RouterContext} from '@koa/router'
 import type {Middleware as KoaMiddleware} from 'koa'
 import type {Caller} from '#core'
-import {idPattern, notFound, type Refusal} from '#lib'
+import {idPattern, type Message, notFound, type Refusal} from '#lib'
 import type {Lang} from '#thai'
 
 /** An uploaded file. The name is only what the sender says; the kind is found from the content. */
@@ -26,6 +26,8 @@ export type State = {
   unread?: Refusal
   /** How much waits for the reader, by the path of an entry of the navigation. */
   navCounts?: ReadonlyMap<string, number>
+  /** The task to offer on the page that follows a saved form. */
+  nextTask?: {label: Message; about: Message | null; href: string}
   /** The request has an API token, valid or not. */
   byProgram?: true
   /** For a request with a token: whether the token may read this path. */

@@ -1,5 +1,5 @@
 // The navigation: each module declares its entries, and a person sees all that are his, in the same groups and order.
-import {type Ability, type Actor, type Caller, type Deps, modulesFor, translator} from '#core'
+import {type Ability, type Actor, type Caller, type Deps, modulesFor, type Role, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 
@@ -23,6 +23,8 @@ export type NavEntry = {
   order?: number
   /** Further paths that belong to this entry, where they do not begin with its own. */
   under?: string[]
+  /** The entry is an inbox, which is hidden while none of the reader's tasks lies under it. Search still finds it. */
+  hidesWhenEmpty?: true
   shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean
 }
 
@@ -77,13 +79,40 @@ const markedAt = (path: string, entries: readonly NavEntry[]): NavEntry | null =
 /** So many entries fit on a small screen with all groups open. */
 const mostWhenAllOpen = 14
 
-/** How much waits for the reader, by the path of an entry. */
+/** How much waits for the reader, by the path of an entry. An entry under which he has no task at all is missing. */
 export type NavCounts = ReadonlyMap<string, number>
 
-/** The first group and the current one are open; from the first, also the one in which most waits, or the largest. */
-export function navigation(entries: readonly NavEntry[], path: string, counts: NavCounts | undefined, lang: Lang) {
+/** The group in which each role does its own work. For somebody with several roles, the first one here decides. */
+const groupOfRole: [Role[], NavEntry['group']][] = [
+  [['hr-head', 'hr-officer', 'agency-hr-clerk'], 'people'],
+  [['chief-auditor', 'auditor', 'external-assessor', 'peer-reviewer'], 'audit'],
+  [['centre-head', 'centre-officer'], 'complaints'],
+  [['committee-secretary'], 'committees'],
+  [['control-secretary', 'privacy-officer'], 'governance'],
+  [['administrator', 'front-office'], 'office'],
+  [['governor', 'deputy-governor', 'head-of-office', 'unit-head'], 'people'],
+  [['auditee-contact'], 'audit'],
+  [['centre-contact'], 'complaints'],
+  [['control-contact'], 'governance'],
+  [['committee-member'], 'committees'],
+]
+
+const ownGroup = ({grants}: Actor): NavEntry['group'] =>
+  groupOfRole.find(([roles]) => grants.some(({role}) => roles.includes(role)))?.[1] ?? 'people'
+
+/** The first group and the current one are open. On a page of the first group, the group of the reader's role is open too. */
+export function navigation(
+  allowed: readonly NavEntry[],
+  path: string,
+  counts: NavCounts | undefined,
+  actor: Actor,
+  lang: Lang,
+) {
   const t = translator(lang)
-  const current = markedAt(path, entries)
+  const current = markedAt(path, allowed)
+  const entries = allowed.filter(
+    (entry) => !entry.hidesWhenEmpty || entry === current || (counts?.has(entry.href) ?? true),
+  )
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,
     label: t(`layout.group.${group}`),
@@ -95,12 +124,10 @@ export function navigation(entries: readonly NavEntry[], path: string, counts: N
       icon: groupIcons[group],
       current: entry === current,
       count: counts?.get(entry.href) ?? 0,
+      countHref: `/?counted=${entry.href}`,
     })),
   }))
-  const [main] = all
-    .filter(({group}) => group !== 'work' && group !== 'office')
-    .sort((one, other) => other.count - one.count || other.entries.length - one.entries.length)
-  const second = current === null || current.group === 'work' ? main?.group : current.group
+  const second = current === null || current.group === 'work' ? ownGroup(actor) : current.group
   return all.map(({group, ...shown}) => ({
     ...shown,
     isLink: shown.entries.length === 1,

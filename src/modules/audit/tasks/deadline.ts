@@ -1,8 +1,12 @@
+import {plainDeadline} from '#services/calendar'
 import type {Task} from '#services/tasks'
 
-/** An auditor's task in his calendar. Most may be of an audit that is not announced, so they do not even lead to it. */
-export function auditDeadline({label, about}: Task) {
-  if (about?.key === 'myWork.stage.response') return {label: {key: 'calendar.audit.response'}}
+/** An auditor's task in his calendar. A task that may be of an unannounced audit neither names the audit nor links to it. */
+export function auditDeadline(task: Task) {
+  const {label, about, isAboutPublic} = task
   if (label.key === 'myWork.reply') return {label: {key: 'calendar.audit.reply'}}
-  return label.key === 'followUp.tile.overdue' ? {label} : {label: {key: 'calendar.task'}, href: '/'}
+  const named = plainDeadline(task)
+  if (!named) return {label: {key: 'calendar.task'}, href: '/'}
+  if (about?.key === 'myWork.stage.response') return {...named, label: {key: 'calendar.audit.response'}}
+  return isAboutPublic || label.key === 'followUp.tile.overdue' ? named : {...named, href: '/'}
 }

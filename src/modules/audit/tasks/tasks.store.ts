@@ -33,7 +33,7 @@ const led = cachedQuery(
     const slots = db.selectFrom('engagementSlot')
     return db
       .selectFrom('engagement')
-      .select(['id', 'title', 'state', 'responseDueOn', 'specialDueOn', 'reportSubmittedOn'])
+      .select(['id', 'title', 'state', 'responseDueOn', 'specialDueOn', 'reportSubmittedOn', 'notifiedOn'])
       .select((select) => select('engagement.id', 'in', leading).as('leads'))
       .select(({ref}) => {
         const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
@@ -80,7 +80,16 @@ export const unfinishedProcedures = (db: Reader) =>
 
 const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
   unfinishedProcedures(db)
-    .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title'])
+    .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title', 'engagement.state'])
+    .select('engagement.notifiedOn')
+    .select(({selectFrom}) =>
+      selectFrom('workingPaper')
+        .select(({fn}) => fn.min('workingPaper.id').as('id'))
+        .whereRef('workingPaper.engagementId', '=', 'engagement.id')
+        .whereRef('workingPaper.procedureId', '=', 'auditProcedure.id')
+        .where('workingPaper.state', '=', 'draft')
+        .as('paperId'),
+    )
     .where('auditProcedure.officialId', '=', officialId)
     .where(rows)
     .orderBy('engagementId')

@@ -4,7 +4,7 @@ import {can, canSome} from '#core'
 import type {ReadTasks, Task} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementPath} from '../fieldwork/engagement/engagement.ts'
-import {handsOf, paperPath} from '../fieldwork/paper/working-paper.ts'
+import {handsOf, paperPath, papersPath} from '../fieldwork/paper/working-paper.ts'
 import {programmePath} from '../fieldwork/programme/procedure.ts'
 import {teamPath} from '../fieldwork/team/team.ts'
 import {editionPath} from '../follow-up/finding/edition/edition.ts'
@@ -48,14 +48,19 @@ async function engagements(me: Me): Promise<Task[]> {
       about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
       href: engagementPath(id),
       dueOn,
+      isAboutPublic: row.notifiedOn !== null,
     }
+    // The lead has a step of his own only if it has a day, or if the report is to be written. Answers are the agency's work.
+    const step = dueOn === null ? (state === 'draft-report' ? 'report' : null) : stage
+    const hasStep = step !== null && (step !== 'response' || (dueOn !== null && dueOn < me.today))
+    const led: Task = {...task, ...(step && {verb: message(`step.${step}`)}), ...(!hasStep && {kind: 'standing'})}
     const ordered = {
       ...task,
       label: message('ordered'),
       about: message('stage.plain', {title, state}),
       dueOn: row.specialDueOn,
     }
-    return [...(row.leads ? [task] : []), ...(row.specialDueOn && !row.reportSubmittedOn ? [ordered] : [])]
+    return [...(row.leads ? [led] : []), ...(row.specialDueOn && !row.reportSubmittedOn ? [ordered] : [])]
   })
 }
 
@@ -70,10 +75,14 @@ async function leftBehind(me: Me): Promise<Task[]> {
 }
 
 async function procedures(me: Me): Promise<Task[]> {
-  return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn}) => ({
+  return (await proceduresToDo(me)).map(({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
     label: message('procedure'),
     about: message('partOf', {title: subject, of: title}),
     href: `${programmePath(engagementId)}#procedure-${id}`,
+    ...(state === 'fieldwork' && {
+      form: paperId ? paperPath({engagementId, id: paperId}) : `${papersPath(engagementId)}/new?procedure=${id}`,
+    }),
+    isAboutPublic: notifiedOn !== null,
     dueOn,
   }))
 }
@@ -140,6 +149,7 @@ async function replies(me: Me): Promise<Task[]> {
     label: message('reply'),
     about: message('letter', {title, source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,
+    form: `${findingPath(id)}/source-reply`,
     dueOn: replyDueOn,
   }))
 }

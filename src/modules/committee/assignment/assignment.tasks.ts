@@ -18,6 +18,7 @@ function taskToDo({id, what, committeeName: committee, secrecy, dueOn, heldOn}: 
       ? {key: 'assignment.todo.aboutSecret', values: {committee}}
       : {key: 'assignment.todo.about', values: {what: shortened(what), committee}},
     href: assignedTaskPath(id),
+    ...(!secret && {form: `${assignedTaskPath(id)}/answer`}),
     dueOn,
     cameOn: heldOn,
     notice: 'asked',

@@ -27,6 +27,7 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
       tasks.push({
         label: {key: 'meeting.tile.today'},
         about,
+        kind: 'meeting',
         dueOn: today,
         hasCalendarEntry: true,
         href: roomPath(row.id),
@@ -43,6 +44,7 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
     tasks.push({
       label: {key: `meeting.tile.${asks ? 'answer' : coming}`},
       about,
+      kind: coming === 'declined' && !isRunning ? 'standing' : 'meeting',
       dueOn: row.heldOn,
       hasCalendarEntry: true,
       href: `${meetingPath(row.id)}${asks ? '#reply' : isRunning ? '/now?to=item' : ''}`,

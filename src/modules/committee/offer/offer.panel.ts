@@ -100,7 +100,11 @@ export const offerTasks: ReadTasks = async ({db, clock}, caller) => {
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}
-  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, ...news}]
+  const items = offers.map(({id, title, committeeName, secrecy}) => ({
+    about: {key: 'memberActs.about', values: {title: secrecy === 'open' ? title : committeeName}},
+    form: `${offersPath}/${id}/placing`,
+  }))
+  return [{label: {key: 'offer.tile'}, count: offers.length, href: offersPath, kind: 'request', items, ...news}]
 }
 
 // Leads members from their committee and its meetings to their proposals, and from Today to what became of them.

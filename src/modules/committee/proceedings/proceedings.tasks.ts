@@ -9,6 +9,7 @@ export const proceedingsTasks: ReadTasks = async ({db, clock}, {ability}) =>
     label: {key: row.state === 'draft' ? 'proceedings.task.notice' : 'proceedings.task.record'},
     about: {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}},
     href: row.state === 'draft' ? `${meetingPath(row.id)}/notice` : proceedingsPath(row.id),
+    isFromPaper: true,
     cameOn: row.heldOn,
     unlisted: isInquiry(row),
   }))

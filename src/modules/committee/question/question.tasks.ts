@@ -36,9 +36,10 @@ export const questionTasks: ReadTasks = async ({db}, {ability, actor: {accountId
   ])
   return [
     ...byItem(open).flatMap((rows) =>
-      taskFor('itemQuestion.task.answer', rows, ({meetingState, heldOn, askedOn}) =>
-        meetingState === 'called' ? {dueOn: heldOn} : {cameOn: askedOn},
-      ),
+      taskFor('itemQuestion.task.answer', rows, ({meetingState, heldOn, askedOn}) => ({
+        kind: 'request',
+        ...(meetingState === 'called' ? {dueOn: heldOn} : {cameOn: askedOn}),
+      })),
     ),
     ...byItem(answered).flatMap((rows) =>
       taskFor('itemQuestion.task.read', rows, ({answeredOn, askedOn}) => ({cameOn: answeredOn ?? askedOn})),

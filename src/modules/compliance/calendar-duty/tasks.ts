@@ -33,7 +33,11 @@ export async function dutyTasks(deps: Deps, caller: Caller): Promise<Task[]> {
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, daysAhead(duty?.months))) return []
     // the keeper's calendar has the coming days of the law
-    const due = {dueOn, hasCalendarEntry: result.outcome === 'due' && keeper !== undefined && hasRole(actor, keeper)}
+    const due = {
+      dueOn,
+      isAboutPublic: true,
+      hasCalendarEntry: result.outcome === 'due' && keeper !== undefined && hasRole(actor, keeper),
+    }
     if (!duty)
       return yearsWork
         ? [{label: {key: work.task}, about: periodName(periodOf({}, dueOn)), href: yearsWork.href(id), ...due}]

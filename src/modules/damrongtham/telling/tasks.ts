@@ -14,10 +14,15 @@ const recentDays = 90
 
 type Waiting = Awaited<ReturnType<typeof waitingMatters>>[number]
 
+/** The form of each step. Sorting and reading begin on the page of the matter, which has the petitioner's text. */
+const forms: Record<string, string> = {tell: 'telling', result: 'telling', close: 'closing'}
+
 const taskOf = (matter: Waiting, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({
   label: {key: `telling.task.${name}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
   href: matterPath(matter.id),
+  ...(name in forms && {form: `${matterPath(matter.id)}/${forms[name]}`}),
+  ...((name === 'sort' || name === 'read') && {kind: 'request'}),
   ...days,
 })
 

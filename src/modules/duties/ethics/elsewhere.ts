@@ -33,6 +33,7 @@ export async function adviceTasks({db}: Deps, {ability}: Caller): Promise<Task[]
       label: {key: 'advice.task'},
       about: {key: 'ethics.nav'},
       href: `${questionPath(id)}/answer`,
+      kind: 'request',
       cameOn: askedOn,
     }))
 }

@@ -17,18 +17,20 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const tasks: Task[] = []
   for (const gift of gifts) {
     const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
-    const add = (key: string) =>
+    const add = (key: string, form?: string) =>
       tasks.push({
         label: {key: `gift.task.${key}`},
         about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
         href: giftPath(gift.id),
         // no last day: the regulation wants it done at once
         cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
-        ...(key === 'decide' && {notice: key}),
+        ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
+        ...(key === 'decide' && {notice: key, kind: 'request'}),
       })
     if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '')
-    if (gift.state === 'reported' && may('decide')) add('decide')
-    if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record')) add(gift.sentUpOn ? 'answer' : 'sendUp')
+    if (gift.state === 'reported' && may('decide')) add('decide', 'decision')
+    if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record'))
+      add(gift.sentUpOn ? 'answer' : 'sendUp', gift.sentUpOn ? 'paper-decision' : undefined)
   }
   if (changes.length === 0) return tasks
   const own = changes.find(({officialId}) => officialId === actor.officialId)
@@ -44,6 +46,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
         label: {key: `postChange.task.${key}`},
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
         href: postChangePath(id),
+        ...(key === 'notify' && {form: `${postChangePath(id)}/notice`}),
         dueOn,
         cameOn: key === 'notify' ? orderedOn : effectiveOn,
       })

@@ -1,9 +1,9 @@
 import {canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import {type ReadTasks, soleItem, type Task} from '#services/tasks'
 import {reminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {resultsToTell} from './appraisal.store.ts'
-import {appraisalSubject, assessmentsPath, reviewsPath, shareSubject} from './appraisal.ts'
+import {appraisalSubject, assessmentsPath, reviewsPath, sharePath, shareSubject} from './appraisal.ts'
 import {assessorsShares, formsWaiting, ownShares, type Waiting} from './tasks.store.ts'
 
 /** What waits for the reader as official, assessor, reviewer or HR. It is marked late from the day after it was due. */
@@ -11,13 +11,19 @@ export const appraisalTasks: ReadTasks = async (deps, caller) => {
   const {db, clock} = deps
   const {ability} = caller
   const today = clock.today()
-  const task = (name: string, {count, dueOn}: Waiting, href: string): Task => ({
+  const task = (name: string, {count, dueOn, sole}: Waiting, href: string, ownForm?: string): Task => ({
     label: {key: `appraisal.tile.${name}`},
     count,
     href,
     tone: dueOn !== null && dueOn < today ? 'breached' : 'due',
     dueOn,
     hasCalendarEntry: name !== 'tell',
+    ...(sole &&
+      ownForm &&
+      soleItem(count, {
+        about: {key: 'appraisal.tile.round', values: {number: sole.number, year: sole.fiscalYear}},
+        form: `${sharePath(sole)}/${ownForm}`,
+      })),
   })
   const assesses = canSome(ability, 'assess', shareSubject)
   const assessed = canSome(ability, 'self-assess', shareSubject)
@@ -31,8 +37,8 @@ export const appraisalTasks: ReadTasks = async (deps, caller) => {
       formsWaiting(db, ability, 'review').then((waiting) => task('review', waiting, reviewsPath)),
     assessed &&
       ownShares(db, caller, today).then(({agreeing, ended}) => [
-        task('write', agreeing, appraisalsPath),
-        task('self', ended, appraisalsPath),
+        task('write', agreeing, appraisalsPath, 'indicators'),
+        task('self', ended, appraisalsPath, 'self-assessment'),
       ]),
     assessed &&
       formsWaiting(db, ability, 'acknowledge').then((waiting) => task('acknowledge', waiting, appraisalsPath)),

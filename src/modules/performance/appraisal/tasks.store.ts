@@ -95,14 +95,22 @@ export const formsToReview = (db: Reader, ability: Ability, after: string | null
     .execute()
 
 /** How many wait, and the earliest day on which one of them is due. */
-export type Waiting = {count: number; dueOn: Day | null}
+export type Waiting = {count: number; dueOn: Day | null; sole?: SoleShare}
+
+/** The share and its round, which hold only for a count of one. */
+type SoleShare = {id: string; appraisalId: string; number: number; fiscalYear: number}
 
 const waiting = ([row]: {count: number | string | bigint; dueOn: string | null}[]): Waiting => ({
   count: Number(row?.count ?? 0),
   dueOn: row?.dueOn ?? null,
 })
 
-type ShareCount = {state: string; count: number | string | bigint; agreedBy: string | null; scoredBy: string | null}
+type ShareCount = SoleShare & {
+  state: string
+  count: number | string | bigint
+  agreedBy: string | null
+  scoredBy: string | null
+}
 
 /** Shares that are being agreed or whose time is over. */
 const openShares = (db: Reader, rows: SqlCondition, today: Day) =>
@@ -120,12 +128,18 @@ const countOpen = (db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) 
     .select(({fn}) => [
       fn.min('appraisalRound.agreedBy').as('agreedBy'),
       fn.min('appraisalRound.scoredBy').as('scoredBy'),
+      fn.min('appraisalShare.id').as('id'),
+      fn.min('appraisalShare.appraisalId').as('appraisalId'),
+      fn.min('appraisalRound.number').as('number'),
+      fn.min('appraisalRound.fiscalYear').as('fiscalYear'),
     ])
     .groupBy('appraisalShare.state')
 
 function byStep(rows: ShareCount[]): {agreeing: Waiting; ended: Waiting} {
-  const inState = (state: string, day: 'agreedBy' | 'scoredBy') =>
-    waiting(rows.filter((row) => row.state === state).map((row) => ({count: row.count, dueOn: row[day]})))
+  const inState = (state: string, day: 'agreedBy' | 'scoredBy'): Waiting => {
+    const row = rows.find((each) => each.state === state)
+    return row ? {count: Number(row.count), dueOn: row[day], sole: row} : waiting([])
+  }
   return {agreeing: inState('agreeing', 'agreedBy'), ended: inState('under-way', 'scoredBy')}
 }
 

@@ -25,6 +25,8 @@ export async function letterTasks({db}: Deps, {ability}: Caller): Promise<Task[]
     label: {key: 'commissionLetter.task'},
     about: {key: 'commissionLetter.taskAbout', values: {number, title}},
     href: letterPath(id),
+    form: `${letterPath(id)}/answer`,
+    isAboutPublic: true,
     dueOn,
   }))
 }

@@ -41,6 +41,7 @@ export const requestItem = (row: RequestRow, {files, answers, gone}: Around, t: 
   answered:
     row.answeredAt === null ? null : t('entry.owner.answered', {at: row.answeredAt, name: row.answeredByName ?? ''}),
   files,
+  anchor: `request-${row.id}`,
   reopening: answers && row.state !== 'waiting' ? `${requestsPath}/${row.id}/reopening` : null,
   ways: answers && row.state === 'waiting' ? actionsOf(row, gone, t) : null,
 })

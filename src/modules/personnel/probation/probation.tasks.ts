@@ -4,7 +4,7 @@ import type {ReadTasks, Task} from '#services/tasks'
 import {fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {begunOn, probationCounts} from './probation.store.ts'
-import {evaluationsOf, type OnProbation, probationLaw, probationsPath, standingOf} from './probation.ts'
+import {evaluationPath, evaluationsOf, type OnProbation, probationLaw, probationsPath, standingOf} from './probation.ts'
 
 const mostNamed = 3
 
@@ -25,7 +25,13 @@ export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (count > mostNamed) return [all]
   const days = groups.flatMap(({onProbationSince}) => onProbationSince ?? [])
   const named = overdue(await begunOn(deps.db, ability, days)).map(
-    (row): Task => ({label, about: asText(fullName(row)), href: officialPath(row.id), dueOn: row.next}),
+    (row): Task => ({
+      label,
+      about: asText(fullName(row)),
+      href: officialPath(row.id),
+      form: evaluationPath(row.id),
+      dueOn: row.next,
+    }),
   )
   return [{...all, notice: 'none'}, ...named]
 }

@@ -60,15 +60,16 @@ const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonl
   db
     .selectFrom('improvementAction')
     .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('dueOn').as('dueOn')])
+    .select(({fn}) => [fn.min('id').as('id'), fn.min('remedy').as('remedy')])
     .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
     .where('dueOn', '<', today),
 )
 
-/** How many improvements of these units are late on `today`, and the earliest of their days. */
+/** How many improvements of these units are late on `today`, and the earliest of their days. `id` and `remedy` hold only for a count of one. */
 export async function countLateActions(db: Reader, unitIds: readonly string[], today: Day) {
   const [late] = unitIds.length === 0 ? [] : await lateActions(db, {unitIds, today})
-  return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null}
+  return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null, id: late?.id ?? '', remedy: late?.remedy ?? ''}
 }
 
 const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>

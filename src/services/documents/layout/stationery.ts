@@ -12,7 +12,7 @@ import {completeLetter} from './letter.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayout = {
-  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null},
+  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null, nextTask: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
 }
 

@@ -1,5 +1,5 @@
 // What the auditors ask of an agency, each with its day.
-import {type Caller, canSome, type Deps} from '#core'
+import {canSome} from '#core'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {countOwed, owedRequests} from '../../fieldwork/request/document-request.store.ts'
 import {agencyCounts, openFindingsOf} from './notice.store.ts'
@@ -7,39 +7,49 @@ import {agencyFindingPath, agencyFindingState, agencyRequestPath, noticesPath} f
 
 const most = 200
 
-export async function agencyTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  const [requests, findings] = await Promise.all([owedRequests(db, ability, most), openFindingsOf(db, ability, most)])
+export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
+  const [requests, rows, owed, counts] = await Promise.all([
+    owedRequests(db, ability, most),
+    openFindingsOf(db, ability, most),
+    countOwed(db, ability, 'deliver'),
+    agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
+  ])
+  const findings = rows.map((row) => ({
+    ...row,
+    state: agencyFindingState(row, row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}),
+  }))
+  const within = (title: string) => ({key: 'myWork.within', values: {title}})
   const task = (what: string, title: string, href: string, dueOn: string | null): Task => ({
     label: {key: `auditee.task.${what}`},
-    about: {key: 'myWork.within', values: {title}},
+    about: within(title),
     href,
     dueOn,
     hasCalendarEntry: true,
     notice: what === 'returned' ? what : 'asked',
   })
+  const list = `${noticesPath}#findings`
+  const repeated = (name: string, count: number, href = list) =>
+    countTask(`auditee.tile.${name}`, count, href, {notice: 'none'})
+  const toConfirm = (name: string, count: number, state: string) => {
+    const items = findings
+      .filter((row) => row.state === state)
+      .map(({id, title}) => ({about: within(title), form: agencyFindingPath(id)}))
+    const named = items.length === count && {items}
+    return countTask(`auditee.tile.${name}`, count, list, {notice: 'decide', kind: 'signature', ...named})
+  }
   return [
+    ...repeated('requests', owed.count, `${noticesPath}#requests`),
+    ...repeated('toAnswer', counts.toAnswer),
+    ...toConfirm('toConfirm', counts.toConfirm, 'to-confirm'),
+    ...toConfirm('doneToConfirm', counts.doneToConfirm, 'done-to-confirm'),
+    ...repeated('overdue', counts.overdue),
     ...requests.map(({id, what, dueOn}) => task('request', what, agencyRequestPath(id), dueOn)),
-    ...findings.flatMap((row) => {
-      const state = agencyFindingState(row, row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn})
-      const isOwed = state === 'to-answer' || state === 'returned' || state === 'to-act'
-      return isOwed ? task(state, row.title, agencyFindingPath(row.id), row.nextDueOn) : []
+    ...findings.flatMap(({id, title, state, nextDueOn}) => {
+      if (state !== 'to-answer' && state !== 'returned' && state !== 'to-act') return []
+      const href = agencyFindingPath(id)
+      // a returned response begins on the page of the finding, which has the remark of the agency's head
+      const form = {'to-answer': `${href}/response`, 'to-act': `${href}/progress`, returned: href}[state]
+      return {...task(state, title, href, nextDueOn), form}
     }),
-  ]
-}
-
-export const agencyCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
-  const [owed, counts] = await Promise.all([
-    countOwed(db, ability, 'deliver'),
-    agencyCounts(db, ability, clock.today(), canSome(ability, 'confirm', 'Finding')),
-  ])
-  const findings = `${noticesPath}#findings`
-  const task = (name: string, count: number, href: string, notice: 'none' | 'decide') =>
-    countTask(`auditee.tile.${name}`, count, href, {notice})
-  return [
-    ...task('requests', owed.count, `${noticesPath}#requests`, 'none'),
-    ...task('toAnswer', counts.toAnswer, findings, 'none'),
-    ...task('toConfirm', counts.toConfirm, findings, 'decide'),
-    ...task('doneToConfirm', counts.doneToConfirm, findings, 'decide'),
-    ...task('overdue', counts.overdue, findings, 'none'),
   ]
 }

@@ -100,16 +100,20 @@ const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('finding')
     .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('seriousNotedOn').as('since')])
+    .select(({fn}) => [fn.min('id').as('id'), fn.min('title').as('title')])
     .where('seriousNotedOn', 'is not', null)
     .where('seriousReportedOn', 'is', null)
     .where('state', '<>', 'withdrawn')
     .where(rows),
 )
 
-/** How many of them the reader has to report as head of the audit unit, and since when the first has waited. */
-export const countUrgent = async (db: Reader, ability: Ability): Promise<{count: number; since: string | null}> => {
+/**
+ * How many of them the reader has to report as head of the audit unit, and since when the first has waited. `id` and
+ * `title` hold only for a count of one.
+ */
+export const countUrgent = async (db: Reader, ability: Ability) => {
   const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
-  return {count: Number(found?.count), since: found?.since ?? null}
+  return {count: Number(found?.count), since: found?.since ?? null, id: found?.id ?? '', title: found?.title ?? ''}
 }
 
 export const lockedFindingsOf = (

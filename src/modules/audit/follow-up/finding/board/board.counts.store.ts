@@ -90,3 +90,30 @@ export async function firstDueOn(db: Reader, units: readonly string[], today: Da
   const days = (await cellsOn(db, today)).flatMap((cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [])
   return days.sort()[0] ?? null
 }
+
+/** The open findings that wait for a decision of the auditors. One cached answer serves all readers. */
+export const awaitingAuditors = cached((db: Reader) =>
+  db
+    .selectFrom('finding')
+    .select([
+      'id',
+      'title',
+      'unitId',
+      'agencyId',
+      'engagementId',
+      'state',
+      'verifiedOn',
+      'doneReportedOn',
+      'extensionAskedOn',
+    ])
+    .where('state', 'in', openStates)
+    .where((is) =>
+      is.or([
+        is('doneReportedOn', 'is not', null),
+        is('verifiedOn', 'is not', null),
+        is('extensionAskedOn', 'is not', null),
+      ]),
+    )
+    .orderBy('id')
+    .execute(),
+)

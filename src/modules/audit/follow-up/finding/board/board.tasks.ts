@@ -4,13 +4,17 @@ import {countTask, type ReadTasks} from '#services/tasks'
 import {agenciesById} from '../../../agencies.ts'
 import {countOwed} from '../../../fieldwork/request/document-request.store.ts'
 import {requestsPath} from '../../../fieldwork/request/document-request.ts'
+import {findingPath} from '../finding.ts'
 import {countReplies} from '../others/others.store.ts'
-import {findingCounts, firstDueOn} from './board.counts.store.ts'
+import {awaitingAuditors, findingCounts, firstDueOn} from './board.counts.store.ts'
 import {unitsInspected} from './board.store.ts'
 import {type BoardFilter, boardFields, boardPath} from './board.ts'
 
 /** How many agencies are named. */
 const maxAgencies = 5
+
+/** Up to so many findings that wait for the same decision are named. More are one row, which opens their list. */
+const maxNamed = 5
 
 export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const units = await unitsInspected(db, ability)
@@ -39,12 +43,26 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
       ...overdue,
     ]
   }
+  const isFew = (count: number) => count > 0 && count <= maxNamed
+  const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await awaitingAuditors(db) : []
+  const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
+  /** The findings are named only if the reader may follow up all that are counted. */
+  const toDecide = (what: 'verification' | 'extension' | 'closure', rows: typeof waiting, page: string) => {
+    const items = rows.map(({id, title}) => ({
+      about: {key: 'myWork.within', values: {title}},
+      form: findingPath(id) + page,
+    }))
+    return countTask(`followUp.tile.${what}`, counts[what], board({what}), items.length === counts[what] ? {items} : {})
+  }
+  const reported = readable.filter(({doneReportedOn, verifiedOn}) => doneReportedOn && !verifiedOn)
+  const asked = readable.filter(({extensionAskedOn}) => extensionAskedOn)
+  const verified = readable.filter(({verifiedOn}) => verifiedOn)
   return [
-    ...countTask('followUp.tile.verification', counts.verification, board({what: 'verification'})),
+    ...toDecide('verification', reported, '#follow-up'),
     ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId}))
-      ? countTask('followUp.tile.extension', counts.extension, board({what: 'extension'}))
+      ? toDecide('extension', asked, '#follow-up')
       : []),
-    ...countTask('followUp.tile.closure', counts.closure, board({what: 'closure'})),
+    ...toDecide('closure', verified, '#follow-up'),
     ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
     ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
       countTask('followUp.tile.requestsLate', Number(count), requestsPath(engagementId), {

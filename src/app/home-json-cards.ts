@@ -1,0 +1,118 @@
+// The cards that Today had before it became one queue. They are released fields of its JSON, so programs still get them.
+
+import type {Message} from '#lib'
+import type {BriefingNews} from '#services/briefing'
+import {type openFirstSteps, type Task, toDo, waits} from '#services/tasks'
+import {addDays, type Day, daysBetween, formatDay, formatNumber, weekdayOf} from '#thai'
+import {entryAt, type NavEntry} from '#web'
+import type {TodayReader} from './today.page.ts'
+
+/** How many rows of each card are in `rows`; the others are in `more`. */
+const most = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
+
+const weeksShown = 4
+
+type Found = {
+  tasks: readonly Task[]
+  toSign: BriefingNews | null
+  entries: readonly NavEntry[]
+  firstSteps: Awaited<ReturnType<typeof openFirstSteps>>
+}
+
+const folded = <T>(rows: T[], shown: number) => ({
+  rows: rows.slice(0, shown),
+  more: rows.slice(shown),
+  moreCount: Math.max(0, rows.length - shown),
+})
+
+/** Without a last day, what the law finds comes first, then what has waited longest. */
+const rank = ({dueOn, tone, cameOn}: Task) => dueOn ?? `${tone === 'breached' ? 'a' : 'b'}${cameOn ?? 'z'}`
+
+const namedFirst = (one: Task, other: Task) => Number(one.count !== undefined) - Number(other.count !== undefined)
+
+export function releasedCards(found: Found, reader: TodayReader) {
+  const {today, lang, t} = reader
+  const {toSign, entries, firstSteps} = found
+  const running = found.tasks.filter(({isRunning}) => isRunning)
+  const tasks = found.tasks.filter(({isRunning}) => !isRunning)
+  const text = ({key, values}: Message) => t(key, values)
+  const placeOf = (href: string) => entryAt(href.replace(/[?#].*/, ''), entries)?.label
+  const rowOf = ({label, about, href, count}: Task) => {
+    const place = placeOf(href)
+    const note = about ? text(about) : place ? t(place) : null
+    return {label: text(label), note, href, count: count === undefined ? null : formatNumber(count)}
+  }
+
+  const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
+  const all = toDo(tasks)
+    .filter(
+      ({href, count, dueOn}) => href !== toSign?.href && !(count === undefined && !dueOn && openSteps.includes(href)),
+    )
+    .sort((one, other) => rank(one).localeCompare(rank(other)) || namedFirst(one, other))
+  const first = all.flatMap((each) => {
+    if (!each.dueOn || each.dueOn > today) return []
+    const days = daysBetween(each.dueOn, today)
+    const when = days === 0 ? t('home.dueToday') : t('home.daysLate', {count: days})
+    return [{...rowOf(each), when, tone: days === 0 ? 'attention' : 'danger'}]
+  })
+  const isQueued = ({dueOn, count}: Task) => !dueOn || (dueOn > today && count !== undefined)
+  const queues = all.filter(isQueued).map((each) => {
+    const row = rowOf(each)
+    const waited = each.cameOn ? daysBetween(each.cameOn, today) : 0
+    const since = waited > 0 ? t('home.waited', {count: waited}) : null
+    const due = each.dueOn ? t('home.dueOn', {day: formatDay(each.dueOn, lang, 'short')}) : null
+    const note = [row.note, since ?? due].filter(Boolean).join(' · ')
+    return {...row, note, count: row.count ?? '1', tone: each.tone === 'breached' ? 'danger' : 'neutral'}
+  })
+  const dated = [...all.filter((each) => !isQueued(each)), ...tasks.filter((task) => !waits(task))]
+    .flatMap((each) => (each.dueOn && each.dueOn >= today ? [{...each, dueOn: each.dueOn}] : []))
+    .filter((each) => each.dueOn > today || !waits(each))
+    .sort((one, other) => one.dueOn.localeCompare(other.dueOn))
+  const coming = dated.map((each) => {
+    const [dayOfMonth, month] = formatDay(each.dueOn, lang, 'short').split(' ')
+    return {...rowOf(each), on: each.dueOn, dayOfMonth, month}
+  })
+  const others = tasks.filter((task) => !waits(task) && !task.dueOn)
+  const figures = others.flatMap((task) => (task.count === undefined ? [] : [rowOf(task)]))
+  const waiting = queues.length + (toSign?.count ?? 0)
+
+  return {
+    summary: [
+      ...(first.length > 0 ? [t('home.summary.first', {count: first.length})] : []),
+      ...(waiting > 0 ? [t('home.summary.waiting', {count: waiting})] : []),
+    ],
+    running: running.map(rowOf),
+    toSign: toSign && {
+      count: toSign.count,
+      href: toSign.href,
+      rows: toSign.lines
+        .slice(0, most.toSign)
+        .map((row) => ({label: text(row.text), note: text(row.note), href: row.href})),
+    },
+    first: folded(first, most.first),
+    queues: folded(queues, most.queues),
+    coming: folded(coming, most.coming),
+    isIdle: running.length + first.length + waiting + firstSteps.length === 0,
+    weeks: weeksFrom(new Set(dated.map(({dueOn}) => dueOn)), reader),
+    figures: folded(figures, most.figures),
+    notes: [...tasks.filter(({isReminder}) => isReminder), ...others.filter(({count}) => count === undefined)].map(
+      rowOf,
+    ),
+  }
+}
+
+/** This week and the next ones, from Sunday. */
+function weeksFrom(marked: ReadonlySet<Day>, {today, t}: TodayReader) {
+  const sunday = addDays(today, -weekdayOf(today))
+  return {
+    weekdays: t('home.weekdays').split(' '),
+    days: Array.from({length: weeksShown * 7}, (_, at) => {
+      const day = addDays(sunday, at)
+      const isOff = day < today || at % 7 === 0 || at % 7 === 6
+      return {
+        date: Number(day.slice(8)),
+        kind: day === today ? 'now' : marked.has(day) ? 'due' : isOff ? 'off' : 'plain',
+      }
+    }),
+  }
+}

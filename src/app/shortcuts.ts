@@ -1,0 +1,107 @@
+// The three shortcuts above the queue on Today: what somebody in each role most often starts by himself.
+import {type Action, type Caller, canSome, type Role, type Subject, type Translate} from '#core'
+
+/** `href` returns null for somebody who may not open the page, as when its module is switched off. */
+type Shortcut = {label: string; icon: string; href(caller: Caller): string | null}
+
+const maxShortcuts = 3
+
+function link<S extends Subject>(label: string, icon: string, href: string, action: Action<S>, subject: S): Shortcut {
+  return {label, icon, href: ({ability}) => (canSome(ability, action, subject) ? href : null)}
+}
+
+function ownFile(label: string, icon: string, page: string): Shortcut {
+  return {label, icon, href: ({actor}) => actor.officialId && `/personnel/officials/${actor.officialId}${page}`}
+}
+
+const ofOfficials = [
+  link('home.shortcut.leave', 'calendar', '/personnel/leave/new', 'ask', 'OfficialLeave'),
+  ownFile('home.shortcut.certificate', 'file', '/certificates/new'),
+  ownFile('home.shortcut.ownFile', 'user', ''),
+]
+
+const findOfficial = link('home.shortcut.officials', 'search', '/personnel/officials', 'read', 'Official')
+const engagements = link('home.shortcut.engagements', 'briefcase', '/audit/engagements', 'work', 'Engagement')
+const findings = link('home.shortcut.findings', 'flag', '/audit/findings', 'inspect', 'Finding')
+const schedule = link('home.shortcut.schedule', 'calendar', '/audit/schedule', 'work', 'Engagement')
+const agencyAudits = link('home.shortcut.agencyAudits', 'briefcase', '/audits', 'read', 'AuditNotice')
+const assignments = link('home.shortcut.assignments', 'gavel', '/assignments', 'answer', 'ResolutionTask')
+const meetings = link('home.shortcut.meetings', 'calendar', '/meetings', 'read', 'Meeting')
+const resolutions = link('home.shortcut.resolutions', 'gavel', '/resolutions', 'read', 'Resolution')
+const referrals = link('home.shortcut.referrals', 'inbox', '/damrongtham/links', 'read', 'Link')
+const control = link('home.shortcut.control', 'shield', '/duties/control', 'read', 'ControlAssessment')
+
+const ofExecutives = [
+  link('home.shortcut.overview', 'chart', '/overview', 'read', 'Monday'),
+  link('home.shortcut.signed', 'pencil', '/decisions/signed', 'decide', 'DecisionStep'),
+  findOfficial,
+]
+const ofHr = [
+  findOfficial,
+  link('home.shortcut.order', 'plus', '/personnel/orders/new', 'draft', 'Order'),
+  link('home.shortcut.paper', 'pencil', '/decisions/paper', 'record', 'OfficialLeave'),
+]
+const ofCentre = [
+  link('home.shortcut.matter', 'plus', '/damrongtham/matters/new', 'edit', 'Matter'),
+  link('home.shortcut.matters', 'search', '/damrongtham/matters', 'read', 'Matter'),
+  referrals,
+]
+
+/** Of somebody's roles, the one that comes first here gives its shortcuts first. Those of an official fill the rest. */
+const byRole: [Role, Shortcut[]][] = [
+  ['governor', ofExecutives],
+  ['deputy-governor', ofExecutives],
+  ['head-of-office', ofExecutives],
+  ['hr-head', ofHr],
+  ['hr-officer', ofHr],
+  ['agency-hr-clerk', ofHr],
+  ['chief-auditor', [engagements, findings, schedule]],
+  ['auditor', [engagements, findings, schedule]],
+  ['centre-head', ofCentre],
+  ['centre-officer', ofCentre],
+  [
+    'committee-secretary',
+    [link('home.shortcut.meeting', 'plus', '/meetings/new', 'edit', 'Committee'), meetings, resolutions],
+  ],
+  [
+    'front-office',
+    [
+      link('home.shortcut.paper', 'pencil', '/decisions/paper', 'record', 'DecisionStep'),
+      link('home.shortcut.mandate', 'plus', '/mandates/new', 'record', 'Mandate'),
+    ],
+  ],
+  [
+    'administrator',
+    [
+      link('home.shortcut.account', 'plus', '/accounts/new', 'create', 'Account'),
+      link('home.shortcut.accounts', 'key', '/accounts', 'create', 'Account'),
+      link('home.shortcut.health', 'settings', '/health', 'read', 'Health'),
+    ],
+  ],
+  [
+    'privacy-officer',
+    [
+      link('home.shortcut.dataRequest', 'plus', '/duties/privacy/requests/new', 'record', 'DataRequest'),
+      link('home.shortcut.dataBreach', 'shield', '/duties/privacy/breaches/new', 'edit', 'DataBreach'),
+    ],
+  ],
+  ['control-secretary', [control]],
+  ['unit-head', [agencyAudits, findOfficial]],
+  ['auditee-contact', [agencyAudits, assignments]],
+  ['centre-contact', [referrals]],
+  ['control-contact', [control]],
+  [
+    'committee-member',
+    [meetings, resolutions, link('home.shortcut.committees', 'people', '/committees', 'read', 'Committee')],
+  ],
+]
+
+export function shortcutsFor(caller: Caller, t: Translate) {
+  const held = new Set(caller.actor.grants.map(({role}) => role))
+  const ofRoles = byRole.flatMap(([role, shortcuts]) => (held.has(role) ? shortcuts : []))
+  const allowed = [...ofRoles, ...ofOfficials].flatMap(({label, icon, href}) => {
+    const address = href(caller)
+    return address ? [[address, {label: t(label), icon, href: address}] as const] : []
+  })
+  return [...new Map(allowed).values()].slice(0, maxShortcuts)
+}

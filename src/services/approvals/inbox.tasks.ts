@@ -1,0 +1,82 @@
+// The tasks that come from approval requests: to decide, to record from paper, to revise and to amend.
+import {type Ability, canSome, type Deps} from '#core'
+import type {Message} from '#lib'
+import {asText, mostLines} from '#services/briefing'
+import {countTask, type ReadTasks, type Task} from '#services/tasks'
+import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
+import {listPath} from './inbox.page.ts'
+import {countUnsettled, countWaiting, noRequests, ownToAmend, perPage, waiting} from './inbox.store.ts'
+import {isSecretRequest} from './secret-paper.ts'
+
+type Action = 'decide' | 'record'
+type Inbox = Awaited<ReturnType<typeof countWaiting>> & Pick<Task, 'items'>
+
+/**
+ * Today stays open on a desk, so a secret request is shown without its title. Some kinds need a query to tell whether a
+ * request is secret. That query is made only for the signer; whoever records the signature sees the kind.
+ */
+async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof waiting>>, action: Action) {
+  const kinds = await approvalKinds(modules)
+  async function nameOf({matter, subjectId, title, proposedByName: name}: (typeof rows)[number]): Promise<Message> {
+    const kind = kinds.get(matter)
+    if (action === 'record' && !kind?.secrecy && kind?.isSecret)
+      return {key: 'decision.tile.ofKind', values: {kind: kind.label, name}}
+    return (kind?.secrecy ?? (await kind?.isSecret?.(db, subjectId))) ? {key: 'monday.secret'} : asText(title)
+  }
+  return Promise.all(
+    rows.map(async (row) => ({
+      about: await nameOf(row),
+      form: decisionPath(row.id) + (action === 'record' ? '/paper' : ''),
+      cameOn: row.sinceOn ?? row.proposedOn,
+    })),
+  )
+}
+
+/** A short inbox is counted from its rows, so that naming its requests takes no second query. */
+async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: string[]): Promise<Inbox> {
+  if (!canSome(ability, action, 'DecisionStep')) return noRequests
+  const rows = await waiting(deps.db, ability, action, null)
+  if (rows.length === 0) return noRequests
+  if (rows.length > perPage) return countWaiting(deps.db, ability, action, secrets)
+  return {
+    count: rows.length,
+    latest: rows.at(-1)?.since ?? null,
+    latestSecret: rows.findLast(({matter}) => secrets.includes(matter))?.since ?? null,
+    ...(rows.length <= mostLines && {items: await nameRequests(deps, rows, action)}),
+  }
+}
+
+export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
+  const {db, modules} = deps
+  const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
+  const [toDecide, toRecord, {returned, open}] = await Promise.all([
+    readInbox(deps, ability, 'decide', secrets),
+    readInbox(deps, ability, 'record', secrets),
+    countUnsettled(db, {actor, ability}, secrets),
+  ])
+  const task = (name: string, count: number, href: string, more: Partial<Task>): Task[] =>
+    countTask(`decision.tile.${name}`, Number(count), href, more)
+  const about = (name: string) => ({key: `decision.tile.${name}About`})
+  const news = ({latest, latestSecret, items = []}: Inbox) => ({latest, unlisted: latest === latestSecret, items})
+  return [
+    ...task('waiting', toDecide.count, decisionsPath, {kind: 'signature', notice: 'decide', ...news(toDecide)}),
+    ...task('paper', toRecord.count, listPath('paper'), {about: about('paper'), notice: 'decide', ...news(toRecord)}),
+    ...task('returned', returned.count, listPath('proposed'), {
+      about: about('returned'),
+      notice: 'returned',
+      ...news(returned),
+    }),
+    ...task('open', open.count, listPath('proposed'), {about: about('open'), tone: 'info', kind: 'note'}),
+  ]
+}
+
+export const amendmentTasks: ReadTasks = async (deps, {ability}) =>
+  Array.fromAsync(await ownToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
+    label: {key: 'decision.amendment.task'},
+    about: (await isSecretRequest(deps, request))
+      ? {key: 'decision.amendment.secret'}
+      : {key: 'decision.amendment.about', values: {title}},
+    href: decisionPath(id),
+    cameOn: toAmendSince ?? '',
+    secret: true,
+  }))

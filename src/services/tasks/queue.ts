@@ -1,0 +1,54 @@
+// Ranks the tasks of all modules as one queue. Today, the counts in the navigation and the offer of the next task read it.
+import {addDays, type Day} from '#thai'
+import {type Task, toDo} from './task.ts'
+
+/** Work that is due after more days than this is not in the queue yet. */
+export const queueDays = 30
+
+/** Work without a last day ranks as if it were due after this many days. */
+const undatedDays = 7
+
+/** A count of more records than this stays one row, which opens their list. */
+const maxItems = 20
+
+/** The sections of the queue, in their order. `later` is not shown until the reader asks for it. */
+const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon', 'later'] as const
+
+export type Section = (typeof sections)[number]
+
+/** `isCounted`: the task is included in the count of its entry in the navigation. */
+export type QueuedTask = Task & {section: Section; isCounted: boolean}
+
+/** Replaces a count by one task for each of its records, if its source has named them. */
+export function splitIntoItems(task: Task): Task[] {
+  const {items, count: _, ...shared} = task
+  return items?.length && items.length <= maxItems ? items.map((item) => ({...shared, ...item})) : [task]
+}
+
+function sectionOf({isRunning, kind, dueOn, tone}: Task, today: Day): Section {
+  if (isRunning) return 'running'
+  if (kind === 'signature' || kind === 'request') return kind
+  if (dueOn ? dueOn <= today : tone === 'breached') return 'overdue'
+  return dueOn && dueOn > addDays(today, queueDays) ? 'later' : 'soon'
+}
+
+/** Returns everything that the reader has to act on, each thing once, the most urgent first. */
+export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
+  const work = new Set(toDo(tasks))
+  const [nextMeeting] = tasks
+    .filter(({kind, isRunning}) => kind === 'meeting' && !isRunning)
+    .sort((one, other) => `${one.dueOn}`.localeCompare(`${other.dueOn}`))
+  const undatedOn = addDays(today, undatedDays)
+  const rank = ({section, dueOn, cameOn}: QueuedTask) =>
+    `${sections.indexOf(section)} ${dueOn ?? undatedOn} ${cameOn ?? undatedOn}`
+  return tasks
+    .filter((task) => (task.kind ? task.kind !== 'standing' && task.kind !== 'note' : work.has(task)))
+    .flatMap((task) =>
+      splitIntoItems(task).map((each): QueuedTask => {
+        const section = task === nextMeeting ? 'meeting' : sectionOf(each, today)
+        const isAhead = task.count === undefined && task.kind !== 'request' && (task.dueOn ?? today) > today
+        return {...each, section, isCounted: work.has(task) && section !== 'later' && !isAhead}
+      }),
+    )
+    .sort((one, other) => rank(one).localeCompare(rank(other)))
+}
