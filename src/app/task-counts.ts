@@ -8,6 +8,7 @@ import {
   entriesFor,
   entryAt,
   followsChange,
+  hasFlash,
   type Middleware,
   type NavCounts,
   type NavEntry,
@@ -20,12 +21,23 @@ const freshForMs = 5 * 60_000
 
 const mostAccounts = 5000
 
-/** `totals`: how many things of each kind were in the queue, by the key of their label. */
-type Cached = {counts: NavCounts; totals: ReadonlyMap<string, number>; ability: WeakRef<Ability>; until: number}
+type Cached = {
+  counts: NavCounts
+  /** How many things of each kind were in the queue, by the key of their label. */
+  totals: ReadonlyMap<string, number>
+  /** The paths that the rows of the queue opened. */
+  forms: ReadonlySet<string>
+  /** The path to which the reader has sent a form since. */
+  sentTo?: string
+  ability: WeakRef<Ability>
+  until: number
+}
 
 const byAccount = new Map<string, Cached>()
 
 const pathOf = (href: string) => href.replace(/[?#].*/, '')
+
+const addressOf = ({href, form = href}: Task) => form
 
 /** The entry of the navigation under which a task is counted. */
 export const entryOf = (href: string, entries: readonly NavEntry[]): NavEntry | null => entryAt(pathOf(href), entries)
@@ -36,17 +48,18 @@ function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
   return totals
 }
 
-/** Offers another task of the kind that the reader has just finished, or else the first of the queue. */
-function offerNextTask(
-  ctx: Pick<Ctx, 'state' | 'path'>,
-  queue: readonly QueuedTask[],
-  before: Cached | undefined,
-): void {
+/**
+ * Offers another task of the kind that the reader has just finished, or else the first of the queue. A change that had
+ * nothing to do with the queue, such as adding the third of ten agenda items, is not followed by an offer.
+ */
+function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: Cached): void {
   const totals = totalsByKind(queue)
-  const others = queue.filter(({section, href, form = href}) => section !== 'later' && pathOf(form) !== ctx.path)
-  const next = others.find(({label: {key}}) => (totals.get(key) ?? 0) < (before?.totals.get(key) ?? 0)) ?? others[0]
-  if (next)
-    ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: next.form ?? next.href}
+  const finished = [...(before?.totals ?? [])].filter(([key, total]) => (totals.get(key) ?? 0) < total)
+  if (before && finished.length === 0 && !before.forms.has(before.sentTo ?? '')) return
+  const visited = [ctx.path, before?.sentTo]
+  const others = queue.filter((task) => task.section !== 'later' && !visited.includes(pathOf(addressOf(task))))
+  const next = others.find(({label}) => finished.some(([key]) => key === label.key)) ?? others[0]
+  if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
 }
 
 /** Returns the queue that was counted. */
@@ -64,7 +77,8 @@ export function rememberCounts({state}: {state: State}, deps: Deps, tasks: reado
   for (const {href, count = 1, isCounted} of queue) if (isCounted) add(href, count)
   if (byAccount.size >= mostAccounts) byAccount.clear()
   const until = performance.now() + freshForMs
-  byAccount.set(account.id, {counts, totals: totalsByKind(queue), ability: new WeakRef(caller.ability), until})
+  const forms = new Set(queue.map((task) => pathOf(addressOf(task))))
+  byAccount.set(account.id, {counts, totals: totalsByKind(queue), forms, ability: new WeakRef(caller.ability), until})
   state.navCounts = counts
   return queue
 }
@@ -83,13 +97,15 @@ export const showCounts = (deps: Deps): Middleware =>
     if (isSameReader) ctx.state.navCounts = cached.counts
     if (ctx.method !== 'GET') {
       // marked afterwards, or a page opened meanwhile would renew them before the change is saved
-      return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0}))
+      const sentTo = ctx.path
+      return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0, sentTo}))
     }
     // `followsChange` also knows of a change that another program of a cluster has saved
     const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
       const queue = rememberCounts(ctx, deps, (await availableTasks(deps, caller)).tasks)
-      if (followsChange(ctx)) offerNextTask(ctx, queue, cached)
+      // Signing in is a change too, but it has no message and no reader yet.
+      if (hasFlash(ctx) || (followsChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
     }
     return next()
   }

@@ -5,7 +5,7 @@ import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {scopeKindOf} from '#services/accounts'
 import {type Task, tasksFor, whoCan} from '#services/tasks'
-import {listPage, type NavEntry, show, translatorFor} from '#web'
+import {done, listPage, type NavEntry, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {person, signedIn} from '../support/people.ts'
@@ -35,7 +35,7 @@ const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
       })
       router.post('/a/:name', (ctx) => {
         change()
-        ctx.body = {}
+        return done(ctx, '/a/saved', label)
       })
     },
   },
@@ -57,9 +57,9 @@ function railOf(html: string): string[] {
 }
 
 const countAt = (html: string, href: string) =>
-  new RegExp(`class="rail-link" href="${href}"(?:(?!</a>).)*?rail-count">(\\d+)`, 's').exec(html)?.[1]
+  new RegExp(`class="rail-count" href="/\\?counted(?:=|&#x3D;)${href}"[^>]*>(\\d+)`).exec(html)?.[1]
 
-test('the work of all modules is ranked together: the longest overdue first, then queues, then what is ahead', async (t) => {
+test('the released cards in the JSON rank the work of all modules: the longest overdue, queues, then what is ahead', async (t) => {
   const counts = [count('/queue'), count('/late-61', {dueOn: '2026-11-15'}), count('/breach', {tone: 'breached'})]
   const tasks = [task('/ahead', '2027-01-18'), task('/today', '2027-01-15'), task('/late-2', '2027-01-13')]
   const {client} = await opened(
@@ -75,6 +75,106 @@ test('the work of all modules is ranked together: the longest overdue first, the
   )
   t.deepEqual(hrefs(queues), ['/breach', '/queue'])
   t.deepEqual(hrefs(coming), ['/ahead'])
+})
+
+type Row = {href: string; note: string; when: string | null; items: Row[]}
+
+async function queueOf(t: ExecutionContext, tasks: Task[]) {
+  const {client} = await opened(t, {name: 'one', tasks: forEverybody(async () => tasks)})
+  const {queue, later, footLinks} = (await client.getJson('/?lang=en')).json()
+  return {rows: queue as Row[], later, footLinks, html: (await client.get('/')).text}
+}
+
+const named = (href: string, more: Partial<Task> = {}): Task => ({
+  label: {key: 'monday.text', values: {text: href}},
+  href,
+  ...more,
+})
+
+test('the queue has signatures, requests, overdue work, the next meeting and then what is due soon', async (t) => {
+  const {rows} = await queueOf(t, [
+    named('/soon', {dueOn: '2027-02-14'}),
+    named('/undated'),
+    named('/second-meeting', {kind: 'meeting', tone: 'neutral', dueOn: '2027-02-12'}),
+    named('/meeting', {kind: 'meeting', tone: 'neutral', dueOn: '2027-02-10'}),
+    named('/late', {dueOn: '2027-01-14', form: '/late/form'}),
+    named('/request', {kind: 'request'}),
+    named('/sign', {kind: 'signature'}),
+  ])
+  t.deepEqual(hrefs({rows}), ['/sign', '/request', '/late/form', '/meeting', '/undated', '/second-meeting', '/soon'])
+  t.regex(rows.at(-1)?.when ?? '', /^due 14 Feb.* (2027|2570)/)
+})
+
+test('figures and standing tasks are not on Today, and work that is due after 30 days is folded away', async (t) => {
+  const {rows, later, footLinks, html} = await queueOf(t, [
+    named('/work'),
+    named('/figure', {count: 9, tone: 'info'}),
+    named('/standing', {kind: 'standing'}),
+    named('/later', {dueOn: '2027-02-15'}),
+    named('/note', {tone: 'neutral'}),
+  ])
+  t.deepEqual([hrefs({rows}), hrefs(later), hrefs({rows: footLinks})], [['/work'], ['/later'], ['/note']])
+  t.notRegex(html, /\/figure|\/standing/)
+})
+
+test('a count names its records, and three of one kind share a row that unfolds into exactly those', async (t) => {
+  const items = (...forms: string[]) => ({count: forms.length, items: forms.map((form) => ({about: label, form}))})
+  const {rows} = await queueOf(t, [named('/two', items('/a', '/b')), named('/three', items('/c', '/d', '/e'))])
+  t.deepEqual(
+    rows.map((row) => (row.items.length > 0 ? hrefs({rows: row.items}) : row.href)),
+    ['/a', '/b', ['/c', '/d', '/e']],
+  )
+})
+
+test('the next meeting is among the first seven rows, however much is overdue', async (t) => {
+  const late = Array.from({length: 12}, (_, at) => named(`/late/${at}`, {dueOn: '2027-01-01'}))
+  const {rows} = await queueOf(t, [...late, named('/meeting', {kind: 'meeting', dueOn: '2027-06-01'})])
+  t.is(hrefs({rows}).indexOf('/meeting'), 6)
+})
+
+test('a count in the menu opens exactly what it counts, and an empty inbox is hidden', async (t) => {
+  const inbox = (href: string) => entry(href, 'audit', {hidden: 'when-empty'})
+  const tasks = [
+    named('/a/list/1'),
+    named('/a/list?x', {count: 3}),
+    named('/a/list/2', {dueOn: '2027-09-01'}),
+    named('/b'),
+  ]
+  const {client} = await opened(
+    t,
+    moduleWith({nav: [inbox('/a/list'), inbox('/a/empty')], tasks: forEverybody(async () => tasks)}),
+  )
+  const {text} = await client.get('/')
+  t.deepEqual([railOf(text), countAt(text, '/a/list')], [['/', '/a/list'], '4'])
+  const {queue, later} = (await client.getJson('/?counted=/a/list')).json()
+  t.deepEqual([hrefs({rows: queue}), later], [['/a/list/1', '/a/list?x'], null])
+  t.is((await client.getJson('/?counted=/unknown')).json().queue.length, 3)
+  t.true(railOf((await client.get('/a/empty')).text).includes('/a/empty'))
+})
+
+test('after a task is finished the next of its kind is offered, and after another change nothing is', async (t) => {
+  const waiting = ['/a/first', '/a/second']
+  let finishes = false
+  const tasks = forEverybody(async () => [
+    {label: {key: 'home.today'}, href: '/urgent', dueOn: '2027-01-01'},
+    ...waiting.map((href) => task(href, null)),
+  ])
+  const {client} = await opened(
+    t,
+    moduleWith({tasks}, () => void (finishes && waiting.shift())),
+  )
+  const offerAfter = async (path: string) => {
+    await client.post(path)
+    const {text} = await client.as(`${client.cookie}; mukda_saved=yes`).get('/a/saved')
+    return /class="next-task" href="([^"]+)"/.exec(text)?.[1]
+  }
+  await client.get('/')
+  t.is(await offerAfter('/a/unrelated'), undefined)
+  t.is(await offerAfter('/a/first'), '/urgent', 'the form of a task that remains')
+  finishes = true
+  t.is(await offerAfter('/a/any'), '/a/second')
+  t.is(await offerAfter('/a/any'), '/urgent')
+  t.notRegex((await client.get('/a/saved')).text, /next-task/)
 })
 
 test('a count of tasks is not a second task, and what is past five is folded but there', async (t) => {
@@ -94,7 +194,7 @@ test('the navigation holds all entries of the reader in the order of the groups,
   const {text} = await client.get('/a/other')
   t.deepEqual(railOf(text), ['/', '/a/audit', '/a/plans', ...many.map(({href}) => href).reverse()])
   t.deepEqual(text.match(/href="[^"]+" aria-current/g), ['href="/a/audit" aria-current'])
-  t.deepEqual(text.match(/<details( open)?><summary>/g), ['<details open><summary>', '<details><summary>'])
+  t.deepEqual(text.match(/<details( open)?>(?=\s*<summary>)/g), ['<details open>', '<details>'])
 })
 
 test('the navigation counts what waits on every page, for this reader alone, and anew after his own change', async (t) => {
@@ -109,7 +209,7 @@ test('the navigation counts what waits on every page, for this reader alone, and
         count('/a/list?state=open', {count: waiting}),
         count('/a/list', {count: 50, tone: 'info'}),
         task('/a/list/late', '2027-01-14'),
-        task('/a/list/ahead', '2027-01-16'),
+        task('/a/list/later', '2027-03-01'),
       ]
     }),
   }
@@ -164,6 +264,29 @@ test('the governor is shown his papers by name, and a secret one without it', as
   t.true(names.some((name: string) => name.startsWith('เรื่องลับ')))
   t.false(hrefs(queues).includes('/decisions'))
   t.is((await (await signedIn(deps, nobody, 'official')).getJson('/')).json().toSign, null)
+})
+
+test('every shortcut, row of the queue and kind of paper opens for the person who is offered it', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const wrong: string[] = []
+  const papers = new Map<string, string[]>()
+  for (const {account} of demoPeople) {
+    const client = await signedIn(deps, nobody, account)
+    const {shortcuts, queue, later} = (await client.getJson('/')).json()
+    const list = await client.getJson('/decisions/paper')
+    const {waiting = [], forms = []} = list.status === 200 ? list.json().otherPapers : {}
+    papers.set(account, hrefs({rows: [...waiting, ...forms]}))
+    const rows = [shortcuts, queue, queue.flatMap(({items}: Row) => items), later?.rows ?? [], waiting, forms].flat()
+    for (const href of new Set(hrefs({rows}))) {
+      const {status} = await client.get(href)
+      if (status !== 200) wrong.push(`${account} ${href} ${status}`)
+    }
+  }
+  t.deepEqual(wrong, [])
+  t.is(papers.get('hr-head')?.filter((href) => /^\/personnel\/leave\/\w+\/decision$/.test(href)).length, 4)
+  t.true(papers.get('secretary')?.includes('/meetings/from-paper'))
+  t.deepEqual(papers.get('official'), [])
 })
 
 test('every entry of everybody’s navigation opens for him, and is then the one that is marked', async (t) => {

@@ -62,14 +62,15 @@ test.serial(
     await press(hr, '/forms')
     await doJobs(t, deps)
 
-    await take(official, 'เขียนตัวชี้วัดของท่าน', 'รอบที่ 1')
+    await official.goto('/')
     await follow(official, '/indicators')
     await fillIn(official, {name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย', target0: 'ร้อยละ 95', weight0: '100'})
     await take(head, 'ตกลงตัวชี้วัดกับผู้ที่ท่านประเมิน', name)
     await follow(head, '/indicators')
     await fillIn(head, {}, undefined, 'ตกลงตัวชี้วัด')
 
-    await take(official, 'ประเมินตนเอง', 'รอบที่ 1')
+    await official.goto('/appraisal')
+    await official.locator('main a.row-link', {hasText: 'รอบที่ 1'}).first().click()
     t.is(await official.locator('.way-current .way-name').innerText(), 'ประเมินตนเอง')
     const form = new URL(official.url()).pathname
     await follow(official, '/self-assessment')

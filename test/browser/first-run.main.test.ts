@@ -37,7 +37,7 @@ test.serial(
     await signIn(page, 'malee', 'ไม่ใช่รหัสผ่านนี้แน่นอน')
     await page.getByText('ชื่อผู้ใช้หรือรหัสผ่านไม่ถูกต้อง').waitFor()
     await signIn(page, 'malee', phrase)
-    await page.getByRole('heading', {name: 'กำหนดที่จะถึง'}).waitFor()
+    await page.getByRole('heading', {name: 'รอท่านดำเนินการ'}).waitFor()
 
     await page.getByRole('link', {name: 'บัญชีผู้ใช้'}).first().click()
     await page.getByRole('link', {name: 'สร้างบัญชีผู้ใช้'}).first().click()

@@ -173,7 +173,7 @@ test.serial('an official asks for a correction with his evidence, and HR answers
   await fillIn(official, {phone: '042-111-222', request: 'หมายเลขโทรศัพท์เปลี่ยนแล้ว'}, 'หลักฐาน.pdf')
   const hr = await as('hr')
   await hr.goto('/')
-  await hr.locator('main a[href="/personnel/correction-requests"]').first().click()
+  await hr.locator('main a[href^="/personnel/correction-requests#"]').first().click()
   await hr.getByText('หมายเลขโทรศัพท์เปลี่ยนแล้ว').waitFor()
   await hr.getByRole('link', {name: 'แก้ไขตามคำขอ'}).first().click()
   await hr.getByRole('button', {name: 'บันทึก'}).click()

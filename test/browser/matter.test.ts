@@ -101,7 +101,6 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
   const closer = await phoneOf(t, head)
   await closer.page.goto('/')
   await closer.follow('พิจารณายุติเรื่อง')
-  await closer.follow('ยุติเรื่อง')
   await closer.send({}, 'แก้ไขแล้ว')
   t.like((await head.getJson(path)).json(), {state: 'closed', outcome: 'solved', next: []})
 })

@@ -58,7 +58,6 @@ test.serial('an official asks for a correction with evidence and for a certifica
   await heading(hr, 'นายสมชาย ใจดียิ่ง').waitFor()
   await hr.goto('/')
   await follow(hr, 'ออกหนังสือรับรอง')
-  await follow(hr, 'นายสมชาย ใจดียิ่ง')
   await hr.getByText('25,470 บาท').waitFor()
   await press(hr, 'บันทึก')
   await hr.getByText('เลขที่ 1/2570').waitFor()

@@ -41,7 +41,6 @@ test.serial('the administrator sees accounts and settings, and nothing of offici
     '/settings/holidays',
     '/trail',
     '/accounts',
-    '/alerts',
     '/settings',
     '/health',
     '/health/mail',
@@ -84,7 +83,7 @@ const walks: Walk[] = [
   },
   {
     account: 'head-of-office',
-    inMenu: ['/overview', '/decisions', '/audits', '/agreements'],
+    inMenu: ['/overview', '/audits', '/agreements'],
     notInMenu: ['/audit/engagements', '/settings'],
     people: 33,
     whose: 'สุวรรณสาคง',
@@ -93,7 +92,7 @@ const walks: Walk[] = [
   },
   {
     account: 'unit-head',
-    inMenu: ['/decisions', '/audits', '/committees'],
+    inMenu: ['/audits', '/committees'],
     notInMenu: ['/overview', '/integrity/complaints'],
     people: 10,
     whose: 'ปากดี',
@@ -138,7 +137,6 @@ test.serial('an official finds his own file, and nobody else', async (t) => {
   t.deepEqual(await menuOf(page), [
     '/',
     '/personnel/officials/own',
-    '/integrity/own',
     '/duties/development',
     '/personnel/leave',
     '/personnel/directory',

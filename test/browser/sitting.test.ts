@@ -158,7 +158,7 @@ test.serial('at a sitting of the ก.ธ.จ. the projector and a phone follow t
   const [screen] = await Promise.all([page.context().waitForEvent('page'), follow(page, 'เปิดหน้าจอฉาย')])
   await screen.getByText(`เห็นชอบ${road.title}`).waitFor()
   await member.goto('/')
-  await member.locator('.today a').first().click()
+  await member.locator('.queue a').first().click()
   await heading(member, road.title).waitFor()
 
   await decide(page, road)

@@ -163,7 +163,7 @@ export const committee: Module = {
       group: 'committees',
       // before the meetings, so that it is the marked entry for whoever has both
       order: 0,
-      hidesWhenEmpty: true,
+      hidden: 'when-empty',
       shows: (ability, actor) =>
         actor.kind === 'account' &&
         (canSome(ability, 'answer', taskSubject) || canSome(ability, 'answer', letterSubject)),

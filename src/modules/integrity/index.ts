@@ -94,12 +94,13 @@ export const integrity: Module = {
       under: [interestsPath, '/integrity/gift-policies', '/integrity/post-changes'],
       shows: (ability) => canSome(ability, 'report', giftSubject),
     },
-    // for every official, so that it says nothing to whoever looks at his screen
+    // hidden for every official, so that the menu says nothing to whoever looks at his screen
     {
       label: 'dockets.own.nav',
       href: ownPath,
       group: 'work',
       order: 6,
+      hidden: 'always',
       shows: (_, actor) => actor.officialId !== null,
     },
   ],

@@ -137,7 +137,7 @@ export const accounts: Module = {
       href: '/accounts/confirmations',
       group: 'office',
       order: 6,
-      hidesWhenEmpty: true,
+      hidden: 'when-empty',
       // for whoever confirms grants and links without having the entry of the accounts
       under: ['/accounts'],
       shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),

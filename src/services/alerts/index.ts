@@ -25,5 +25,5 @@ export const alerts: Module = {
   abilities,
   listeners: [storeAlerts],
   tasks: [{concerns: anyOf(whoCan('acknowledge', 'Alert'), whoCan('follow', 'Alert')), read: alertTasks}],
-  nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, hidesWhenEmpty: true, shows: readsAlerts}],
+  nav: [{label: 'alert.many', href: alertsPath, group: 'office', order: 5, hidden: 'when-empty', shows: readsAlerts}],
 }

@@ -96,7 +96,7 @@ export const approvals: Module = {
       href: decisionsPath,
       group: 'work',
       order: 3,
-      hidesWhenEmpty: true,
+      hidden: 'when-empty',
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {

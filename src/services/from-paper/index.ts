@@ -80,7 +80,7 @@ export const fromPaper: Module = {
       href: comparisonsPath,
       group: 'office',
       order: 5,
-      hidesWhenEmpty: true,
+      hidden: 'when-empty',
       shows: (_, actor) => hasRole(actor, ...usualComparers),
     },
   ],

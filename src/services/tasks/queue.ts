@@ -46,8 +46,7 @@ export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
     .flatMap((task) =>
       splitIntoItems(task).map((each): QueuedTask => {
         const section = task === nextMeeting ? 'meeting' : sectionOf(each, today)
-        const isAhead = task.count === undefined && task.kind !== 'request' && (task.dueOn ?? today) > today
-        return {...each, section, isCounted: work.has(task) && section !== 'later' && !isAhead}
+        return {...each, section, isCounted: work.has(task) && section !== 'later'}
       }),
     )
     .sort((one, other) => rank(one).localeCompare(rank(other)))

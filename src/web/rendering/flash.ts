@@ -14,15 +14,17 @@ export const setFlash = (ctx: Ctx, message?: Message): unknown =>
     ? ctx.cookies.set(flashCookie, Buffer.from(JSON.stringify(message)).toString('base64url'), {sameSite: 'lax'})
     : ctx.cookies.set(saved, 'yes', {sameSite: 'lax'})
 
+/** Whether this page will say that something was saved. */
+export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx, flashCookie))
+
 /** Whether the browser was sent here after a change. */
-export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean =>
-  Boolean(cookieOf(ctx, saved) || cookieOf(ctx, flashCookie))
+export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(cookieOf(ctx, saved)) || hasFlash(ctx)
 
 /** Whether this page follows a form that was accepted, whose draft the browser may then forget. It is true once. */
 export function takeSaved(ctx: Ctx): boolean {
   const isMarked = Boolean(cookieOf(ctx, saved))
   if (isMarked) ctx.cookies.set(saved, null)
-  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || Boolean(cookieOf(ctx, flashCookie))
+  return ctx.method === 'POST' ? ctx.status < 400 : isMarked || hasFlash(ctx)
 }
 
 /** The message to show once, taken from its cookie. */

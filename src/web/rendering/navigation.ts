@@ -23,8 +23,11 @@ export type NavEntry = {
   order?: number
   /** Further paths that belong to this entry, where they do not begin with its own. */
   under?: string[]
-  /** The entry is an inbox, which is hidden while none of the reader's tasks lies under it. Search still finds it. */
-  hidesWhenEmpty?: true
+  /**
+   * `when-empty`: the entry is an inbox, which is hidden while none of the reader's tasks lies under it. `always`: a link on
+   * Today leads there. A hidden entry is still shown on its own pages, and search finds it.
+   */
+  hidden?: 'when-empty' | 'always'
   shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean
 }
 
@@ -110,9 +113,8 @@ export function navigation(
 ) {
   const t = translator(lang)
   const current = markedAt(path, allowed)
-  const entries = allowed.filter(
-    (entry) => !entry.hidesWhenEmpty || entry === current || (counts?.has(entry.href) ?? true),
-  )
+  const isHidden = ({hidden, href}: NavEntry) => hidden === 'always' || (hidden && counts && !counts.has(href))
+  const entries = allowed.filter((entry) => entry === current || !isHidden(entry))
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,
     label: t(`layout.group.${group}`),

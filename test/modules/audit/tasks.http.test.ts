@@ -123,9 +123,9 @@ quick(onceOf(test))('every task stands in the list exactly once, whatever its da
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
       const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
-      const found = {tasks, tiles: [], entries: [], firstSteps: [], toSign: null, incomplete: false}
-      const {first, queues, coming} = todayPage(found, {actor: nobody, today, lang: 'th', t: translator('th')})
-      const shown = [first, queues, coming].flatMap(({rows, more}) => [...rows, ...more])
+      const found = {tasks, entries: [], openSteps: [], counted: null}
+      const {queue, later} = todayPage(found, {actor: nobody, today, lang: 'th', t: translator('th')})
+      const shown = [...queue.flatMap((row) => (row.items.length > 0 ? row.items : [row])), ...(later?.rows ?? [])]
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
     }),
     {seed: 51, numRuns: 100},

@@ -3,7 +3,7 @@ import {type Pictures, record} from '../picture.ts'
 const as = 'hr-head'
 
 export const pictures: Pictures = {
-  today: {as, path: '/', mark: '.today-first'},
+  today: {as, path: '/', mark: '.queue > li:first-child'},
   search: {as, path: '/search?q=2570', mark: 'main form'},
   form: {
     as,

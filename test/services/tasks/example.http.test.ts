@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {actorOn} from '#services/accounts'
 import {entriesBetween} from '#services/calendar/feed.routes.ts'
 import {waitingFor} from '#services/notifications/waiting.ts'
-import {collectTasks, type Task, toDo} from '#services/tasks'
+import {buildQueue, collectTasks, type Task, toDo} from '#services/tasks'
 import {addDays} from '#thai'
 import {entriesFor, entryAt} from '#web'
 import {serve} from '../../support/app.ts'
@@ -30,7 +30,7 @@ const hrefs = (rows: Row[]) => rows.map(({href}) => href).sort()
 const total = (all: {count?: number}[]) => all.reduce((sum, {count = 1}) => sum + count, 0)
 
 const navigationCounts = (html: string) =>
-  [...html.matchAll(/class="rail-link"(?:(?!<\/a>).)*?rail-count">(\d+)/gs)].map(([, count]) => ({
+  [...html.matchAll(/class="rail-count"[^>]*>(\d+)/g)].map(([, count]) => ({
     count: Number(count),
   }))
 
@@ -66,7 +66,8 @@ onceOf(test)('Today, navigation, briefing, calendar and notifications show every
     const work = toDo(all)
     const waiting = work.filter((task) => !isAhead(task))
 
-    const withEntry = waiting.filter(({href}) => entryAt(href.replace(/[?#].*/, ''), entriesFor(deps, caller)))
+    const queued = buildQueue(all, today).filter(({isCounted}) => isCounted)
+    const withEntry = queued.filter(({href}) => entryAt(href.replace(/[?#].*/, ''), entriesFor(deps, caller)))
     t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
 
     const {toSign, first, queues, coming} = (await client.getJson('/')).json()

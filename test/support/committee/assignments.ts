@@ -49,4 +49,4 @@ export async function resolvedMeeting(t: ExecutionContext, more: Record<string, 
 export const correctionOf = (path: string): string => `${path.replace('/assignments', '/resolutions')}/correction`
 
 export const isOnToday = async (client: Client, path: string): Promise<boolean> =>
-  (await client.get('/')).text.includes(`href="${path}"`)
+  new RegExp(`href="${path}(/answer)?"`).test((await client.get('/')).text)

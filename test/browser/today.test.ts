@@ -1,0 +1,81 @@
+import test from 'ava'
+import type {Page} from 'playwright-core'
+import {houseFor} from './support.ts'
+
+const house = houseFor()
+const viewport = {width: 1366, height: 768}
+
+/** The texts of the elements that are wholly on the first screen. */
+const onFirstScreen = (page: Page, selector: string) =>
+  page
+    .locator(selector)
+    .evaluateAll((all) =>
+      all
+        .filter((each) => each.checkVisibility() && each.getBoundingClientRect().bottom <= window.innerHeight)
+        .map((each) => (each.textContent ?? '').replace(/\s+/g, ' ').trim()),
+    )
+
+const firstScreens = [
+  {
+    account: 'hr-head',
+    shortcuts: ['ค้นหาบุคลากร', 'ร่างคำสั่ง', 'บันทึกผลจากกระดาษ'],
+    rows: [/ตอบคำขอแก้ไขประวัติ.*อัญชลี/, /ออกหนังสือรับรอง.*อัญชลี/, /ใบลา.*4 รายการ/, /ทดลอง.*อำไพ.*เกินกำหนด/],
+    entry: '/personnel/orders',
+  },
+  {
+    account: 'auditor',
+    shortcuts: ['เปิดงานตรวจสอบ', 'ติดตามข้อตรวจพบ', 'ดูปฏิทินการตรวจ'],
+    rows: [/ติดตามข้อตรวจพบที่เกินกำหนด/, /ตอบหนังสือ.*บัญชีพัก/, /ตรวจตามวิธีการตรวจสอบ.*4 รายการ/],
+    entry: '/audit/engagements',
+  },
+  {
+    account: 'member',
+    shortcuts: ['อ่านวาระการประชุม', 'ค้นหามติ', 'ดูคณะกรรมการของฉัน'],
+    rows: [/ตอบรับการประชุม.*25 ม\.ค\. 2570/, /ตรวจรายงานการประชุม.*ครั้งที่/],
+    entry: '/meetings',
+  },
+  {
+    account: 'unit-contact',
+    shortcuts: ['ดูการตรวจสอบหน่วยงาน', 'ดูงานตามมติ', 'ยื่นใบลา'],
+    rows: [/ส่งเอกสาร.*กระทบยอด.*20 ม\.ค\. 2570/, /ชี้แจงข้อตรวจพบ.*QR Code/, /แก้ไขตามข้อตรวจพบ.*เกินกำหนด/],
+    entry: '/audits',
+  },
+  {
+    account: 'official',
+    shortcuts: ['ยื่นใบลา', 'ขอหนังสือรับรอง', 'ประวัติของฉัน'],
+    rows: [/อ่านคำตอบคำขอของท่าน/],
+    entry: '/personnel/leave',
+  },
+]
+
+for (const {account, shortcuts, rows, entry} of firstScreens)
+  test.serial(`the first screen of ${account} has the shortcuts, the urgent work and the role's menu`, async (t) => {
+    const page = await house().as(account, {viewport})
+    await page.goto('/')
+    t.deepEqual(await onFirstScreen(page, '.today-shortcuts a'), shortcuts)
+    const shown = await onFirstScreen(page, '#queue > .queue > li')
+    t.deepEqual(
+      rows.filter((row) => !shown.some((text) => row.test(text))),
+      [],
+    )
+    t.is((await onFirstScreen(page, `.rail-link[href="${entry}"]`)).length, 1)
+    t.notRegex(await page.locator('main').innerText(), /นำคณะตรวจสอบ|(?<!\d)1 รายการ/)
+    await page.setViewportSize({width: 375, height: 740})
+    t.true((await onFirstScreen(page, '#queue > .queue > li')).length >= 2)
+    t.true(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth))
+  })
+
+test.serial('a count in the menu opens its requests, and after deciding one the next is offered', async (t) => {
+  const page = await house().as('governor', {viewport})
+  await page.goto('/')
+  await page.locator('.rail-count[href$="/personnel/leave"]').click()
+  await page.getByRole('heading', {name: 'การลา: รอท่านอยู่ 2 รายการ'}).waitFor()
+  const rows = page.locator('.queue a')
+  t.is(await rows.count(), 2)
+  const second = await rows.last().getAttribute('href')
+  await rows.first().click()
+  await page.locator('input[name=outcome]').first().check()
+  await page.locator('main form.form .btn-primary').click()
+  await page.getByRole('link', {name: 'งานถัดไป'}).click()
+  await page.waitForURL(`**${second}`)
+})
