@@ -46,7 +46,7 @@ export const ordersToNumber: ReadTasks = async ({db}, {ability}) => {
 export const contractsEnding: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countDue(db, ability, foreseenUntil(clock.today()))
-  return figure('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note'}))
+  return figure('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
 }
 
 export const requestsWaiting: ReadTasks = async ({db}, {ability}) => {

@@ -9,7 +9,7 @@ import {countUnsettled, countWaiting, noRequests, ownToAmend, perPage, waiting} 
 import {isSecretRequest} from './secret-paper.ts'
 
 type Action = 'decide' | 'record'
-type Inbox = Awaited<ReturnType<typeof countWaiting>> & Pick<Task, 'items'>
+type Inbox = {count: number; latest: string | null; latestSecret: string | null} & Pick<Task, 'items'>
 
 /**
  * Today stays open on a desk, so a secret request is shown without its title. Some kinds need a query to tell whether a

@@ -131,7 +131,7 @@ test('my work says what to sort, to tell by its day, and to close', async (t) =>
   await untold.put({state: 'sent'})
   await done.put({state: 'checked'})
   await take(done, 'telling', result)
-  const wanted = [/คัดกรองเรื่องร้องทุกข์/, /แจ้งความคืบหน้าแก่ผู้ร้อง/, /2027-01-19/, /พิจารณายุติเรื่อง/]
+  const wanted = [/คัดกรองเรื่องร้องทุกข์/, /แจ้งความคืบหน้าแก่ผู้ร้อง/, /19 ม\.ค\. 2570/, /พิจารณายุติเรื่อง/]
   const found = []
   for (const who of [head, officer, governor]) {
     const {text} = await who.get('/')

@@ -65,12 +65,12 @@ test('whose day of leaving one may not know, one does not find by it', async (t)
   t.is((await governor.getJson('/personnel/officials/retirements?to=2570')).json().total, 1)
 })
 
-test('the first page tells how many leave within a year, and leads everybody to his own file', async (t) => {
+test('the JSON of the first page tells how many leave within a year, and leads everybody to his own file', async (t) => {
   const {sign, ids} = await register(t)
   const tiles = async (client: Awaited<ReturnType<typeof sign>>) => {
-    const {text} = await client.get('/')
-    return ['/personnel/officials/retirements?to&#x3D;2570', '/personnel/officials/own'].map((href) =>
-      text.includes(`href="${href}"`),
+    const {text} = await client.getJson('/')
+    return ['/personnel/officials/retirements?to=2570', '/personnel/officials/own'].map((href) =>
+      text.includes(`"href":"${href}"`),
     )
   }
   t.deepEqual(await tiles(await sign(['hr-head'])), [true, false])

@@ -99,7 +99,7 @@ test('a deadline that moves is the same entry with a higher sequence, and has no
   const {own} = await somebody(t, {modules: [...modules, ...more]})
   const path = await feedOf(own)
   const {entries: before} = await fetched(t, own, path)
-  t.like(before, [{summary: 'ครบกำหนด: XXX', start: '2027-02-01', sequence: 1}])
+  t.like(before, [{summary: 'ครบกำหนด: ตอบหนังสือ', start: '2027-02-01', sequence: 1}])
   t.deepEqual((await fetched(t, own, path)).entries, before)
   task.dueOn = '2027-02-08'
   const {entries: after} = await fetched(t, own, path)

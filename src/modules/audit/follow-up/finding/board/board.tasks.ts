@@ -47,10 +47,10 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await awaitingAuditors(db) : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
   /** The findings are named only if the reader may follow up all that are counted. */
-  const toDecide = (what: 'verification' | 'extension' | 'closure', rows: typeof waiting, page: string) => {
+  const toDecide = (what: 'verification' | 'extension' | 'closure', rows: typeof waiting) => {
     const items = rows.map(({id, title}) => ({
       about: {key: 'myWork.within', values: {title}},
-      form: findingPath(id) + page,
+      form: `${findingPath(id)}#follow-up`,
     }))
     return countTask(`followUp.tile.${what}`, counts[what], board({what}), items.length === counts[what] ? {items} : {})
   }
@@ -58,11 +58,9 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const asked = readable.filter(({extensionAskedOn}) => extensionAskedOn)
   const verified = readable.filter(({verifiedOn}) => verifiedOn)
   return [
-    ...toDecide('verification', reported, '#follow-up'),
-    ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId}))
-      ? toDecide('extension', asked, '#follow-up')
-      : []),
-    ...toDecide('closure', verified, '#follow-up'),
+    ...toDecide('verification', reported),
+    ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId})) ? toDecide('extension', asked) : []),
+    ...toDecide('closure', verified),
     ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
     ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
       countTask('followUp.tile.requestsLate', Number(count), requestsPath(engagementId), {
