@@ -21,7 +21,6 @@ test.serial('a task goes from a resolution to its owner, and with his answer to 
   const phone = await house().holding(contact.cookie ?? '', {viewport: {width: 375, height: 740}})
   await phone.goto(url)
   await phone.getByRole('link', {name: /รายงานผลตามมติ/}).click()
-  await phone.getByRole('link', {name: 'รายงานผล', exact: true}).click()
   await phone.getByRole('radio', {name: 'อยู่ระหว่างดำเนินการ'}).check()
   await phone.getByLabel('ผลการดำเนินการ').fill('สำรวจแล้ว 35 จาก 40 รายการ')
   await phone.getByLabel('ไฟล์ประกอบ').setInputFiles({name: 'บัญชี.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
