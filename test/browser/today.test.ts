@@ -65,6 +65,14 @@ for (const {account, shortcuts, rows, entry} of firstScreens)
     t.true(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth))
   })
 
+test.serial('the form that a row opens for an agency names the finding', async (t) => {
+  const page = await house().as('unit-contact', {viewport})
+  await page.goto('/')
+  await page.getByRole('link', {name: /ชี้แจงข้อตรวจพบ.*QR Code/}).click()
+  await page.waitForURL('**/response')
+  t.regex(await page.locator('main .notice-title').innerText(), /QR Code/)
+})
+
 test.serial('a count in the menu opens its requests, and after deciding one the next is offered', async (t) => {
   const page = await house().as('governor', {viewport})
   await page.goto('/')

@@ -43,10 +43,9 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
 
   await goByMenu(page, '/')
   await page
-    .locator('#overdue')
+    .locator('#queue')
     .getByRole('link', {name: /ตอบหนังสือ.*ถนนสั้นกว่าแบบ/})
     .click()
-  await follow('บันทึกหนังสือตอบ')
   await send({letter: 'มห 0017.6/9', sentOn: '8/1/2570'}, 'ตอบแล้วเมื่อ 8 ม.ค. 2570')
 
   await follow('เปิดเรื่องความรับผิดทางละเมิด')

@@ -37,6 +37,14 @@ const lead = ({dueOn}: FindingRow, _: Translate, ctx: Ctx) => ({
   due: dueOn ? formatDay(dueOn, ctx.state.lang, 'long') : '',
 })
 
+const maxQuotedLength = 300
+
+/** Today opens the forms directly, so they show which finding is answered and lead to its whole text. */
+function findingCallout({id, title}: FindingRow, quoted: string | null, t: Translate) {
+  const text = quoted && quoted.length > maxQuotedLength ? `${quoted.slice(0, maxQuotedLength)}…` : quoted
+  return {tone: 'info', title, text, items: [{text: t('auditee.finding.readWhole'), href: agencyFindingPath(id)}]}
+}
+
 /** The agency's side of an issued finding: responding, confirming the response, and reporting progress. */
 export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   const responsesTo = async ({id}: FindingRow) => currentOf(await responsesOf(deps.db, id))
@@ -71,7 +79,10 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     version: async (finding) => (await responsesTo(finding)).waiting?.version ?? 0,
     lead,
     // a refused form carries the present edition too, so that it can be sent again
-    page: (finding) => ({hidden: [{name: 'edition', value: String(editionOf(finding))}]}),
+    page: (finding, t) => ({
+      hidden: [{name: 'edition', value: String(editionOf(finding))}],
+      callout: findingCallout(finding, finding.conditionFound, t),
+    }),
     check: checkResponse,
     async run(tx, finding, {files, ...input}, {version}) {
       const attached = await giveResponse(tx, finding.id, {...withoutSuggestion(input, finding), version}, files)
@@ -128,6 +139,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
       files: filesField('auditee.progressForm.files'),
     },
     values: ({percent}) => ({percent}),
+    page: (finding, t) => ({callout: findingCallout(finding, finding.recommendation, t)}),
     lead,
     run: (tx, {id}, {files, ...input}) => reportProgress(tx, id, input, files),
     flash: (attached) => attachedFlash('auditee.said.progress', attached),
