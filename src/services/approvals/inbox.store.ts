@@ -46,7 +46,7 @@ const currentSteps = cachedQuery((db: Reader, {rows, after}: {rows: SqlCondition
     .selectFrom('decisionStep as step')
     .innerJoin('decision', 'decision.id', 'step.decisionId')
     .select(listed)
-    .select(['step.id as stepId', 'step.since'])
+    .select('step.id as stepId')
     .where('step.state', '=', 'current')
     .where(rows)
     .$if(after !== undefined, (query) => query.where((where) => begunAfter(where, after ?? '')))
@@ -59,23 +59,37 @@ const currentSteps = cachedQuery((db: Reader, {rows, after}: {rows: SqlCondition
 export const waiting = (db: Reader, ability: Ability, action: 'decide' | 'record', after: string | null) =>
   currentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step'), after: after ?? undefined})
 
+const allCurrentSteps = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('decisionStep as step')
+    .innerJoin('decision', 'decision.id', 'step.decisionId')
+    .select(['decision.id', 'decision.matter', 'decision.subjectId', 'decision.title', 'decision.proposedByName'])
+    .select(['decision.proposedOn', 'step.sinceOn', 'step.since'])
+    .where('step.state', '=', 'current')
+    .where(rows)
+    .orderBy('step.since')
+    .orderBy('step.id'),
+)
+
+/** The whole inbox, the oldest request first, so that one query both counts and names its requests. */
+export const allWaiting = (db: Reader, ability: Ability, action: 'decide' | 'record') =>
+  allCurrentSteps(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
+
 const latestOf = (matters: readonly string[], column: string) =>
   sql<string | null>`max(case when matter in (${sql.join(['', ...matters])}) then ${sql.ref(column)} end)`
 
 export const noRequests = {count: 0, latest: null, latestSecret: null}
 
-const waitingCount = cachedQuery((db: Reader, {rows, secrets}: {rows: SqlCondition; secrets: readonly string[]}) =>
+const waitingCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('decisionStep as step')
-    .select(({fn}) => [fn.countAll<number>().as('count'), fn.max('step.since').as('latest')])
-    .select(latestOf(secrets, 'step.since').as('latestSecret'))
+    .select(({fn}) => fn.countAll<number>().as('count'))
     .where('step.state', '=', 'current')
     .where(rows),
 )
 
-/** Also returns when the latest request arrived, and when the latest of the matters in `secrets` did. */
-export async function countWaiting(db: Reader, ability: Ability, action: 'decide' | 'record', secrets: string[] = []) {
-  const [row = noRequests] = await waitingCount(db, {rows: visible(ability, action, 'DecisionStep', 'step'), secrets})
+export async function countWaiting(db: Reader, ability: Ability, action: 'decide' | 'record') {
+  const [row = noRequests] = await waitingCount(db, {rows: visible(ability, action, 'DecisionStep', 'step')})
   return row
 }
 

@@ -5,7 +5,7 @@ import {asText, mostLines} from '#services/briefing'
 import {countTask, type ReadTasks, type Task} from '#services/tasks'
 import {approvalKinds, decisionPath, decisionsPath} from './decision.ts'
 import {listPath} from './inbox.page.ts'
-import {countUnsettled, countWaiting, noRequests, ownToAmend, perPage, waiting} from './inbox.store.ts'
+import {allWaiting, countUnsettled, noRequests, ownToAmend} from './inbox.store.ts'
 import {isSecretRequest} from './secret-paper.ts'
 
 type Action = 'decide' | 'record'
@@ -15,7 +15,7 @@ type Inbox = {count: number; latest: string | null; latestSecret: string | null}
  * Today stays open on a desk, so a secret request is shown without its title. Some kinds need a query to tell whether a
  * request is secret. That query is made only for the signer; whoever records the signature sees the kind.
  */
-async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof waiting>>, action: Action) {
+async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof allWaiting>>, action: Action) {
   const kinds = await approvalKinds(modules)
   async function nameOf({matter, subjectId, title, proposedByName: name}: (typeof rows)[number]): Promise<Message> {
     const kind = kinds.get(matter)
@@ -32,12 +32,11 @@ async function nameRequests({db, modules}: Deps, rows: Awaited<ReturnType<typeof
   )
 }
 
-/** A short inbox is counted from its rows, so that naming its requests takes no second query. */
+/** `latestSecret` is when the latest request of the matters in `secrets` arrived. A long inbox is only counted. */
 async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: string[]): Promise<Inbox> {
   if (!canSome(ability, action, 'DecisionStep')) return noRequests
-  const rows = await waiting(deps.db, ability, action, null)
+  const rows = await allWaiting(deps.db, ability, action)
   if (rows.length === 0) return noRequests
-  if (rows.length > perPage) return countWaiting(deps.db, ability, action, secrets)
   return {
     count: rows.length,
     latest: rows.at(-1)?.since ?? null,
