@@ -1,6 +1,6 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
-export {type Consequence, canBeAsked} from './forms/ask-back.ts'
+export {type Consequence, canBeAsked, questionsNotice} from './forms/ask-back.ts'
 export {isSameValue, omitFromBaseline, readBaseline} from './forms/baseline.ts'
 export {correctionForm, correctionReason, loadEntry, withdrawalButton, withdrawalForm} from './forms/correction-form.ts'
 export * as field from './forms/field.ts'

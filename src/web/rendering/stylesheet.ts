@@ -45,7 +45,6 @@ export const own = [
   'sampling',
   'rooms',
   'audit',
-  'scoring',
   'way',
   'record-tabs',
   'engagement',

@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {person} from '../../support/people.ts'
+import {correct, officialIn as officialByForm} from '../../support/personnel/official-form.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
 import {positionInput} from '../../support/personnel/positions.ts'
 import {seededUnits} from '../../support/personnel/units.ts'
@@ -125,4 +126,20 @@ test('the number of a post is corrected', async (t) => {
   const {location} = await add()
   t.is(await retype(head, `${location}/change`, {number: '77', manner: 'correction'}), 303)
   t.like((await head.getJson('/personnel/positions')).json().items, [{number: '77'}])
+})
+
+test('a corrected title that would make the official’s post vacant is asked about first', async (t) => {
+  const {deps, named, head, add} = await office(t)
+  const {title, number} = positionInput('')
+  const {id} = await officialByForm(deps, 1, named(treasury).id, {positionNumber: number, positionTitle: title})
+  await add()
+  const unconfirmed = {postingManner: 'correction', confirmed: 'none'}
+  t.is((await correct(head, id, {...unconfirmed, phone: '042 611 330'})).status, 303)
+  const asked = await correct(head, id, {...unconfirmed, positionTitle: 'นิติกร'})
+  t.is(asked.status, 409)
+  t.regex(
+    asked.text.replaceAll('\u200b', ''),
+    /ตำแหน่งเลขที่ 1001 .* จะเปลี่ยนจาก มีผู้ครอง เป็น ว่าง[\s\S]*name="confirmed" value="\w{16}"/,
+  )
+  t.is((await correct(head, id, {postingManner: 'correction', positionTitle: 'นิติกร'})).status, 303)
 })

@@ -31,7 +31,16 @@ export const layout = (lang: Lang) => ({
     count: 2,
     isLink,
     isOpen: true,
-    entries: [{label: 'ทะเบียนประวัติ', href: '/personnel/officials', icon: 'people', current: isLink, count: 2}],
+    entries: [
+      {
+        label: 'ทะเบียนประวัติ',
+        href: '/personnel/officials',
+        icon: 'people',
+        current: isLink,
+        count: 2,
+        countHref: '/?counted=/personnel/officials',
+      },
+    ],
   })),
   user: {name: 'สมชาย <ใจดี>', roles: 'ผู้ตรวจสอบภายใน', hasMail: true},
   path: '/sample',
@@ -39,6 +48,7 @@ export const layout = (lang: Lang) => ({
   formPage: null,
   help: '/help',
   flash: 'บันทึกแล้ว',
+  nextTask: {label: 'พิจารณาใบลา', note: 'นายสมชาย ใจดี', href: '/personnel/leave'},
 })
 
 const options = [

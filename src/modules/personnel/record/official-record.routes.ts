@@ -14,6 +14,7 @@ import {readMoment} from '../official/moment/moment.page.ts'
 import {officialPath, postName} from '../official/official.ts'
 import {datedRowsOf, visibleOfficial} from '../official/official-file.store.ts'
 import {statusOf} from '../official/official-status.ts'
+import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
 import {breaksInFile, lastingBreak} from '../official/tenure/index.ts'
 import {numbersByRow, ordersKnown} from '../order/list/list.official.ts'
 import {labelOn, unitDirectory} from '../unit/unit-directory.ts'
@@ -29,7 +30,7 @@ const locale = {t: translator('th'), lang: 'th' as const}
 const {t} = locale
 
 type RecordRead = {
-  file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId'>
+  file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId' | 'studying'>
   moment: Moment | null
   today: Day
   /** The order behind each dated row, if the reader may know it. */
@@ -66,7 +67,7 @@ function recordDocument({file, moment, today, orders, keeper}: RecordRead) {
       {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
       {label: t('official.field.personnelType'), value: row.personnelType},
       {label: t('official.field.unitId'), value: labelOn(file.directory, row.unitId, lastDayHere) ?? ''},
-      {label: t('official.field.status'), value: statusOf(row)},
+      {label: t('official.field.status'), value: statusOf(withStudyLeave(row, file.studying))},
       {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
@@ -157,6 +158,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
       entries,
       rows: await datedRowsOf(db, id),
       directory: await unitDirectory(db),
+      studying: await readStudyingOfficials(db, moment?.asOf ?? today),
       maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? maskedIdOf(deps, row) : null,
     },
     moment,

@@ -58,6 +58,8 @@ type RetirementsRead = {
   exports: boolean
   /** Whether the reader may print the notice of a year. */
   announces: boolean
+  /** The reader may know no retirement date but his own, so the figures say nothing about his unit. */
+  isOwnOnly: boolean
 }
 
 type Shown = Pick<RetirementsRead, 'counted' | 'filter' | 'years' | 'directory'>
@@ -132,6 +134,11 @@ function orderShown({id}: Retirement, ordered: Ordered | null, t: Translate) {
   return order ? {href: orderPath(order.id), label: writtenOrder(order) ?? t(`order.state.${order.state}`)} : null
 }
 
+const sentenceOf = ({count, filter, isOwnOnly}: RetirementsRead, t: Translate): string =>
+  isOwnOnly
+    ? t('personnel.retirement.ownOnly')
+    : t('personnel.retirement.sentence', {count, range: rangeText(filter, t)})
+
 export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, t: Translate) {
   const {rows, count, filter, years, directory, later, exports, announces} = read
   const title = t('personnel.retirement.many')
@@ -150,7 +157,7 @@ export function retirementsPage(read: RetirementsRead, ordered: Ordered | null, 
   ]
   return {
     ...pageHead(title, {label: t('personnel.official.list.title'), href: officialsPath}),
-    sentence: t('personnel.retirement.sentence', {count, range: rangeText(filter, t)}),
+    sentence: sentenceOf(read, t),
     chart: yearsShown(read, t),
     tabs: breakdowns.map((by) => ({
       label: t(`personnel.retirement.by.${by}`),
@@ -200,13 +207,13 @@ const rangeText = ({from, to}: RetirementFilter, t: Translate): string =>
   from === to ? t('personnel.retirement.oneYear', {year: from}) : t('personnel.retirement.range', {from, to})
 
 export function retirementsDocument(read: RetirementsRead, t: Translate) {
-  const {filter, years, directory, rows, count} = read
+  const {filter, years, directory, rows} = read
   const of = [directory.get(filter.unit)?.label, ...Object.values(filter.only)].filter(Boolean).join(' ')
   return {
     title: t('personnel.retirement.many'),
     crumbs: [],
     of,
-    sentence: t('personnel.retirement.sentence', {count, range: rangeText(filter, t)}),
+    sentence: sentenceOf(read, t),
     chart: yearsShown(read, t),
     ahead: t('personnel.retirement.aheadOf', {from: years[0] ?? 0, to: years.at(-1) ?? 0}),
     by: t(`personnel.retirement.by.${filter.by}`),

@@ -19,6 +19,7 @@ import {
 import {type DayPlace, readPlace} from '../day-place.ts'
 import {pageSize, unitsWithin} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
+import {isOffered} from '../roster/columns.ts'
 import {exportEvent, unitDirectory, unitTaken} from '../unit/unit-directory.ts'
 import {editableNotice, noticePath, noticeWordingId, retirementNotice} from './notice.paper.ts'
 import {fieldsOf, readRetirementFilter, retirementsPath, spanOf, yearOfLeaving, yearsFrom} from './retirement-filter.ts'
@@ -145,6 +146,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
     count: await countRetirements(db, ability, reading),
     counted: await retirementCounts(db, ability, ahead, filter.by),
     exports: canSome(ability, 'export', 'Official'),
+    isOwnOnly: !isOffered(ability, 'retiresOn'),
     announces: canSome(ability, 'correct', 'Official'),
     filter,
     years,

@@ -3,7 +3,16 @@
 
 import {type Ability, can, type Translate, translator} from '#core'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
-import {callout, type FormModel, type FormState, type FormValues, pageHead, type ShownForm, withQuery} from '#web'
+import {
+  callout,
+  type FormModel,
+  type FormState,
+  type FormValues,
+  pageHead,
+  questionsNotice,
+  type ShownForm,
+  withQuery,
+} from '#web'
 import type {Asks} from '../../asks.ts'
 import type {Directory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
@@ -51,14 +60,16 @@ export function correctionPage(
   const title = t(cards[0] ? `official.card.${cards[0]}` : 'official.correction.title')
   const name = fullName(row)
   const path = officialPath(row.id)
-  const isConflict = formState.refused !== null && formState.values !== null
+  const questions = questionsNotice(formState, t)
+  const isConflict = formState.refused !== null && formState.values !== null && questions === null
+  const notice = isConflict ? null : noticeOf(formState, t)
   return {
     ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
     action: withQuery(`${path}/correction`, {request: asks?.requestId, card: cards.join(',') || undefined}),
     back: path,
     submit: t('official.correction.submit'),
-    refused: isConflict ? null : noticeOf(formState, t),
+    refused: notice && {...notice, ...questions},
     difference: isConflict ? differenceOf(row, formState, context, t) : null,
     ...formParts(correctionSections, form, formState, t, cards.length > 0),
   }

@@ -33,6 +33,7 @@ import {
   newOfficialPage,
   newSections,
   readOfficialForm,
+  readPostHolding,
   storedValues,
   unitChoices,
 } from '../change/index.ts'
@@ -126,6 +127,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     suggest: async (row, ctx) => (await asksOf(ctx, deps, row.id))?.values,
     version: (row) => row.version,
     merges: true,
+    follows: readPostHolding,
     view: 'personnel/official/form',
     async model(row, shown, ctx) {
       const {caller, lang} = ctx.state

@@ -59,6 +59,7 @@ test('approved study leave is the status on the list, in its filter, in its coun
   t.deepEqual(await namesAt(hr, `${staff}?status=ปฏิบัติราชการ`), ['ขจร', 'งาม'])
   t.like((await json(hr, `${staff}?countBy=status`)).counts.lines, [{count: 2}, {label: 'ลาศึกษาต่อ', count: 1}])
   t.is((await json(hr, `${staff}/${student.id}`)).state.label, 'ลาศึกษาต่อ')
+  t.regex((await hr.getJson(`${staff}/${student.id}/record`)).text, /ลาศึกษาต่อ/)
 })
 
 test('a field of study is found in every degree of a file, however the degree is written', async (t) => {
@@ -97,4 +98,13 @@ test('a reader who may not see salaries can neither sort nor count by them, and 
   t.deepEqual(await namesAt(hr, `${staff}?sort=-salary`), ['ขจร', 'กมล'])
   const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
   t.is((await looks.execute()).length, 1)
+})
+
+test('a reader who may see only his own retirement date is told that the figures leave out the others', async (t) => {
+  const {hr, as, add, own} = await rosterOffice(t)
+  const head = await as('unit-head', own, (await add('กมล')).id)
+  for (const address of [`${staff}/retirements`, `${staff}/retirements/print`]) {
+    t.regex((await json(head, address)).sentence, /เฉพาะของตนเอง/)
+    t.notRegex((await json(hr, address)).sentence, /เฉพาะของตนเอง/)
+  }
 })
