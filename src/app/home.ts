@@ -36,7 +36,7 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
   const page = {
     ...todayPage({tasks, entries, openSteps, counted}, reader),
-    shortcuts: counted ? [] : shortcutsFor(caller, reader.t),
+    shortcuts: counted ? [] : shortcutsFor(caller, tasks, reader.t),
     firstSteps: counted ? [] : firstSteps,
     hasYearCalendar: modulesFor(deps, caller).some(({name}) => name === 'duties'),
     incomplete,

@@ -1,8 +1,9 @@
 // The three shortcuts above the queue on Today: what somebody in each role most often starts by himself.
 import {type Action, type Caller, canSome, type Role, type Subject, type Translate} from '#core'
+import type {Task} from '#services/tasks'
 
 /** `href` returns null for somebody who may not open the page, as when its module is switched off. */
-type Shortcut = {label: string; icon: string; href(caller: Caller): string | null}
+type Shortcut = {label: string; icon: string; href(caller: Caller, tasks: readonly Task[]): string | null}
 
 const maxShortcuts = 3
 
@@ -26,7 +27,16 @@ const findings = link('home.shortcut.findings', 'flag', '/audit/findings', 'insp
 const schedule = link('home.shortcut.schedule', 'calendar', '/audit/schedule', 'work', 'Engagement')
 const agencyAudits = link('home.shortcut.agencyAudits', 'briefcase', '/audits', 'read', 'AuditNotice')
 const assignments = link('home.shortcut.assignments', 'gavel', '/assignments', 'answer', 'ResolutionTask')
-const meetings = link('home.shortcut.meetings', 'calendar', '/meetings', 'read', 'Meeting')
+const allMeetings = link('home.shortcut.meetings', 'calendar', '/meetings', 'read', 'Meeting')
+/** Opens the agenda of the reader's next meeting, or the list of meetings if none is called. */
+const meetings: Shortcut = {
+  ...allMeetings,
+  href(caller, tasks) {
+    const [next] = tasks.filter(({kind}) => kind === 'meeting').sort((a, b) => `${a.dueOn}`.localeCompare(`${b.dueOn}`))
+    const path = /^\/meetings\/\w{26}/.exec(next?.href ?? '')?.[0]
+    return path ? `${path}#agenda` : allMeetings.href(caller, tasks)
+  },
+}
 const resolutions = link('home.shortcut.resolutions', 'gavel', '/resolutions', 'read', 'Resolution')
 const referrals = link('home.shortcut.referrals', 'inbox', '/damrongtham/links', 'read', 'Link')
 const control = link('home.shortcut.control', 'shield', '/duties/control', 'read', 'ControlAssessment')
@@ -96,11 +106,11 @@ const byRole: [Role, Shortcut[]][] = [
   ],
 ]
 
-export function shortcutsFor(caller: Caller, t: Translate) {
+export function shortcutsFor(caller: Caller, tasks: readonly Task[], t: Translate) {
   const held = new Set(caller.actor.grants.map(({role}) => role))
   const ofRoles = byRole.flatMap(([role, shortcuts]) => (held.has(role) ? shortcuts : []))
   const allowed = [...ofRoles, ...ofOfficials].flatMap(({label, icon, href}) => {
-    const address = href(caller)
+    const address = href(caller, tasks)
     return address ? [[address, {label: t(label), icon, href: address}] as const] : []
   })
   return [...new Map(allowed).values()].slice(0, maxShortcuts)

@@ -332,3 +332,12 @@ test('in an office without any records, every entry of everybody’s navigation 
     ofRoles.push(...(await refused({roles: [role], unitId})))
   t.deepEqual(ofRoles, [])
 })
+
+test('a member’s first shortcut opens the next agenda, and an agency is told that no audit is announced', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const client = await serve(t, deps)
+  const read = async (account: string, path: string) =>
+    (await (await signedIn(deps, client, account)).getJson(path)).json()
+  t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}#agenda$/)
+  t.is((await read('unit-contact', '/audits')).upcoming, 'ยังไม่มีหนังสือแจ้งการตรวจสอบครั้งต่อไป')
+})

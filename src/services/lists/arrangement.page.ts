@@ -33,13 +33,14 @@ export function arrangementModel<Row>(view: ArrangedView<Row>) {
   const countLinks = source.columns
     .filter((column) => !column.sortOnly && !countBy.includes(column))
     .map((column) => ({label: column.label, href: linkTo({countBy: [...keptColumns, column]})}))
+  const countLabel = summedColumns(source).length > 0 ? 'list.countAndSumBy' : 'list.countBy'
   const menus = [
     {
       label: t('list.sortBy'),
       icon: 'sort',
       items: isCounted ? [] : sortLinks.map(([, {label, href}]) => ({label, href})),
     },
-    {label: t(isCounted ? 'list.thenBy' : 'list.countBy'), icon: 'chart', items: countLinks},
+    {label: t(isCounted ? 'list.thenBy' : countLabel), icon: 'chart', items: countLinks},
   ]
   return {
     menus: menus.filter(({items}) => items.length > 0),

@@ -79,8 +79,12 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
   const last = shown.at(-1)
   const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
   const unanswered = findings.find((row) => row.engagementId !== null && wantsResponse(row))?.engagementId
+  const announced = shown.filter((row) => noticeState(row) === 'notified').map(({title}) => title)
+  const upcoming =
+    announced.length > 0 ? t('auditee.upcoming', {titles: announced.join(', ')}) : t('auditee.noneUpcoming')
   return {
     ...pageHead(t('auditee.title')),
+    upcoming: onFirst ? upcoming : null,
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
     findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
