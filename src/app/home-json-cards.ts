@@ -44,10 +44,11 @@ export function releasedCards(found: Found, reader: TodayReader) {
   }
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
+  // The tasks of setting up were released as tasks, so they stay although they are first steps too.
+  const repeatsStep = ({href, count, dueOn, about}: Task) =>
+    count === undefined && !dueOn && openSteps.includes(href) && about?.key !== 'health.first.about'
   const all = toDo(tasks)
-    .filter(
-      ({href, count, dueOn}) => href !== toSign?.href && !(count === undefined && !dueOn && openSteps.includes(href)),
-    )
+    .filter((task) => task.href !== toSign?.href && !repeatsStep(task))
     .sort((one, other) => rank(one).localeCompare(rank(other)) || namedFirst(one, other))
   const first = all.flatMap((each) => {
     if (!each.dueOn || each.dueOn > today) return []

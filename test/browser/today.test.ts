@@ -11,7 +11,11 @@ const onFirstScreen = (page: Page, selector: string) =>
     .locator(selector)
     .evaluateAll((all) =>
       all
-        .filter((each) => each.checkVisibility() && each.getBoundingClientRect().bottom <= window.innerHeight)
+        .filter(
+          (each) =>
+            each.checkVisibility() &&
+            each.getBoundingClientRect().bottom <= each.ownerDocument.documentElement.clientHeight,
+        )
         .map((each) => (each.textContent ?? '').replace(/\s+/g, ' ').trim()),
     )
 
@@ -62,7 +66,7 @@ for (const {account, shortcuts, rows, entry} of firstScreens)
     t.notRegex(await page.locator('main').innerText(), /นำคณะตรวจสอบ|(?<!\d)1 รายการ/)
     await page.setViewportSize({width: 375, height: 740})
     t.true((await onFirstScreen(page, '#queue > .queue > li')).length >= 2)
-    t.true(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth))
+    t.true(await page.locator('html').evaluate((root) => root.scrollWidth <= root.clientWidth))
   })
 
 test.serial('the form that a row opens for an agency names the finding', async (t) => {
