@@ -86,7 +86,7 @@ test.serial(
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
     await page.getByText(/ชี้ขาดเห็นชอบ: ผ่าน/).waitFor()
     await page.locator('#room-agenda').getByRole('link', {name: about}).click()
-    t.regex((await page.locator('#matter').innerText()) ?? '', /เห็นชอบตามที่เสนอ/)
+    t.regex((await page.locator('.item-proposal').innerText()) ?? '', /เห็นชอบตามที่เสนอ/)
     await page.getByRole('link', {name: 'บันทึกความเห็นแย้ง'}).click()
     await page.getByLabel('กรรมการผู้เห็นแย้ง').selectOption({label: 'นายธรรมรงค์ พันธุ์ดี'})
     await page.getByLabel('เหตุผล').fill('อัตรากำลังไม่พอ')
