@@ -26,7 +26,7 @@ export const pictures: Pictures = {
     ),
     mark: '[name=letter]',
   },
-  trail: {as, path: '/trail?subject=Official', mark: 'main summary'},
+  trail: {as, path: '/trail?subject=Official', mark: 'main .list-filters'},
   account: {as, path: '/account', mark: 'a[href="/account/password"]'},
   comparisons: {as, path: '/recorded-later/comparisons'},
   alerts: {as: 'chief-auditor', path: '/alerts'},
