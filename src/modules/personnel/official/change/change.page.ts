@@ -60,16 +60,16 @@ export function correctionPage(
   const title = t(cards[0] ? `official.card.${cards[0]}` : 'official.correction.title')
   const name = fullName(row)
   const path = officialPath(row.id)
-  const questions = questionsNotice(formState, t)
-  const isConflict = formState.refused !== null && formState.values !== null && questions === null
-  const notice = isConflict ? null : noticeOf(formState, t)
+  // The summary of the form already lists a question, so it is neither a conflict nor a refusal.
+  const isQuestion = questionsNotice(formState, t) !== null
+  const isConflict = formState.refused !== null && formState.values !== null && !isQuestion
   return {
     ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
     action: withQuery(`${path}/correction`, {request: asks?.requestId, card: cards.join(',') || undefined}),
     back: path,
     submit: t('official.correction.submit'),
-    refused: notice && {...notice, ...questions},
+    refused: isConflict || isQuestion ? null : noticeOf(formState, t),
     difference: isConflict ? differenceOf(row, formState, context, t) : null,
     ...formParts(correctionSections, form, formState, t, cards.length > 0),
   }
