@@ -119,7 +119,7 @@ test('the contact prepares, the head returns it with a word, and confirms it whe
   const path = `/audits/findings/${finding}`
   const incomplete = await contact.client.post(`${path}/response`, answer({stance: 'in-part', action: ''}))
   t.is(incomplete.status, 422)
-  t.is(problemsOf(incomplete.text).split(';').length, 2)
+  t.is(incomplete.text.match(/href="#f-/g)?.length, 2)
   await send(t, contact, `${path}/response`, answer())
   t.is((await contact.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
   t.is((await contact.client.post(`${path}/response`, answer({confirm: 'yes', version: '1'}))).status, 403)

@@ -38,12 +38,12 @@ test('the menu that is kept marks where each page is, and is of no other reader'
       at: entries.filter(([, , current]) => current).map(([, href]) => href),
     }
   }
-  const home = await menuOf(chief, '/')
-  t.deepEqual(home.at, ['/'])
+  const first = await menuOf(chief, '/audit/findings')
+  t.deepEqual(first.at, ['/audit/findings'])
   const list = await menuOf(chief, '/audit/engagements')
-  t.deepEqual(list.all, home.all)
-  t.notDeepEqual(list.at, home.at)
+  t.deepEqual(list.all, first.all)
+  t.notDeepEqual(list.at, first.at)
   t.is(list.at.length, 1)
-  t.deepEqual(await menuOf(chief, '/'), home)
-  t.notDeepEqual((await menuOf(governor, '/')).all, home.all)
+  t.deepEqual(await menuOf(chief, '/audit/findings'), first)
+  t.notDeepEqual((await menuOf(governor, '/audit/findings')).all, first.all)
 })
