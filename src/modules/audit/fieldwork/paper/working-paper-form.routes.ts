@@ -61,7 +61,12 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       const reference = nextReference(await lastReference(deps.db, engagement.id))
       return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
     },
-    page: (_, t) => ({title: t('paper.new'), lead: t('paper.newLead'), verb: t('paper.create')}),
+    // Today opens this form directly, so the form names its engagement.
+    page: ({engagement}, t) => ({
+      title: t('paper.new'),
+      lead: `${engagement.title} · ${t('paper.newLead')}`,
+      verb: t('paper.create'),
+    }),
     model: async (_, {page}) => ({...(await page()), theirs: []}),
     async run(tx, {engagement}, {files, sign, ...input}, {version}) {
       const id = await openPaper(tx, engagement.id, {...input, version})
