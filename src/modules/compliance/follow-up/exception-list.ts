@@ -24,7 +24,7 @@ export async function exceptionTasks(deps: Deps, ability: Ability): Promise<Task
   if (!overseesExceptions(ability)) return []
   const holding = (await approvedExceptions(deps.db)).filter((each) => holdsOn(each, deps.clock.today()))
   const {length: count} = await registered(deps, ability, holding)
-  return countTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info'})
+  return countTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info', kind: 'note'})
 }
 
 export const exceptionList = (deps: Deps) =>
