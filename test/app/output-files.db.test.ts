@@ -42,7 +42,11 @@ onceOf(test)('from the wrong folder no command creates a database or replaces a 
   t.deepEqual(contents(), before)
 
   await runIn(folder, 'account', 'add', 'clerk', '--called', 'ธุรการ')
-  for (const command of allCommands) t.like(await writeIn(folder, command), {code: 0, err: ''})
+  for (const command of allCommands) {
+    const {code, err} = await writeIn(folder, command)
+    // On a slow machine a command also prints its progress, in lines that end with a percentage.
+    t.deepEqual({code, err: err.replace(/^.*\d%\n/gm, '')}, {code: 0, err: ''})
+  }
   t.notDeepEqual(contents(), before)
 })
 
