@@ -107,8 +107,8 @@ const byRole: [Role, Shortcut[]][] = [
 ]
 
 export function shortcutsFor(caller: Caller, tasks: readonly Task[], t: Translate) {
-  const held = new Set(caller.actor.grants.map(({role}) => role))
-  const ofRoles = byRole.flatMap(([role, shortcuts]) => (held.has(role) ? shortcuts : []))
+  const heldRoles = new Set(caller.actor.grants.map(({role}) => role))
+  const ofRoles = byRole.flatMap(([role, shortcuts]) => (heldRoles.has(role) ? shortcuts : []))
   const allowed = [...ofRoles, ...ofOfficials].flatMap(({label, icon, href}) => {
     const address = href(caller, tasks)
     return address ? [[address, {label: t(label), icon, href: address}] as const] : []

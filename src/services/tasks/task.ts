@@ -61,7 +61,7 @@ export type Task = {
 export const countTask = (key: string, count: number, href: string, more?: Partial<Task>): Task[] =>
   count > 0 ? [{label: {key}, count, href, ...more}] : []
 
-/** Names the record of a count of one, from the columns that the counting query has read with `min`. */
+/** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
 export const soleItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
 
 export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0

@@ -113,10 +113,10 @@ async function readUsualPage(
 async function pageOf(ctx: Ctx, deps: Deps) {
   const reader = readerOf(ctx, deps)
   const {ability, t} = reader
-  const asked = queryOf(ctx)
+  const sentQuery = queryOf(ctx)
   // Programs have always been given everybody, and a reader of no unit has only his own file.
-  const isDefaultStatus = !asked.status && !wantsJson(ctx) && reachesUnits(ability)
-  const query = isDefaultStatus ? {...asked, status: inService} : asked
+  const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && reachesUnits(ability)
+  const query = isDefaultStatus ? {...sentQuery, status: inService} : sentQuery
   const params = readMoment(query, reader.today)
   const {moment} = params
   const {list, details, detailed, choiceLink, quickFilters} = await openStaffList(ctx, deps, query, moment)

@@ -46,7 +46,7 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const isFew = (count: number) => count > 0 && count <= maxNamed
   const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await awaitingAuditors(db) : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
-  /** The findings are named only if the reader may follow up all that are counted. */
+  /** Returns the task for one kind of decision. It lists each finding only if the reader may follow up every counted finding. */
   const toDecide = (what: 'verification' | 'extension' | 'closure', rows: typeof waiting) => {
     const items = rows.map(({id, title}) => ({
       about: {key: 'myWork.within', values: {title}},
@@ -55,11 +55,13 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     return countTask(`followUp.tile.${what}`, counts[what], board({what}), items.length === counts[what] ? {items} : {})
   }
   const reported = readable.filter(({doneReportedOn, verifiedOn}) => doneReportedOn && !verifiedOn)
-  const asked = readable.filter(({extensionAskedOn}) => extensionAskedOn)
+  const extensionRequests = readable.filter(({extensionAskedOn}) => extensionAskedOn)
   const verified = readable.filter(({verifiedOn}) => verifiedOn)
   return [
     ...toDecide('verification', reported),
-    ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId})) ? toDecide('extension', asked) : []),
+    ...(units.some((unitId) => can(ability, 'extend', 'Finding', {unitId}))
+      ? toDecide('extension', extensionRequests)
+      : []),
     ...toDecide('closure', verified),
     ...countTask('followUp.tile.answered', counts.answered, board({state: 'responded'}), {tone: 'info'}),
     ...late.byEngagement.flatMap(({engagementId, title, count, firstDueOn}) =>
