@@ -28,10 +28,19 @@ test.serial(
 
     await page.getByRole('link', {name: 'สร้างหน่วยงานของจังหวัด'}).click()
     await page.getByRole('button', {name: 'สร้างหน่วยงานมาตรฐาน'}).click()
-    await page.getByRole('link', {name: 'สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล'}).click()
-    await page.getByRole('combobox', {name: 'บทบาท'}).first().fill('หัวหน้าหน่วยตรวจสอบภายใน')
-    await page.keyboard.press('Enter')
-    t.is(await page.getByRole('combobox', {name: 'ขอบเขต'}).inputValue(), 'จังหวัดยโสธร')
+    await page.getByRole('link', {name: 'สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล'}).click()
+    const [role, scope] = ['บทบาท', 'ขอบเขต'].map((name) => page.getByRole('combobox', {name}).first())
+    async function choose(picker: typeof role, text: string) {
+      await picker?.fill(text)
+      await page.keyboard.press('Enter')
+    }
+    await choose(role, 'หัวหน้าหน่วยตรวจสอบภายใน')
+    t.is(await scope?.inputValue(), 'จังหวัดยโสธร')
+    await choose(role, 'หัวหน้าสำนักงานจังหวัด')
+    t.is(await scope?.inputValue(), 'สำนักงานจังหวัดยโสธร')
+    await choose(scope, 'สำนักงานคลังจังหวัดยโสธร')
+    await choose(role, 'หัวหน้าหน่วยตรวจสอบภายใน')
+    t.is(await scope?.inputValue(), 'สำนักงานคลังจังหวัดยโสธร', 'a scope that was chosen by hand stays')
 
     const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
     const auditor = await holding(cookie, {viewport: {width: 375, height: 700}})

@@ -1,7 +1,9 @@
-// A choice that fills in other fields: `data-fills` holds their values for each option. Words of one's own stay.
+// A choice that fills in other fields: `data-fills` holds their values for each option. What a person entered stays.
 const chosenBefore = new WeakMap()
+const chosenByHand = new WeakSet()
 
 document.addEventListener('change', ({target}) => {
+  chosenByHand.add(target)
   if (!target.matches('select[data-fills]')) return
   const before = chosenBefore.get(target) ?? target.querySelector('[selected]')?.value ?? ''
   chosenBefore.set(target, target.value)
@@ -9,9 +11,11 @@ document.addEventListener('change', ({target}) => {
   const fills = JSON.parse(target.dataset.fills)
   for (const [name, value] of Object.entries(fills[target.value] ?? {})) {
     const field = target.form.elements[name]
+    if (field.matches('select') && field.value && chosenByHand.has(field)) continue
     const was = fills[before]?.[name]
     if (field.matches('select') || field.value.trim() === '') field.value = value
     else if (was) field.value = field.value.replace(was, () => value)
     field.dispatchEvent(new Event('change', {bubbles: true}))
+    chosenByHand.delete(field)
   }
 })

@@ -16,7 +16,7 @@ test('a new installation tells its administrator all that is left to do, until i
     'สร้างหน่วยงานของจังหวัด',
   ])
   const {units} = await seededUnits(deps)
-  t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
+  t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
   await person(deps, {roles: ['administrator']})
   const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
