@@ -13,6 +13,7 @@ const measures = [
   'digests',
   'officials-list',
   'staff-lists',
+  'arranged-lists',
   'dockets',
   'matters',
   'change',

@@ -31,7 +31,7 @@ export {addWorkingDays, type Calendar, calendarOf, firstWorkingDay, isWorkingDay
 export {arabicDigits, formatNumber, grouped, numberKey, plainNumber, thaiDigits, ungrouped} from './digits.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
 export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedYears} from './holidays.ts'
-export {inThaiOrder} from './in-thai-order.ts'
+export {inThaiOrder, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
 export {comparedLength, likeThese} from './likeness.ts'
 export {

@@ -1,6 +1,6 @@
 // The columns by which a list can be sorted and counted, and the order and labels of their values.
 import type {Translate} from '#core'
-import {fiscalYearOf, formatBaht, formatNumber, inThaiOrder} from '#thai'
+import {fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
 
 /** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
 export const hiddenValue = Symbol('hidden')
@@ -54,11 +54,7 @@ export function sortValues<Row, Value extends string | number>(column: ListColum
   const distinct = [...new Set(values)]
   if (kind === 'day') return distinct.sort()
   if (kind) return distinct.sort((one, other) => Number(one) - Number(other))
-  return distinct
-    .map((value) => {
-      const position = order.indexOf(String(value))
-      return {value, position: position < 0 ? order.length : position, label: valueLabel(String(value))}
-    })
-    .sort((one, other) => one.position - other.position || inThaiOrder(one.label, other.label))
-    .map(({value}) => value)
+  const ordered = [...new Set(order)].flatMap((name) => distinct.filter((value) => String(value) === name))
+  const others = distinct.filter((value) => !order.includes(String(value)))
+  return [...ordered, ...sortInThaiOrder(others, (value) => valueLabel(String(value)))]
 }

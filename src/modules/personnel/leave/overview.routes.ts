@@ -60,7 +60,7 @@ export function overviewRoutes(router: Routes, deps: Deps): void {
       const year = yearOf(ctx)
       const source = await leaveYearSource(deps, ctx, year)
       return arrangeSheet(source, {query: queryOf(ctx), lang: reader.lang}, async (arranged) =>
-        yearSheet(await yearItems(deps, arranged ?? (await peopleShown(deps.db, ctx, false)), year), year, reader),
+        yearSheet(await yearItems(deps, arranged ?? (await source.readAll([])), year), year, reader),
       )
     },
   })

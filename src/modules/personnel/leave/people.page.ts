@@ -1,6 +1,6 @@
 // The two tables with a row for each person: the year's leave, and the half-year's totals.
 
-import type {Deps, Reader, Translate} from '#core'
+import type {Ability, Deps, Reader, Translate} from '#core'
 import {idsOf} from '#lib'
 import type {Sheet} from '#services/lists'
 import {fiscalYearOf, formatNumber, fullName} from '#thai'
@@ -29,18 +29,23 @@ export const filterOf = (ctx: Ctx) => {
   return {q: q.trim().slice(0, 100), unit: unit.slice(0, 26)}
 }
 
-/** One more than a page holds, to know whether another follows; for a workbook, all. */
-export async function peopleShown(db: Reader, ctx: Ctx, isPage = true) {
-  const {ability} = ctx.state.caller
-  const {q, unit} = filterOf(ctx)
+/** Reads one person more than a page holds, to know whether another page follows. */
+export const peopleShown = (db: Reader, ctx: Ctx) =>
+  listPeople(db, ctx.state.caller.ability, filterOf(ctx), {offset: rowsBefore(ctx), limit: pageSize + 1})
+
+export async function listPeople(
+  db: Reader,
+  ability: Ability,
+  {q, unit}: ReturnType<typeof filterOf>,
+  range = {offset: 0, limit: Number.MAX_SAFE_INTEGER},
+) {
   const directory = await unitDirectory(db)
   const unitIds = unit ? [...directory.values()].filter(({officeId}) => officeId === unit).map(({id}) => id) : null
-  const range = isPage ? {offset: rowsBefore(ctx), limit: pageSize + 1} : {offset: 0, limit: Number.MAX_SAFE_INTEGER}
   const rows = await peopleFound(db, ability, {q, unitIds, ...range})
   return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
 }
 
-export type ListedPerson = Awaited<ReturnType<typeof peopleShown>>[number]
+export type ListedPerson = Awaited<ReturnType<typeof listPeople>>[number]
 
 export const halfYearColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 

@@ -1,15 +1,25 @@
 // The columns by which the table of a year's leave can be sorted and counted.
-import type {Deps} from '#core'
+import {type Ability, cached, type Deps} from '#core'
 import type {ListColumn, ListSource} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {type ListedPerson, peopleShown, yearColumns, type yearFigures, yearItems} from './people.page.ts'
+import {filterOf, type ListedPerson, listPeople, yearColumns, type yearFigures, yearItems} from './people.page.ts'
 
 /** `figures` are calculated only when the table is sorted by a figure, or counted. */
 type Row = ListedPerson & {figures?: ReturnType<typeof yearFigures> | undefined}
 
 const summedFigures: readonly string[] = ['sick', 'personal', 'vacation', 'other']
+
+/** Without a `year` no figures are calculated. The last argument ends a cached answer when the office's rules change. */
+const readAllRows = cached(
+  async (db, deps: Deps, ability: Ability, q: string, unit: string, year: number | null, _law: unknown[]) => {
+    const people: Row[] = await listPeople(db, ability, {q, unit})
+    if (year === null) return people
+    const items = await yearItems(deps, people, year)
+    return people.map((person, index): Row => ({...person, figures: items[index]?.figures}))
+  },
+)
 
 export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promise<ListSource<Row>> {
   const t = translatorFor(ctx)
@@ -29,11 +39,11 @@ export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promi
       agencyColumn<Row>(await unitDirectory(deps.db), (row) => row.unitId, t),
       ...figureColumns,
     ],
-    async readAll(columnNames) {
-      const people = await peopleShown(deps.db, ctx, false)
-      if (!yearColumns.some((name) => columnNames.includes(name))) return people
-      const items = await yearItems(deps, people, year)
-      return people.map((person, index) => ({...person, figures: items[index]?.figures}))
+    readAll(columnNames) {
+      const {q, unit} = filterOf(ctx)
+      const figuresYear = yearColumns.some((name) => columnNames.includes(name)) ? year : null
+      const {changes, today} = deps.officeLaw
+      return readAllRows(deps.db, deps, ctx.state.caller.ability, q, unit, figuresYear, [changes, today])
     },
   }
 }

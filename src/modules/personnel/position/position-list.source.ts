@@ -1,6 +1,7 @@
 // The columns by which the list of posts can be sorted and counted.
-import type {Ability, Deps, Translate} from '#core'
+import {type Ability, cached, type Deps, type Translate} from '#core'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
+import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
 import {personnelTypes} from '../official/official.ts'
 import {occupancies} from './position.ts'
@@ -23,6 +24,15 @@ function holderName({holders: [holder]}: ShownPosition): ColumnValue {
   if (!holder) return null
   return holder.official ? `${holder.official.firstName} ${holder.official.surname}` : hiddenValue
 }
+
+/** `query` is JSON, so that the cache compares it by value. The last argument ends a cached answer at midnight. */
+const readAllPositions = cached(
+  async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean, _today: Day) => {
+    const rows = await listPositions(db, ability, JSON.parse(query), null, Number.MAX_SAFE_INTEGER)
+    if (needsHolders) return withHolders(deps, ability, rows)
+    return rows.map((row): ShownPosition => ({row, holders: [], since: null}))
+  },
+)
 
 /** The rows have their holders only if a column needs them, so whoever shows the rows must read the holders. */
 export const positionsSource = (
@@ -49,9 +59,8 @@ export const positionsSource = (
     {name: 'holder', label: t('position.holder'), value: holderName, sortOnly: true},
     {name: 'vacantSince', label: t('position.vacantSinceLabel'), kind: 'day', value: ({since}) => since},
   ],
-  async readAll(columnNames) {
-    const rows = await listPositions(deps.db, ability, asks, null, Number.MAX_SAFE_INTEGER)
-    if (columnNames.some((name) => columnsOfHolders.includes(name))) return withHolders(deps, ability, rows)
-    return rows.map((row) => ({row, holders: [], since: null}))
+  readAll(columnNames) {
+    const needsHolders = columnNames.some((name) => columnsOfHolders.includes(name))
+    return readAllPositions(deps.db, deps, ability, JSON.stringify(asks), needsHolders, deps.clock.today())
   },
 })

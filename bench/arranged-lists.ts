@@ -1,0 +1,62 @@
+// Compares every list that can be sorted and counted with the same list unarranged, by processor time. The office has
+// 5,000 officials with as many posts and rule results, and 1,000 findings.
+// Usage: `node bench/arranged-lists.ts [the beginning of a list's address]`
+import {sql} from 'kysely'
+import {type Client, serve} from '../test/support/app.ts'
+import {arrangedLists} from '../test/support/arranged-lists.ts'
+import {exampleProvince, seeded} from '../test/support/example.ts'
+import {signedIn} from '../test/support/people.ts'
+import {copyId, copyOfficials, copyRows} from './copy-rows.ts'
+import {report} from './ratio.ts'
+
+type Link = {href: string}
+
+const officials = 5000
+const findings = 1000
+const rounds = 8
+const closing: (() => unknown)[] = []
+const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as Parameters<typeof serve>[0]
+
+async function measureOpening(client: Client, path: string): Promise<number> {
+  const before = process.cpuUsage()
+  const {status} = await client.get(path)
+  const {user, system} = process.cpuUsage(before)
+  if (status !== 200) throw new Error(`${path} answers ${status}`)
+  return (user + system) / 1000
+}
+
+/** Opens both addresses in turn, and compares their quickest openings. The first opening fills the cache. */
+async function compare(client: Client, plainPath: string, href: string) {
+  const first = await measureOpening(client, href)
+  let plain = Number.POSITIVE_INFINITY
+  let arranged = first
+  for (let round = 0; round < rounds; round++) {
+    plain = Math.min(plain, await measureOpening(client, plainPath))
+    arranged = Math.min(arranged, await measureOpening(client, href))
+  }
+  return {href, first, plain, arranged, ratio: arranged / plain}
+}
+
+const deps = await seeded(t, exampleProvince)
+await copyOfficials(deps, officials)
+await copyRows(deps, 'position', officials, {id: copyId('P'), number: sql`10000 + nth`}, sql`1 = 1`)
+await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)
+await copyRows(deps, 'finding', findings, {id: copyId('F')}, sql`state = 'closed'`)
+const nobody = await serve(t, deps)
+const chosenLists = arrangedLists.filter(({isMain, path}) => isMain && path.startsWith(process.argv[2] ?? '/'))
+
+for (const {account, path: listPath} of chosenLists) {
+  // The tests read only a part of the staff list.
+  const path = listPath.replace(/^(\/personnel\/officials)\?.*/, '$1')
+  const client = await signedIn(deps, nobody, account)
+  const {headings, menus} = (await client.getJson(path)).json().arrangement
+  const links: Link[] = [...Object.values<Link>(headings), ...menus[1].items]
+  const comparisons = []
+  for (const {href} of links) comparisons.push(await compare(client, path, href))
+  const worst = comparisons.reduce((one, other) => (other.ratio > one.ratio ? other : one))
+  const slowestFirst = Math.max(...comparisons.map(({first}) => first))
+  const times = `${worst.arranged.toFixed(1)} against ${worst.plain.toFixed(1)} ms`
+  const detail = `${times}, the worst of ${links.length}; slowest first opening ${slowestFirst.toFixed(0)} ms`
+  report({name: `${worst.href} / the plain list`, ratio: worst.ratio, limit: 2, atLeast: false, detail})
+}
+for (const close of closing.reverse()) await close()
