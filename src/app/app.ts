@@ -26,7 +26,7 @@ import {
   shedLoad,
   uploadMegabytes,
 } from '#web'
-import {showCounts} from './task-counts.ts'
+import {hideEmptyInboxes, showCounts} from './task-counts.ts'
 
 type Options = {shedsLoad?: boolean; watchesRestore?: boolean; countsTasks?: boolean; distribute?: Middleware}
 
@@ -64,7 +64,7 @@ export function createApp(
   // after the session, so that the cache is never older than the reader's permissions
   app.use((ctx, next) => (ctx.method === 'GET' ? asReadingRequest(next) : next()))
   app.use(body({fileMegabytes: uploadMegabytes}))
-  if (countsTasks) app.use(showCounts(deps))
+  if (countsTasks) app.use(showCounts(deps)).use(hideEmptyInboxes(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(publicRoutesOf(deps).routes() as Koa.Middleware<State>)
   app.use(signedIn())

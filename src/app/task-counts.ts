@@ -109,3 +109,23 @@ export const showCounts = (deps: Deps): Middleware =>
     }
     return next()
   }
+
+/** Tells every page which inboxes are empty. Other people fill an inbox, so the reader's own changes keep the cache. */
+export function hideEmptyInboxes(deps: Deps): Middleware {
+  const cache = new Map<string, {paths: ReadonlySet<string>; until: number}>()
+  return async function setEmptyInboxes(ctx, next) {
+    const {account, caller} = ctx.state
+    if (!account || caller.actor.token) return next()
+    const key = [account.id, ...caller.actor.grants.map(({role}) => role)].join()
+    if (ctx.method === 'GET' && performance.now() > (cache.get(key)?.until ?? 0) && wantsPage(ctx)) {
+      const paths = new Set<string>()
+      for (const {href, isEmptyInbox} of entriesFor(deps, caller))
+        if (await isEmptyInbox?.(deps.db, caller)) paths.add(href)
+      if (cache.size >= mostAccounts) cache.clear()
+      cache.set(key, {paths, until: performance.now() + freshForMs})
+    }
+    const cached = cache.get(key)
+    if (cached) ctx.state.emptyInboxes = cached.paths
+    return next()
+  }
+}

@@ -12,7 +12,7 @@ import {scoresIntake} from './line/scores.actions.ts'
 import {followOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
 import {followScreening} from './round/round.actions.ts'
-import {rounds} from './round/round.store.ts'
+import {hasReadableRound, rounds} from './round/round.store.ts'
 import {recheckJob, roundsPath} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
@@ -45,6 +45,8 @@ export const salary: Module = {
       href: roundsPath,
       group: 'performance',
       order: 3,
+      isEmptyInbox: async (db, {ability}) =>
+        !canSome(ability, 'edit', 'SalaryRound') && !(await hasReadableRound(db, ability)),
       shows: (ability) => canSome(ability, 'read', 'SalaryRound'),
     },
   ],

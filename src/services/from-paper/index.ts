@@ -6,7 +6,7 @@ import {comparisonPanels, comparisonTasks} from './comparison.page.ts'
 import {comparers, comparisonsPath, usualComparers} from './comparison.ts'
 import {notePastDays} from './paper-record.actions.ts'
 import {paperPanels} from './paper-record.panel.ts'
-import {anyPaperOf} from './paper-record.store.ts'
+import {anyPaperOf, hasEntryInNameOf} from './paper-record.store.ts'
 import {lateEntriesPath, ownEntriesPath} from './paper-record.ts'
 
 export {requireNoneWaiting, typedOn} from './comparison.actions.ts'
@@ -73,6 +73,7 @@ export const fromPaper: Module = {
       href: ownEntriesPath,
       group: 'office',
       order: 5,
+      isEmptyInbox: async (db, {actor}) => !(await hasEntryInNameOf(db, actor)),
       shows: (ability) => canSome(ability, 'decide', 'DecisionStep'),
     },
     {

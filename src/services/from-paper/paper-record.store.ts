@@ -73,6 +73,10 @@ export const entriesInNameOf = (db: Reader, {accountId, officialId, name}: Actor
     where('signerId', 'in', [accountId, officialId]).or(where('signerId', 'is', null).and('signer', '=', name)),
   )
 
+export async function hasEntryInNameOf(db: Reader, actor: Actor): Promise<boolean> {
+  return (await entriesInNameOf(db, actor).clearOrderBy().limit(1).executeTakeFirst()) !== undefined
+}
+
 /** Most records have neither a mark nor an entry that waits, and their pages learn that in one query. */
 export const anyPaperOf = cachedQuery((db, {id}: {id: string}) =>
   db

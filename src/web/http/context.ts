@@ -26,6 +26,8 @@ export type State = {
   unread?: Refusal
   /** How much waits for the reader, by the path of an entry of the navigation. */
   navCounts?: ReadonlyMap<string, number>
+  /** The paths of the navigation's entries whose `isEmptyInbox` returned true. */
+  emptyInboxes?: ReadonlySet<string>
   /** The task to offer on the page that follows a saved form. */
   nextTask?: {label: Message; about: Message | null; href: string}
   /** The request has an API token, valid or not. */

@@ -8,7 +8,7 @@ import {entriesFor, navigation} from './navigation.ts'
 import {tourBar} from './tour.ts'
 
 export function layoutModel(ctx: Ctx, deps: Deps) {
-  const {lang, account, caller, navCounts, nextTask} = ctx.state
+  const {lang, account, caller, navCounts, emptyInboxes, nextTask} = ctx.state
   const t = translator(lang)
   const other = lang === 'th' ? 'en' : 'th'
   const roleKeys = [...new Set(caller.actor.grants.map((grant) => `role.${grant.role}`))]
@@ -25,7 +25,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
           href: canSome(caller.ability, 'confirm', 'Health') ? '/health/clock' : null,
         }
       : null,
-    nav: account ? navigation(entriesFor(deps, caller), navPath, navCounts, caller.actor, lang) : [],
+    nav: account ? navigation(entriesFor(deps, caller), navPath, navCounts, caller.actor, lang, emptyInboxes) : [],
     tour: deps.config.demo ? tourBar(ctx, deps) : null,
     user: account
       ? {

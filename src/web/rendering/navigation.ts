@@ -1,5 +1,5 @@
 // The navigation: each module declares its entries, and a person sees all that are his, in the same groups and order.
-import {type Ability, type Actor, type Caller, type Deps, modulesFor, type Role, translator} from '#core'
+import {type Ability, type Actor, type Caller, type Deps, modulesFor, type Reader, type Role, translator} from '#core'
 import {cacheFor} from '#lib'
 import type {Lang} from '#thai'
 
@@ -28,6 +28,11 @@ export type NavEntry = {
    * Today leads there. A hidden entry is still shown on its own pages, and search finds it.
    */
   hidden?: 'when-empty' | 'always'
+  /**
+   * For a list that is only an inbox for some readers, and whose rows need not be tasks. The entry is hidden while this
+   * returns true and none of the reader's tasks lies under the entry. The answer is cached for some minutes.
+   */
+  isEmptyInbox?(db: Reader, caller: Caller): Promise<boolean>
   shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean
 }
 
@@ -110,10 +115,12 @@ export function navigation(
   counts: NavCounts | undefined,
   actor: Actor,
   lang: Lang,
+  emptyInboxes?: ReadonlySet<string>,
 ) {
   const t = translator(lang)
   const current = markedAt(path, allowed)
-  const isHidden = ({hidden, href}: NavEntry) => hidden === 'always' || (hidden && counts && !counts.has(href))
+  const isHidden = ({hidden, href}: NavEntry) =>
+    hidden === 'always' || ((hidden || emptyInboxes?.has(href)) && counts && !counts.has(href))
   const entries = allowed.filter((entry) => entry === current || !isHidden(entry))
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,

@@ -7,6 +7,7 @@ import {followAgencies, followMatters} from './follow.ts'
 import {letterPanel} from './link.page.ts'
 import {linkMatter, linkSubject, linksPath} from './link.ts'
 import {remindNightly} from './remind.ts'
+import {hasReadableLink} from './tasks.store.ts'
 
 export {linkRecords} from './link.store.ts'
 export {linkPath, linkSubject} from './link.ts'
@@ -36,6 +37,8 @@ export const linkNav: NavEntry = {
   href: linksPath,
   group: 'complaints',
   order: 4,
+  isEmptyInbox: async (db, {ability}) =>
+    !canSome(ability, 'edit', linkSubject) && !(await hasReadableLink(db, ability)),
   shows: (ability, actor) =>
     canSome(ability, 'edit', linkSubject) ? actor.kind === 'account' : canSome(ability, 'answer', linkSubject),
 }

@@ -43,3 +43,11 @@ const countLive = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; t
 
 export const liveCounts = (db: Reader, ability: Ability, today: Day) =>
   countLive(db, {rows: visible(ability, 'open', linkSubject, 'link'), today})
+
+export async function hasReadableLink(db: Reader, ability: Ability): Promise<boolean> {
+  const readable = db
+    .selectFrom('link')
+    .select('id')
+    .where(visible(ability, 'open', linkSubject, 'link'))
+  return (await readable.limit(1).executeTakeFirst()) !== undefined
+}

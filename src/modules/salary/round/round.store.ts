@@ -7,6 +7,7 @@ import {
   readInBatches,
   rowById,
   translator,
+  visible,
   type Writer,
   withEvents,
 } from '#core'
@@ -128,3 +129,11 @@ export const hasRoundOf = async (db: Reader, {unitId, staffKind}: Pick<SalaryRou
 
 export const roundKeys = (db: Reader) =>
   db.selectFrom('salaryRound').select(['id', 'unitId', 'staffKind', 'effectiveOn']).execute()
+
+export async function hasReadableRound(db: Reader, ability: Ability): Promise<boolean> {
+  const readable = db
+    .selectFrom('salaryRound')
+    .select('id')
+    .where(visible(ability, 'read', 'SalaryRound', 'salaryRound'))
+  return (await readable.limit(1).executeTakeFirst()) !== undefined
+}
