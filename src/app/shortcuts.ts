@@ -38,9 +38,15 @@ const meetings: Shortcut = {
   },
 }
 const resolutions = link('home.shortcut.resolutions', 'gavel', '/resolutions', 'read', 'Resolution')
-const referrals = link('home.shortcut.referrals', 'inbox', '/damrongtham/links', 'read', 'Link')
+const referrals = link('home.shortcut.referrals', 'inbox', '/damrongtham/links', 'open', 'Link')
 const control = link('home.shortcut.control', 'shield', '/duties/control', 'read', 'ControlAssessment')
+const yearlyDuties = link('home.shortcut.duties', 'calendar', '/duties', 'read', 'Duty')
 
+const ofAssessors = [
+  link('home.shortcut.assessment', 'shield', '/audit/quality', 'read', 'QualityAssessment'),
+  link('home.shortcut.sampledEngagements', 'briefcase', '/audit/engagements', 'read', 'Engagement'),
+  link('home.shortcut.auditPlans', 'calendar', '/audit/plans', 'read', 'AnnualAuditPlan'),
+]
 const ofExecutives = [
   link('home.shortcut.overview', 'chart', '/overview', 'read', 'Monday'),
   link('home.shortcut.signed', 'pencil', '/decisions/signed', 'decide', 'DecisionStep'),
@@ -56,6 +62,9 @@ const ofCentre = [
   link('home.shortcut.matters', 'search', '/damrongtham/matters', 'read', 'Matter'),
   referrals,
 ]
+
+/** These fill the places that remain for somebody without a personnel file, such as the head of another agency. */
+const fallbacks = [assignments, control]
 
 /** Of somebody's roles, the one that comes first here gives its shortcuts first. Those of an official fill the rest. */
 const byRole: [Role, Shortcut[]][] = [
@@ -93,12 +102,25 @@ const byRole: [Role, Shortcut[]][] = [
     [
       link('home.shortcut.dataRequest', 'plus', '/duties/privacy/requests/new', 'record', 'DataRequest'),
       link('home.shortcut.dataBreach', 'shield', '/duties/privacy/breaches/new', 'edit', 'DataBreach'),
+      link('home.shortcut.processing', 'file', '/duties/privacy/activities', 'know', 'DataBreach'),
     ],
   ],
-  ['control-secretary', [control]],
+  [
+    'control-secretary',
+    [control, yearlyDuties, {label: 'home.shortcut.rules', icon: 'search', href: () => '/compliance/rules'}],
+  ],
   ['unit-head', [agencyAudits, findOfficial]],
+  ['external-assessor', ofAssessors],
+  ['peer-reviewer', ofAssessors],
   ['auditee-contact', [agencyAudits, assignments]],
-  ['centre-contact', [referrals]],
+  [
+    'centre-contact',
+    [
+      referrals,
+      link('home.shortcut.overdueReferrals', 'flag', '/damrongtham/links?show=overdue', 'answer', 'Link'),
+      link('home.shortcut.allReferrals', 'search', '/damrongtham/links?show=all', 'answer', 'Link'),
+    ],
+  ],
   ['control-contact', [control]],
   [
     'committee-member',
@@ -109,7 +131,7 @@ const byRole: [Role, Shortcut[]][] = [
 export function shortcutsFor(caller: Caller, tasks: readonly Task[], t: Translate) {
   const heldRoles = new Set(caller.actor.grants.map(({role}) => role))
   const ofRoles = byRole.flatMap(([role, shortcuts]) => (heldRoles.has(role) ? shortcuts : []))
-  const allowed = [...ofRoles, ...ofOfficials].flatMap(({label, icon, href}) => {
+  const allowed = [...ofRoles, ...ofOfficials, ...fallbacks].flatMap(({label, icon, href}) => {
     const address = href(caller, tasks)
     return address ? [[address, {label: t(label), icon, href: address}] as const] : []
   })

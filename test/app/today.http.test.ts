@@ -279,7 +279,9 @@ test('every shortcut, row of the queue and kind of paper opens for the person wh
     papers.set(account, hrefs({rows: [...waiting, ...forms]}))
     const rows = [shortcuts, queue, queue.flatMap(({items}: Row) => items), later?.rows ?? [], waiting, forms].flat()
     for (const href of new Set(hrefs({rows}))) {
-      const {status} = await client.get(href)
+      const first = await client.get(href)
+      // The start page of quality assessment redirects an external assessor.
+      const {status} = href === '/audit/quality' && first.location ? await client.get(first.location) : first
       if (status !== 200) wrong.push(`${account} ${href} ${status}`)
     }
   }
