@@ -1,8 +1,8 @@
 // What the search finds of audits. An agency finds what it was told, and is led to its own pages.
 import {type SqlBool, sql} from 'kysely'
-import {can, canSome, type Reader, translator, visible} from '#core'
-import {indexed} from '#services/search'
-import {bangkokDay} from '#thai'
+import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
+import {indexed, type Source, startOf} from '#services/search'
+import {bangkokDay, searchText} from '#thai'
 import {agencyColumns, withAgency} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {paperPath} from './fieldwork/paper/working-paper.ts'
@@ -10,7 +10,11 @@ import {distributionPath} from './fieldwork/report/distribution.ts'
 import {requestsPath} from './fieldwork/request/document-request.ts'
 import {agencyFindingPath, agencyRequestPath, noticePath} from './follow-up/auditee/notice.ts'
 import {findingPath, longParts} from './follow-up/finding/finding.ts'
+import {otherSources} from './follow-up/finding/others/others.ts'
 import {tortPath} from './follow-up/tort/tort.ts'
+
+const findingHref = (row: {id: string; unitId: string}, ability: Ability) =>
+  (can(ability, 'inspect', 'Finding', row) ? findingPath : agencyFindingPath)(row.id)
 
 const findings = indexed({
   kind: 'findings',
@@ -30,11 +34,61 @@ const findings = indexed({
   may: (ability) => canSome(ability, 'read', 'Finding'),
   readable: (ability) => visible(ability, 'read', 'Finding', 'finding'),
   show: (row, ability) => ({
-    href: (can(ability, 'inspect', 'Finding', row) ? findingPath : agencyFindingPath)(row.id),
+    href: findingHref(row, ability),
     title: row.title,
     under: withAgency(row).agencyName,
   }),
 })
+
+/** Returns the audit bodies whose Thai or English name contains one of the words, each with the words that remain. */
+function bodiesNamedBy(words: readonly string[]) {
+  return otherSources.flatMap((source) => {
+    const name = searchText(...(['th', 'en'] as const).map((lang) => translator(lang)(`followUp.source.${source}`)))
+    const remaining = words.filter((word) => !name.includes(word))
+    return source !== 'other' && remaining.length < words.length ? [{source, remaining}] : []
+  })
+}
+
+/** Finds the findings of another audit body by that body's name, which is a message and so is not in the index. */
+const findingsByBody: Source = {
+  kind: 'findings',
+  may: findings.may,
+  async find(db, ability, question) {
+    const bodies = bodiesNamedBy(question.words)
+    if (bodies.length === 0) return []
+    const start = startOf(question)
+    const contains = (word: string) => sql<SqlBool>`instr(${sql.ref('searchEntry.searchText')}, ${word}) > 0`
+    const rows = await db
+      .selectFrom('finding')
+      .innerJoin('searchEntry', 'searchEntry.id', 'finding.id')
+      .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
+      .leftJoin('unit as above', 'above.id', 'agency.parentId')
+      .select(['finding.id', 'finding.unitId', 'finding.title', 'finding.source', 'searchEntry.onDay'])
+      .select(agencyColumns)
+      .where(visible(ability, 'read', 'Finding', 'finding'))
+      .where('finding.engagementId', 'is', null)
+      .where((is) =>
+        is.or(
+          bodies.map(({source, remaining}) => is.and([is('finding.source', '=', source), ...remaining.map(contains)])),
+        ),
+      )
+      .where('searchEntry.onDay', '>=', question.from ?? '')
+      .where('searchEntry.onDay', '<=', start.day)
+      .where((is) => is('searchEntry.onDay', '<', start.day).or('finding.id', '<', start.id))
+      .orderBy('searchEntry.onDay', 'desc')
+      .orderBy('finding.id', 'desc')
+      .limit(question.limit)
+      .execute()
+    const t = translator(question.lang)
+    return rows.map((row) => ({
+      href: findingHref(row, ability),
+      title: row.title,
+      under: `${withAgency(row).agencyName} · ${t(`followUp.source.${row.source}`)}`,
+      day: row.onDay,
+      place: row.onDay + row.id,
+    }))
+  },
+}
 
 const engagements = indexed({
   kind: 'engagements',
@@ -180,4 +234,37 @@ const repliesToOthers = indexed({
   show: ({letter, findingId, title}) => ({href: findingPath(findingId), title: letter, under: title}),
 })
 
-export const sources = [findings, engagements, papers, tortLetters, requestLetters, sentLetters, repliesToOthers]
+/** An agency's response or progress report has a letter number only if the auditors recorded it from paper. */
+const agencyLetters = indexed({
+  kind: 'letters',
+  part: 20,
+  erasable: true,
+  table: 'paperRecord',
+  rows: (db: Reader) =>
+    db
+      .selectFrom('paperRecord')
+      .innerJoin('finding', 'finding.id', 'paperRecord.subjectId')
+      .select(['paperRecord.id', 'paperRecord.paperNumber', 'paperRecord.doneOn', 'paperRecord.subjectId'])
+      .select('finding.title')
+      .where('paperRecord.act', 'in', ['agency-answered', 'agency-progressed'])
+      .where('paperRecord.paperNumber', 'is not', null)
+      .where('paperRecord.withdrawnOn', 'is', null),
+  follows: {Finding: 'paperRecord.subjectId'},
+  texts: ({paperNumber}) => [paperNumber],
+  day: ({doneOn}) => doneOn,
+  may: (ability) => canSome(ability, 'inspect', 'Finding'),
+  readable: (ability) => visible(ability, 'inspect', 'Finding', 'finding'),
+  show: ({paperNumber, subjectId, title}) => ({href: findingPath(subjectId), title: paperNumber ?? '', under: title}),
+})
+
+export const sources = [
+  findings,
+  findingsByBody,
+  agencyLetters,
+  engagements,
+  papers,
+  tortLetters,
+  requestLetters,
+  sentLetters,
+  repliesToOthers,
+]

@@ -47,7 +47,8 @@ async function showSearch(ctx: Ctx, deps: Deps): Promise<void> {
 async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, most: number): Promise<Found | null> {
   const {q, kind: only, from, to} = params
   const {caller, lang} = ctx.state
-  const {readings, named} = parseQuery(q ?? '', await shortFormsFor(deps, caller.ability))
+  const shortForms = await shortFormsFor(deps, caller.ability)
+  const {readings, named} = parseQuery(q ?? '', shortForms)
   if (!isEnough(readings[0].words)) return null
   const limits = {from, to, after: only && params.after, limit: most + 1, lang}
   const wanted = offered.filter((kind) => (only ?? kind) === kind && !((from ?? to) && undated.includes(kind)))
@@ -59,7 +60,10 @@ async function find(ctx: Ctx, deps: Deps, offered: Kind[], params: SearchQuery, 
       return {kind, hits: hits.slice(0, most), more: hits.length > most}
     }),
   )
-  const notFound = limits.after ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))
+  // A known abbreviation is not a misspelt name.
+  const hasAbbreviation = readings[0].spaced.some((word) => shortForms.has(word.replaceAll('.', '')))
+  const notFound =
+    limits.after || hasAbbreviation ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))
   return {
     asked: params,
     similar: await similarHitsOf(deps, caller.ability, notFound, {...readings[0], ...limits, limit: most, number: ''}),

@@ -5,6 +5,7 @@ import {fill, marksOf, unitWithPast} from '../../support/audit/audit-paper.ts'
 import {auditMovesIn, findingHeadings, tableOf} from '../../support/moving-in/audit.ts'
 import {newOffice} from '../../support/new-office.ts'
 import {officialIn} from '../../support/personnel/officials.ts'
+import {found} from '../../support/services/search.ts'
 
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'
 
@@ -68,7 +69,8 @@ test('an agency’s letters are recorded with their days and withdrawn in turn, 
   const progress = {doneOn: '1/8/2569', signer: 'คลังจังหวัด', percent: '100', words: 'ครบแล้ว'}
   t.regex(await refused(`${path}/progress-letter`, progress), /คำชี้แจงของหน่วยรับตรวจก่อน/)
   t.regex(await refused(`${path}/answer-letter`, {...answer, doneOn: '1/6/2569'}), /ต้องไม่ก่อน/)
-  await record(`${path}/answer-letter`, answer)
+  await record(`${path}/answer-letter`, {...answer, paperNumber: 'ยส 0003/417'})
+  t.deepEqual(await found(chief.client, '0003/417'), [path])
   t.regex(await refused(`${path}/answer-letter`, answer), /ชี้แจงแล้ว/)
   await record(`${path}/progress-letter`, progress)
   t.like(await row(), {respondedOn: '2026-07-01', doneReportedOn: '2026-08-01'})
@@ -76,6 +78,7 @@ test('an agency’s letters are recorded with their days and withdrawn in turn, 
   t.regex(await refused(first, {reason: 'ผิด'}, []), /มีขั้นตอนถัดมาแล้ว/)
   for (const each of [second, first]) await record(each, {reason: 'ผิด'}, [])
   t.like(await row(), {state: 'issued', respondedOn: null, percent: null, doneReportedOn: null})
+  t.deepEqual(await found(chief.client, '0003/417'), [])
   await record(`${path}/mistake`, {reason: 'ผิด'}, [])
   t.like(await row(), {state: 'withdrawn'})
   t.is((await chief.client.get(path)).status, 200)
