@@ -16,7 +16,9 @@ const draftsOrders: May = ['hr-head', 'hr-officer']
 /** Meetings of committees, and what happens in the room. */
 export const meetingAddresses: Record<string, May> = {
   'GET /resolutions': hasLists,
+  'GET /resolutions/export.xlsx': hasLists,
   'GET /resolutions/tasks': hasLists,
+  'GET /resolutions/tasks/export.xlsx': hasLists,
   'GET /resolutions/tasks/:id': keeps,
   'POST /resolutions/tasks/:id': keeps,
   'GET /assignments': answers,

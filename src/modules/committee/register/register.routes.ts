@@ -34,6 +34,7 @@ import {
   taskCorrection,
   taskCorrectionFields,
 } from './register.actions.ts'
+import {resolutionsSheet, tasksSheet} from './register.sheet.ts'
 import {isOverdue, outcomeBadge, resolutionsSource, tasksSource} from './register.source.ts'
 import {
   openTasks,
@@ -90,6 +91,7 @@ function resolutionsPage({rows, more, asked: params, committees}: Found, {abilit
       ...(kind ? [{label: t(`agenda.kind.${kind}`), href: withQuery(resolutionsPath, {q, committee})}] : []),
     ],
     clear: resolutionsPath,
+    export: last ? {href: withQuery(`${resolutionsPath}/export.xlsx`, {q, committee, kind}), count: null} : null,
     items: rows.map((row) => ({
       id: row.id,
       href: itemPath({id: row.itemId, meetingId: row.meetingId}),
@@ -140,6 +142,7 @@ async function tasksPage({db}: Deps, rows: TaskRow[], {ability, today, t}: Perso
     ...pageHead(t('resolutions.tasks.title'), {label: t('resolutions.title'), href: resolutionsPath}),
     lead: t('resolutions.tasks.lead'),
     ...tabsOf('tasks', t),
+    export: rows.length > 0 ? {href: `${tasksPath}/export.xlsx`, count: null} : null,
     items: rows.map(itemOf),
     groups: groupedTasks(rows).map(({id, who, rows: open}) => {
       const owners = open.map(itemOf)
@@ -168,8 +171,14 @@ export function registerRoutes(router: Routes, deps: Deps): void {
     path: resolutionsPath,
     view: 'committee/register/index',
     page: (ctx) => loadResolutions(ctx, deps),
+    sheet: (ctx) => resolutionsSheet(deps.db, allowedReader(ctx, deps), readFilter(ctx).filter, queryOf(ctx)),
   })
-  listRoutes(router, deps, {path: tasksPath, view: 'committee/register/tasks', page: (ctx) => loadTasks(ctx, deps)})
+  listRoutes(router, deps, {
+    path: tasksPath,
+    view: 'committee/register/tasks',
+    page: (ctx) => loadTasks(ctx, deps),
+    sheet: (ctx) => tasksSheet(deps.db, allowedReader(ctx, deps), queryOf(ctx)),
+  })
   const form = formGroup(router, deps, {
     messages: 'resolutions',
     keyOf: (name) => `resolutions.${name}`,
@@ -222,8 +231,7 @@ function allowedReader(ctx: Ctx, deps: Deps) {
   return reader
 }
 
-async function loadResolutions(ctx: Ctx, deps: Deps) {
-  const reader = allowedReader(ctx, deps)
+function readFilter(ctx: Ctx) {
   const {q = '', committee = '', kind = '', after = ''} = queryOf(ctx)
   const params = {
     q: q.trim().slice(0, 200),
@@ -231,12 +239,18 @@ async function loadResolutions(ctx: Ctx, deps: Deps) {
     kind: itemKinds.find((each) => each === kind) ?? '',
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
-  const [day, id] = params.after.split(' ')
   const filter = {
     text: params.q,
     ...(params.committee ? {committeeId: params.committee} : {}),
     ...(params.kind ? {kind: params.kind} : {}),
   }
+  return {params, filter}
+}
+
+async function loadResolutions(ctx: Ctx, deps: Deps) {
+  const reader = allowedReader(ctx, deps)
+  const {params, filter} = readFilter(ctx)
+  const [day, id] = params.after.split(' ')
   const list = await arrangeList(ctx, resolutionsSource(deps.db, reader, filter), {pageSize: resolutionsAtOnce})
   const rows =
     list.rows ?? (await visibleResolutions(deps.db, reader.ability, {...filter, ...(day && id ? {day, id} : {})}))

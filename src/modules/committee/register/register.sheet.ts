@@ -1,0 +1,90 @@
+// The register of resolutions and the list of open tasks as workbooks, in the arrangement that their pages have.
+import type {Reader} from '#core'
+import {arrangeSheet, type Sheet} from '#services/lists'
+import type {PageReader} from '#web'
+import {decidedIn} from '../resolution/decided.ts'
+import {resolutionSubject} from '../resolution/resolution.ts'
+import {isOverdue, outcomeBadge, resolutionsSource, tasksSource} from './register.source.ts'
+import type {Wanted} from './register.store.ts'
+
+type Query = Record<string, string>
+
+export function resolutionsSheet(
+  db: Reader,
+  reader: PageReader,
+  filter: Wanted & {text: string},
+  query: Query,
+): Promise<Sheet> {
+  const {lang, t} = reader
+  const source = resolutionsSource(db, reader, filter)
+  return arrangeSheet(source, {query, lang}, async (arranged) => {
+    const rows = arranged ?? (await source.readAll([]))
+    return {
+      name: t('resolutions.title'),
+      sheet: t('resolutions.title'),
+      headings: [
+        t('resolutions.matter'),
+        t('resolutions.committee'),
+        t('resolutions.meeting'),
+        t('resolutions.resolvedOn'),
+        t('resolutions.outcome'),
+        t('resolutions.wording'),
+      ],
+      widths: [50, 40, 12, 14, 20, 80],
+      wrap: true,
+      rows: rows.map((row) => [
+        row.title,
+        row.committeeName,
+        `${row.number}/${row.year}`,
+        {date: row.resolvedOn},
+        outcomeBadge(row, t).label,
+        decidedIn(row, t),
+      ]),
+      count: rows.length,
+      eventOf: (count) => ({
+        type: 'committee.resolution.exported',
+        subject: resolutionSubject,
+        subjectId: 'all',
+        after: {rows: count},
+      }),
+    }
+  })
+}
+
+/** A task for several owners has one row for each owner. */
+export async function tasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
+  const {lang, today, t} = reader
+  const source = await tasksSource(db, reader)
+  return arrangeSheet(source, {query, lang}, async (arranged) => {
+    const rows = arranged ?? (await source.readAll([]))
+    return {
+      name: t('resolutions.tasks.title'),
+      sheet: t('resolutions.tasks.title'),
+      headings: [
+        t('resolution.task.what'),
+        t('resolution.task.who'),
+        t('resolutions.matter'),
+        t('resolutions.committee'),
+        t('resolution.task.dueOn'),
+        t('assignment.field.state'),
+      ],
+      widths: [60, 40, 50, 40, 14, 18],
+      wrap: true,
+      rows: rows.map((row) => [
+        row.what,
+        row.who,
+        row.title,
+        row.committeeName,
+        row.dueOn === null ? null : {date: row.dueOn},
+        t(isOverdue(row, today) ? 'resolutions.tasks.late' : 'resolutions.tasks.notLate'),
+      ]),
+      count: rows.length,
+      eventOf: (count) => ({
+        type: 'committee.resolution.tasks-exported',
+        subject: resolutionSubject,
+        subjectId: 'all',
+        after: {rows: count},
+      }),
+    }
+  })
+}
