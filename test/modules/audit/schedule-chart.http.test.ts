@@ -106,6 +106,8 @@ test('the workbook has slots by month, unscheduled days and absences without the
   t.deepEqual(headings.slice(6, 10), ['คนวัน', 'ต.ค.', 'พ.ย.', 'ธ.ค.'])
   t.deepEqual(slot.slice(4, 10), [{date: '2027-11-29'}, {date: '2027-12-03'}, 5, null, 2, 3])
   t.deepEqual([unscheduled[0], unscheduled[2], unscheduled[6]], ['ยังไม่ได้จัดเวลา', slot[2], 25])
+  t.regex(String(slot[19]), /^\d+\/25\d\d$/)
+  t.deepEqual([headings[19], unscheduled[19]], ['เลขที่งาน', slot[19]])
   t.deepEqual([absence[0], ...absence.slice(2, 6)], ['ไม่อยู่', null, null, {date: '2027-11-02'}, {date: '2027-11-03'}])
   t.is((await read(chief, '/trail?type=audit.schedule.exported')).items.length, 1)
 })

@@ -230,6 +230,7 @@ export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boole
       .map((row) => ({
         title: row.title,
         href: engagementPath(row.id) as string | null,
+        number: `${row.number}/${row.fiscalYear}` as string | null,
         under: nameOf(row, t),
         months: formatMonths(row.months, t),
         personDays: row.personDays,
@@ -239,6 +240,7 @@ export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boole
     ...unopened.map((item) => ({
       title: item.what,
       href: null,
+      number: null,
       under: t('schedule.notOpened', {agency: item.agencyName}),
       months: formatMonths(JSON.parse(item.months) as number[], t),
       personDays: item.personDays,

@@ -15,9 +15,10 @@ export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
     return [
       ...[t('timeline.kind.placed'), slot.name, slot.title, slot.agencyName, ...datesOf(slot), slot.personDays],
       ...months.map(({key}) => byMonth.get(key) || null),
+      `${slot.number}/${slot.fiscalYear}`,
     ]
   })
-  const unscheduled = unplacedOf(read, false, t).map(({title, left}) => [
+  const unscheduled = unplacedOf(read, false, t).map(({title, left, number}) => [
     t('schedule.unplaced'),
     null,
     title,
@@ -25,6 +26,8 @@ export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
     null,
     null,
     left,
+    ...months.map(() => null),
+    number,
   ])
   // A workbook is passed on, so it does not say why somebody is absent.
   const absences = read.leaves.flatMap((leave) => {
@@ -44,8 +47,9 @@ export function scheduleWorkbook(read: ScheduleRead, t: Translate): Sheet {
       t('schedule.slot.toDay'),
       t('schedule.slot.personDays'),
       ...months.map(({month}) => t(`audit.month.${month}`)),
+      t('engagement.number'),
     ],
-    widths: [18, 28, 50, 40, 14, 14, 12, ...months.map(() => 7)],
+    widths: [18, 28, 50, 40, 14, 14, 12, ...months.map(() => 7), 12],
     rows,
     count: rows.length,
     eventOf: (count) => ({
