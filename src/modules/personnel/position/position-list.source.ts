@@ -3,7 +3,7 @@ import {type Ability, cached, type Deps, type Translate} from '#core'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
 import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
-import {personnelTypes} from '../official/official.ts'
+import {civilServant, personnelTypes} from '../official/official.ts'
 import {occupancies} from './position.ts'
 import {levelsOf, type PositionLevel, positionTypes} from './position-level.ts'
 import {occupancyOf, rankOf} from './position-list.page.ts'
@@ -17,6 +17,8 @@ const ranks = positionTypes.flatMap((positionType) => {
     levels.slice(index).map((levelHigh) => rankOf({positionType, levelLow, levelHigh})),
   )
 })
+
+const noRank = 'no-rank'
 
 const columnsOfHolders = ['state', 'holder', 'vacantSince']
 
@@ -45,7 +47,14 @@ export const positionsSource = (
     // Padding sorts position 9 before position 10.
     {name: 'number', label: t('position.field.number'), value: ({row}) => row.number.padStart(20, '0'), sortOnly: true},
     {name: 'title', label: t('position.field.title'), value: ({row}) => row.title},
-    {name: 'level', label: t('position.rank'), value: ({row}) => rankOf(row), order: ranks},
+    {
+      name: 'level',
+      label: t('position.rank'),
+      // Only the posts of civil servants have a type and level, so nothing is missing from an employee's post.
+      value: ({row}) => rankOf(row) || (row.kind === civilServant ? null : noRank),
+      valueLabel: (rank) => (rank === noRank ? t('position.noRank') : rank),
+      order: ranks,
+    },
     agencyColumn<ShownPosition>(directory, ({row}) => row.unitId, t),
     {name: 'department', label: t('position.field.department'), value: ({row}) => row.department},
     {name: 'kind', label: t('position.field.kind'), value: ({row}) => row.kind, order: personnelTypes},
