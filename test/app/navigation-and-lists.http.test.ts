@@ -1,0 +1,75 @@
+// The menu, the shortcuts, the search and the lists as the people of the example province find them.
+import test from 'ava'
+import {demoPeople} from '#example/people.ts'
+import {serve} from '../support/app.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import {signedIn} from '../support/people.ts'
+import {found, searchFor} from '../support/services/search.ts'
+import {workbook} from '../support/traces.ts'
+
+test('an inbox that holds nothing for its reader is left out of the menu', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps, {countsTasks: true})
+  const hasEntry = async (account: string, href: string) => {
+    const {text} = await (await signedIn(deps, nobody, account)).get('/account')
+    return text.includes(`rail-link" href="${href}"`)
+  }
+  t.false(await hasEntry('member', '/personnel/salary-rounds'))
+  t.true(await hasEntry('hr-head', '/personnel/salary-rounds'))
+  t.false(await hasEntry('unit-head', '/damrongtham/links'))
+  t.true(await hasEntry('district-contact', '/damrongtham/links'))
+  t.true(await hasEntry('centre-head', '/damrongtham/links'))
+  for (const account of ['governor', 'deputy-governor', 'unit-head', 'hr-head']) {
+    const {items} = (await (await signedIn(deps, nobody, account)).getJson('/recorded-later/mine')).json()
+    t.is(await hasEntry(account, '/recorded-later/mine'), items.length > 0, account)
+  }
+})
+
+test('every account has three shortcuts', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  for (const account of [...demoPeople.map(({account}) => account), 'works-head', 'health-head', 'disaster-head']) {
+    const client = await signedIn(deps, nobody, account)
+    const {shortcuts} = (await client.getJson('/')).json()
+    t.is(shortcuts.length, 3, account)
+  }
+})
+
+test('the abbreviation of an audit body finds its findings and no similar names', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const chief = await signedIn(deps, nobody, 'chief-auditor')
+  const only = {kind: 'findings'}
+  const [finding] = await found(chief, 'ตผ 0056 มห/88', only)
+  const all = await found(chief, 'สตง', only)
+  t.true(all.includes(finding ?? ''))
+  t.deepEqual(await found(chief, 'สตง. 0056มห/88', only), [finding])
+  t.deepEqual(await found(chief, 'สตง', {...only, to: '1/1/2560'}), [])
+  t.false((await found(await signedIn(deps, nobody, 'unit-head'), 'สตง', only)).includes(finding ?? ''))
+  const head = await signedIn(deps, nobody, 'hr-head')
+  for (const q of ['สตง', 'สตง.']) {
+    t.deepEqual((await head.getJson(searchFor(q))).json().similar, [], q)
+  }
+})
+
+test('the export of resolutions keeps the search, and is closed to whoever reads no resolutions', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const secretary = await signedIn(deps, nobody, 'secretary')
+  for (const path of ['/resolutions', '/resolutions?q=สอดส่อง', '/resolutions/tasks']) {
+    const page = (await secretary.getJson(path)).json()
+    const {text} = await workbook(secretary, page.export.href)
+    t.true(text.includes(page.items[0].committee), path)
+    const counted = (await secretary.getJson(`${path}${path.includes('?') ? '&' : '?'}countBy=committee`)).json()
+    t.regex((await workbook(secretary, counted.export.href)).text, new RegExp(`\nรวม,${counted.total}\\b`), path)
+  }
+  const head = await signedIn(deps, nobody, 'hr-head')
+  for (const path of ['/resolutions', '/resolutions/tasks']) t.is((await head.get(`${path}/export.xlsx`)).status, 404)
+})
+
+test('the posts of employees are counted as having no level, and not as unrecorded', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const head = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
+  t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
+})
