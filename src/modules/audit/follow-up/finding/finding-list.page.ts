@@ -5,8 +5,9 @@ import {engagementPath, engagementsPath, isConsulting, isOver} from '../../field
 import {engagementTabs} from '../../fieldwork/engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
 import {awaitsReply, editionOf, type Heard} from './answer/answer.ts'
+import {standingBadge} from './board/board.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, findingsOfPath, missingParts, stateBadge, takesDrafts} from './finding.ts'
+import {findingPath, findingsOfPath, missingParts, takesDrafts} from './finding.ts'
 import {severityBadge} from './severity.ts'
 
 type Known = {severities: readonly string[]; names: ReadonlyMap<string, {name: string}>}
@@ -27,7 +28,7 @@ export const findingsOfEngagement = (
     title: row.title,
     agency: names.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
-    state: stateBadge(row, t),
+    state: standingBadge(row, t),
     dueOn: row.dueOn === null ? null : formatDay(row.dueOn, lang, 'short'),
     missing: row.state === 'draft' ? missingText(row, t) : null,
     heard: heardText(row, t),

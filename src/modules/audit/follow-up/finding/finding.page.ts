@@ -5,10 +5,12 @@ import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} 
 import {engagementPath, engagementsPath, isOver} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
 import {amountsOf} from './balance.ts'
+import {standingBadge} from './board/board.page.ts'
 import {editionsOfFinding} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
-import {findingPath, findingsOfPath, longParts, missingParts, stateBadge, takesDrafts} from './finding.ts'
+import {findingPath, findingsOfPath, longParts, missingParts, takesDrafts} from './finding.ts'
 import type {PaperReference} from './finding-reference.store.ts'
+import {followUpView} from './follow-up/follow-up.page.ts'
 import {isFollowedUp} from './follow-up/follow-up.ts'
 import {urgentNotice} from './urgent/urgent.page.ts'
 import type {UrgentStanding} from './urgent/urgent.ts'
@@ -62,7 +64,7 @@ export function findingPage(read: FindingRead, reader: PageReader) {
   const sections = read.panels.filter(({view}) => view.startsWith('audit/'))
   return {
     ...pageHead(findingName(row, t), ...crumbsAbove(row, t)),
-    badge: stateBadge(row, t),
+    badge: standingBadge(row, t),
     missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
     urgent: urgent && urgentNotice(urgent, row, lang, t),
     parts: longParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
@@ -99,6 +101,8 @@ export function findingPage(read: FindingRead, reader: PageReader) {
     correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
+    /** The head of the page shows the decisions that the follow-up waits for. */
+    followUp: sections.find(({view}) => view === followUpView)?.model ?? null,
     /** The follow-up is part of the main column; everything else stands beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),

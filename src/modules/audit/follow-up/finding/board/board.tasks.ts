@@ -16,6 +16,9 @@ const maxAgencies = 5
 /** Up to so many findings that wait for the same decision are named. More are one row, which opens their list. */
 const maxNamed = 5
 
+/** The permission that the form of each decision needs. */
+const decisionActions = {verification: 'verify', extension: 'extend', closure: 'close'} as const
+
 export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const units = await unitsInspected(db, ability)
   if (units.length === 0) return []
@@ -47,10 +50,10 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const waiting = [counts.verification, counts.extension, counts.closure].some(isFew) ? await awaitingAuditors(db) : []
   const readable = waiting.filter((row) => units.includes(row.unitId) && can(ability, 'follow-up', 'Finding', row))
   /** Returns the task for one kind of decision. It lists each finding only if the reader may follow up every counted finding. */
-  const toDecide = (what: 'verification' | 'extension' | 'closure', rows: typeof waiting) => {
-    const items = rows.map(({id, title}) => ({
-      about: {key: 'myWork.within', values: {title}},
-      form: `${findingPath(id)}#follow-up`,
+  const toDecide = (what: keyof typeof decisionActions, rows: typeof waiting) => {
+    const items = rows.map((row) => ({
+      about: {key: 'myWork.within', values: {title: row.title}},
+      form: findingPath(row.id) + (can(ability, decisionActions[what], 'Finding', row) ? `/${what}` : '#follow-up'),
     }))
     return countTask(`followUp.tile.${what}`, counts[what], board({what}), items.length === counts[what] ? {items} : {})
   }

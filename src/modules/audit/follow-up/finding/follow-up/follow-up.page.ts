@@ -10,7 +10,18 @@ import {describeDue, standingBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
 import {type FindingRow, findingFor, followUpsOf, responsesOf} from './follow-up.store.ts'
-import {agencyFiles, auditorFiles, isFollowedUp, isOrderStep, isUnderWay, notHeard, withdrawnBy} from './follow-up.ts'
+import {
+  agencyFiles,
+  auditorFiles,
+  awaitsVerification,
+  isFollowedUp,
+  isOrderStep,
+  isUnderWay,
+  notHeard,
+  withdrawnBy,
+} from './follow-up.ts'
+
+export const followUpView = 'audit/follow-up/_panel'
 
 type FollowUpPageData = {
   finding: FindingRow
@@ -41,6 +52,7 @@ function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ab
     finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
   return {
     badge: standingBadge(finding, t),
+    awaitsVerification: awaitsVerification(finding),
     facts: [
       fact(t('followUp.column.dueOn'), day(finding.dueOn), {note: due.words}),
       fact(t('followUp.column.respondedOn'), day(finding.respondedOn)),
@@ -130,7 +142,7 @@ async function followUpOf(
     ...(await filesForMany(deps, auditorFiles, ids, t)),
   ])
   const read = {finding, responses, steps, files}
-  return {view: 'audit/follow-up/_panel', model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
+  return {view: followUpView, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
 }
 
 /** The panel on the page of every issued finding. */

@@ -9,7 +9,10 @@ import {
   idParam,
   loadById,
   loadEntry,
+  type PageReader,
   type Routes,
+  readerOf,
+  type ShownForm,
   withdrawalForm,
 } from '#web'
 import {problemAt} from '#web/fields'
@@ -20,6 +23,7 @@ import {findingPath} from '../finding.ts'
 import {crumbsFromBoard} from '../finding-forms.ts'
 import {readFindingRounds} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
+import {closureSummary, extensionSummary, verificationSummary} from './decision.page.ts'
 import {
   assertFollowedUp,
   closeFinding,
@@ -58,6 +62,14 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     version: (row: FindingRow) => row.version,
     lead: ({title, agencyName}: FindingRow) => ({title, agency: agencyName}),
   })
+  /** Shows what is decided above the form. */
+  const withSummary = (summaryOf: (deps: Deps, row: FindingRow, reader: PageReader) => Promise<object>) => ({
+    view: 'audit/follow-up/decision',
+    model: async (row: FindingRow, {page}: ShownForm, ctx: Ctx) => ({
+      ...(await page()),
+      summary: await summaryOf(deps, row, readerOf(ctx, deps)),
+    }),
+  })
   function requireHeard(row: FindingRow): void {
     assertFollowedUp(row)
     const waiting = notHeard(row, deps.clock.today())
@@ -78,6 +90,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   })
   form('extension', {
     ...step('extension', 'extend'),
+    ...withSummary(extensionSummary),
     requireOpen(row) {
       assertFollowedUp(row)
       if (row.extensionAskedOn === null) throw conflict('followUp.problem.noExtensionAsked')
@@ -93,6 +106,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   })
   form('verification', {
     ...step('verification', 'verify'),
+    ...withSummary(verificationSummary),
     requireOpen: requireHeard,
     fields: verificationFields,
     widgets: async (row) => ({
@@ -105,6 +119,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   })
   form('closure', {
     ...step('closure', 'close'),
+    ...withSummary(closureSummary),
     requireOpen(row) {
       requireHeard(row)
       if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
