@@ -68,6 +68,7 @@ export const replyFields = {
   answer: field.radios(answers, 'meeting.answer'),
   reason: field.textarea(2000, {
     help: 'meeting.field.reasonHelp',
+    neededWhen: 'meeting.field.reasonNeeded',
     optional: true,
     shownIf: {field: 'answer', is: ['cannot', 'substitute']},
   }),

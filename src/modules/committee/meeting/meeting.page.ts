@@ -102,7 +102,7 @@ export function meetingPage(
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
     menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', reader),
     now: row.state === 'open' ? nowOf(file, reader) : null,
-    reply: own?.counts && isCalled ? replyOf(own, replies, path, t) : null,
+    reply: own?.counts && isCalled ? replyOf(own, replies, row, t) : null,
     changes: changes.map((change) => {
       const {key, values} = changeMessage(change)
       return {what: t(key, values), href: changePath(change), at: change.recordedAt}
@@ -219,10 +219,11 @@ function menuOf(
   ]
 }
 
-/** A member accepts at one press; any other answer has a form. */
-function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string, t: PersonalReader['t']) {
+/** A member accepts at one press; each other answer opens the form with that answer chosen. */
+function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], row: MeetingFile['row'], t: PersonalReader['t']) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
-  const action = `${path}/members/${seat.id}/reply`
+  const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
+  const absences = kindOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
   return {
     title: t(reply ? `meeting.said.${reply.answer}` : 'meeting.reply.asked'),
     tone: reply ? answerTones[reply.answer] : 'attention',
@@ -231,6 +232,7 @@ function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], path: string
         ? null
         : press({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: true}, t),
     other: action,
+    absences: absences.map((answer) => ({label: t(`meeting.answer.${answer}`), href: `${action}?answer=${answer}`})),
   }
 }
 

@@ -155,8 +155,12 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     widgets(row, t) {
       const inPerson = answers.filter((answer) => answer !== 'substitute')
       return lawOf(row).substitutes
-        ? {}
-        : {answer: {options: optionsOf(inPerson, 'meeting.answer', t)}, substitute: null}
+        ? {substitute: {optional: false}}
+        : {answer: {options: optionsOf(inPerson, 'meeting.answer', t)}, reason: {optional: false}, substitute: null}
+    },
+    suggest(_, {query}) {
+      const answer = answers.find((each) => each === query.answer)
+      return answer && {answer}
     },
     values: async ({id, seat}) => (await repliesOf(deps.db, id)).find(({memberId}) => memberId === seat.id),
     lead: ({seat}) => ({name: seat.name}),
