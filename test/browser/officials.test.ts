@@ -65,7 +65,7 @@ test.serial('a salary changes from a day, with its reason, and the former one st
   await save(page)
   await page.getByText('บันทึกการแก้ไขแล้ว').waitFor()
   await openTab(page, 'career')
-  await page.locator('details.dated-all > summary').click()
+  await page.getByRole('heading', {name: 'ประวัติเงินเดือน'}).waitFor()
   const rows = await rowsOf(page, 'ประวัติเงินเดือน').allInnerTexts()
   t.true(rows.length >= 2)
   t.regex(rows[0] ?? '', /1 ม.ค. 2570[\s\S]*68,900/)

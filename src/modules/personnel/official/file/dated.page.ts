@@ -27,6 +27,7 @@ export function datedTablesOf({row, rows, directory}: OfficialSummary, locale: D
     .filter((kind) => tellsMore(rows[kind]))
     .map((kind) => ({
       kind,
+      isFolded: kind !== 'salary',
       title: t(`official.dated.${kind}`),
       heading: t(`official.dated.what.${kind}`),
       rows: tableRows(row.id, kind, rows, directory, locale),

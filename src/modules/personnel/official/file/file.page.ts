@@ -34,7 +34,7 @@ type Content = Record<'print' | 'owner' | 'correction', string | null> & {
   entryMenu: {adds: (Link & {icon: string})[]; narrow: Link[]}
   changeMenu: (Link & {icon: string})[]
   timeline: object[]
-  dated: object[]
+  dated: {isFolded: boolean}[]
   documents: {files: object[]} | null
   panels: Panel[]
 }
@@ -51,6 +51,7 @@ function frameOf(content: Content, t: Translate) {
       ...entryMenu.adds,
     ],
     hasCareer: timeline.length > 0 || dated.length > 0,
+    hasFoldedTables: dated.some(({isFolded}) => isFolded),
     hasDocuments: documents !== null || panels.some(({tab}) => tab === 'documents'),
     documentCount: documents?.files.length ?? null,
   }
