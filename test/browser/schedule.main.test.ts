@@ -181,6 +181,19 @@ test.serial('a conflict is shown beside the bar, where a warning is accepted wit
   t.is(page.url(), month)
 })
 
+test.serial('a past bar of a reported audit is saved only after a question that shows the old days', async (t) => {
+  const {deps, page, panel, head, drag, slotsAfter} = await chartOfNovember(t)
+  deps.clock.today = () => '2027-11-29'
+  await deps.db.updateTable('engagement').set({state: 'final-report'}).execute()
+  await page.reload()
+  await drag(head, 3.5, 10.5)
+  await panel.getByText('ช่วงเวลานี้ผ่านไปแล้ว').waitFor()
+  t.regex(await panel.innerText(), /1.5\sพ\.ย\.\s2570 → 8.12\sพ\.ย\.\s2570/)
+  t.like(await deps.db.selectFrom('engagementSlot').selectAll().execute(), [{fromDay: '2027-11-01'}])
+  await panel.getByRole('button', {name: 'บันทึก'}).click()
+  t.deepEqual(await slotsAfter(said.moved), ['head 08-12:5'])
+})
+
 test.serial('a bar that somebody else has changed meanwhile is refused beside the bar', async (t) => {
   const {deps, panel, head, drag} = await chartOfNovember(t)
   await deps.db.updateTable('engagementSlot').set({version: 2}).execute()

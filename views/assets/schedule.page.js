@@ -61,8 +61,18 @@ function trackOf(row) {
   return {left, top, dayWidth: width / chart.dataset.days}
 }
 
-const describe = ({row, from, to}) =>
-  `${row.getAttribute('aria-label')} · ${readable.formatRange(dateOf(from), dateOf(to))}`
+const auditorOf = ({row}) => row.getAttribute('aria-label')
+/** The spaces are non-breaking, so that a line does not end within a period. */
+const daysOf = ({from, to}) => readable.formatRange(dateOf(from), dateOf(to)).replace(/\s/g, '\u00a0')
+
+/** Describes the auditor and the days of a change. What differs from the saved bar is shown as "old → new". */
+function describe(current) {
+  const places = current.bar ? [savedPlaceOf(current.bar), current] : [current]
+  return [auditorOf, daysOf].map((textOf) => [...new Set(places.map(textOf))].join(' → ')).join(' · ')
+}
+
+/** A past bar of an audit that has been reported is saved only after the person has confirmed the change. */
+const asksFirst = (bar) => Boolean(bar?.hasAttribute('data-asks-first'))
 
 function showChange(next) {
   change = next
@@ -110,6 +120,7 @@ function openPanel({problems = [], warnings = []} = {}) {
   // The days of an existing bar cannot be edited in the panel, so a problem with them leaves nothing to save.
   const canSave = isNew || problems.length === 0
   inPanel('#gantt-title').textContent = describe(change)
+  inPanel('.gantt-reported').hidden = !canSave || !asksFirst(change.bar)
   inPanel('.gantt-problems').replaceChildren(...problems.map((textContent) => element('p', {textContent})))
   inPanel('.gantt-warnings').replaceChildren(...(canSave ? warnings : []))
   Object.assign(inPanel('.gantt-new'), {hidden: !isNew, disabled: !isNew})
@@ -231,7 +242,8 @@ function finish() {
     return openPanel()
   }
   const saved = savedPlaceOf(bar)
-  return row === saved.row && from === saved.from && to === saved.to ? cancel() : save()
+  if (row === saved.row && from === saved.from && to === saved.to) return cancel()
+  return asksFirst(bar) ? openPanel() : save()
 }
 
 async function undoLast() {

@@ -47,6 +47,14 @@ test('undoing a move of a notified audit brings the whole team back, and no lett
   t.deepEqual(await days(), ['01-05:5', '03-05:3'])
 })
 
+test('the message after undoing mentions the team only if a member is left without a slot', async (t) => {
+  const {head, other, place, moveFirst, save} = await chart(t)
+  await place(head, november(1, 5))
+  const messageAfter = async ({undo}: {undo: unknown}) => (await save(undoPath, {undo: JSON.stringify(undo)})).message
+  t.is(await messageAfter(await moveFirst(november(8, 12))), 'เลิกทำการเปลี่ยนแปลงแล้ว')
+  t.regex(await messageAfter(await moveFirst({...november(1, 5), officialId: other})), /ยังคงอยู่ในคณะ/)
+})
+
 test('undoing separates merged slots, and restores the reason of an accepted warning', async (t) => {
   const {chief, what, head, place, moveFirst, save, undo, days, slots} = await chart(t)
   await send(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'training', ...november(2, 2)})

@@ -5,6 +5,7 @@ import {confirmButton, type PageReader} from '#web'
 import {engagementBadge, nameOf} from '../../fieldwork/engagement/engagement.page.ts'
 import {engagementPath, isOver} from '../../fieldwork/engagement/engagement.ts'
 import type {UnopenedItem} from '../../fieldwork/engagement/engagement-list.store.ts'
+import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
 import {workTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {calloutLines} from '../../signer-notes.ts'
 import type {AuditorRow} from '../auditor/auditor.store.ts'
@@ -178,13 +179,17 @@ const chipOf = ({slot, span, days}: Shown, leads: boolean, lang: Lang, t: Transl
   editLabel: t('schedule.editSlot', {title: slot.title}),
 })
 
+/** The states of an open engagement whose draft or final report has been issued. */
+const reportedStates: readonly EngagementState[] = ['draft-report', 'response', 'final-report', 'follow-up']
+
 /** What the form of a slot would send, for dragging it with the mouse. */
-export const dragOf = ({id, fromDay, toDay, personDays, version}: SlotRow) => ({
+export const dragOf = ({id, fromDay, toDay, personDays, version, state}: SlotRow) => ({
   action: slotPath(id),
   from: fromDay,
   to: toDay,
   days: personDays,
   version,
+  isReported: reportedStates.includes(state),
 })
 
 const awayOf = ({leave, span}: Away, lang: Lang, t: Translate) => ({

@@ -35,7 +35,7 @@ import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
 import {mostPersonDays, scheduleOf, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
 import {hrefOf, viewOf} from './timeline/timeline.ts'
-import {trackSlots, undoSlotChange} from './undo.actions.ts'
+import {leavesMemberWithoutSlot, trackSlots, undoSlotChange} from './undo.actions.ts'
 import {type Undo, undoPath, undoText} from './undo.ts'
 import {lengthOf} from './working-time.ts'
 
@@ -91,7 +91,7 @@ function warningWidgets({detail}: FormState, t: Translate) {
 }
 
 /** `letter` is the address of the letter that tells a notified agency of the new days, if that letter is due. */
-type Saved = {location: string; undo: Undo; letter: string | null}
+type Saved = {location: string; undo: Undo; letter: string | null; messageKey?: string}
 
 async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null> {
   return (await isLetterDue(tx.db, await engagements.locked(tx, engagementId, null))) ? newDaysPath(engagementId) : null
@@ -103,9 +103,9 @@ async function dueLetterOf(tx: Tx, engagementId: string): Promise<string | null>
  */
 const answering = (key: string, created = false) => ({
   redirect: ({location}: Saved) => location,
-  async respond({location, undo, letter}: Saved, _: unknown, ctx: Ctx) {
-    if (ctx.query.chart !== 'yes') return done(ctx, location, {key}, created)
-    ctx.body = {message: translatorFor(ctx)(key), undo, letter}
+  async respond({location, undo, letter, messageKey = key}: Saved, _: unknown, ctx: Ctx) {
+    if (ctx.query.chart !== 'yes') return done(ctx, location, {key: messageKey}, created)
+    ctx.body = {message: translatorFor(ctx)(messageKey), undo, letter}
   },
 })
 
@@ -155,9 +155,10 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     fields: {undo: field.hidden(undoText)},
     async run(tx, _, {undo: sent}): Promise<Saved> {
       const undo = await trackSlots(tx, sent.engagementId, () => undoSlotChange(tx, sent))
-      return {location: schedulePath, undo, letter: await dueLetterOf(tx, sent.engagementId)}
+      const saved = {location: schedulePath, undo, letter: await dueLetterOf(tx, sent.engagementId)}
+      return (await leavesMemberWithoutSlot(tx, sent)) ? {...saved, messageKey: 'schedule.said.undone'} : saved
     },
-    ...answering('schedule.said.undone'),
+    ...answering('schedule.said.restored'),
   })
   router.get(one, (ctx) => showSlot(ctx, deps))
   changeRoutes(router, deps)

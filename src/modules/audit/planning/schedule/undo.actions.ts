@@ -57,3 +57,9 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: Undo): Pro
     await joinTeam(tx, engagement, previous.officialId, previous)
   }
 }
+
+/** Whether an auditor to whom the undone change gave a slot has none now. That auditor still stays on the team. */
+export async function leavesMemberWithoutSlot(tx: Tx, {engagementId, changes}: Undo): Promise<boolean> {
+  const scheduled = new Set((await slotsOf(tx.db, engagementId)).map(({officialId}) => officialId))
+  return changes.some(({saved}) => saved !== null && !scheduled.has(saved.officialId))
+}

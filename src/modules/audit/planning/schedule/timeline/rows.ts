@@ -46,7 +46,14 @@ function barsFor({read, auditors, entries, axis, view, reader: {ability, today, 
       name: names.get(title) ?? title,
       detail: [formatSpan(entry, lang), days, note, t(`timeline.kind.${kind}`)].join(' · '),
       href,
-      drag: leads && drag ? {...drag, action: withQuery(drag.action, {month: view.month?.key})} : null,
+      drag:
+        leads && drag
+          ? {
+              ...drag,
+              action: withQuery(drag.action, {month: view.month?.key}),
+              asksFirst: drag.isReported && timing === 'past',
+            }
+          : null,
     }
   }
 }
