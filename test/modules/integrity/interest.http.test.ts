@@ -109,6 +109,18 @@ test('leaving a listed post needs the notice alone, and an order that is undone 
   t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
 })
 
+test('Today stops asking for the declaration of an official who has left, and still asks for the notice', async (t) => {
+  const {colleague, officer, order} = await orderOffice(t)
+  const who = await colleague('ก้าว หน้าดี')
+  const declarations = async () =>
+    (await officer.getJson('/')).json().queue.filter(({href}: {href: string}) => /post-changes\/\w+$/.test(href))
+  await order({kind: 'promote'}, lineOf(who.officialId, director))
+  t.is((await declarations()).length, 1)
+  await order({kind: 'resign', effectiveOn: '2027-01-12'}, lineOf(who.officialId))
+  t.deepEqual(await declarations(), [])
+  t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\. เรื่องการพ้นจากตำแหน่ง/)
+})
+
 test('the notice is due from the signature of an order that takes effect months later', async (t) => {
   const {deps, bySystem, colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const leaver = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})

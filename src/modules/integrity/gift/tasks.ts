@@ -12,7 +12,9 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db} = deps
   const [gifts, changes] = await Promise.all([
     canSome(ability, 'read', giftSubject) ? openGifts(db, ability) : [],
-    canSome(ability, 'read', postChangeSubject) ? openPostChanges(db, ability, actor.officialId) : [],
+    canSome(ability, 'read', postChangeSubject)
+      ? openPostChanges(db, ability, actor.officialId, deps.clock.today())
+      : [],
   ])
   const tasks: Task[] = []
   for (const gift of gifts) {
@@ -47,13 +49,16 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
         href: postChangePath(id),
         ...(key === 'notify' && {form: `${postChangePath(id)}/notice`}),
+        ...(key === 'notify' && change.postTaken === null && {verb: {key: 'postChange.task.notifyLeft'}}),
         dueOn,
         cameOn: key === 'notify' ? orderedOn : effectiveOn,
       })
     const canNotify = can(ability, 'notify', postChangeSubject, change)
     const isOwn = change.officialId === actor.officialId
+    // มาตรา 107 asks for the notice when a listed post is taken or left, so the notice is still due after a death.
     if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
-    if (effectiveOn > deps.clock.today()) continue
+    // An official who has died or left the service can no longer be asked to declare or give up interests.
+    if (effectiveOn > deps.clock.today() || change.hasLeft) continue
     if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))

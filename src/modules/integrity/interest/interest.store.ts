@@ -1,5 +1,6 @@
 import {type Ability, cachedQuery, entity, namesFrom, type Reader, type SqlCondition, visible, whoHas} from '#core'
-import {fullName} from '#thai'
+import {isOutOfService} from '#modules/personnel'
+import {type Day, fullName} from '#thai'
 import {interestSubject, interestsOfPath, postChangePath, postChangeSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
@@ -33,10 +34,13 @@ export const ownInterests = (db: Reader, officialIds: readonly string[]): Promis
 export const standingPostChanges = (db: Reader) =>
   db.selectFrom('postChange').selectAll().where('state', '=', 'standing')
 
-const openChanges = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
+type OpenQuery = {rows: SqlCondition; officialId: string; today: Day}
+
+const openChanges = cachedQuery((db: Reader, {rows, officialId, today}: OpenQuery) =>
   db
     .selectFrom('postChange')
     .selectAll()
+    .select(({ref}) => isOutOfService(ref('postChange.officialId'), today).as('hasLeft'))
     .where(rows)
     .where('state', '=', 'standing')
     .where((where) =>
@@ -52,9 +56,13 @@ const openChanges = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondi
 const hasChanges = whoHas((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
 
 /** Those about which something is left to do, and all of the reader's own. */
-export const openPostChanges = async (db: Reader, ability: Ability, officialId: string | null) =>
+export const openPostChanges = async (db: Reader, ability: Ability, officialId: string | null, today: Day) =>
   (await hasChanges(db, ability.rulesFor('read', postChangeSubject)))
-    ? openChanges(db, {rows: visible(ability, 'read', postChangeSubject, 'postChange'), officialId: officialId ?? ''})
+    ? openChanges(db, {
+        rows: visible(ability, 'read', postChangeSubject, 'postChange'),
+        officialId: officialId ?? '',
+        today,
+      })
     : []
 
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
