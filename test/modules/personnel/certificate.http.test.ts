@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
+import {provinceOfUnit} from '#modules/personnel/unit/unit.store.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {htmlProblems} from '../../support/html.ts'
@@ -73,6 +74,20 @@ test('an official asks for a certificate with his salary, HR issues it with a nu
   for (const page of [`${base}/owner`, base, '/']) t.deepEqual(await htmlProblems((await owner.get(page)).text), [])
   for (const state of ['waiting', 'issued', 'refused'])
     t.deepEqual(await htmlProblems((await hr.get(`${list}?state=${state}`)).text), [])
+})
+
+test('after HR issues a certificate, the print page offers the next request and leads back to Today', async (t) => {
+  const {deps, officer, owner, base} = await house(t)
+  for (const purpose of ['สินเชื่อ', 'วีซ่า']) await owner.post(`${base}/certificates`, {purpose})
+  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: await provinceOfUnit(deps.db, officer.unitId)})
+  const hr = (await serve(t, deps, {countsTasks: true})).as(cookie)
+  const [first, second] = await waiting(hr)
+  await hr.get('/')
+  const print = (await hr.post(first.href, await formAt(hr, first.href))).location ?? ''
+  const {text} = await hr.as(`${cookie}; mukda_saved=yes`).get(print)
+  t.true(text.includes(`class="next-task" href="${second.href}"`))
+  t.true(text.includes('<a class="btn" href="/">'))
+  t.true((await hr.get(print)).text.includes(`<a class="btn" href="${list}?state`), 'a later visit leads to the list')
 })
 
 test('HR issues one for an official who has no account, never for himself, and refuses with a reason', async (t) => {

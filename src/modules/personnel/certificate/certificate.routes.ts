@@ -4,7 +4,17 @@ import {draftCallout, lastEdition, showDocument, showIssued, signerNote} from '#
 import {listRoutes} from '#services/lists'
 import {certificateRegister, numberGapQuestions} from '#services/registers'
 import {fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, idParam, queryOf, type Routes, translatorFor, withQuery} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  followsChange,
+  formGroup,
+  idParam,
+  queryOf,
+  type Routes,
+  translatorFor,
+  withQuery,
+} from '#web'
 import {pageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {visibleOfficial} from '../official/official-file.store.ts'
@@ -116,7 +126,9 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     const row = await certificateOf(ctx, deps)
     if (row.issuedOn === null) return printDraft(ctx, deps, row)
     const mine = row.officialId === ctx.state.caller.actor.officialId
-    const back = mine ? `${officialPath(row.officialId)}/owner` : `${certificatesPath}?state=issued`
+    // Whoever has just issued the certificate goes back to the work that still waits.
+    const forIssuer = followsChange(ctx) ? '/' : `${certificatesPath}?state=issued`
+    const back = mine ? `${officialPath(row.officialId)}/owner` : forIssuer
     if (row.state === 'issued' && (await lastEdition(deps.db, 'certificate', row.id)))
       return showIssued(ctx, deps, certificateTemplate(), row.id, {back})
     await showDocument(ctx, deps, 'personnel/certificate/print', certificateDocument(row, back))
