@@ -49,16 +49,23 @@ function totalsByKind(queue: readonly QueuedTask[]): Map<string, number> {
 }
 
 /**
- * Offers another task of the kind that the reader has just finished, or else the first of the queue. A change that had
- * nothing to do with the queue, such as adding the third of ten agenda items, is not followed by an offer.
+ * Returns the next step of the record that is shown, or another task of the kind that the reader has just finished, or
+ * else the first of the queue. A change that had nothing to do with the queue, such as adding the third of ten agenda
+ * items, is not followed by an offer.
  */
-function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: Cached): void {
+function findNextTask(path: string, queue: readonly QueuedTask[], before?: Cached): QueuedTask | undefined {
+  const nextStep = queue.find(({isNextStep, href}) => isNextStep && href === path)
+  if (nextStep) return nextStep
   const totals = totalsByKind(queue)
   const finished = [...(before?.totals ?? [])].filter(([key, total]) => (totals.get(key) ?? 0) < total)
-  if (before && finished.length === 0 && !before.forms.has(before.sentTo ?? '')) return
-  const visited = [ctx.path, before?.sentTo]
+  if (before && finished.length === 0 && !before.forms.has(before.sentTo ?? '')) return undefined
+  const visited = [path, before?.sentTo]
   const others = queue.filter((task) => task.section !== 'later' && !visited.includes(pathOf(addressOf(task))))
-  const next = others.find(({label}) => finished.some(([key]) => key === label.key)) ?? others[0]
+  return others.find(({label}) => finished.some(([key]) => key === label.key)) ?? others[0]
+}
+
+function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedTask[], before?: Cached): void {
+  const next = findNextTask(ctx.path, queue, before)
   if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
 }
 

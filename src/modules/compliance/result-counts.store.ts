@@ -29,6 +29,10 @@ export async function knownCounts(db: Reader, deps: LawDeps, ability: Ability, a
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialSubject)] : counts
 }
 
+/** The condition for the results that a reader may know of, limited to the rules that have a breach. */
+export const visibleBreaches = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
+  visibleResults(db, deps, ability, undefined, await countsByRule(db, urgenciesOf('breached'), ''))
+
 export const resultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
     // an index has the urgent results together, and most are not urgent

@@ -1,13 +1,15 @@
+import type {Deps} from '#core'
 import {idsOf} from '#lib'
 import {accountById} from '#services/accounts'
-import type {ReadTasks, Task} from '#services/tasks'
+import {type AccountCaller, maxItems, type ReadTasks, readItems, type Task, type TaskItem} from '#services/tasks'
 import {withQuery} from '#web'
 import {exceptionTasks} from './follow-up/exception-list.ts'
 import {assignedTo, leftBehind, resultsOf, withProgress} from './follow-up/follow-up.store.ts'
 import {holdsOn, mayDirect} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import {readingOf, resultItem} from './reading.ts'
-import {countOf, knownCounts, openCounts} from './result-counts.store.ts'
+import {countOf, knownCounts, openCounts, visibleBreaches} from './result-counts.store.ts'
+import {listResults} from './result-list.store.ts'
 import {filterOf} from './result-list.ts'
 import {mayKnowResults} from './rule-subject.ts'
 import {visibleResults} from './visible-results.store.ts'
@@ -15,7 +17,26 @@ import {onlyWatches, worksHere} from './works-here.ts'
 
 const outcomes = ['breached', 'undecided'] as const
 
-export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
+async function readingFor(deps: Deps, {actor, ability}: AccountCaller) {
+  const account = await accountById(deps.db, actor.accountId)
+  return readingOf(deps, ability, account?.lang === 'en' ? 'en' : 'th')
+}
+
+/** Names each open breach by its record and rule. The page of a result says how to correct the breach. */
+async function breachItems(deps: Deps, caller: AccountCaller, missed: 'yes' | 'no'): Promise<TaskItem[]> {
+  const [visible, reading] = await Promise.all([
+    visibleBreaches(deps.db, deps, caller.ability),
+    readingFor(deps, caller),
+  ])
+  const wanted = {outcome: 'breached', missed, progress: 'open'} as const
+  return (await listResults(deps.db, visible, wanted, {from: null, limit: maxItems})).map((row) => {
+    const {href, heading} = resultItem(reading, row)
+    return {about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}, form: href}
+  })
+}
+
+export const resultTasks: ReadTasks = async (deps, caller) => {
+  const {actor, ability} = caller
   if (!worksHere(actor) || !mayKnowResults(deps.modules, ability)) return []
   const {counts, filter} = await openCounts(deps.db, deps, ability, await knownCounts(deps.db, deps, ability, outcomes))
   const shown = [
@@ -23,22 +44,25 @@ export const resultTasks: ReadTasks = async (deps, {actor, ability}) => {
     ['missed', countOf(counts, {missed: 'yes'}), 'due'],
     ['undecided', countOf(counts, {outcome: 'undecided'}), 'neutral'],
   ] as const
-  const counted = shown.flatMap(([name, count, tone]): Task[] => {
+  const counted = shown.map(async ([name, count, tone]): Promise<Task[]> => {
     // it is worth saying that nothing is breached, but not that nothing is missed or undecided
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', [...filterOf(name), ...(name === 'undecided' ? [] : filter)])
-    if (name === 'undecided' || (count > 0 && !onlyWatches(actor)))
-      return [{label: {key: `compliance.tile.${name}`}, count, href, tone}]
+    const task = {label: {key: `compliance.tile.${name}`}, count, href, tone}
+    if (name === 'undecided') return [task]
+    if (count > 0 && !onlyWatches(actor))
+      return [{...task, ...(await readItems(count, () => breachItems(deps, caller, name === 'missed' ? 'yes' : 'no')))}]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })
-  return [...counted, ...(await exceptionTasks(deps, ability))]
+  return [...(await Promise.all(counted)).flat(), ...(await exceptionTasks(deps, ability))]
 }
 
 /**
  * An assignment waits until it is done. It rests while an exception holds, and comes back when that ends. When its
  * assignee has left, it waits for those who keep the record.
  */
-export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
+export const assignedTasks: ReadTasks = async (deps, caller) => {
+  const {actor, ability} = caller
   const {db} = deps
   const today = deps.clock.today()
   const others = onlyWatches(actor) ? [] : await leftBehind(db, {today})
@@ -48,8 +72,7 @@ export const assignedTasks: ReadTasks = async (deps, {actor, ability}) => {
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
   const visible = visibleResults(db, deps, ability, subjects)
-  const account = await accountById(db, actor.accountId)
-  const reading = readingOf(deps, ability, account?.lang === 'en' ? 'en' : 'th')
+  const reading = await readingFor(deps, caller)
   const found = (await resultsOf(db, idsOf(open)).where(visible).execute()).map(async (row): Promise<Task> => {
     const followUp = open.find(({id}) => id === row.followUpId)
     const {href, heading, dueOn, nextOn} = resultItem(reading, {...row, unitName: null})

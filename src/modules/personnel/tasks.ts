@@ -1,7 +1,7 @@
-import {canSome} from '#core'
+import {can, canSome} from '#core'
 import {idsOf} from '#lib'
 import {asText} from '#services/briefing'
-import {countTask, type ReadTasks} from '#services/tasks'
+import {countTask, maxItems, type ReadTasks, readItems} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDue} from './contract/contract.store.ts'
@@ -13,8 +13,8 @@ import {leavePath, leavesPath} from './leave/leave.ts'
 import {may, waitingFor} from './leave/waiting.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
-import {countOrdersToNumber} from './order/list/list.store.ts'
-import {ordersPath} from './order/order.ts'
+import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.ts'
+import {orderPath, ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
 import {countUnread, waitingRequests} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
@@ -31,16 +31,27 @@ export const retiring: ReadTasks = async ({db, clock}, {ability}) => {
 }
 
 export const exitsToRecord: ReadTasks = async ({db, clock}, {ability}) => {
-  const ids = idsOf(await pastRetirement(db, ability, clock.today()))
-  const timelineOf = await timelines(db, ids, 'expected')
-  const days = ids.flatMap((id) => retiredSince(timelineOf(id), clock.today()) ?? []).sort()
-  return countTask('personnel.tile.exits', days.length, retirementsPath, {dueOn: days[0] ?? null})
+  const rows = await pastRetirement(db, ability, clock.today())
+  const timelineOf = await timelines(db, idsOf(rows), 'expected')
+  // The file offers both ways to finish the task: the leaving and the extension.
+  const items = rows.flatMap((row) => {
+    const dueOn = retiredSince(timelineOf(row.id), clock.today())
+    return dueOn ? [{about: asText(fullName(row)), form: officialPath(row.id), dueOn}] : []
+  })
+  const [dueOn = null] = items.map((item) => item.dueOn).sort()
+  return countTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
 }
 
 export const ordersToNumber: ReadTasks = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const count = await countOrdersToNumber(db, ability)
-  return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {isFromPaper: true})
+  const named = await readItems(count, async () =>
+    (await listOrdersToNumber(db, ability, maxItems)).map((order) => ({
+      about: asText(order.subject),
+      form: can(ability, 'draft', 'Order', order) ? `${orderPath(order.id)}/issue` : orderPath(order.id),
+    })),
+  )
+  return countTask('personnel.tile.toNumber', count, `${ordersPath}?state=approved`, {isFromPaper: true, ...named})
 }
 
 export const contractsEnding: ReadTasks = async ({db, clock}, {ability}) => {

@@ -1,8 +1,22 @@
-import {type Caller, canSome, type Deps} from '#core'
+import {type Ability, type Caller, can, canSome, type Deps, type Reader} from '#core'
+import {orderPath} from '#modules/personnel'
 import type {Task} from '#services/tasks'
 import {flaggedLines} from './amendment/amendment.store.ts'
-import {rounds, unissuedOrders} from './round/round.store.ts'
+import {firstUnissuedOrders, rounds, unissuedOrders} from './round/round.store.ts'
 import {amendmentsPath, isOfEmployees, roundPath} from './round/round.ts'
+import type {SalaryRoundTable} from './tables.ts'
+
+/**
+ * The form of a round's next step, if the step follows from the round and its orders alone. An open round has none,
+ * because its next step depends on every line. The form of one order takes the other orders of the round along.
+ */
+async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTable): Promise<Pick<Task, 'form'>> {
+  if (state === 'open') return {}
+  const [order, ...others] = await firstUnissuedOrders(db, id)
+  if (!order) return state === 'ordered' ? {form: `${roundPath(id)}/notification`} : {}
+  if (others.length > 0 || order.state === 'proposed' || !can(ability, 'draft', 'Order', order)) return {}
+  return {form: `${orderPath(order.id)}/${order.state === 'draft' ? 'proposal' : 'issue'}`}
+}
 
 /** A round waits for HR until its percentages are published and the payer has his list. */
 export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
@@ -23,10 +37,11 @@ export async function salaryTasks({db}: Deps, {ability}: Caller): Promise<Task[]
     .execute()
   const about = {key: 'salaryLine.toAmend.count', values: {count: flagged.length}}
   const toAmend = flagged.length > 0 ? [{label: {key: 'salaryLine.toAmend.task'}, about, href: amendmentsPath}] : []
-  const ofRounds = underWay.map((round) => ({
+  const ofRounds = underWay.map(async (round) => ({
     label: {key: `salaryRound.task.${round.publishedOn && round.sentToPayerOn ? 'settled' : round.state}`},
     about: {key: `salaryRound.${isOfEmployees(round) ? 'nameOfEmployees' : 'name'}`, values: {day: round.effectiveOn}},
     href: roundPath(round.id),
+    ...(await nextForm(db, ability, round)),
   }))
-  return [...toAmend, ...ofRounds]
+  return [...toAmend, ...(await Promise.all(ofRounds))]
 }

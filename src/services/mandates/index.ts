@@ -5,7 +5,7 @@ import {signersOffice} from '#services/accounts'
 import {anyOf, countTask, type ReadTasks, tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
-import {mandateState, mandatesPath} from './mandate.ts'
+import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {roleOrderTasks} from './role-order.tasks.ts'
 import {orderedAct} from './role-order.ts'
 
@@ -25,8 +25,13 @@ export {
 const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'confirm', 'Mandate')) return []
   const rows = await visibleMandates(db, ability)
-  const count = rows.filter((row) => mandateState(row, clock.today()) === 'waiting').length
-  return countTask('mandate.tile', count, mandatesPath)
+  const items = rows
+    .filter((row) => mandateState(row, clock.today()) === 'waiting')
+    .map(({id, orderNumber, accountOwner}) => ({
+      about: {key: 'mandate.tileAbout', values: {name: accountOwner, number: orderNumber}},
+      form: mandatePath(id),
+    }))
+  return countTask('mandate.tile', items.length, mandatesPath, {items})
 }
 
 export const mandates: Module = {

@@ -2,5 +2,14 @@
 export {availableTasks, collectTasks} from './collect.ts'
 export {type FirstSteps, openFirstSteps} from './first-steps.ts'
 export {buildQueue, type QueuedTask, queueDays, type Section, splitIntoItems} from './queue.ts'
-export {anyOf, anyOfficial, everybody, type ReadTasks, type TaskSource, tasksFor, whoCan} from './source.ts'
-export {countTask, soleItem, type Task, type Tone, toDo, waits} from './task.ts'
+export {
+  type AccountCaller,
+  anyOf,
+  anyOfficial,
+  everybody,
+  type ReadTasks,
+  type TaskSource,
+  tasksFor,
+  whoCan,
+} from './source.ts'
+export {countTask, maxItems, readItems, soleItem, type Task, type TaskItem, type Tone, toDo, waits} from './task.ts'

@@ -1,15 +1,12 @@
 // Ranks the tasks of all modules as one queue. Today, the counts in the navigation and the offer of the next task read it.
 import {addDays, type Day} from '#thai'
-import {type Task, toDo} from './task.ts'
+import {maxItems, type Task, toDo} from './task.ts'
 
 /** Work that is due after more days than this is not in the queue yet. */
 export const queueDays = 30
 
 /** Work without a last day ranks as if it were due after this many days. */
 const undatedDays = 7
-
-/** A count of more records than this stays one row, which opens their list. */
-const maxItems = 20
 
 /** The sections of the queue, in their order. `later` is not shown until the reader asks for it. */
 const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon', 'later'] as const

@@ -5,7 +5,10 @@ import type {Day} from '#thai'
 export type Tone = 'due' | 'breached' | 'info' | 'neutral'
 
 /** One of the records that a count stands for. */
-type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'isFromPaper'> & {about: Message; form: string}
+export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper'> & {about: Message; form: string}
+
+/** A count of more records than this stays one row, which opens their list. */
+export const maxItems = 20
 
 /** A row of somebody's Today. Without `dueOn` it has waited since `cameOn`, or has no day at all. */
 export type Task = {
@@ -53,6 +56,8 @@ export type Task = {
   hasCalendarEntry?: boolean
   /** It is going on at this moment, and stands above all else on Today. */
   isRunning?: boolean
+  /** After a change that leads to the page at `href`, this task is offered as the next task before any other. */
+  isNextStep?: boolean
   /** Of a note, in the JSON of Today. */
   icon?: string
 }
@@ -63,6 +68,14 @@ export const countTask = (key: string, count: number, href: string, more?: Parti
 
 /** Adds the record to a task that counts exactly one record, so that Today can name the record and open its form. */
 export const soleItem = (count: number, item: TaskItem): Pick<Task, 'items'> => (count === 1 ? {items: [item]} : {})
+
+/** Reads the records of a count, but only if the count is small enough for Today to name them. */
+export async function readItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
+  if (count === 0 || count > maxItems) return {}
+  const items = await read()
+  // Somebody may have changed a record since the count was read.
+  return items.length === count ? {items} : {}
+}
 
 export const waits = ({tone = 'due', count}: Task): boolean => (tone === 'due' || tone === 'breached') && count !== 0
 

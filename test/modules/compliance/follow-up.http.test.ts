@@ -27,7 +27,17 @@ const scan = {field: 'scans', name: 'อนุมัติ.pdf', bytes: samples.
 const register = '/compliance/exceptions'
 const statement = '/compliance/years/2570/statement'
 const read = async (who: Client, path: string) => (await who.getJson(path)).json()
-const isOnToday = async (who: Client, path: string) => (await who.get('/')).text.includes(`href="${path}"`)
+type Row = {href: string; label: string; items?: Row[]}
+
+/** Ignores the rows that name every open breach, whether or not the breach is assigned. */
+async function isOnToday(who: Client, path: string): Promise<boolean> {
+  const {queue, later} = (await who.getJson('/')).json()
+  const rows: Row[] = [...queue, ...(later?.rows ?? [])]
+  const breaches = ['แก้ไขให้เป็นไปตามเกณฑ์', 'ทบทวนงานตามแนวปฏิบัติ']
+  return rows
+    .flatMap((row) => [row, ...(row.items ?? [])])
+    .some(({href, label}) => href === path && !breaches.includes(label))
+}
 const fromPaper = (who: Client, path: string, more = {}) =>
   who.upload(
     `${path}/exception/from-paper`,
@@ -146,7 +156,7 @@ test('an approved exception shows as an excepted breach until it ends or is revo
   for (const page of [path, '/compliance/results', `/personnel/officials/${official.officialId}`])
     t.regex((await governor.get(page)).text, /ยกเว้นถึง 15 ก.พ. 2570/)
   t.deepEqual(await htmlProblems((await head.get(path)).text), [])
-  t.true(await isOnToday(governor, register))
+  t.true((await governor.get('/')).text.includes(`href="${register}"`))
   t.false(await isOnToday(officer, path))
   t.is(await excepted((await serve(t, onDay(deps, '2027-02-15'))).as(head.cookie)), 1)
   const later = (await serve(t, onDay(deps, '2027-02-16'))).as(officer.cookie)

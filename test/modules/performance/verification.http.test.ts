@@ -67,7 +67,7 @@ test('a report is a draft, is sent, and is then verified or returned by HR', asy
   await step(hr, report, 'verification')
   await step(hr, report, 'reopening', {reason: 'หลักฐานไม่ครบ'})
   t.like(await pageOf(clerk, report), {state: 'returned', notice: {text: 'หลักฐานไม่ครบ'}})
-  t.regex((await clerk.client.get('/')).text, /ถูกส่งกลับให้แก้ไข 1 ฉบับ/)
+  t.regex((await clerk.client.get('/')).text, /เดือน ปี 2570 · ถูกส่งกลับให้แก้ไข/)
   await send(clerk, report)
   t.like(await pageOf(clerk, report), {state: 'sent', notice: null, verifiedBy: null})
 })

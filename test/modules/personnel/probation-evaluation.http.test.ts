@@ -3,7 +3,9 @@ import type {Deps} from '#core'
 import {evaluationPath, probationRule} from '#modules/personnel/probation/probation.ts'
 import {formAt} from '../../duties/linked-form.ts'
 import {checkedResults, setToday} from '../../duties/scenarios.ts'
+import {serve} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
+import {person} from '../../support/people.ts'
 import {officeWithFile} from '../../support/personnel/probation.ts'
 
 const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
@@ -21,6 +23,24 @@ test('a late evaluation stays late after probation and service end, until its da
   t.deepEqual(await states(deps), ['late', 'met'])
   await evaluate('2026-12-01', {evaluation: '2026-06-01/2', reason: 'พิมพ์ผิด'})
   t.deepEqual(await states(deps), [])
+})
+
+test('the last evaluation is followed by the offer of the order with the result, until that order exists', async (t) => {
+  const {deps, id, pass} = await officeWithFile(t, {onProbationSince: '2026-07-20', probationEvaluations: '1'})
+  const {id: unitId} = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('parentId', 'is', null)
+    .executeTakeFirstOrThrow()
+  const hr = (await serve(t, deps, {countsTasks: true})).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const offer = /ร่างคำสั่งผลการทดลองปฏิบัติหน้าที่ราชการ/
+  t.notRegex((await hr.get('/')).text, offer)
+  await formAt(t, hr, evaluationPath(id)).send({evaluatedOn: '2027-01-15'})
+  const {text} = await hr.as(`${hr.cookie}; mukda_saved=yes`).get(`/personnel/officials/${id}`)
+  t.regex(text, /class="next-task" href="\/personnel\/officials\/probations\?tab/)
+  t.regex((await hr.get('/')).text, offer)
+  await pass('2027-01-15')
+  t.notRegex((await hr.get('/')).text, offer)
 })
 
 test('a dated evaluation follows a corrected first day, and outlasts emptied fields', async (t) => {

@@ -57,6 +57,14 @@ test('a move out that is recorded after the round is amended as a move, not as a
   t.is(await salaryOf(people.เอก.id), 2_800_000)
 })
 
+test('Today opens the form that submits the orders of a round, and then the form that follows them', async (t) => {
+  const {hr, draft, issue} = await lateOffice(t)
+  const {order} = await draft('10')
+  t.regex((await hr.get('/')).text, /href="\/personnel\/orders\/\w+\/proposal"/)
+  await issue(order)
+  t.regex((await hr.get('/')).text, /href="\/personnel\/salary-rounds\/\w+\/notification"/)
+})
+
 test('a newcomer who is recorded after the round is on Today until his move is cancelled', async (t) => {
   const {hr, id, people, ordered, cancel, draft, issue, text} = await lateOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/1/2570', {otherOffice: 'นครพนม'})

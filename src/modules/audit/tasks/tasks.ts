@@ -10,7 +10,7 @@ import {teamPath} from '../fieldwork/team/team.ts'
 import {editionPath} from '../follow-up/finding/edition/edition.ts'
 import {findingPath} from '../follow-up/finding/finding.ts'
 import {tortsOf} from '../follow-up/tort/tort.store.ts'
-import {tortPath} from '../follow-up/tort/tort.ts'
+import {hasDamage, stages, tortPath} from '../follow-up/tort/tort.ts'
 import {
   answersThatCame,
   editionsProposed,
@@ -169,12 +169,17 @@ async function torts(me: Me): Promise<Task[]> {
     const reassigns = can(me.ability, 'reassign', 'TortCase', {unitId: tort.unitId, findingId: tort.id})
     const hasLeft = auditorId !== null && present?.every(({id}) => id !== auditorId)
     if (!his && !watches && !reassigns && !hasLeft) return []
+    const [step, ...otherSteps] = tort.next && hasDamage(tort) ? stages[tort.next] : []
+    // Whoever records the first step of a case takes charge of the case.
+    const inCharge = {unitId: tort.unitId, findingId: tort.id, auditorId: tort.caseId ? auditorId : me.officialId}
+    const records = his && !reassigns && can(me.ability, 'edit', 'TortCase', inCharge)
     return {
       label: message('tort'),
       about: hasLeft
         ? {key: 'auditHandover.tort', values: {title: tort.title}}
         : message(reassigns ? 'tortReassign' : 'tortNext', {title: tort.title, next: tort.next ?? 'closing'}),
       href: tortPath(tort.id),
+      ...(records && step && otherSteps.length === 0 && {form: `${tortPath(tort.id)}/steps/new/${step}`}),
       dueOn: due?.on ?? null,
       secret: true,
     }

@@ -4,7 +4,7 @@ import {addDays, type Day, formatDay} from '#thai'
 import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {CommitteeFilter} from './committee.store.ts'
-import {committeePath, committeesPath} from './committee.ts'
+import {committeePath, committeesPath, replacementPath} from './committee.ts'
 import {committeeKinds, kindName} from './committee-kind.ts'
 import type {Seated} from './member.store.ts'
 import {seatingOf, sitsOn} from './member.ts'
@@ -196,12 +196,11 @@ function warningOf(warning: Forewarning, keeps: string | null, {today, t}: PageR
   const {seat, since, optional} = warning
   const values = {name: seat.name, capacity: t(`committee.capacity.${seat.capacity}`), since}
   const text = t(`committee.warning.${optional ? 'vacancyOptional' : 'vacancy'}`, values)
-  const href = `${keeps}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
   return {
     tone,
     title: null,
     text: `${text} ${until}`.trim(),
-    items: keeps ? [{text: t('committee.warning.fill'), href}] : [],
+    items: keeps ? [{text: t('committee.warning.fill'), href: replacementPath(keeps, seat)}] : [],
   }
 }
 

@@ -1,6 +1,6 @@
-import {countTask, type ReadTasks} from '#services/tasks'
+import {countTask, type ReadTasks, type TaskItem} from '#services/tasks'
 import {editableCommittees} from './committee.store.ts'
-import {committeesPath} from './committee.ts'
+import {committeePath, committeesPath, replacementPath} from './committee.ts'
 import {warningsOf} from './read-committee.ts'
 
 /** Tells a secretary of vacant seats and of terms about to end. */
@@ -8,10 +8,20 @@ export const committeeTasks: ReadTasks = async (deps, {ability}) => {
   const today = deps.clock.today()
   const warnings = await warningsOf(deps, await editableCommittees(deps.db, ability), today)
   const [dueOn = null] = warnings.flatMap((warning) => warning.dueOn ?? []).sort()
-  const tone = dueOn !== null && dueOn < today ? 'breached' : 'due'
+  const toneOf = (day: string | null) => (day !== null && day < today ? 'breached' : 'due')
+  const items = warnings.map((warning): TaskItem => {
+    const {id, name} = warning.committee
+    const timing = {dueOn: warning.dueOn, tone: toneOf(warning.dueOn)} as const
+    if (warning.about === 'vacancy') {
+      const about = {key: 'committee.tileVacancy', values: {name, day: warning.since}}
+      return {about, form: replacementPath(committeePath(id), warning.seat), ...timing}
+    }
+    return {about: {key: 'committee.tileTerm', values: {name, day: warning.on}}, form: committeePath(id), ...timing}
+  })
   return countTask('committee.tile', warnings.length, committeesPath, {
     about: {key: 'committee.tileAbout'},
-    tone,
+    tone: toneOf(dueOn),
     dueOn,
+    items,
   })
 }

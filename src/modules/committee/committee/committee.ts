@@ -9,6 +9,10 @@ export const followSeatsJob = 'committee.follow-seats'
 export const committeesPath = '/committees'
 export const committeePath = (id: string): string => `${committeesPath}/${id}`
 
+/** The form that fills a vacant seat. `path` is the address of the committee. */
+export const replacementPath = (path: string, seat: {id: string; capacity: string}): string =>
+  `${path}/members/new?capacity=${seat.capacity}&replacesId=${seat.id}`
+
 export const committeeCrumbs = ({id, name}: CommitteeTable, t: Translate) => [
   {label: t('committee.many'), href: committeesPath},
   {label: name, href: committeePath(id)},

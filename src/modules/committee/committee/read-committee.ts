@@ -42,12 +42,13 @@ export async function readCommittees(deps: Deps, rows: readonly CommitteeTable[]
 }
 
 /** Only their warnings, for which it does not matter who holds a seat. */
-export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day): Promise<Forewarning[]> {
+export async function warningsOf(deps: Deps, rows: readonly CommitteeTable[], day: Day) {
   const ids = idsOf(rows)
   const [seats, terms] = await Promise.all([seatsOf(deps.db, ids), termLaw(deps)])
-  return rows.flatMap(({id, kind}) => {
+  return rows.flatMap(({id, kind, name}) => {
     const own = seats.filter(({committeeId}) => committeeId === id)
-    return forewarnings(own, kindOn(kind, day).termRules ? terms : null, day)
+    const warnings = forewarnings(own, kindOn(kind, day).termRules ? terms : null, day)
+    return warnings.map((warning) => ({...warning, committee: {id, name}}))
   })
 }
 

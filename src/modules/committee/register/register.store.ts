@@ -119,20 +119,32 @@ export type TaskRow = Awaited<ReturnType<typeof openTasks>>[number]
 export const visibleTask = (db: Reader, ability: Ability, id: string) =>
   tasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
 
-const overdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: string}) =>
+type OverdueQuery = {rows: SqlCondition; today: string}
+
+const overdue = (db: Reader, {rows, today}: OverdueQuery) =>
   db
     .selectFrom('resolutionTask')
     .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
-    .select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')])
     .where(rows)
     .where('resolutionTask.doneOn', 'is', null)
     .where((is) =>
       is('resolutionTask.dueOn', '<', today).or(isOutOfService(is.ref('resolutionTask.ownerOfficialId'), today)),
-    ),
+    )
+
+const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>
+  overdue(db, query).select(({fn}) => [fn.countAll().as('count'), fn.min('resolutionTask.dueOn').as('dueOn')]),
 )
 
 /** How many tasks are overdue or have lost their owner, and the earliest of their last days. */
 export async function countOverdue(db: Reader, ability: Ability, today: string) {
-  const [row] = await overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
+  const [row] = await overdueCount(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
   return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
 }
+
+/** The tasks that `countOverdue` counts. */
+export const listOverdue = (db: Reader, ability: Ability, today: string, limit: number) =>
+  overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
+    .select(['resolutionTask.id', 'resolutionTask.what', 'resolutionTask.who', 'resolutionTask.dueOn'])
+    .orderBy('resolutionTask.id')
+    .limit(limit)
+    .execute()

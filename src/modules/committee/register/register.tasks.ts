@@ -1,8 +1,18 @@
-import {countTask, type ReadTasks} from '#services/tasks'
-import {countOverdue} from './register.store.ts'
-import {tasksPath} from './register.ts'
+import {asText} from '#services/briefing'
+import {countTask, maxItems, type ReadTasks, readItems} from '#services/tasks'
+import {countOverdue, listOverdue} from './register.store.ts'
+import {taskPath, tasksPath} from './register.ts'
 
 export const registerTasks: ReadTasks = async ({db, clock}, {ability}) => {
-  const {count, dueOn} = await countOverdue(db, ability, clock.today())
-  return countTask('resolutions.tasks.tile', count, tasksPath, {dueOn, hasCalendarEntry: true})
+  const today = clock.today()
+  const {count, dueOn} = await countOverdue(db, ability, today)
+  const named = await readItems(count, async () =>
+    (await listOverdue(db, ability, today, maxItems)).map((row) => {
+      const about = asText(`${row.what} · ${row.who}`)
+      if (row.dueOn !== null && row.dueOn < today) return {about, form: taskPath(row.id), dueOn: row.dueOn}
+      // A task that is not late is counted because its owner has left, and the correction names a new owner.
+      return {about, form: `${taskPath(row.id)}/correction`, dueOn: null}
+    }),
+  )
+  return countTask('resolutions.tasks.tile', count, tasksPath, {dueOn, hasCalendarEntry: true, ...named})
 }

@@ -51,3 +51,16 @@ export async function hasReadableLink(db: Reader, ability: Ability): Promise<boo
     .where(visible(ability, 'open', linkSubject, 'link'))
   return (await readable.limit(1).executeTakeFirst()) !== undefined
 }
+
+/** The sent links that `liveCounts` counts as overdue or as reminded, the first due first. */
+export const linksToChase = (db: Reader, ability: Ability, bucket: 'overdue' | 'reminded', today: Day, limit: number) =>
+  db
+    .selectFrom('link')
+    .select(['id', 'title', 'agencyName', 'dueOn'])
+    .where(visible(ability, 'open', linkSubject, 'link'))
+    .where('state', '=', 'sent')
+    .where((is) => (bucket === 'overdue' ? is('dueOn', '<', today) : is('reminders', '>', 0)))
+    .orderBy('dueOn')
+    .orderBy('id')
+    .limit(limit)
+    .execute()

@@ -1,9 +1,9 @@
 import {canSome, type Module} from '#core'
 import {lateByAgency} from '#services/briefing'
-import {countTask, type ReadTasks, type Task, type Tone} from '#services/tasks'
+import {countTask, maxItems, type ReadTasks, readItems, type Task, type Tone} from '#services/tasks'
 import {type Bucket, lastEndings, overdueByAgency} from './link.store.ts'
 import {isOverdue, linkPath, linkSubject, linksPath} from './link.ts'
-import {liveCounts, waitingFor} from './tasks.store.ts'
+import {linksToChase, liveCounts, waitingFor} from './tasks.store.ts'
 
 /** The list has the others. */
 const mostTasks = 30
@@ -45,9 +45,23 @@ export const linkCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
     countTask(`link.tile.${bucket}`, Number(count), `${linksPath}?show=${bucket}`, {tone})
   const canEdit = canSome(ability, 'edit', linkSubject)
   const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
+  const itemsOf = (bucket: 'overdue' | 'reminded') =>
+    readItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
+      (await linksToChase(db, ability, bucket, clock.today(), maxItems)).map(({id, title, agencyName, dueOn}) => ({
+        about: {key: 'link.task.about', values: {title, of: agencyName}},
+        form: linkPath(id),
+        ...(bucket === 'overdue' && {dueOn}),
+      })),
+    )
+  const [overdue, reminded] = await Promise.all([itemsOf('overdue'), itemsOf('reminded')])
   return [
-    ...task('overdue', sent?.overdue, 'info').map((it) => (canEdit ? {...it, ...toChase} : it)),
-    ...(canEdit ? [...task('reminded', sent?.reminded, 'due'), ...task('proposed', proposed?.links, 'info')] : []),
+    ...task('overdue', sent?.overdue, 'info').map((it) => (canEdit ? {...it, ...toChase, ...overdue} : it)),
+    ...(canEdit
+      ? [
+          ...task('reminded', sent?.reminded, 'due').map((it) => ({...it, ...reminded})),
+          ...task('proposed', proposed?.links, 'info'),
+        ]
+      : []),
     ...task('sent', sent?.links, 'info'),
   ]
 }

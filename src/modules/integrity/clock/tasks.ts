@@ -27,8 +27,13 @@ function tasksOf(dockets: Watched[], today: Day): Task[] {
     const {reference, state} = docket
     const href = docketPath(docket.id)
     const own = clocks.filter(({clock}) => isHisToDo(docket, clock, today))
-    const once = new Map(own.map(({clock}) => [`${clock.name} ${clock.dueOn}`, clock]))
-    if (once.size > 0) return [...once.values()].map((clock) => ({...wordsOf(docket, clock), href, dueOn: clock.dueOn}))
+    const alike = Map.groupBy(own, ({clock}) => `${clock.name} ${clock.dueOn}`)
+    if (alike.size > 0)
+      return [...alike.values()].flatMap((some) =>
+        some
+          .slice(-1)
+          .map(({clock}) => ({...wordsOf(docket, clock), href, dueOn: clock.dueOn, ...formOf(docket, some)})),
+      )
     const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
     const about = {key: 'deadline.aboutState', values: {reference, state}}
     return hasDuty ? [{label: {key: 'deadline.duty'}, about, href}] : []
@@ -36,6 +41,14 @@ function tasksOf(dockets: Watched[], today: Day): Task[] {
   const dated = tasks.filter(({dueOn}) => dueOn).sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
   const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => !dueOn)]
   return [...dated.slice(0, mostTasks), ...undated.slice(0, mostTasks)]
+}
+
+/** The form of the step that meets all these clocks, if there is exactly one such step and the reader may take it. */
+function formOf(docket: UnderWay, clocks: Watched['clocks']): Pick<Task, 'form'> {
+  const [form, ...others] = new Set(
+    clocks.map(({clock, way}) => (way?.isOnly && docket[way.by] === 1 && isHis(docket, clock) ? way.href : null)),
+  )
+  return form && others.length === 0 ? {form} : {}
 }
 
 function wordsOf(docket: UnderWay, clock: Clock): Pick<Task, 'label' | 'about'> {
@@ -69,7 +82,11 @@ export async function clockTasks(deps: Deps, caller: Caller): Promise<Task[]> {
   // a count waits only as long as the tasks do not name all that it counts
   const waiting = (key: string, some: {docket: UnderWay}[], href: string, tone: Tone) => {
     const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
-    return countTask(key, some.length, href, {tone, ...(isNamed && {notice: 'none'})})
+    const items = some.map(({docket: {id, reference}}) => ({
+      about: {key: 'deadline.about', values: {reference}},
+      form: docketPath(id),
+    }))
+    return countTask(key, some.length, href, {tone, ...(isNamed ? {notice: 'none'} : {items})})
   }
   return [
     ...waiting('deadline.tile.overdue', own, clocksPath, 'breached'),

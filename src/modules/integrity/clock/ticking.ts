@@ -14,7 +14,8 @@ import {docketsById, docketsUnderWay, type UnderWay} from './clock.store.ts'
 import {type Clock, clockKindOf} from './clock.ts'
 import {clocksOf} from './clocks.ts'
 
-export type NextStep = {kind: StepName; by: Exclude<Action, 'read'>; href: string}
+/** `isOnly`: no other step can meet the clock now, so opening this step's form decides nothing for the reader. */
+export type NextStep = {kind: StepName; by: Exclude<Action, 'read'>; href: string; isOnly: boolean}
 
 /** The step that meets a clock, if it can be taken now: one that is next before one that is only possible. */
 export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): NextStep | null {
@@ -25,7 +26,9 @@ export function linkOf(dossier: Dossier, {name, accusedId}: Clock, today: Day): 
     return whom.map((who) => ({kind, who, when: whenOf(kind, {...dossier, who, today})}))
   })
   const {kind, who} = candidates.find(({when}) => when === 'next') ?? candidates.find(({when}) => when) ?? {}
-  return kind?.by ? {kind: kind.kind, by: kind.by, href: newStepPath(dossier.docket.id, kind.kind, who?.id)} : null
+  if (!kind?.by) return null
+  const isOnly = candidates.filter(({when}) => when).length === 1
+  return {kind: kind.kind, by: kind.by, href: newStepPath(dossier.docket.id, kind.kind, who?.id), isOnly}
 }
 
 /** `place`: of the accused, where there are several. */

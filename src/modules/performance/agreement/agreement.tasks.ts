@@ -1,10 +1,39 @@
-import {canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import {canSome, type Reader} from '#core'
+import {maxItems, type ReadTasks, readItems, type Task, type TaskItem} from '#services/tasks'
 import {dashboardPath} from '../dashboard/reading.ts'
-import {indicatorsPath} from '../indicator/result.ts'
-import {recentlyOutdated, reportsMissing, reportsToVerify, resultsMissing} from '../report/report.store.ts'
+import {indicatorsPath, resultPath} from '../indicator/result.ts'
+import {
+  agreementNames,
+  listResultsMissing,
+  overdueReports,
+  recentlyOutdated,
+  reportsMissing,
+  reportsToVerify,
+  resultsMissing,
+} from '../report/report.store.ts'
 import {reportPath} from '../report/report.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
+
+type Report = {agreementId: string; period: number; returnReason?: string | null}
+
+/** Names each report by its agreement and period. The page of a report has the buttons that send and verify it. */
+async function reportItems(db: Reader, reports: readonly Report[]): Promise<TaskItem[]> {
+  const names = await agreementNames(
+    db,
+    reports.map(({agreementId}) => agreementId),
+  )
+  return reports.flatMap(({agreementId, period, returnReason}) =>
+    names
+      .filter(({id}) => id === agreementId)
+      .map(({officialId, makerName, unitName, fiscalYear}) => ({
+        about: {
+          key: returnReason ? 'agreement.tile.returnedItem' : 'agreement.tile.item',
+          values: {name: officialId === null ? unitName : makerName, months: period, year: String(fiscalYear)},
+        },
+        form: reportPath(agreementId, period),
+      })),
+  )
+}
 
 /** Reports that are overdue, outdated or unverified, and indicators the reader answers for that still lack a result. */
 export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
@@ -26,15 +55,31 @@ export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) =
       : {key: 'agreement.tile.reportsAbout'}
   if (count > 0 && reports) {
     const href = count === 1 && agreementId ? `${agreementPath(agreementId)}#reports` : waiting
-    tasks.push({label: {key: 'agreement.tile.reports'}, about, count, href})
+    const named = await readItems(count, async () =>
+      reportItems(db, await overdueReports(db, ability, today, 'report')),
+    )
+    tasks.push({label: {key: 'agreement.tile.reports'}, about, count, href, ...named})
   } else if (count > 0)
     tasks.push({label: {key: 'agreement.tile.late'}, about, count, href: `${dashboardPath}#waiting`, tone: 'info'})
-  if (results > 0) tasks.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath})
+  if (results > 0) {
+    const named = await readItems(results, async () =>
+      (await listResultsMissing(db, ability, today, maxItems)).map(({id, name, period, fiscalYear}) => ({
+        about: {key: 'agreement.tile.item', values: {name, months: period, year: String(fiscalYear)}},
+        form: resultPath(id, period),
+      })),
+    )
+    tasks.push({label: {key: 'agreement.tile.results'}, count: results, href: indicatorsPath, ...named})
+  }
   for (const [key, all] of [
     ['agreement.tile.outdated', outdated],
     ['agreement.tile.verify', unverified],
   ] as const)
     for (const {agreementId: id, period} of all.slice(0, 1))
-      tasks.push({label: {key}, count: all.length, href: all.length === 1 ? reportPath(id, period) : waiting})
+      tasks.push({
+        label: {key},
+        count: all.length,
+        href: all.length === 1 ? reportPath(id, period) : waiting,
+        ...(await readItems(all.length, () => reportItems(db, all))),
+      })
   return tasks
 }

@@ -88,7 +88,7 @@ export const overdueByUnit = (db: Reader, ability: Ability, today: Day) =>
 /** Those of offices first, and the oldest first. */
 export const overdueReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
   overdue(db, visible(ability, may, 'Agreement', 'agreement'), today)
-    .select(['agreementReport.agreementId', 'agreementReport.period'])
+    .select(['agreementReport.agreementId', 'agreementReport.period', 'agreementReport.returnReason'])
     .orderBy((is) => is('agreement.level', '=', 'person'))
     .orderBy('agreementReport.endsOn')
     .orderBy('agreementReport.id')
@@ -130,6 +130,16 @@ export async function reportsMissing(db: Reader, ability: Ability, today: Day, m
   return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
 
+/** What the titles of these agreements are made from. */
+export const agreementNames = (db: Reader, ids: string[]) =>
+  db
+    .selectFrom('agreement')
+    .innerJoin('unit', 'unit.id', 'agreement.unitId')
+    .select(['agreement.id', 'agreement.officialId', 'agreement.makerName', 'agreement.fiscalYear'])
+    .select('unit.name as unitName')
+    .where('agreement.id', 'in', ['', ...ids])
+    .execute()
+
 const unverified = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('agreementReport')
@@ -148,7 +158,7 @@ const unverified = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 export const reportsToVerify = (db: Reader, ability: Ability) =>
   unverified(db, {rows: visible(ability, 'verify', 'Agreement', 'agreement')})
 
-const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+const withoutResult = (db: Reader, rows: SqlCondition, today: Day) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreementReport', 'agreementReport.agreementId', 'indicator.agreementId')
@@ -158,14 +168,25 @@ const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCon
         .onRef('indicatorResult.indicatorId', '=', 'indicator.id')
         .onRef('indicatorResult.period', '=', 'agreementReport.period'),
     )
-    .select(({fn}) => fn.countAll().as('count'))
     .where('agreement.state', 'in', ['signed', 'half-signed'])
     .where(rows)
     .where('indicator.weight', '>', 0)
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
-    .where('indicatorResult.id', 'is', null),
+    .where('indicatorResult.id', 'is', null)
+
+const countWithoutResult = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
+  withoutResult(db, rows, today).select(({fn}) => fn.countAll().as('count')),
 )
+
+/** The indicators and periods that `resultsMissing` counts. */
+export const listResultsMissing = (db: Reader, ability: Ability, today: Day, limit: number) =>
+  withoutResult(db, visible(ability, 'report', 'Indicator', 'indicator'), today)
+    .select(['indicator.id', 'indicator.name', 'agreement.fiscalYear', 'agreementReport.period'])
+    .orderBy('agreementReport.endsOn')
+    .orderBy('indicator.id')
+    .limit(limit)
+    .execute()
 
 const hasIndicatorsDue = whoHas((db, today) =>
   overdue(db, always, today)

@@ -37,8 +37,9 @@ export const ordersToKey = (db: Reader, ability: Ability) =>
 /** To find these, the database counts the lines of every order that was ever applied. */
 const allWaiting = cached((db: Reader) => waiting(db).selectAll().execute())
 
-export const countOrdersToKey = async (db: Reader, ability: Ability): Promise<number> =>
-  (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order)).length
+/** The same orders as `ordersToKey`, in no particular order, from a cache that all readers share. */
+export const cachedOrdersToKey = async (db: Reader, ability: Ability) =>
+  (await allWaiting(db)).filter((order) => can(ability, 'draft', 'Order', order))
 
 export const ordersKeyed = (db: Reader, ability: Ability) =>
   db

@@ -1,19 +1,29 @@
 import {type Caller, canSome, type Deps} from '#core'
 import {sum} from '#lib'
-import {countTask, type Task} from '#services/tasks'
+import {asText} from '#services/briefing'
+import {countTask, readItems, type Task} from '#services/tasks'
+import {writtenOrder} from '../order/order.ts'
 import {countDifferences} from './comparison.store.ts'
-import {countOrdersToKey} from './keying.store.ts'
+import {cachedOrdersToKey} from './keying.store.ts'
 import {lettersToAnswer} from './letter.store.ts'
-import {keyingOfDifferences, keyingPath, letterPath} from './liaison.ts'
+import {keyingOfDifferences, keyingOfOrder, keyingPath, letterPath} from './liaison.ts'
 
 export async function keyingTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const [orders, differences] = await Promise.all([
-    canSome(ability, 'draft', 'Order') ? countOrdersToKey(db, ability) : 0,
+    canSome(ability, 'draft', 'Order') ? cachedOrdersToKey(db, ability) : [],
     canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
   const toKey = sum(differences.map(({count}) => count))
+  const named = await readItems(orders.length, async () =>
+    orders
+      .toSorted((one, other) => one.effectiveOn.localeCompare(other.effectiveOn) || one.id.localeCompare(other.id))
+      .map((order) => ({
+        about: asText([writtenOrder(order), order.subject].filter(Boolean).join(' · ')),
+        form: keyingOfOrder(order.id),
+      })),
+  )
   return [
-    ...countTask('liaison.tile.orders', orders, keyingPath),
+    ...countTask('liaison.tile.orders', orders.length, keyingPath, named),
     ...countTask('liaison.tile.differences', toKey, keyingOfDifferences),
   ]
 }

@@ -1,37 +1,67 @@
-import {canSome} from '#core'
+import {type Ability, canSome, type Reader} from '#core'
+import {idsOf, sum} from '#lib'
 import {asText} from '#services/briefing'
-import type {ReadTasks, Task} from '#services/tasks'
-import {fullName} from '#thai'
+import {countTask, maxItems, type ReadTasks, type Task} from '#services/tasks'
+import {type Day, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
+import {ordersUnderWay} from '../order/list/list.store.ts'
 import {begunOn, probationCounts} from './probation.store.ts'
-import {evaluationPath, evaluationsOf, type OnProbation, probationLaw, probationsPath, standingOf} from './probation.ts'
+import {
+  evaluationPath,
+  evaluationsOf,
+  type OnProbation,
+  type ProbationTab,
+  probationLaw,
+  probationsPath,
+  standingOf,
+} from './probation.ts'
 
-const mostNamed = 3
+/** Up to this number, each overdue evaluation is notified by itself. */
+const maxNotified = 3
 
-/** Overdue evaluations: a few by name, more as one count with the earliest day. */
+/** The officials in one state of probation. `named` is empty if there are too many for Today to name. */
+type Group = {count: number; dueOn: Day | null; named: {id: string; name: string; next: Day | null}[]}
+
+/** The overdue evaluations, and the officials who have had every evaluation and wait for the order with the result. */
 export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const [counts, law] = await Promise.all([probationCounts(deps.db, ability), probationLaw(deps)])
-  const overdue = <Row extends OnProbation>(rows: Row[]) =>
-    rows
-      .map((row) => ({...row, ...evaluationsOf(row, law)}))
-      .filter((row) => standingOf(row, deps.clock.today()) === 'overdue')
-  const groups = overdue(counts)
-  const count = groups.reduce((sum, group) => sum + Number(group.count), 0)
+  async function readGroup(standing: ProbationTab): Promise<Group> {
+    const select = <Row extends OnProbation>(rows: Row[]) =>
+      rows
+        .map((row) => ({...row, ...evaluationsOf(row, law)}))
+        .filter((row) => standingOf(row, deps.clock.today()) === standing)
+    const alike = select(counts)
+    const count = sum(alike.map((each) => Number(each.count)))
+    const [dueOn = null] = alike.map(({next}) => next).sort()
+    const days = alike.flatMap(({onProbationSince}) => onProbationSince ?? [])
+    const rows = count === 0 || count > maxItems ? [] : select(await begunOn(deps.db, ability, days))
+    return {count, dueOn, named: rows.map((row) => ({id: row.id, name: fullName(row), next: row.next}))}
+  }
+  const [overdue, evaluated] = await Promise.all([readGroup('overdue'), readGroup('evaluated')])
+  return [...evaluationTasks(overdue), ...(await resultOrderTasks(deps.db, ability, evaluated))]
+}
+
+function evaluationTasks({count, dueOn, named}: Group): Task[] {
   if (count === 0) return []
-  const [dueOn = null] = groups.map(({next}) => next).sort()
   const label = {key: 'personnel.tile.probation'}
   const all = {label, count, href: `${probationsPath}?tab=overdue`, dueOn}
-  if (count > mostNamed) return [all]
-  const days = groups.flatMap(({onProbationSince}) => onProbationSince ?? [])
-  const named = overdue(await begunOn(deps.db, ability, days)).map(
-    (row): Task => ({
-      label,
-      about: asText(fullName(row)),
-      href: officialPath(row.id),
-      form: evaluationPath(row.id),
-      dueOn: row.next,
-    }),
-  )
-  return [{...all, notice: 'none'}, ...named]
+  const itemOf = ({id, name, next}: Group['named'][number]) => ({
+    about: asText(name),
+    form: evaluationPath(id),
+    dueOn: next,
+  })
+  if (count > maxNotified) return [{...all, items: named.map(itemOf)}]
+  return [{...all, notice: 'none'}, ...named.map((row) => ({label, href: officialPath(row.id), ...itemOf(row)}))]
+}
+
+/** These tasks open the list, which offers both orders, because the evaluations do not record whether an official passed. */
+async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Group): Promise<Task[]> {
+  const key = 'personnel.tile.probationOrder'
+  const list = `${probationsPath}?tab=evaluated`
+  if (named.length === 0) return countTask(key, count, list)
+  const orders = await ordersUnderWay(db, ability, idsOf(named), ['probation-passed', 'probation-failed'])
+  return named
+    .filter(({id}) => !orders.has(id))
+    .map(({id, name}) => ({label: {key}, about: asText(name), href: officialPath(id), form: list, isNextStep: true}))
 }

@@ -58,11 +58,13 @@ export async function countAllRetirements(db: Reader, ability: Ability, {from, u
   return Number(row?.count ?? 0)
 }
 
-const idsWithin = cachedQuery((db: Reader, within: Within) => leavingWithin(db, within).select('id'))
+const namesWithin = cachedQuery((db: Reader, within: Within) =>
+  leavingWithin(db, within).select(['id', 'title', 'firstName', 'surname']),
+)
 
 /** Those whose files the reader keeps, and which still have them in service on or after their day. */
 export const pastRetirement = (db: Reader, ability: Ability, today: Day) =>
-  idsWithin(db, {
+  namesWithin(db, {
     rows: visible(ability, 'correct', 'Official', 'official'),
     from: '1900-01-01',
     until: addDays(today, 1),

@@ -108,6 +108,22 @@ export const unissuedOrders = (db: Reader) =>
     .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved'])
     .where('correctsOrderId', 'is', null)
 
+/** One order of a round for each state in which the round has unissued orders. */
+export const firstUnissuedOrders = (db: Reader, roundId: string) =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where(
+      'id',
+      'in',
+      unissuedOrders(db)
+        .clearSelect()
+        .select(({fn}) => fn.min('id').as('id'))
+        .where('salaryRoundId', '=', roundId)
+        .groupBy('state'),
+    )
+    .execute()
+
 /** Nothing is written without an event. Requests and orders change no record until an order is applied, which files tell. */
 export async function changesSinceBegun(db: Reader, {id}: SalaryRoundTable): Promise<number> {
   const {count} = await db

@@ -99,6 +99,17 @@ const countApproved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .where('state', '=', 'approved'),
 )
 
+/** The orders that `countOrdersToNumber` counts, the oldest first. */
+export const listOrdersToNumber = (db: Reader, ability: Ability, limit: number) =>
+  db
+    .selectFrom('personnelOrder')
+    .selectAll()
+    .where(visible(ability, 'read', 'Order', 'personnelOrder'))
+    .where('state', '=', 'approved')
+    .orderBy('id')
+    .limit(limit)
+    .execute()
+
 export async function countOrdersToNumber(db: Reader, ability: Ability): Promise<number> {
   const [row] = await countApproved(db, {rows: visible(ability, 'read', 'Order', 'personnelOrder')})
   return Number(row?.count ?? 0)

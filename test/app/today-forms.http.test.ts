@@ -1,0 +1,41 @@
+import test from 'ava'
+import {serve} from '../support/app.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import {signedIn} from '../support/people.ts'
+
+type Row = {href: string; items?: Row[]}
+
+/** For each account, addresses that a row of Today opens. `ID` stands for the id of a record. */
+const expected = {
+  governor: ['/mandates/ID'],
+  'head-of-office': ['/agreements/ID/reports/3', '/integrity/dockets/ID/steps/new/screened'],
+  'hr-head': ['/personnel/liaison/keying/orders/ID', '/compliance/results/ID', '/agreements/ID/reports/3'],
+  'chief-auditor': ['/audit/findings/ID/tort/steps/new/reported'],
+  secretary: ['/resolutions/tasks/ID', '/committees/ID/members/new?capacity=elected&replacesId=ID'],
+}
+
+test('rows of Today open the form of their record, and a count of many records opens its list', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  async function addressesOf(account: string): Promise<string[]> {
+    const {queue, later} = (await (await signedIn(deps, nobody, account)).getJson('/')).json()
+    const rows: Row[] = [...queue, ...(later?.rows ?? [])]
+    return rows
+      .flatMap((row) => (row.items?.length ? row.items : row))
+      .map(({href}) => href.replace(/[0-9A-Z]{26}/g, 'ID'))
+  }
+  for (const [account, addresses] of Object.entries(expected)) {
+    const opened = await addressesOf(account)
+    t.deepEqual(
+      addresses.filter((address) => !opened.includes(address)),
+      [],
+      account,
+    )
+  }
+  const ofCentre = await addressesOf('centre-head')
+  t.deepEqual(
+    ofCentre.filter((address) => address.startsWith('/damrongtham/links?')),
+    [],
+  )
+  t.true(ofCentre.includes('/compliance/results?outcome=breached&missed=yes'))
+})
