@@ -58,7 +58,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
     // มาตรา 107 asks for the notice when a listed post is taken or left, so the notice is still due after a death.
     if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
     // An official who has died or left the service can no longer be asked to declare or give up interests.
-    if (effectiveOn > deps.clock.today() || change.hasLeft) continue
+    if (effectiveOn > deps.clock.today() || Number(change.hasLeft) === 1) continue
     if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
     if (isOwn && givingUpOf(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))
