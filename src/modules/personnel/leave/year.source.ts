@@ -9,7 +9,7 @@ import {filterOf, type ListedPerson, listPeople, yearColumns, type yearFigures, 
 /** `figures` are calculated only when the table is sorted by a figure, or counted. */
 type Row = ListedPerson & {figures?: ReturnType<typeof yearFigures> | undefined}
 
-const summedFigures: readonly string[] = ['sick', 'personal', 'vacation', 'other']
+const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
 
 /** Without a `year` no figures are calculated. The last argument ends a cached answer when the office's rules change. */
 const readAllRows = cached(
@@ -30,7 +30,7 @@ export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promi
       kind: 'number',
       value: ({figures}) => figures?.[name] ?? null,
       sortOnly: true,
-      summed: summedFigures.includes(name),
+      summed: summedFigures.some((each) => each === name),
     }),
   )
   return {
@@ -38,10 +38,19 @@ export async function leaveYearSource(deps: Deps, ctx: Ctx, year: number): Promi
       nameColumn<Row>(t),
       agencyColumn<Row>(await unitDirectory(deps.db), (row) => row.unitId, t),
       ...figureColumns,
+      // A sum leaves out the figures that are not recorded, so the counts say for how many people that is the case.
+      {
+        name: 'unrecorded',
+        label: t('leave.year.unrecordedPeople'),
+        kind: 'number',
+        value: ({figures}) => Number(summedFigures.some((name) => (figures?.[name] ?? null) === null)),
+        sortOnly: true,
+        summed: true,
+      },
     ],
     readAll(columnNames) {
       const {q, unit} = filterOf(ctx)
-      const figuresYear = yearColumns.some((name) => columnNames.includes(name)) ? year : null
+      const figuresYear = [...yearColumns, 'unrecorded'].some((name) => columnNames.includes(name)) ? year : null
       const {changes, today} = deps.officeLaw
       return readAllRows(deps.db, deps, ctx.state.caller.ability, q, unit, figuresYear, [changes, today])
     },
