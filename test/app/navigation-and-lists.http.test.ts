@@ -49,6 +49,7 @@ test('the abbreviation of an audit body finds its findings and no similar names'
   const head = await signedIn(deps, nobody, 'hr-head')
   for (const q of ['สตง', 'สตง.']) {
     t.deepEqual((await head.getJson(searchFor(q))).json().similar, [], q)
+    t.deepEqual(await found(head, q, {kind: 'people'}), [], q)
   }
 })
 
@@ -72,4 +73,13 @@ test('the posts of employees are counted as having no level, and not as unrecord
   const head = await signedIn(deps, await serve(t, deps), 'hr-head')
   const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
   t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
+})
+
+test('leave that is counted by agency says for how many people the figures are not recorded', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const head = await signedIn(deps, await serve(t, deps), 'hr-head')
+  const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts
+  t.is(sumHeadings.at(-1), 'บันทึกยังไม่ครบ (คน)')
+  const unrecorded = Number(total.sums.at(-1))
+  t.true(unrecorded > 0 && unrecorded <= total.count, `${unrecorded} of ${total.count}`)
 })

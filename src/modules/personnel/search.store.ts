@@ -34,7 +34,11 @@ const withoutAddress = (word: string): string => {
 function withoutTitles(words: string[]): string[] {
   const names = words
     .filter((word) => !readTitle(word).ok && word.replace(polite, '') !== '')
-    .map((word) => splitTitle(word)?.rest ?? word)
+    .map((word) => {
+      // One letter is no name: 'ส.ต.ง.' is an abbreviation, and not the rank 'ส.ต.' followed by a name.
+      const rest = splitTitle(word)?.rest ?? word
+      return rest.replaceAll('.', '').length > 1 ? rest : word
+    })
   return names.length > 0 ? names.sort((a, b) => b.length - a.length) : words
 }
 
