@@ -47,4 +47,12 @@ export function buildQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
       }),
     )
     .sort((one, other) => rank(one).localeCompare(rank(other)))
+    .filter(isFirstForItsForm())
+}
+
+/** Two counts can include the same record, such as a referral that is both overdue and reminded. It gets one row. */
+function isFirstForItsForm() {
+  const firstLabels = new Map<string, string>()
+  return ({form, about, label}: QueuedTask): boolean =>
+    !form || !about || firstLabels.getOrInsert(`${form} ${JSON.stringify(about)}`, label.key) === label.key
 }

@@ -1,0 +1,18 @@
+import test from 'ava'
+import {buildQueue, countTask} from '#services/tasks'
+
+const item = (id: number) => ({about: {key: 'about', values: {id}}, form: `/links/${id}`})
+
+test('a record that two counts include gets one row, from the more urgent count', (t) => {
+  const queue = buildQueue(
+    [
+      ...countTask('reminded', 2, '/links', {items: [item(1), item(2)]}),
+      ...countTask('overdue', 1, '/links', {items: [item(1)], dueOn: '2027-01-10'}),
+    ],
+    '2027-01-15',
+  )
+  t.deepEqual(
+    queue.map(({label, form}) => `${label.key} ${form}`),
+    ['overdue /links/1', 'reminded /links/2'],
+  )
+})
