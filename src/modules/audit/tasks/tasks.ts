@@ -138,6 +138,7 @@ async function editions(me: Me): Promise<Task[]> {
     label: message(kind),
     about: message('partOf', {title, of: engagementTitle}),
     href: editionPath(id),
+    kind: 'request',
     cameOn: proposedOn,
     notice: 'decide',
   }))

@@ -42,3 +42,9 @@ test('a finding that awaits verification shows that state once, in its header', 
   t.is((await read(chief, path)).badge.label, 'รอยืนยันผล')
   t.is((await htmlOf(path)).match(/รอยืนยันผล/g)?.length, 1)
 })
+
+test('an agency’s request for an extension is among the requests on the chief auditor’s Today', async (t) => {
+  const {chief, contact, agencyPath, path} = await answeredFinding(t)
+  await send(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
+  t.like((await chief.client.getJson('/')).json().queue, [{section: 'request', href: `${path}/extension`}])
+})

@@ -54,8 +54,14 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
     const items = rows.map((row) => ({
       about: {key: 'myWork.within', values: {title: row.title}},
       form: findingPath(row.id) + (can(ability, decisionActions[what], 'Finding', row) ? `/${what}` : '#follow-up'),
+      ...(what === 'extension' && row.extensionAskedOn && {cameOn: row.extensionAskedOn}),
     }))
-    return countTask(`followUp.tile.${what}`, counts[what], board({what}), items.length === counts[what] ? {items} : {})
+    const [cameOn] = items.flatMap((item) => item.cameOn ?? []).sort()
+    return countTask(`followUp.tile.${what}`, counts[what], board({what}), {
+      ...(items.length === counts[what] && {items}),
+      ...(what === 'extension' && {kind: 'request'}),
+      ...(cameOn && {cameOn}),
+    })
   }
   const reported = readable.filter(({doneReportedOn, verifiedOn}) => doneReportedOn && !verifiedOn)
   const extensionRequests = readable.filter(({extensionAskedOn}) => extensionAskedOn)
