@@ -5,6 +5,7 @@ import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   done,
+  type FormModel,
   type FormState,
   field,
   formGroup,
@@ -90,6 +91,28 @@ function warningWidgets({detail}: FormState, t: Translate) {
   return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
 }
 
+/** Lists each unaccepted warning once in the summary of a refused form, and says how to continue. */
+function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}: FormState, t: Translate) {
+  const {form} = page
+  const isWarning = ({href}: FormModel['errors'][number]) => href?.startsWith('#f-accept') === true
+  const link = form.errors.find(isWarning)
+  if (!link || !form.fields.accept) return page
+  const warnings = problems
+    .filter((problem) => problem.field === 'accept')
+    .map(({message}) => ({href: link.href, text: t(message.key, message.values)}))
+  const items = [...form.errors.filter((error) => !isWarning(error)), ...warnings]
+  const accept = {...form.fields.accept, error: t('schedule.slot.acceptMissing')}
+  return {
+    ...page,
+    form: {
+      ...form,
+      summary: {title: t('schedule.slot.warned'), items},
+      fields: {...form.fields, accept},
+      list: form.list.map((each) => (each.name === 'accept' ? accept : each)),
+    },
+  }
+}
+
 /** `letter` is the address of the letter that tells a notified agency of the new days, if that letter is due. */
 type Saved = {location: string; undo: Undo; letter: string | null; messageKey?: string}
 
@@ -124,11 +147,11 @@ export function slotRoutes(router: Routes, deps: Deps): void {
     },
     requireOpen: requireAuditors(deps),
     view: 'audit/schedule/place',
-    async model(offer, {page, form}, ctx) {
+    async model(offer, {page, form, state}, ctx) {
       const t = translatorFor(ctx)
       const {placeables, found, year} = await offer()
       const shown = {
-        ...(await page()),
+        ...explainWarnings(await page(), state, t),
         find: {action: `${slots}/new`, year, found},
         hasWarnings: 'accept' in form.fields,
       }
@@ -190,6 +213,8 @@ function changeRoutes(router: Routes, deps: Deps): void {
       ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),
+    lead: ({title}) => ({title}),
+    model: async (_, {page, state}, ctx) => explainWarnings(await page(), state, translatorFor(ctx)),
     values: (slot) => slot,
     check: checkDays,
     async run(tx, {id, engagementId}, input, {version, ctx}): Promise<Saved> {
