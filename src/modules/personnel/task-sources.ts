@@ -8,6 +8,7 @@ import {
   certificatesWaiting,
   contractsEnding,
   exitsToRecord,
+  leaveBalanceLink,
   leaveRefused,
   leaveWaiting,
   ordersToNumber,
@@ -31,6 +32,7 @@ export const taskSources: TaskSource[] = [
   tasksFor(whoCan('edit', 'CommissionLetter'), letterTasks),
   tasksFor(anyOf(whoCan('create', 'Account'), whoCan('correct', 'Official')), lostRoleTasks),
   tasksFor(anyOfficial, leaveRefused),
+  tasksFor(whoCan('ask', 'OfficialLeave'), leaveBalanceLink),
   tasksFor(
     anyOf(anyOfficial, ({actor}) => actor.grants.length + actor.mandates.length > 0),
     handoverTasks,

@@ -9,7 +9,7 @@ import {contractsPath, foreseenUntil} from './contract/contract.ts'
 import {timelines} from './departure/departure.store.ts'
 import {retiredSince} from './departure/departure.ts'
 import {unreadRefusals} from './leave/leave.store.ts'
-import {leavePath, leavesPath} from './leave/leave.ts'
+import {leaveOfPath, leavePath, leavesPath} from './leave/leave.ts'
 import {may, waitingFor} from './leave/waiting.ts'
 import {scopeOf} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
@@ -93,6 +93,11 @@ export const ownNews: ReadTasks = async ({db, clock}, {actor: {officialId}}) => 
     verb: {key: 'entry.owner.readNews'},
   })
 }
+
+export const leaveBalanceLink: ReadTasks = async (_, {actor: {officialId}}) =>
+  officialId === null
+    ? []
+    : [{label: {key: 'leave.task.balance'}, href: leaveOfPath(officialId), tone: 'neutral', kind: 'note'}]
 
 export const leaveRefused: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>
   (officialId === null ? [] : await unreadRefusals(db, officialId, clock.now())).map(({subjectId, type}) => ({

@@ -134,7 +134,9 @@ const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Ob
 
 /** The fields of each card of the file. The reason and the confirmations belong to the form of every card. */
 export const cardFields = {
+  // Programs may send the telephone and email with `?card=person`, so that card has these fields too.
   person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(contact)],
+  contact: namesOf(contact),
   post: namesOf(post, manner('posting'), {salary}, manner('salary')),
   days: ['birthDate', 'enteredOn', 'positionSince', ...namesOf(manner('posting')), 'retiresOn'],
   status: namesOf({status}, manner('status')),

@@ -8,7 +8,7 @@ import {isGone, statusOf} from '../official-status.ts'
 
 /** The links for a reader who may not change the file, or who looks at a past day. */
 export const noFileActions = {
-  change: {person: null, post: null, days: null, followUp: null},
+  change: {person: null, contact: null, post: null, days: null, followUp: null},
   changeMenu: [],
   orderMenu: [],
 }
@@ -20,7 +20,13 @@ export function fileActions(row: OfficialRow, ability: Ability, t: Translate) {
   const wholeForm = {href: `${officialPath(row.id)}/correction`, label: t('official.file.correct')}
   const inMenu = [link('status'), ...(isCivilServant ? [link('followUp')] : []), wholeForm]
   return {
-    change: {person: link('person'), post: link('post'), days: link('days'), followUp: link('followUp')},
+    change: {
+      person: link('person'),
+      contact: link('contact'),
+      post: link('post'),
+      days: link('days'),
+      followUp: link('followUp'),
+    },
     changeMenu: inMenu.map((item) => ({...item, icon: 'pencil'})),
     orderMenu: canSome(ability, 'draft', 'Order') && !isGone(statusOf(row)) ? orderLinks(row, t) : [],
   }

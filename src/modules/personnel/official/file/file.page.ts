@@ -7,6 +7,7 @@ import {entryCards, entryMenu} from '../../entry/entry.page.ts'
 import {entriesOn, type Moment} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {handoverPath} from '../../handover/handover.ts'
+import {leaveOfPath} from '../../leave/leave.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
 import {mayPrintMove, mayPrintRecord, movesOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
@@ -149,7 +150,11 @@ function presentOf(file: OfficialFile, {caller, lang, today}: FileReader, {revea
   return {
     values: valuesOfToday(file, may),
     notices: noticesOf(file, may, today, t),
-    person: personFacts(file, may, t),
+    // Only the JSON has `person`. The page shows these facts on two cards.
+    person: personFacts(file, may, t, ['education', 'phone', 'email']),
+    personal: personFacts(file, may, t, ['education']),
+    contact: textFacts(file, may, t, ['phone', 'email']),
+    leave: can(ability, 'read', 'OfficialLeave', row) ? leaveOfPath(row.id) : null,
     followUp: followedUp(row, may, {lang, t}, allowed.correct),
     identity: may('nationalId') ? {masked: file.maskedId, revealed: revealed ?? null} : null,
     reveal: allowed.reveal && revealed === undefined ? revealOf(path, t) : null,
@@ -173,6 +178,9 @@ function pastOf(then: OfficialThen, statuses: readonly StatusRow[], may: May, la
     values: valuesThen(then, may),
     notices: notice.map((text) => callout('info', null, text)),
     person: [],
+    personal: [],
+    contact: [],
+    leave: null,
     followUp: [],
     identity: null,
     reveal: null,
@@ -227,12 +235,16 @@ function postFacts({row}: OfficialSummary, unit: string | null, may: May, t: Tra
   ]
 }
 
-function personFacts({row}: OfficialFile, may: May, t: Translate): Fact[] {
+type TextField = 'education' | 'phone' | 'email'
+
+const textFacts = ({row}: OfficialFile, may: May, t: Translate, fields: TextField[]): Fact[] =>
+  fields.filter(may).map((field) => fact(t(`official.field.${field}`), row[field]))
+
+function personFacts(file: OfficialFile, may: May, t: Translate, fields: TextField[]): Fact[] {
+  const {row} = file
   const sex = sexOf(row)
   return [
-    ...(['education', 'phone', 'email'] as const)
-      .filter(may)
-      .map((field) => fact(t(`official.field.${field}`), row[field])),
+    ...textFacts(file, may, t, fields),
     ...(may('sex')
       ? [fact(t('official.field.sex'), sex, {note: sex === row.sex ? null : t('official.sex.byTitle')})]
       : []),

@@ -101,3 +101,21 @@ test('the file offers its cards and orders to HR, and neither to a mere reader',
   t.notRegex(read.text, /\/correction\?|orders\/new/)
   t.is((await head.get(`${path}/correction?card=person`)).status, 403)
 })
+
+test('the telephone and email have their own card and form', async (t) => {
+  const {client, path, row, openCard} = await hrOffice(t)
+  t.regex((await client.get(path)).text, /id="contact".*card(=|&#x3D;)contact/s)
+  const {names, send} = await openCard('contact')
+  t.deepEqual(names, ['phone', 'email', 'reason'])
+  t.is((await send({phone: '042-111-111'})).status, 303)
+  t.is((await row()).phone, '042-111-111')
+})
+
+test('the personnel file and the official’s Today link to the leave balance', async (t) => {
+  const {deps, nobody, client, id, path} = await hrOffice(t)
+  const href = `/personnel/leave/officials/${id}`
+  t.true((await client.get(path)).text.includes(`href="${href}">วันลาคงเหลือ`))
+  const official = nobody.as((await person(deps, {roles: [], officialId: id})).cookie)
+  t.deepEqual((await official.getJson('/')).json().footLinks, [{label: 'วันลาคงเหลือ', href}])
+  t.is((await official.get(href)).status, 200)
+})
