@@ -53,6 +53,8 @@ test('the governor’s order sets the deadline on both sides’ pages, the board
   turnTo('2027-04-20')
   for (const text of [await pageText(chief.client, finding), await pageText(head.client, ofAgency(finding))])
     t.regex(text, /ผู้ว่าราชการจังหวัดสั่งการ · \S+ 29 ม.ค. 2570 .{0,50}ให้เรียกใบสำคัญ/)
+  for (const path of ['/audits', ofAgency(finding)])
+    t.regex((await head.client.get(path)).text, /tone-danger">(?:(?!<\/span>).)*<\/svg>\s*เกินกำหนด 81 วัน/s, path)
   t.like((await read(chief, '/audit/findings')).items, [{late: true}, {late: false}])
   t.regex(await pageText(chief.client, '/audit/findings/report?from=1/4/2570&to=20/4/2570'), /29 ม.ค. 2570 ตามข้อสั่งการ/)
   await checkAll(deps, {full: true})

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {Successor} from '#modules/personnel'
 import type {ShownFile} from '#services/files'
-import {formatDay} from '#thai'
+import {daysBetween, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader} from '#web'
 import {shownAnswer} from '../finding/answer/answer.page.ts'
 import {amountsOf} from '../finding/balance.ts'
@@ -10,7 +10,7 @@ import {shownParts} from '../finding/finding.ts'
 import type {FindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isFollowedUp, isOrderStep, isUnderWay} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import {mergedText} from './notice.page.ts'
+import {hasDeadline, mergedText} from './notice.page.ts'
 import {
   agencyFindingPath,
   agencyFindingState,
@@ -113,6 +113,8 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
   const state = agencyFindingState(finding, waiting)
   const percent = percentWithin(finding)
   const answers = mayAnswer && mayAnswerAnew(finding, confirmed !== null)
+  const dueOn = finding.state === 'issued' || waiting ? (finding.responseDueOn ?? finding.dueOn) : finding.dueOn
+  const daysLate = hasDeadline(state) && dueOn !== null ? daysBetween(dueOn, reader.today) : 0
   return {
     title: finding.title,
     crumbs: [
@@ -123,6 +125,7 @@ export function agencyFindingPage(read: AgencyFindingRead, reader: PageReader) {
       {label: t('auditee.finding.one'), href: null},
     ],
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
+    overdue: daysLate > 0 ? {tone: 'danger', label: t('auditee.daysLate', {days: daysLate})} : null,
     merged: mergedText(finding, successor, reader),
     facts: factsOf(finding, reader),
     changed: changedText(read, t),

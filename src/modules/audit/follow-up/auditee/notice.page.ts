@@ -37,11 +37,15 @@ const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
   badge: requestBadge(row, today, t),
 })
 
+/** Returns whether the agency still has a deadline to meet for a finding in this state. */
+export const hasDeadline = (state: ReturnType<typeof agencyFindingState>): boolean =>
+  !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
+
 /** A finding in a list: what the agency has to do next, and how much time it has. */
 function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageReader) {
   const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
   const state = agencyFindingState(row, waiting)
-  const open = !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
+  const open = hasDeadline(state)
   const percent = percentWithin(row)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
   return {
