@@ -76,7 +76,8 @@ export async function findingsIntake(deps: Deps, {ability}: Caller) {
   const unit = await ownAuditUnit(db, ability, 'draft', 'Finding')
   const severities = (await severitiesOn(db, clock.today())).map((value) => ({value, label: value}))
   const kind = vocabularyOf('audit.severities', severities)
-  const severity = {field: 'severity', heading: 'ระดับความสำคัญ', kind, needed: true}
+  // Earlier versions exported this column as 'ความรุนแรง'.
+  const severity = {field: 'severity', heading: 'ระดับความสำคัญ', also: ['ความรุนแรง'], kind, needed: true}
   const columns = [...(await agencyColumn(db)), ...ownColumns, severity].map(withExportedHeading)
   return {
     office: {area: 'audit', unitId: unit.id},

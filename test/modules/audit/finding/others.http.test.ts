@@ -1,3 +1,4 @@
+import {read as readWorkbook, write} from '@e965/xlsx'
 import test from 'ava'
 import {textOf} from '../../../support/answers.ts'
 import {idIn, problemsOf, read, send} from '../../../support/audit/audit-plans.ts'
@@ -131,4 +132,19 @@ test('the export of findings is read again, and findings of letters and engageme
     {field: 'file', name: 'ก.xlsx', bytes: await file.bytes()},
   )
   t.like(await previewAfter(client, sent), {taken: 0, questions: {length: 0}, rows: {known: [2, 3]}})
+})
+
+test('the import of findings accepts the heading that earlier exports gave to the severity', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  await send(t, auditor, others, letter(agency))
+  const {client} = auditor
+  const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
+  const book = readWorkbook(await file.bytes(), {cellNF: true})
+  const cells = Object.values(book.Sheets).flatMap((sheet) => Object.values(sheet))
+  const headings = cells.filter((cell) => cell?.v === 'ระดับความสำคัญ')
+  t.is(headings.length, 1)
+  for (const cell of headings) cell.v = 'ความรุนแรง'
+  const bytes = write(book, {type: 'buffer', bookType: 'xlsx'})
+  const sent = await client.upload('/audit/findings/import', {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes})
+  t.like(await previewAfter(client, sent), {questions: {length: 0}, rows: {known: [2]}})
 })
