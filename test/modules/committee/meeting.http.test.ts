@@ -113,7 +113,7 @@ test('a meeting to which members were called is postponed with a new notice; its
   const seen = (await member.getJson(meeting)).json()
   t.regex(seen.lead, /1 กุมภาพันธ์ .*13:30/)
   t.is(seen.agenda[3].items[0].href, item)
-  t.is(seen.reply.title, 'ท่านเข้าประชุมได้หรือไม่')
+  t.is(seen.reply.title, 'ท่านเข้าประชุมวันที่ 1 กุมภาพันธ์ พ.ศ. 2570 เวลา 13:30 น. ได้หรือไม่')
   t.like(seen.notices, [{title: 'เลื่อนจากวันที่ 25 มกราคม พ.ศ. 2570', text: 'ประธานติดราชการด่วน'}])
   const invitation = (await secretary.get(`${meeting}/invitation`)).text
   t.regex(invitation, /ขอเลื่อนการประชุม[\s\S]*25 มกราคม[\s\S]*เนื่องจากประธานติดราชการด่วน จึงขอเลื่อนการประชุมเป็นวันที่ 1 กุมภาพันธ์/)

@@ -225,7 +225,7 @@ function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], row: Meeting
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
   const absences = kindOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
   return {
-    title: t(reply ? `meeting.said.${reply.answer}` : 'meeting.reply.asked'),
+    title: reply ? t(`meeting.said.${reply.answer}`) : t('meeting.reply.asked', {day: row.heldOn, hour: row.startsAt}),
     tone: reply ? answerTones[reply.answer] : 'attention',
     attends:
       reply?.answer === 'attends'
