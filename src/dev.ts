@@ -40,7 +40,7 @@ for (;;) {
   const changed = Promise.withResolvers<string>()
   const watchers = watchFiles(changed.resolve)
   const execArgv = [`--import=${import.meta.resolve('./quick-start.js')}`]
-  const demo = fork(new URL('./demo.ts', import.meta.url), ['--dev'], {execArgv})
+  const demo = fork(new URL('./demo.ts', import.meta.url), ['--dev', ...process.argv.slice(2)], {execArgv})
   const ended = once(demo, 'exit').then(([code]) => code && process.stderr.write('Waiting for a change.\n'))
   void stopped.then(() => {
     // on Windows Ctrl+C has reached it, and any signal from here would kill it while it closes

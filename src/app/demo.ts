@@ -2,8 +2,9 @@
 import {once} from 'node:events'
 import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
+import {parseArgs} from 'node:util'
 import {Worker} from 'node:worker_threads'
-import {type Config, type Deps, readConfig} from '#core'
+import {type Config, ConfigError, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
 import {fingerprintOf, remove, startAfresh, writeOnce} from './demo-copy.ts'
 import {listen, urlOf} from './listen.ts'
@@ -19,8 +20,11 @@ const firstDay = '2026-10-01'
 /** Lies beside the database, and holds the last day for which it was written or caught up. */
 const dayFile = 'day'
 
+// Unknown options have always been ignored.
+const {values: options} = parseArgs({options: {dev: {type: 'boolean'}, lang: {type: 'string'}}, strict: false})
+
 /** For `npm run dev`, which keeps its data. */
-const isDev = process.argv.includes('--dev')
+const isDev = options.dev === true
 
 let progress: Progress = {step: 'database', percent: 0}
 
@@ -32,12 +36,15 @@ if (isDev) {
 }
 
 async function start(): Promise<void> {
+  const {lang: demoLang = 'th'} = options
+  if (demoLang !== 'th' && demoLang !== 'en') throw new ConfigError(['--lang must be followed by th or en'])
   const input = loadEnvironment()
   const {DATABASE_URL: _own, SECRET_FILE: _secret, MIGRATION_DATABASE_URL: _owner, PROCESSES: _many, ...others} = input
   const configIn = (folder: string) =>
-    readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true})
+    readConfig({LOG_LEVEL: 'warn', TODAY: exampleDay, ...others, DATA_DIR: folder}, {demo: true, demoLang})
   // a folder of its own inside the data folder, so that an office's own data are never overwritten
-  const config = configIn(join(input.DATA_DIR || 'data', isDev ? 'dev' : 'demo'))
+  const folderName = `${isDev ? 'dev' : 'demo'}${demoLang === 'en' ? '-en' : ''}`
+  const config = configIn(join(input.DATA_DIR || 'data', folderName))
   const today = config.today ?? systemClock().today()
   process.umask(0o077)
   const server = await listen(config, preparingApp(config, () => progress).callback())
@@ -71,7 +78,8 @@ async function writeProvince(config: Config, today: string): Promise<void> {
 
 /** Also after a failure it waits until the thread has ended, because Windows neither moves nor removes open files. */
 function runWorker(config: Config): Promise<Error | undefined> {
-  const worker = new Worker(new URL('./demo.worker.ts', import.meta.url), {workerData: config})
+  const env = {...process.env, MUKDA_EXAMPLE_LANG: config.demoLang}
+  const worker = new Worker(new URL('./demo.worker.ts', import.meta.url), {workerData: config, env})
   let failure: Error | undefined
   worker.on('message', ({step, at, of}: {step: string; at: number; of: number}) => {
     progress = {step, percent: Math.round((100 * at) / (of + 1))}

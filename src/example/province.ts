@@ -5,6 +5,7 @@ import {confirmGrant, grantRole, makeAccount, noteSignIn, scopeKindOf} from '#se
 import {alerts} from '#services/alerts'
 import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {callerNamed, callerOf} from './acting.ts'
+import {exampleLang} from './language.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
 
 const workbook = new URL('data/officials-mukdahan.xlsx', import.meta.url)
@@ -47,7 +48,7 @@ async function makePerson(deps: Deps, tx: Tx, {account, called, role, unit, nati
     accountName: account,
     name: official?.name ?? called,
     officialId: official?.id ?? null,
-    lang: 'th' as const,
+    lang: exampleLang,
   }
   const id = await makeAccount(tx, made)
   if (!role) return null

@@ -3,6 +3,7 @@ import {clockOn} from '#lib'
 import {changeSetting} from '#services/settings'
 import {addYears} from '#thai'
 import {callerOf} from './acting.ts'
+import {settingsText as text} from './texts/index.ts'
 
 export const places = [
   'เมืองมุกดาหาร: มุกดาหาร ศรีบุญเรือง บ้านโคก บางทรายใหญ่ โพนทราย ผึ่งแดด นาโสก นาสีนวน คำป่าหลาย คำอาฮวน ดงเย็น ดงมอน กุดแข้',
@@ -15,11 +16,11 @@ export const places = [
 ]
 
 export const exampleSettings = [
-  ['office.name', 'สำนักงานจังหวัดมุกดาหาร', 'ชื่อเต็มของสำนักงาน'],
-  ['office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000', 'ที่อยู่สำหรับหนังสือส่งออก'],
-  ['office.phone', '0 4200 0000', 'หมายเลขสมมติ'],
-  ['centre.letterPrefix', 'มห 0017.1', 'ตามที่งานสารบรรณกำหนด'],
-  ['centre.places', places, 'อำเภอและตำบลของจังหวัด'],
+  ['office.name', 'สำนักงานจังหวัดมุกดาหาร', text.reasons.name],
+  ['office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000', text.reasons.address],
+  ['office.phone', '0 4200 0000', text.reasons.phone],
+  ['centre.letterPrefix', 'มห 0017.1', text.reasons.letterPrefix],
+  ['centre.places', places, text.reasons.places],
 ] as const
 
 /** The settings of the example province: the office's name and address, its letters and its districts. */

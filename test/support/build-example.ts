@@ -1,4 +1,4 @@
-// Writes the example province into a database file: `build-example.ts <example|province> <file>`. It is a process of its
+// Writes the example province into a database file: `build-example.ts <name of the image> <file>`. It is a process of its
 // own so that what it loads and reads can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'

@@ -9,8 +9,8 @@ import {promisify} from 'node:util'
 import {fingerprint} from './fingerprint.ts'
 import type {Found} from './written.ts'
 
-/** `province` is units, officials and accounts; `example` adds the records of every module. */
-type Name = 'province' | 'example'
+/** `province` is units, officials and accounts; `example` adds the records of every module, and `example-en` in English. */
+type Name = 'province' | 'example' | 'example-en'
 /** `views`: the templates that the papers of the example may have been made from. */
 export type Report = {found: Found; views: string[]}
 type Input = [path: string, fingerprint: string]
@@ -76,7 +76,14 @@ async function build(name: Name, folder: string): Promise<Image> {
       file,
     ],
     // nothing of the caller's environment may shape what all later runs use
-    {env: {NODE_ENV: 'test', TZ: 'America/New_York', INPUTS_LOG: log}},
+    {
+      env: {
+        NODE_ENV: 'test',
+        TZ: 'America/New_York',
+        INPUTS_LOG: log,
+        MUKDA_EXAMPLE_LANG: name === 'example-en' ? 'en' : 'th',
+      },
+    },
   )
   const {found, views}: Report = JSON.parse(readFileSync(`${file}.report`, 'utf8'))
   const used = new Set(views.map((name) => join('views', `${name}.hbs`)))

@@ -97,6 +97,8 @@ export type Config = {
   provider: Provider | null
   today: string | null
   demo: boolean
+  /** The language of the example province's content. Outside the demo it means nothing. */
+  demoLang: 'th' | 'en'
 }
 
 /** What is wrong with the settings, one sentence each. */
@@ -112,8 +114,10 @@ type Environment = Record<string, string | undefined>
 
 const printWarning = (line: string): void => void process.stderr.write(`Mukda: ${line}\n`)
 
+type ConfigOptions = Partial<Pick<Config, 'demo' | 'demoLang'>> & {warn?: typeof printWarning}
+
 /** Reads and checks the settings. @throws ConfigError naming every wrong variable at once */
-export function readConfig(env: Environment, options: {demo?: boolean; warn?: typeof printWarning} = {}): Config {
+export function readConfig(env: Environment, options: ConfigOptions = {}): Config {
   const wrong: string[] = []
   const read = <K extends keyof typeof settings>(name: K): z.infer<(typeof settings)[K]['schema']> => {
     const {schema, wants, example} = settings[name]
@@ -151,6 +155,7 @@ export function readConfig(env: Environment, options: {demo?: boolean; warn?: ty
     provider: readProvider(env, wrong),
     today: read('TODAY') ?? null,
     demo,
+    demoLang: options.demoLang ?? 'th',
   }
   if (wrong.length === 0) wrong.push(...contradictions(config, cert, key))
   wrong.push(...checkServerUrls(config, options.warn ?? printWarning))
