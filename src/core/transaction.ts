@@ -61,7 +61,14 @@ export const eventsFor = ({hears}: EventFilter, events: readonly Recorded[]): re
 /** The part of an event that says which record it is about. */
 export type Recorded = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {alert?: Alert & {unitId: string | null}}
 
-export type TxDeps = {db: Kysely<Database>; clock: Clock; keys: Keys; listeners: Listener[]}
+export type TxDeps = {
+  db: Kysely<Database>
+  clock: Clock
+  keys: Keys
+  listeners: Listener[]
+  /** Set while the example province is written. Returns `Payload.storyAt` for the events that are written at `at`. */
+  storyInstantOf?(clock: Clock, at: string): string | undefined
+}
 
 /**
  * Runs `act` in a transaction and commits it with its trail. After a deadlock, when the database is busy or a node of
@@ -84,10 +91,12 @@ async function attempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: T
   // its day and ids are those of the wait, even if the date is confirmed before it ends
   const beganInDoubt = hasClockLeapt()
   const now = deps.clock.now()
+  const at = deps.clock.inTrail?.() ?? now
   const origin = {
     accountId: actor.accountId,
     actor: nameInTrail(actor),
-    at: deps.clock.inTrail?.() ?? now,
+    at,
+    storyAt: deps.storyInstantOf?.(deps.clock, at),
     address: caller.address,
     requestId: caller.requestId,
   }

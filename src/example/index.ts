@@ -1,5 +1,6 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
 import type {Deps, Listener} from '#core'
+import {storyInstantOf} from './acting.ts'
 import {demo as audit} from './audit/index.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
@@ -51,9 +52,10 @@ const refuseAfter = (today: string): Listener => ({
 /** @param onStep is called as each module begins, with its place among all */
 export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
   const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
+  const storyDeps = {...deps, listeners, storyInstantOf}
   const all = Object.entries(steps)
   for (const [at, [name, step]] of all.entries()) {
     onStep?.(name, at + 1, all.length)
-    await step({...deps, listeners})
+    await step(storyDeps)
   }
 }

@@ -9,7 +9,7 @@ import type {NewEvent} from './event.ts'
 import {eventContent, eventMac} from './event-mac.ts'
 import type {EventTable} from './tables.ts'
 
-export type Origin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'>
+export type Origin = Pick<EventTable, 'accountId' | 'actor' | 'at' | 'address' | 'requestId'> & Pick<Payload, 'storyAt'>
 
 /** Appends events with their payloads; returns the event rows. */
 export async function appendEvents(
@@ -37,10 +37,10 @@ export async function appendEvents(
 
 function eventOf(keys: Keys, origin: Origin, happening: NewEvent) {
   const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = happening
-  const {at, accountId, actor, address, requestId} = origin
+  const {at, accountId, actor, address, requestId, storyAt} = origin
   const id = newId()
-  const hasPayload = before !== undefined || after !== undefined || reason !== undefined
-  const body = hasPayload ? JSON.stringify({before, after, reason}) : null
+  const hasPayload = before !== undefined || after !== undefined || reason !== undefined || storyAt !== undefined
+  const body = hasPayload ? JSON.stringify({before, after, reason, storyAt}) : null
   const salt = body === null ? '' : someBytes(16).toString('base64url')
   const payloadHash = body === null ? null : hashPayload(salt, body)
   const event = {
@@ -80,7 +80,13 @@ export async function historyOf(db: Reader, subject: string, subjectId: string, 
   return rows.map(({body, ...event}) => ({...event, payload: body === null ? null : (JSON.parse(body) as Payload)}))
 }
 
-export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'>
+export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'> & {
+  /**
+   * Only in the example province: when the event happens in its story. A record's history shows this instant. The event's
+   * own instant cannot serve, because a story may lie after the real date and the trail accepts no future instant.
+   */
+  storyAt?: string | undefined
+}
 
 /** The id of the newest event, null in an empty trail. */
 export async function newestEvent(db: Reader): Promise<string | null> {

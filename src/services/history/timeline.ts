@@ -99,7 +99,7 @@ async function inWords(
     what: eventText(each.event.type, t),
     who: actorText(each.event.actor, each.event.accountId, t),
     actingFor: each.event.actingFor,
-    at: each.event.at,
+    at: each.payload?.storyAt ?? each.event.at,
     note: noteOf(changesOf(each, kind, ability, lang, names), reasonFor(each, kind, ability), t),
     tone: toneOf(each.event.type),
   }))
