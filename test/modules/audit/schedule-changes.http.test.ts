@@ -49,6 +49,21 @@ test('the team of a notified audit moves together, and each member passes the ch
   t.deepEqual(await days(), ['15-19:5', '18-22:3'])
 })
 
+test('a refused move asks for the reason first, and proposes the recorded reason for the same kind of conflict', async (t) => {
+  const {chief, head, place, slots, special} = await desk(t)
+  await send(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'vacation', ...november(11, 11)})
+  await send(t, chief, '/audit/schedule/slots', placing(await special('งานพิเศษ'), head, november(22, 23)))
+  await place(head, {...november(8, 12, 3), accept: 'leave', reason: 'ลาเพียงวันเดียว'})
+  const {id, version} = (await slots()).find(({reason}) => reason !== null)!
+  const move = async (input: Record<string, string>) =>
+    (await chief.client.post(`/audit/schedule/slots/${id}`, {officialId: head, version: String(version), ...input}))
+      .text
+  const refused = await move(november(9, 12, 3))
+  t.regex(refused, /name="accept".*name="reason".*ลาเพียงวันเดียว.*name="fromDay"/s)
+  t.notRegex(await move(november(22, 24)), /ลาเพียงวันเดียว/, 'another kind of conflict needs its own reason')
+  t.notRegex(await move({...november(9, 12, 3), reason: ''}), /ลาเพียงวันเดียว/, 'a cleared reason stays empty')
+})
+
 test('the letter with new days is archived in the wording of the head', async (t) => {
   const {chief, auditor, head, place, move, notify, engagement} = await desk(t)
   await place(head, november(1, 5))

@@ -23,7 +23,7 @@ import {
   problemsOf,
   scheduleOf,
   splitAt,
-  type Warning,
+  type WarningKind,
   warningsOf,
   withWorkingDays,
 } from './slot.ts'
@@ -49,12 +49,15 @@ export async function requireInService(
 /** What holds for the whole team is said once. */
 const distinct = <T>(all: T[]): T[] => [...new Map(all.map((each) => [JSON.stringify(each), each])).values()]
 
+/** The reason that is stored with a slot, and the kinds of warning that the slot raises on its present days. */
+type RecordedReason = {reason: string; kinds: WarningKind[]}
+
 /** @returns the slots, each with the reason to store, or null if there are no objections to it */
 export async function checkPlacings(
   tx: Tx,
   engagement: EngagementTable,
   team: readonly Placing[],
-  {accept, reason}: Accepted,
+  {accept, reason, recorded}: Accepted & {recorded?: RecordedReason | null},
   movedIds: readonly string[] = [],
 ) {
   const checked = []
@@ -79,12 +82,24 @@ export async function checkPlacings(
       ? [{field: 'reason', message: {key: 'form.required'}}]
       : []),
   ]
-  if (problems.length > 0) throw warned(problems, warnings)
+  if (problems.length > 0) {
+    // The form proposes the recorded reason only if no new kind of warning has arisen.
+    const proposed =
+      recorded && warnings.every(({kind}) => recorded.kinds.includes(kind)) ? {recordedReason: recorded.reason} : {}
+    throw new Refusal('invalid', {key: 'refusal.invalid'}, problems, {warnings, ...proposed})
+  }
   return checked.map((each) => ({...each.slot, reason: each.warnings.length > 0 ? reason : null}))
 }
 
-const warned = (problems: Problem[], warnings: Warning[]) =>
-  new Refusal('invalid', {key: 'refusal.invalid'}, problems, {warnings})
+async function readRecordedReason(
+  tx: Tx,
+  engagement: EngagementTable,
+  row: EngagementSlotTable,
+): Promise<RecordedReason | null> {
+  if (row.reason === null) return null
+  const warnings = warningsOf(row, await aroundOf(tx, engagement, row, [row.id]))
+  return {reason: row.reason, kinds: warnings.map(({kind}) => kind)}
+}
 
 /** Everything else the auditor has in the months of the slot. */
 async function aroundOf(
@@ -195,7 +210,7 @@ export async function moveSlot(
     tx,
     engagement,
     team,
-    {accept, reason},
+    {accept, reason, recorded: await readRecordedReason(tx, engagement, row)},
     moves.map((each) => each.row.id),
   )
   for (const [at, after] of checked.entries())

@@ -43,19 +43,24 @@ import {lengthOf} from './working-time.ts'
 const slots = `${schedulePath}/slots`
 const one = `${slots}/:slot`
 
-const slotFields = {
+const placingFields = {
   ...auditorField,
   ...spanFields,
   personDays: field.integer(1, mostPersonDays, {
     label: 'schedule.slot.personDays',
     help: 'schedule.slot.personDaysHelp',
   }),
+}
+
+const warningFields = {
   accept: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.accept', help: 'schedule.slot.acceptHelp'},
     choices(warningKinds),
   ),
   reason: field.parsedBy(field.textarea(2000, {label: 'schedule.slot.reason', rows: 2}), optionalText(2000)),
 }
+
+const slotFields = {...placingFields, ...warningFields}
 
 const teamFields = {
   // `engagement.<id>`, or `item.<lineage>` for an item of the plan, for which this opens an engagement.
@@ -88,7 +93,8 @@ function warningWidgets({detail}: FormState, t: Translate) {
     value: kind,
     label: warnings.map(({message}) => t(message.key, message.values)).join(' · '),
   }))
-  return options.length > 0 ? {accept: {options}} : {accept: null, reason: null}
+  if (options.length === 0) return {accept: null, reason: null}
+  return {accept: {options}, reason: typeof detail.recordedReason === 'string' ? {initial: detail.recordedReason} : {}}
 }
 
 /** Lists each unaccepted warning once in the summary of a refused form, and says how to continue. */
@@ -207,7 +213,12 @@ function changeRoutes(router: Routes, deps: Deps): void {
     path: `${one}/edit`,
     postTo: one,
     ...ofSlot,
-    fields: {...slotFields, alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'})},
+    // The warnings come first, so that they stand directly under the summary of a refused form.
+    fields: {
+      ...warningFields,
+      ...placingFields,
+      alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'}),
+    },
     widgets: async ({unitId, notifiedOn}, t, ctx, state) => ({
       ...(notifiedOn === null && {alone: null}),
       ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
