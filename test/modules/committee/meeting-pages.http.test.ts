@@ -40,6 +40,11 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
     ...['', '/edit', '/withdrawal', '/papers', '/recusals'].map((page) => first + page),
   ])
   await look(member, ['/', '/meetings', meeting, first, `${first}/note`, `${meeting}/members/${members[0]?.id}/reply`])
+  t.like(
+    (await member.getJson(meeting)).json().main,
+    {href: first, icon: 'eye'},
+    'a member is offered the agenda first',
+  )
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${second}/opening`)
   const ways = ['assent', 'show', 'by-name', 'secret'].map((way) => `${second}/resolution?way=${way}`)

@@ -79,6 +79,8 @@ export function meetingPage(
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = canEdit && wasInRoom && minutes === null
   const first = file.items.find(({state}) => state !== 'withdrawn')
+  // Before the meeting, the main action of a member is to read the agenda.
+  const readAction = first && isCalled && !canEdit ? {href: itemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
   return {
     title: meetingName(row, t),
@@ -98,17 +100,17 @@ export function meetingPage(
       ? {href: minutesPath(row.id), label: t('minutes.link'), icon: 'file'}
       : canEdit
         ? mainAction(row, path, reader)
-        : null,
+        : readAction,
     begin: begins ? press({action: minutesPath(row.id), label: t('minutes.begin.title'), main: true}, t) : null,
     menu: isPast ? pastMenu(path, canEdit, t) : menuOf(row, path, canEdit, minutes?.state !== 'confirmed', reader),
     now: row.state === 'open' ? nowOf(file, reader) : null,
-    reply: own?.counts && isCalled ? replyOf(own, replies, row, t) : null,
+    reply: own?.counts && isCalled ? replyOf(own, replies, row, readAction === null, t) : null,
     changes: changes.map((change) => {
       const {key, values} = changeMessage(change)
       return {what: t(key, values), href: changePath(change), at: change.recordedAt}
     }),
     unseen,
-    reading: first && !isPast ? {first: itemPath(first), pack: packPath(row.id)} : null,
+    reading: first && !isPast ? {first: itemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
     goToPage: goToPageForm(row.id, file.pageLabels),
     agenda: agendaOf(file, unconfirmed, canEdit, reader),
     facts: factsOf(file, reader),
@@ -220,7 +222,13 @@ function menuOf(
 }
 
 /** A member accepts at one press; each other answer opens the form with that answer chosen. */
-function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], row: MeetingFile['row'], t: PersonalReader['t']) {
+function replyOf(
+  seat: Seat,
+  replies: readonly MeetingReplyTable[],
+  row: MeetingFile['row'],
+  isMain: boolean,
+  t: PersonalReader['t'],
+) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
   const absences = kindOn(row.committeeKind, row.heldOn).substitutes ? ['cannot', 'substitute'] : ['cannot']
@@ -230,7 +238,7 @@ function replyOf(seat: Seat, replies: readonly MeetingReplyTable[], row: Meeting
     attends:
       reply?.answer === 'attends'
         ? null
-        : press({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: true}, t),
+        : press({action, label: t('meeting.answer.attends'), hidden: {answer: 'attends'}, main: isMain}, t),
     other: action,
     absences: absences.map((answer) => ({label: t(`meeting.answer.${answer}`), href: `${action}?answer=${answer}`})),
   }

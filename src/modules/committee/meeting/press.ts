@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import {newId} from '#lib'
 import {formModel} from '#web'
 
-type Press = {action: string; label: string; hidden?: Record<string, string>; main?: true}
+type Press = {action: string; label: string; hidden?: Record<string, string>; main?: boolean}
 
 export const press = ({action, label, hidden = {}, main}: Press, t: Translate) => ({
   action,
