@@ -17,6 +17,7 @@ test('each line asks for one thing, and the agency sees it with its day, late by
   t.is(items[0].badge.label, 'เกินกำหนด 5 วัน')
   const {requests} = await read(contact, '/audits')
   t.is(requests.length, 2)
+  t.regex((await contact.client.get('/audits')).text, /#requests">ดูเอกสารที่ส่งแล้ว/)
   t.is((await stranger.client.get(requests[0].href)).status, 404)
   t.deepEqual((await read(stranger, '/audits')).requests, [])
   t.true((await contact.client.get('/audits')).text.includes('ใบสำคัญเดือนตุลาคม'))

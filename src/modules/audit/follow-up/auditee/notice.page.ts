@@ -90,6 +90,7 @@ export function noticesPage({notices, requests, findings, owing, onFirst}: ListR
     ...pageHead(t('auditee.title')),
     upcoming: onFirst ? upcoming : null,
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
+    sentRequests: last ? (shown.length === 1 && onFirst ? `${noticePath(last.id)}#requests` : '#notices') : null,
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
     findings: [...findings.slice(0, mostWaiting), ...owing].map((row) => findingItem(row, reader)),
     respond: unanswered ? responsesPath(unanswered) : null,
