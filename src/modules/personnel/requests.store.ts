@@ -17,21 +17,35 @@ const requests = (db: Reader, table: RequestTable, officials: SqlCondition) =>
 export const visibleRequestIds = (db: Reader, ability: Ability, table: RequestTable) =>
   requests(db, table, visible(ability, 'read', requestKinds[table].subject, 'official')).select(`${table}.id`)
 
-const waitingIn = (table: RequestTable) =>
-  cachedQuery((db: Reader, {officials}: {officials: SqlCondition}) =>
-    requests(db, table, officials)
-      .select([`${table}.id`, 'official.title', 'official.firstName', 'official.surname'])
-      .where('state', '=', 'waiting')
-      .orderBy(`${table}.id`),
-  )
+const waitingIn = (db: Reader, table: RequestTable, officials: SqlCondition) =>
+  requests(db, table, officials)
+    .select([`${table}.id`, 'official.title', 'official.firstName', 'official.surname'])
+    .where('state', '=', 'waiting')
+    .orderBy(`${table}.id`)
 
-const waiting = {certificate: waitingIn('certificate'), correctionRequest: waitingIn('correctionRequest')}
+const corrections = cachedQuery((db: Reader, {officials}: {officials: SqlCondition}) =>
+  waitingIn(db, 'correctionRequest', officials),
+)
 
-/** The requests that wait for somebody who may answer them, the oldest first, each with the name of the official. */
-export function waitingRequests(db: Reader, ability: Ability, table: RequestTable) {
-  const {answers, subject} = requestKinds[table]
-  return waiting[table](db, {officials: visible(ability, answers, subject, 'official')})
-}
+const certificates = cachedQuery((db: Reader, {officials}: {officials: SqlCondition}) =>
+  waitingIn(db, 'certificate', officials).select([
+    'certificate.purpose',
+    'certificate.withSalary',
+    'certificate.askedAt',
+  ]),
+)
+
+const answerableBy = (ability: Ability, table: RequestTable) => ({
+  officials: visible(ability, requestKinds[table].answers, requestKinds[table].subject, 'official'),
+})
+
+/** The correction requests that wait for somebody who may answer them, the oldest first, with the official's name. */
+export const waitingCorrections = (db: Reader, ability: Ability) =>
+  corrections(db, answerableBy(ability, 'correctionRequest'))
+
+/** The certificate requests that wait for somebody who may issue them, the oldest first, with the official's name. */
+export const waitingCertificates = (db: Reader, ability: Ability) =>
+  certificates(db, answerableBy(ability, 'certificate'))
 
 /** The event by which an official has seen all answers given until then. */
 export const answersRead = (officialId: string) => ({

@@ -16,7 +16,7 @@ import {officialPath} from './official/official.ts'
 import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
 import {requestsPath} from './owner/correction-request.ts'
-import {countUnread, waitingRequests} from './requests.store.ts'
+import {countUnread, waitingCertificates, waitingCorrections} from './requests.store.ts'
 import {retirementsPath, spanOf} from './retirement/retirement-filter.ts'
 import {countAllRetirements, pastRetirement} from './retirement/retirements.store.ts'
 
@@ -61,14 +61,20 @@ export const contractsEnding: ReadTasks = async ({db, clock}, {ability}) => {
 }
 
 export const requestsWaiting: ReadTasks = async ({db}, {ability}) => {
-  const rows = await waitingRequests(db, ability, 'correctionRequest')
+  const rows = await waitingCorrections(db, ability)
   const items = rows.map((row) => ({about: asText(fullName(row)), form: `${requestsPath}#request-${row.id}`}))
   return countTask('entry.waiting', rows.length, requestsPath, {kind: 'request', items})
 }
 
 export const certificatesWaiting: ReadTasks = async ({db}, {ability}) => {
-  const rows = await waitingRequests(db, ability, 'certificate')
-  const items = rows.map((row) => ({about: asText(fullName(row)), form: `${certificatesPath}/${row.id}/issue`}))
+  const rows = await waitingCertificates(db, ability)
+  const items = rows.map((row) => ({
+    about: {
+      key: row.withSalary === 1 ? 'certificate.task.withSalary' : 'certificate.task.withoutSalary',
+      values: {request: [fullName(row), row.purpose].filter(Boolean).join(' · '), at: row.askedAt},
+    },
+    form: `${certificatesPath}/${row.id}/issue`,
+  }))
   return countTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 

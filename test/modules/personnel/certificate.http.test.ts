@@ -30,6 +30,14 @@ async function house(t: ExecutionContext) {
 const waiting = async (client: Client) => (await client.getJson(list)).json().items
 const formAt = async (client: Client, path: string) => asShown((await client.getJson(path)).json().form)
 
+test('a waiting request shows its purpose and date, and the reason field appears only for a refusal', async (t) => {
+  const {owner, hr, base} = await house(t)
+  await owner.post(`${base}/certificates`, {purpose: 'ประกอบการขอสินเชื่อ', withSalary: 'yes'})
+  for (const path of ['/', base]) t.regex((await hr.get(path)).text, /ประกอบการขอสินเชื่อ.{1,80}ขอเมื่อ \d/s, path)
+  const [{href}] = await waiting(hr)
+  t.regex((await hr.get(href)).text, /data-shown-if="[^"]+">\s*<label[^>]*for="f-reason"/)
+})
+
 test('an official asks for a certificate with his salary, HR issues it with a number, and it stays as it was', async (t) => {
   const {deps, official, owner, hr, auditor, base} = await house(t)
   t.deepEqual(await htmlProblems((await owner.get(`${base}/certificates/new`)).text), [])

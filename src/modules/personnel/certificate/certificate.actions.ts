@@ -19,7 +19,13 @@ export const requestFields = {
 export const answerFields = {
   outcome: field.radios(['issue', 'refuse'], 'certificate.verb', {label: 'certificate.outcome'}),
   signer: field.custom({kind: 'select', label: 'certificate.signer', help: 'certificate.signerHelp'}, optionalText(60)),
-  reason: field.textarea(2000, {label: 'certificate.reason', help: 'certificate.reasonHelp', rows: 2, optional: true}),
+  reason: field.textarea(2000, {
+    label: 'certificate.reason',
+    help: 'certificate.reasonHelp',
+    rows: 2,
+    optional: true,
+    shownIf: {field: 'outcome', is: ['refuse']},
+  }),
 }
 
 /** For a certificate that was signed as a draft. Without them it gets the next number and today's date. */
