@@ -22,6 +22,7 @@ import {warningKinds} from '#modules/audit/planning/schedule/slot.ts'
 import {addDays, fiscalYearStart} from '#thai'
 import {kindOf, standing, type Telling} from './engagement-deeds.ts'
 import {matrixPlanned} from './engagement-matrix.ts'
+import {workText} from './texts/engagements.ts'
 import {audits, things} from './things.ts'
 
 // Places the example's auditors in the schedule, as the chief auditor would.
@@ -41,7 +42,7 @@ function placed({story, ids, officials, put, later}: Telling): void {
         toDay: on(to),
         personDays: days,
         accept: [...warningKinds],
-        reason: 'ลาพักผ่อนสามวันในช่วงนี้ งานเสร็จทันตามแผน',
+        reason: workText.planning.scheduleReason,
       })
     })
 }
@@ -53,15 +54,13 @@ async function approvedItemsOf(tx: Tx, year: number): Promise<Record<number, str
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
     .innerJoin('annualAuditPlan', 'annualAuditPlan.id', 'planEdition.planId')
-    .select(['planItem.lineageId', 'planItem.what'])
+    .innerJoin('auditable', 'auditable.id', 'planItem.auditableId')
+    .select(['planItem.lineageId', 'auditable.name'])
     .where('annualAuditPlan.unitId', '=', unit?.id ?? '')
     .where('annualAuditPlan.fiscalYear', '=', year)
     .where('planEdition.state', '=', 'approved')
     .execute()
-  const found = audits.map(({thing}) => [
-    thing,
-    rows.find(({what}) => what === `ตรวจสอบ${things[thing]?.name}`)?.lineageId ?? '',
-  ])
+  const found = audits.map(({thing}) => [thing, rows.find(({name}) => name === things[thing]?.name)?.lineageId ?? ''])
   return Object.fromEntries(found) as Record<number, string>
 }
 
@@ -90,7 +89,7 @@ function opened(scenario: Telling): void {
     await planEngagement(tx, ids.engagement, {scope, criteria, risks, version: (await standing(tx, scenario)).version})
     if (kindOf(story) !== 'consulting') return
     const {version} = await standing(tx, scenario)
-    const askedBy = 'พัฒนาการจังหวัดมุกดาหาร'
+    const askedBy = workText.planning.adviceAskedBy
     await agreeAdvice(tx, ids.engagement, {askedBy, askedOn: tx.today, scope, version})
   })
 }
@@ -113,9 +112,7 @@ async function ordered({story, ids}: Telling, tx: Parameters<typeof openSpecial>
     personDays: days,
   })
   const objective =
-    kind === 'consulting'
-      ? 'ให้หน่วยงานมีแนวทางควบคุมลูกหนี้ที่นำไปใช้ได้จริง'
-      : `ให้มั่นใจว่า${title.replace(/^ตรวจสอบ/, '')}ถูกต้องตามระเบียบ`
+    kind === 'consulting' ? workText.planning.consultingObjective : workText.planning.assuranceObjective(title)
   await addObjective(tx, id, {objective})
   return id
 }
@@ -149,7 +146,7 @@ function programme(scenario: Telling): void {
   if (scenario.reaches('programme-approved'))
     put(-12, 'chief-auditor', async (tx) => {
       const file = await readEngagementFile(tx.db, await standing(tx, scenario), tx.today)
-      const note = 'ครอบคลุมวัตถุประสงค์และความเสี่ยงที่สำคัญแล้ว'
+      const note = workText.planning.programmeApproval
       await reviewProgramme(tx, ids.engagement, {note, checks: [], content: fingerprint(file)})
     })
 }

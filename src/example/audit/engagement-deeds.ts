@@ -8,6 +8,7 @@ import {addDays, type Day, fiscalYearStart} from '#thai'
 import {actingOn, todayAtLatest} from '../acting.ts'
 import {kits} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
+import {workText} from './texts/engagements.ts'
 
 export type Deed = {on: Day; does: () => Promise<unknown>}
 type Act = (tx: Tx, deps: Deps, self: string) => Promise<unknown>
@@ -76,7 +77,7 @@ export const standing = (tx: Tx, {ids}: Telling): Promise<EngagementTable> =>
 /** Returns the attendees of a meeting that the acting auditor records. Not every agency's head has an account. */
 export async function attendeesOf({db, actor}: Tx, deps: Deps, {desk}: Telling): Promise<string> {
   const head = desk.head && (await actorNamed({...deps, db}, desk.head)).name
-  return `${head} หัวหน้าหน่วยรับตรวจ\n${actor.name} ผู้ตรวจสอบภายใน`.trim()
+  return workText.meetings.attendees(head, actor.name).trim()
 }
 
 /** Returns the number that the register reaches a few letters after this one. */

@@ -14,6 +14,7 @@ import {attendeesOf, laterLetter, standing, type Telling} from './engagement-dee
 import {replied, revised} from './engagement-heard.ts'
 import type {DemoFinding} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
+import {workText} from './texts/engagements.ts'
 
 /** How many days after the start of fieldwork the draft report is sent, and how many days later it is answered. */
 export const draftAt = 38
@@ -71,9 +72,9 @@ export function issued(scenario: Telling): void {
     recordMeeting(tx, ids.engagement, {
       kind: 'closing',
       heldOn: tx.today,
-      place: `ห้องประชุม${story.agency}`,
+      place: workText.meetings.place(story.agency),
       attendees: await attendeesOf(tx, deps, scenario),
-      minutes: 'ชี้แจงข้อตรวจพบและข้อเสนอแนะ หน่วยรับตรวจรับทราบและจะชี้แจงเป็นหนังสือ',
+      minutes: workText.meetings.closingMinutes,
       version: 0,
     }),
   )

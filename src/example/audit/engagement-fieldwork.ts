@@ -13,6 +13,7 @@ import {matrixTested} from './engagement-matrix.ts'
 import {addWorkingPaper, type DemoPaper} from './engagement-paper.ts'
 import type {DemoRequest} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
+import {workText} from './texts/engagements.ts'
 
 export function inTheField(scenario: Telling): void {
   const {ids, kit, put, story} = scenario
@@ -24,9 +25,9 @@ export function inTheField(scenario: Telling): void {
     recordMeeting(tx, ids.engagement, {
       kind: 'opening',
       heldOn: tx.today,
-      place: `ห้องประชุม${story.agency}`,
+      place: workText.meetings.place(story.agency),
       attendees: await attendeesOf(tx, deps, scenario),
-      minutes: 'ชี้แจงวัตถุประสงค์ ขอบเขต ระยะเวลา และผู้ประสานงาน หน่วยรับตรวจไม่มีข้อขัดข้อง',
+      minutes: workText.meetings.openingMinutes,
       version: 0,
     }),
   )
@@ -49,8 +50,8 @@ export function inTheField(scenario: Telling): void {
 const underWay: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
 
 const usualRequests: DemoRequest[] = [
-  {what: 'สำเนาคำสั่งแบ่งงานและคำสั่งแต่งตั้งกรรมการที่เกี่ยวข้อง', on: -10, dueOn: 0, deliveredOn: -2},
-  {what: 'เอกสารประกอบการเบิกจ่ายของรายการที่สุ่ม', on: 3, dueOn: 8, deliveredOn: 11},
+  {what: workText.requests.orders, on: -10, dueOn: 0, deliveredOn: -2},
+  {what: workText.requests.vouchers, on: 3, dueOn: 8, deliveredOn: 11},
 ]
 
 function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest): void {
@@ -66,12 +67,14 @@ function request(scenario: Telling, {what, on, dueOn, deliveredOn}: DemoRequest)
   if (desk.contact)
     put(deliveredOn, desk.contact, async (tx) => {
       const found = await row(tx.db, tx.ability)
-      await deliver(tx, found?.id ?? '', {note: 'ส่งเอกสารตามที่ขอ'}, [textFile('เอกสารที่ขอ.txt', what)])
+      await deliver(tx, found?.id ?? '', {note: workText.requests.deliveryNote}, [
+        textFile(workText.requests.fileName, what),
+      ])
     })
   else
     put(deliveredOn, 'auditor', async (tx) => {
       const found = await row(tx.db, tx.ability)
-      const deliveredByName = 'เจ้าหน้าที่ผู้รับผิดชอบของหน่วยรับตรวจ'
+      const deliveredByName = workText.requests.deliveredBy
       const version = found?.version ?? 0
       await recordDelivery(tx, ids.engagement, found?.id ?? '', {
         deliveredOn: tx.today,
@@ -96,7 +99,7 @@ function hours({ids, put, kit, story}: Telling): void {
           workedOn: tx.today,
           // in minutes; several engagements may share a day
           hours: account === 'chief-auditor' ? 60 : 120,
-          what: kit.procedures[day % Math.max(1, kit.procedures.length)]?.subject ?? 'ให้คำปรึกษา',
+          what: kit.procedures[day % Math.max(1, kit.procedures.length)]?.subject ?? workText.consultingHours,
         }),
       )
 }

@@ -15,8 +15,9 @@ import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {responsesOf} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
 import {laterLetter, standing, type Telling} from './engagement-deeds.ts'
 import {reassessControls} from './engagement-matrix.ts'
+import {workText} from './texts/engagements.ts'
 
-const usualReply = 'ผู้ตรวจสอบพิจารณาคำชี้แจงแล้ว ยังไม่มีหลักฐานที่ทำให้ข้อเท็จจริงเปลี่ยนไป จึงคงข้อตรวจพบและข้อเสนอแนะไว้'
+const usualReply = workText.usualReply
 
 /** Every objection gets its reply. */
 export function replied({story, ids, put}: Telling, at: number, day: number): void {

@@ -16,15 +16,9 @@ import type {LedgerTable} from '#modules/audit/analytics/ledger/tables.ts'
 import {storeFile} from '#services/files'
 import {addDays, type Day, fiscalYearStart, weekdayOf} from '#thai'
 import {standing, type Telling} from './engagement-deeds.ts'
+import {workText} from './texts/engagements.ts'
 
-const vendors = [
-  'บริษัท ริมโขงเภสัช จำกัด',
-  'ห้างหุ้นส่วนจำกัด ภูผาเวชภัณฑ์',
-  'บริษัท ดอนตาลฟาร์มา จำกัด',
-  'บริษัท หอแก้วเมดิคอล จำกัด',
-  'ร้านคำชะอีโอสถ',
-]
-const goods = ['ยาลดความดันโลหิต', 'ยาปฏิชีวนะ', 'น้ำเกลือ', 'ถุงมือตรวจโรค', 'ชุดตรวจน้ำตาลในเลือด', 'ยาเบาหวาน', 'วัสดุทำแผล']
+const {vendors, goods} = workText.ledger
 
 type Order = {number: string; day: Day; party: string; description: string; amount: number}
 
@@ -33,7 +27,7 @@ function ordersOf(year: number): Order[] {
   const days = Array.from({length: 365}, (_, step) => addDays(fiscalYearStart(year), step))
   const weekdays = days.filter((day) => weekdayOf(day) % 6 > 0)
   const orders = Array.from({length: 180}, (_, at) => ({
-    number: `บส.${at + (at < 70 ? 1 : 3)}/${year}`,
+    number: workText.ledger.orderNumber(at + (at < 70 ? 1 : 3), year),
     day: weekdays[Math.floor((at * weekdays.length) / 180)] ?? '',
     party: vendors[at % vendors.length] ?? '',
     description: goods[at % goods.length] ?? '',
@@ -54,10 +48,10 @@ async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
   const {id: engagementId, unitId} = await standing(tx, scenario)
   const id = newId()
   const orders = ordersOf(year)
-  const title = `ใบสั่งซื้อยา ปีงบประมาณ ${year}`
-  const fileName = 'ทะเบียนใบสั่งซื้อยา.xlsx'
+  const title = workText.ledger.title(year)
+  const fileName = workText.ledger.fileName
   const bytes = await writeWorkbook({
-    sheet: 'ทะเบียน',
+    sheet: workText.ledger.sheet,
     headings: ['เลขที่ใบสั่งซื้อ', 'วันที่', 'ผู้ขาย', 'รายการ', 'จำนวนเงิน'],
     rows: orders.map(({number, day, party, description, amount}) => [
       number,
@@ -81,7 +75,12 @@ async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
   const rows = orders.map((order, at) =>
     tallied.add({place: at + 2, ...order, partyNo: vendors.indexOf(order.party) + 1, ...none}),
   )
-  const read = {...tallied.figures(), fileHash: hash('sha256', bytes), sheets: '["ทะเบียน"]', state: 'read'} as const
+  const read = {
+    ...tallied.figures(),
+    fileHash: hash('sha256', bytes),
+    sheets: JSON.stringify([workText.ledger.sheet]),
+    state: 'read',
+  } as const
   const {payload} = await ledgers.insert(tx, {engagementId, unitId, kind: 'contracts', title, fileName, ...read}, id)
   ledgers.tell(tx, {id, unitId}, 'read', payload)
   await storeFile(tx, {
@@ -94,7 +93,7 @@ async function ledgerOf(tx: Tx, scenario: Telling): Promise<LedgerTable> {
     unitId,
   })
   await insertRows(tx.db, rows)
-  const control = {controlTotal: read.total, controlCount: rows.length, controlSource: 'รายงานการจัดซื้อยาประจำปี'}
+  const control = {controlTotal: read.total, controlCount: rows.length, controlSource: workText.ledger.controlSource}
   await confirmLedger(tx, await ledgers.locked(tx, id, null), {...control, differenceReason: null, version: 1})
   return ledgers.locked(tx, id, null)
 }
@@ -117,7 +116,7 @@ export function testedOrders(scenario: Telling): void {
     for (const [at, outcome] of (await outcomesOf(tx.db, ledger, queries)).entries())
       ids.push(await saveResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
     const sunday = hitId({id: ids[queries.findIndex(({kind}) => kind === 'weekends')] ?? ''}, {lines: [96]})
-    await explainHits(tx, ledger, [sunday], 'สั่งซื้อเร่งด่วนในวันหยุด มีบันทึกอนุมัติของหัวหน้าหน่วยงานแนบใบสั่งซื้อ')
+    await explainHits(tx, ledger, [sunday], workText.ledger.sundayExplanation)
     await putInPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

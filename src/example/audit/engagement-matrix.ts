@@ -8,6 +8,7 @@ import {isInDoubt, labelsOf} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
 import type {Telling} from './engagement-deeds.ts'
 import type {KitName} from './engagement-kits.ts'
+import {matrixText} from './texts/engagements.ts'
 
 /** `none`: the agency has no control. The first rows go with the procedures of the kit, in their order. */
 type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
@@ -53,13 +54,12 @@ const matrices: Record<KitName, readonly DemoMatrixRow[]> = {
 }
 
 const noControl = {control: null, controlOwner: null, frequency: null, controlKind: null}
-const untested = 'ยังไม่มีสัญญาที่พ้นระยะเวลารับประกันความชำรุดบกพร่องในช่วงที่ตรวจ'
 
 export async function matrixPlanned(tx: Tx, {story, ids}: Telling): Promise<void> {
   for (const [at, [starting, result]] of matrices[story.kit].entries()) {
     const row = startingRows().find(({id}) => id === starting)
     if (!row) throw new Error(`No starting row ${starting}`)
-    const labels = {...labelsOf(row), ...(result === 'none' && noControl)}
+    const labels = {...labelsOf(row), ...matrixText.rewordStartingRow(starting), ...(result === 'none' && noControl)}
     const procedures = ids.procedures.slice(at, at + 1)
     ids.risks.push(await addRow(tx, ids.engagement, {...labels, procedures, version: 0}))
   }
@@ -82,7 +82,7 @@ export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
     const rows = await matrixOf(tx.db, ids.engagement)
     for (const [at, [, result]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
       const {id = '', version = 0} = rows.find((row) => row.id === ids.risks[at]) ?? {}
-      const resultNote = kit.procedures[at]?.result.replace(' รายละเอียดตามข้อตรวจพบ', '') ?? untested
+      const resultNote = matrixText.omitReferenceToFinding(kit.procedures[at]?.result ?? matrixText.untested)
       if (result !== 'none') await recordResult(tx, ids.engagement, id, {result, resultNote, version})
     }
     for (const [at, {paper}] of story.findings.entries())

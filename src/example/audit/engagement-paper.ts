@@ -18,6 +18,7 @@ import type {Telling} from './engagement-deeds.ts'
 import {restOnDelivery} from './engagement-heard.ts'
 import type {DemoProcedure} from './engagement-kit.ts'
 import {textFile} from './text-file.ts'
+import {workText} from './texts/engagements.ts'
 
 export type DemoPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
 
@@ -48,7 +49,7 @@ async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoPro
   const {subject, purpose, source, what, result, conclusion, drawn} = procedure
   const id = await openPaper(tx, ids.engagement, {
     reference: `A-${at + 1}`,
-    title: `กระดาษทำการ${subject}`,
+    title: workText.papers.title(subject),
     procedureId: ids.procedures[at] ?? null,
     purpose,
     source,
@@ -73,21 +74,26 @@ async function written(tx: Tx, scenario: Telling, at: number, procedure: DemoPro
       version,
     })
   }
-  await addEvidence(tx, ids.engagement, id, textFile(`สรุปผล ${subject}.txt`, `${subject}\n${what}\n${result}`))
+  await addEvidence(
+    tx,
+    ids.engagement,
+    id,
+    textFile(workText.papers.summaryFileName(subject), `${subject}\n${what}\n${result}`),
+  )
   if (at === 0) await restOnDelivery(tx, scenario, id)
 }
 
 /** All items but the last three are examined, and one lacks its evidence. */
 async function beginTicking(tx: Tx, {ids}: Telling, at: number): Promise<void> {
   const ref = {engagementId: ids.engagement, paperId: ids.papers[at] ?? '', key: ownSample}
-  const checks = ['ยอดตรงกับทะเบียนคุม', 'มีหลักฐานประกอบครบถ้วน']
+  const checks = [workText.papers.agreesWithRegister, workText.papers.evidenceComplete]
   const criteria = {measure: 'attribute', confidence: 90, tolerable: 15, bookValue: null, changedChecks: null} as const
   await setUpSheet(tx, ref, {checks, ...criteria}, (await papers.locked(tx, ref.paperId, null)).version)
   const locked = await lockSheet(tx, ref, null)
   const rows = locked.sample.items.slice(0, -3).map(({number, place}) => ({
     key: String(number),
     rest: true,
-    ...(place === 4 && {check2: 'fail', note: 'ไม่พบหลักฐานในแฟ้ม'}),
+    ...(place === 4 && {check2: 'fail', note: workText.papers.evidenceMissing}),
   }))
   await saveTicks(tx, locked, rows)
 }
@@ -95,7 +101,7 @@ async function beginTicking(tx: Tx, {ids}: Telling, at: number): Promise<void> {
 type Noted = {day: number; preparer: string; reviewer: string; clears: boolean}
 
 function noted({ids, put}: Telling, id: () => string, {day, preparer, reviewer, clears}: Noted): void {
-  const note = 'ขอให้ระบุจำนวนรายการที่พบความคลาดเคลื่อนและอ้างหลักฐานให้ชัดเจน'
+  const note = workText.papers.reviewNote
   put(day, reviewer, (tx) => addNote(tx, ids.engagement, id(), {note}))
   if (!clears) return
   const open = async (tx: Tx) => {
@@ -104,7 +110,7 @@ function noted({ids, put}: Telling, id: () => string, {day, preparer, reviewer, 
   }
   put(day + 1, preparer, async (tx) => {
     const {noteId, version} = await open(tx)
-    const answer = 'ระบุไว้ในผลการตรวจสอบและแฟ้มหลักฐานแล้ว'
+    const answer = workText.papers.reviewAnswer
     await answerNote(tx, ids.engagement, id(), noteId, {answer, version})
   })
   put(day + 2, reviewer, async (tx) => {

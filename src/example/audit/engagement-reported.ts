@@ -26,6 +26,7 @@ import {kindOf, laterLetter, standing, type Telling} from './engagement-deeds.ts
 import {draftAt} from './engagement-drafts.ts'
 import type {FindingStep} from './engagement-story.ts'
 import {textFile} from './text-file.ts'
+import {workText} from './texts/engagements.ts'
 
 const proposedAt = 68
 
@@ -112,7 +113,7 @@ function take(tx: Tx, {id, version, dueOn}: FindingTable, step: FindingStep): Pr
     returned: step.returned === undefined ? null : step.returned * 100,
     version,
   }
-  const evidence = [textFile('หลักฐานการแก้ไข.txt', text)]
+  const evidence = [textFile(workText.remedyFileName, text)]
   if (does === 'progress')
     return reportProgress(tx, id, {words: text, percent: percent ?? 0}, percent === 100 ? evidence : [])
   if (does === 'extension') {

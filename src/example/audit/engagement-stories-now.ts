@@ -5,6 +5,7 @@ import {agencies} from './audited-agencies.ts'
 import * as f from './engagement-findings.ts'
 import type {Story} from './engagement-story.ts'
 import {planInForceOn} from './planning.ts'
+import {findingsText, storiesText} from './texts/engagements.ts'
 import {audits, things} from './things.ts'
 
 /** Fieldwork that began before the plan was approved was ordered outside it, and may run on from last year. */
@@ -14,8 +15,8 @@ export function presentStories(today: Day): Story[] {
     const {planned, ...rest} = story
     const item = audits.find(({thing}) => thing === planned)
     if (!item || addDays(today, story.begins) >= planInForceOn(year)) return story
-    const title = `ตรวจสอบ${things[item.thing]?.name}`
-    const order = {reason: 'ผู้ว่าราชการจังหวัดสั่งให้ตรวจสอบเพิ่มเติม', letter: `มห 0017/${3810 + item.thing}`}
+    const title = storiesText.auditTitle(things[item.thing]?.name ?? '')
+    const order = {reason: storiesText.additionalAudit, letter: `มห 0017/${3810 + item.thing}`}
     return {...rest, ordered: {...order, title, kind: item.kind, days: item.personDays}}
   })
 }
@@ -34,30 +35,21 @@ const plannedStories = (year: number): Story[] => [
       {who: 'chief', from: 0, to: 20, days: 12},
       {who: 'second', from: 0, to: 50, days: 28},
     ],
-    conclusion: 'การจัดจ้างเป็นไปตามระเบียบ พบการไม่หักค่าปรับหนึ่งงวด',
+    conclusion: storiesText.thisYear.embankment.conclusion,
     rating: 'พอใช้',
-    order: 'ให้เรียกค่าปรับจากผู้รับจ้าง',
+    order: storiesText.thisYear.embankment.order,
     findings: [
       {
         ...f.lateDelivery,
-        found: 'งวดงานที่ 2 ส่งมอบล่าช้า 7 วัน แต่เบิกจ่ายโดยไม่ได้หักค่าปรับ',
-        effect: 'ทางราชการไม่ได้รับค่าปรับ 92,000 บาท',
+        found: storiesText.thisYear.embankment.found,
+        effect: storiesText.thisYear.embankment.effect,
         damage: 92_000,
         toReturn: 92_000,
         dueIn: 90,
-        revised: {
-          reason: 'ตรวจทานใบตรวจรับพัสดุแล้ว งวดที่ส่งมอบล่าช้าคืองวดที่ 3',
-          found: 'งวดงานที่ 3 ส่งมอบล่าช้า 7 วัน แต่เบิกจ่ายโดยไม่ได้หักค่าปรับ',
-        },
-        answer: {
-          stance: 'in-part',
-          reasons: 'ล่าช้าจริง แต่ 2 วันเกิดจากน้ำท่วมพื้นที่ก่อสร้าง จึงเห็นว่าควรปรับเพียง 5 วัน',
-          action: 'แจ้งผู้รับจ้างชำระค่าปรับ',
-          file: 'บันทึกของผู้ควบคุมงาน.txt',
-          reply: 'ไม่ปรากฏว่าผู้รับจ้างขอขยายเวลาหรือได้รับอนุมัติให้ลดค่าปรับ จึงคงจำนวนค่าปรับ 7 วัน',
-        },
+        revised: storiesText.thisYear.embankment.amendment,
+        answer: {stance: 'in-part', ...storiesText.thisYear.embankment.answer},
       },
-      {...f.siteDiary, dueIn: 60, revised: {reason: 'หน่วยรับตรวจนำบันทึกการควบคุมงานฉบับจริงมาแสดงครบถ้วนแล้ว'}},
+      {...f.siteDiary, dueIn: 60, revised: {reason: storiesText.thisYear.embankment.diaryWithdrawn}},
     ],
   },
   {
@@ -76,18 +68,14 @@ const plannedStories = (year: number): Story[] => [
     findings: [
       {
         ...f.splitPurchase,
-        title: 'จัดซื้อวัสดุวิทยาศาสตร์โดยปรากฏเอกสารเปรียบเทียบราคาที่ผู้ขายไม่ได้ออก',
+        ...findingsText.falseQuotations,
         severity: 0,
-        found: 'ผู้ขายสองรายยืนยันเป็นหนังสือว่าไม่ได้ออกใบเสนอราคาที่แนบในแฟ้มจัดซื้อ',
-        cause: 'อยู่ระหว่างตรวจสอบ',
-        effect: 'อาจเข้าข่ายการกระทำทุจริต',
-        advice: 'ให้สอบข้อเท็จจริงโดยเร็ว',
         dueIn: 60,
       },
     ],
     requests: [
-      {what: 'ทะเบียนใบสั่งซื้อยาทั้งปีงบประมาณ', on: -10, dueOn: -3, deliveredOn: -1},
-      {what: 'แผนความต้องการใช้ยาและเวชภัณฑ์', on: 0, dueOn: 7, deliveredOn: null},
+      {what: storiesText.thisYear.medicines.registerRequest, on: -10, dueOn: -3, deliveredOn: -1},
+      {what: storiesText.thisYear.medicines.forecastRequest, on: 0, dueOn: 7, deliveredOn: null},
     ],
   },
   {

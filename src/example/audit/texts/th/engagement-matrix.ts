@@ -1,0 +1,8 @@
+import type {RowTexts} from '#modules/audit/fieldwork/matrix/tables.ts'
+
+export const matrix = {
+  /** The starting rows of the library are in Thai, so the Thai example uses them unchanged. */
+  rewordStartingRow: (_id: string): Partial<RowTexts> => ({}),
+  omitReferenceToFinding: (result: string) => result.replace(' รายละเอียดตามข้อตรวจพบ', ''),
+  untested: 'ยังไม่มีสัญญาที่พ้นระยะเวลารับประกันความชำรุดบกพร่องในช่วงที่ตรวจ',
+}
