@@ -11,6 +11,7 @@ import {sign} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
 import type {Deed} from './engagement-deeds.ts'
+import {annualReportText as text} from './texts/index.ts'
 import {torts} from './torts.ts'
 
 /** Does nothing if the days for it are still in the future. */
@@ -23,7 +24,7 @@ export function annualReport(deps: Deps, year: number): Deed[] {
     actingOn(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await auditUnits(tx.db)
       const id = await beginAnnualReport(tx, unit?.id ?? '', year)
-      await writeAnnualReport(tx, id, {...labels, version: 1})
+      await writeAnnualReport(tx, id, {...text, version: 1})
       approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>
@@ -36,13 +37,4 @@ export function annualReport(deps: Deps, year: number): Deed[] {
     {on: sent, does: propose},
     {on: decided, does: note},
   ]
-}
-
-const labels = {
-  overview: 'ปฏิบัติงานครบตามแผนการตรวจสอบฉบับล่าสุดที่ผู้ว่าราชการจังหวัดอนุมัติ',
-  significantRisks: 'การบริหารสัญญาก่อสร้าง การจัดซื้อยา และเงินทดรองราชการเป็นความเสี่ยงสำคัญของจังหวัด',
-  fraudRisk: 'พบสัญญาณเตือนด้านการแบ่งซื้อ ได้รายงานและเสนอมาตรการป้องกันแล้ว',
-  complaintSystem: 'ศูนย์ดำรงธรรมจังหวัดรับเรื่องและติดตามผล มีเรื่องค้างเกินกำหนดบางส่วน',
-  financialControl: 'การควบคุมด้านการเงินเพียงพอโดยรวม การเร่งรัดลูกหนี้และการนำส่งเงินต้องปรับปรุง',
-  lawsuits: 'ไม่มีคดีความที่มีผลกระทบต่อฐานะการเงินของจังหวัดอย่างมีสาระสำคัญ',
 }

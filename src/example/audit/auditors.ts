@@ -13,8 +13,10 @@ import {unitNamed} from '#modules/personnel'
 import {actorNamed, confirmGrant, grantRole, makeAccount} from '#services/accounts'
 import {addDays, addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn, callerOf} from '../acting.ts'
+import {exampleLang} from '../language.ts'
 import {agencies as audited} from './audited-agencies.ts'
 import type {Desk} from './engagement-deeds.ts'
+import {auditorsText as text} from './texts/index.ts'
 
 export async function auditors(deps: Deps): Promise<void> {
   const today = deps.clock.today()
@@ -34,27 +36,27 @@ export async function auditors(deps: Deps): Promise<void> {
       await confirmIndependence(tx, deps, unit.id, {confirmedOn: today, fiscalYear, limits: null})
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
     await recordTraining(tx, self, {
-      topic: 'การประเมินความเสี่ยงเพื่อวางแผนการตรวจสอบ',
+      topic: text.training.riskAssessment,
       heldOn: past,
       fiscalYear,
       hours: 42,
     })
     await recordTraining(tx, self, {
-      topic: 'การบริหารงานตรวจสอบภายในภาครัฐ',
+      topic: text.training.management,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
       hours: 24,
     })
     await recordDuty(tx, ids.get('auditor-2') ?? '', {
       kind: 'procurement',
-      what: 'เจ้าหน้าที่พัสดุของสำนักงานจังหวัด',
+      what: text.duties.procurement,
       agencyId: office,
       fromDay: addMonths(today, -3),
       toDay: null,
     })
     await recordDuty(tx, ids.get('auditor') ?? '', {
       kind: 'committee',
-      what: 'กรรมการตรวจรับพัสดุ โครงการปรับปรุงอาคารศาลากลางจังหวัด',
+      what: text.duties.acceptance,
       agencyId: office,
       fromDay: addMonths(today, -8),
       toDay: addMonths(today, -5),
@@ -62,9 +64,9 @@ export async function auditors(deps: Deps): Promise<void> {
   })
   await as('auditor', async (tx, self) => {
     await acknowledgeEthics(tx, deps, self, {acknowledgedOn: today, fiscalYear})
-    await recordTraining(tx, self, {topic: 'การตรวจสอบการจัดซื้อจัดจ้างภาครัฐ', heldOn: past, fiscalYear, hours: 18})
+    await recordTraining(tx, self, {topic: text.training.procurement, heldOn: past, fiscalYear, hours: 18})
     await recordTraining(tx, self, {
-      topic: 'การเขียนรายงานผลการตรวจสอบ',
+      topic: text.training.reportWriting,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
       hours: 30,
@@ -73,7 +75,7 @@ export async function auditors(deps: Deps): Promise<void> {
   const april = addDays(fiscalYearStart(fiscalYearOf(today)), 187)
   const away = [
     {account: 'auditor', kind: 'vacation', from: 0, to: 2, note: null},
-    {account: 'auditor-2', kind: 'training', from: -14, to: -10, note: 'อบรมการตรวจสอบระบบสารสนเทศ'},
+    {account: 'auditor-2', kind: 'training', from: -14, to: -10, note: text.trainingLeaveNote},
     {account: 'chief-auditor', kind: 'vacation', from: 22, to: 26, note: null},
   ] as const
   for (const {account, kind, from, to, note} of away)
@@ -82,7 +84,7 @@ export async function auditors(deps: Deps): Promise<void> {
     )
   await as('auditor-2', async (tx, self) => {
     await recordTraining(tx, self, {
-      topic: 'การตรวจสอบระบบสารสนเทศเบื้องต้น',
+      topic: text.training.informationSystems,
       heldOn: lastYear,
       fiscalYear: fiscalYear - 1,
       hours: 12,
@@ -93,9 +95,9 @@ export async function auditors(deps: Deps): Promise<void> {
 // The heads of three audited agencies. The demo accounts do not include any, and somebody has to answer for them.
 
 const heads = [
-  {account: 'works-head', called: 'โยธาธิการและผังเมืองจังหวัดมุกดาหาร', unit: 'ยผจ.มห'},
-  {account: 'health-head', called: 'นายแพทย์สาธารณสุขจังหวัดมุกดาหาร', unit: 'สสจ.มห'},
-  {account: 'disaster-head', called: 'หัวหน้าสำนักงานป้องกันและบรรเทาสาธารณภัยจังหวัดมุกดาหาร', unit: 'ปภจ.มห'},
+  {account: 'works-head', called: text.heads.works, unit: 'ยผจ.มห'},
+  {account: 'health-head', called: text.heads.health, unit: 'สสจ.มห'},
+  {account: 'disaster-head', called: text.heads.disaster, unit: 'ปภจ.มห'},
 ] as const
 
 /** Who answers for an agency, by its name. An agency that does not exist does not answer. */
@@ -113,7 +115,7 @@ export async function agencyHeads(deps: Deps): Promise<void> {
   const fromDay = addMonths(fiscalYearStart(fiscalYearOf(today) - 2), -3)
   for (const {account, called, unit} of heads) {
     const grant = await transact(deps, caller, async (tx) => {
-      const id = await makeAccount(tx, {accountName: account, name: called, officialId: null, lang: 'th'})
+      const id = await makeAccount(tx, {accountName: account, name: called, officialId: null, lang: exampleLang})
       const scopeId = (await unitNamed(tx.db, unit))?.id ?? null
       return grantRole(tx, id, {role: 'unit-head', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: null})
     })

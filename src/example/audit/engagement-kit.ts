@@ -12,5 +12,3 @@ export type DemoProcedure = {
 }
 
 export type Kit = {scope: string; criteria: string; risks: string; procedures: readonly DemoProcedure[]}
-
-export const procurementLaw = 'พระราชบัญญัติการจัดซื้อจัดจ้างและการบริหารพัสดุภาครัฐ พ.ศ. 2560 และระเบียบที่ออกตามพระราชบัญญัตินี้'

@@ -10,20 +10,21 @@ import {addDays} from '#thai'
 import {actingOn} from '../acting.ts'
 import {kits} from './engagement-kits.ts'
 import {textFile} from './text-file.ts'
+import {otherFindingsText as text, universeText} from './texts/index.ts'
 
 const found = [
   {
     agency: 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัดมุกดาหาร',
     source: 'state-audit-office' as const,
     sourceLetter: 'ตผ 0056 มห/88',
-    subject: 'โครงการจัดการขยะต้นทาง',
+    subject: universeText.areas.waste.name,
     replied: 'มห 0017.6/655',
     ago: 170,
     dueIn: 120,
     severity: 1,
-    title: 'ครุภัณฑ์ในโครงการจัดการขยะต้นทางไม่ได้ใช้ประโยชน์',
-    conditionFound: 'เครื่องย่อยขยะอินทรีย์ 4 เครื่อง มูลค่า 1,160,000 บาท ไม่ได้ใช้งานตั้งแต่ตรวจรับ',
-    recommendation: 'ให้จัดทำแผนการใช้งานหรือโอนให้หน่วยงานที่มีความพร้อม',
+    title: text.idleEquipment.title,
+    conditionFound: text.idleEquipment.conditionFound,
+    recommendation: text.idleEquipment.recommendation,
     damage: 1_160_000_00,
   },
   {
@@ -35,9 +36,9 @@ const found = [
     ago: 40,
     dueIn: 70,
     severity: 2,
-    title: 'บัญชีพักรอการตรวจสอบคงค้าง',
-    conditionFound: 'บัญชีพักมียอดคงค้างเกินหนึ่งปี 3 รายการ',
-    recommendation: 'ให้ตรวจสอบและปรับปรุงบัญชีภายในไตรมาส',
+    title: text.suspenseAccount.title,
+    conditionFound: text.suspenseAccount.conditionFound,
+    recommendation: text.suspenseAccount.recommendation,
     damage: null,
   },
 ]
@@ -50,7 +51,7 @@ export async function otherFindings(deps: Deps): Promise<void> {
     const severities = await severitiesOn(tx.db, today)
     const subjects = await subjectsSince(tx.db, tx.ability, 0)
     for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of found) {
-      const scan = textFile('หนังสือแจ้งผลการตรวจสอบ.txt', `${texts.sourceLetter}\n${texts.conditionFound}`)
+      const scan = textFile(text.letterFileName, `${texts.sourceLetter}\n${texts.conditionFound}`)
       const id = await registerFinding(
         tx,
         unit?.id ?? '',
@@ -73,13 +74,7 @@ export async function otherFindings(deps: Deps): Promise<void> {
       )
       if (replied === null) continue
       const sent = {letter: replied, sentOn: addDays(today, 55 - ago), nextDueOn: addDays(today, 10)}
-      await recordReply(
-        tx,
-        deps,
-        id,
-        {...sent, words: 'แจ้งว่าได้แต่งตั้งคณะกรรมการสอบข้อเท็จจริงแล้ว', also: [], version: 1},
-        [],
-      )
+      await recordReply(tx, deps, id, {...sent, words: text.reply, also: [], version: 1}, [])
     }
   })
 }

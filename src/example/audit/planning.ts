@@ -38,6 +38,7 @@ import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type Acting, actingOn, hasCome} from '../acting.ts'
 import type {Deed} from './engagement-deeds.ts'
+import {planningText as text} from './texts/index.ts'
 import {audits, charterText, factorOrder, things} from './things.ts'
 
 // The risk assessments of the example province.
@@ -68,10 +69,11 @@ async function assess(deps: Deps, year: number, day: Day): Promise<void> {
   await actingOn(deps, concluded)('chief-auditor', async (tx) => {
     const unitId = await unitOf(tx)
     const left = (await auditablesOfYear(tx.db, unitId, year)).filter(({risk}) => risk === null).map(({id}) => id)
-    if (left.length > 0) await carryScores(tx, unitId, {year, things: left, reason: 'ผู้รับผิดชอบและวิธีทำงานไม่เปลี่ยน'})
+    if (left.length > 0)
+      await carryScores(tx, unitId, {year, things: left, reason: text.riskAssessment.carriedScoreReason})
     await concludeAssessment(tx, unitId, {
       year,
-      summary: 'เรื่องที่มีความเสี่ยงสูงเป็นโครงการวงเงินสูง การจัดซื้อเวชภัณฑ์ และเงินทดรองราชการ',
+      summary: text.riskAssessment.summary,
     })
   })
 }
@@ -128,7 +130,7 @@ async function charter(deps: Deps, year: number): Promise<void> {
       reviewedOn: reviewed,
       fiscalYear: year - 1,
       result: 'fit',
-      note: 'ยังสอดคล้องกับหลักเกณฑ์กระทรวงการคลัง',
+      note: text.charter.reviewNote,
       version: 4,
     }),
   )
@@ -140,7 +142,7 @@ async function longTerm(deps: Deps, year: number): Promise<void> {
   const approvalRequestId = await act('chief-auditor', async (tx, then) => {
     const fromYear = year - 2
     const toYear = year + 1
-    const strategy = 'ตรวจสอบโครงการวงเงินสูงและเงินนอกงบประมาณให้ครบทุกหน่วยรับตรวจภายในสี่ปี'
+    const strategy = text.longTermStrategy
     const id = await draftLongTermPlan(tx, await unitOf(tx), {fromYear, toYear, strategy})
     const known = await agencies(tx.db)
     for (const {thing, kind} of audits) {
@@ -187,7 +189,7 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
       const row = rowOf(thing)
       if (!row || (!explains && at === 3)) continue
       await addItem(tx, planId, {
-        what: `ตรวจสอบ${row.name}`,
+        what: text.plan.itemTitle(row.name),
         agencyId: row.agencyId,
         auditableId: row.id,
         kind,
@@ -207,7 +209,7 @@ async function draft(act: Acting, year: number, explains: boolean): Promise<stri
     if (explains)
       for (const row of rows.filter(({risk, withinRemit}) => withinRemit === 1 && (risk ?? 0) >= 230))
         if (!audits.some(({thing}) => rowOf(thing)?.id === row.id))
-          await leaveOut(tx, planId, row.id, {reason: 'สำนักงานการตรวจเงินแผ่นดินตรวจในปีนี้'})
+          await leaveOut(tx, planId, row.id, {reason: text.plan.leftOutReason})
     return planId
   })
 }
@@ -238,7 +240,7 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
       matters: ['annual-audit-plan'],
       limit: 5_000_000_00,
       agencies: [],
-      orderNumber: `คำสั่งจังหวัดมุกดาหาร ที่ มห 2145/${year - 1}`,
+      orderNumber: text.delegationOrder(year - 1),
       orderedOn: ordered,
       fromDay: ordered,
       toDay: addDays(ordered, 90),
@@ -253,7 +255,7 @@ async function onPaper(deps: Deps, year: number, day: Day): Promise<void> {
     const input = {...approve, signer: deputy, signedOn: day}
     const {unitId} = await recordOnPaper(tx, then, approvalRequestId, input)
     await storeFile(tx, {
-      name: 'ใบสั่งการ.pdf',
+      name: text.plan.slipFileName,
       bytes: signedSlip,
       subject: 'Decision',
       subjectId: approvalRequestId,
@@ -272,12 +274,12 @@ async function returnedOnce(deps: Deps, year: number, day: Day): Promise<void> {
   await actingOn(deps, addDays(day, 2))('governor', (tx, then) =>
     sign(tx, then, first, {
       outcome: 'return',
-      words: 'ขอให้เพิ่มเหตุผลของเรื่องที่มีความเสี่ยงสูงแต่ไม่ได้ตรวจ',
+      words: text.plan.returnComment,
       returnTo: '0',
       version: 1,
     }),
   )
-  const second = await send(addDays(day, 6), 'เพิ่มเหตุผลตามที่สั่งการแล้ว')
+  const second = await send(addDays(day, 6), text.plan.resubmissionNote)
   await actingOn(deps, addDays(day, 9))('governor', (tx, then) => sign(tx, then, second, approve))
   await publish(deps, planId, addDays(day, 30), 'มห 0017.6/ว 1992')
 }
@@ -296,7 +298,7 @@ async function late(deps: Deps, year: number): Promise<void> {
   await publish(deps, planId, addDays(due, 10), 'มห 0017.6/ว 2051')
 }
 
-const reason = 'เลื่อนการตรวจเนื่องจากอุทกภัย และมีงานตรวจเพิ่มตามคำสั่งผู้ว่าราชการจังหวัด'
+const reason = text.plan.revisionReason
 
 /** After a flood the governor approves an edition of the plan without its last two audits. */
 export function planCut(deps: Deps, year: number): Deed {

@@ -11,23 +11,24 @@ import {addDays, type Day, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
 import {actingOn} from '../acting.ts'
 import {textFile} from './text-file.ts'
+import {tortsText as text} from './texts/index.ts'
 
 /** A step: its kind, how many days after the finding's issue, and what its form says. */
 type DemoTortStep = [kind: StepKind, after: number, form: Record<string, string>]
 
 function storyOf(amount: number, day: (after: number) => string): DemoTortStep[] {
-  const liable = {amount: formatBaht(amount / 2), persons: 'ประธานและกรรมการตรวจรับพัสดุ รวม 3 คน คนละส่วนเท่ากัน'}
+  const liable = {amount: formatBaht(amount / 2), persons: text.liablePersons}
   return [
     ['reported', 6, {letter: 'มห 0017.6/701', amount: formatBaht(amount), occurredOn: day(-210)}],
-    ['committee', 18, {letter: 'คำสั่งจังหวัดมุกดาหาร ที่ 2114'}],
+    ['committee', 18, {letter: text.committeeOrder}],
     ['inquiry', 70, {letter: 'มห 0017.3/2260'}],
     ['ruling', 82, {letter: 'มห 0017.3/2391', outcome: 'liable', ...liable}],
     ['sent', 88, {letter: 'มห 0017.3/2455'}],
     ['opinion', 200, {letter: 'กค 0410.2/8812', outcome: 'liable', ...liable}],
-    ['order', 210, {letter: 'คำสั่งจังหวัดมุกดาหาร ที่ 3307', ...liable}],
-    ['payment', 235, {letter: 'ใบเสร็จรับเงิน เล่มที่ 12 เลขที่ 31', amount: formatBaht(amount / 4), nextDueOn: day(420)}],
-    ['payment', 415, {letter: 'ใบเสร็จรับเงิน เล่มที่ 14 เลขที่ 8', amount: formatBaht(amount / 4)}],
-    ['closed', 420, {words: 'ชดใช้ครบตามคำสั่งแล้ว'}],
+    ['order', 210, {letter: text.paymentOrder, ...liable}],
+    ['payment', 235, {letter: text.firstReceipt, amount: formatBaht(amount / 4), nextDueOn: day(420)}],
+    ['payment', 415, {letter: text.secondReceipt, amount: formatBaht(amount / 4)}],
+    ['closed', 420, {words: text.paidInFull}],
   ]
 }
 
@@ -41,9 +42,7 @@ export async function torts(deps: Deps, today: Day): Promise<void> {
       const finding = await findings.one(tx.db, tx.ability, tort.id)
       const issuedOn = finding?.issuedOn ?? today
       const day = (after: number) => formatDay(addDays(issuedOn, after), 'th', 'numeric')
-      const madeGood: DemoTortStep[] = [
-        ['closed', 60, {words: 'เรียกคืนจากคู่สัญญาหรือผู้รับเงินได้ หัวหน้าหน่วยงานเห็นว่าไม่ได้เกิดจากการกระทำของเจ้าหน้าที่'}],
-      ]
+      const madeGood: DemoTortStep[] = [['closed', 60, {words: text.madeGood}]]
       const damage = tort.damage ?? 0
       const story = damage >= 500_000_00 ? storyOf(damage, day) : madeGood
       const recorded = tort.caseId ? await stepsOf(tx.db, tort.caseId) : []
@@ -51,7 +50,7 @@ export async function torts(deps: Deps, today: Day): Promise<void> {
         if (addDays(issuedOn, after) > today) break
         const version = (await caseOf(tx.db, tx.ability, tort.id))?.version ?? 0
         const input = parseFields(stepFieldsOf(kind), {...form, onDay: day(after)})
-        const files = kind === 'committee' ? [textFile('คำสั่งแต่งตั้งคณะกรรมการ.txt', form.letter ?? '')] : []
+        const files = kind === 'committee' ? [textFile(text.committeeOrderFileName, form.letter ?? '')] : []
         await recordStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
       }
     }
@@ -64,8 +63,7 @@ export async function expert(deps: Deps): Promise<void> {
     for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())
       await addReferral(tx, id, {
         kind: 'expert',
-        particulars:
-          'ผู้เชี่ยวชาญด้านราคากลาง ประสบการณ์ไม่น้อยกว่า 5 ปี สอบทานราคาของรายการที่สุ่มตรวจ 3 วันทำการ และส่งรายงานความเห็น 1 ฉบับ',
+        particulars: text.expertParticulars,
         arisesOn: addDays(tx.today, 7),
         settledOn: tx.today,
         letter: 'มห 0017.6/131',

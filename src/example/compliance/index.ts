@@ -17,6 +17,7 @@ import {sign} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {actingOn} from '../acting.ts'
 import {signLastStatement} from './statement.ts'
+import {complianceText as text} from './texts/index.ts'
 
 const weeksChecked = 13
 
@@ -53,16 +54,16 @@ async function followUp(deps: Deps): Promise<void> {
     assigneeName: null,
     assignedOn: today,
     dueOn: addDays(today, 10),
-    instruction: 'ตรวจสอบกับ ก.พ.7 แล้วแก้ไขวันพ้นจากราชการ',
+    instruction: text.retirementInstruction,
   }
   if (misdated) await as('hr-head', (tx) => assign(tx, deps, misdated.id, assignment, 0))
 
   const late = await breachOf('civil-service/probation-evaluated')
   if (!late) return
-  const explanation = 'ประธานกรรมการประเมินย้ายไปจังหวัดอื่น อยู่ระหว่างแต่งตั้งคณะกรรมการชุดใหม่'
+  const explanation = text.lateProbation.explanation
   const empty = {actionTaken: null, correctedOn: null, files: [], wrongScans: [], reason: null}
   await as('hr-officer', (tx) => explain(tx, deps, late.id, {...empty, explanation}, 0))
-  const grounds = {justification: explanation, evidence: 'คำสั่งย้ายประธานกรรมการประเมิน', untilOn: addDays(today, 30)}
+  const grounds = {justification: explanation, evidence: text.lateProbation.evidence, untilOn: addDays(today, 30)}
   const id = await as('hr-head', (tx) => requestException(tx, deps, late.id, {...grounds, route: null, files: []}))
   await as('governor', (tx) => sign(tx, deps, id, {outcome: 'approve', words: null, returnTo: null, version: 1}))
 }
@@ -84,7 +85,7 @@ async function draftOwnRule(deps: Deps): Promise<void> {
     title: {th: 'หน่วยรับตรวจชี้แจงข้อตรวจพบภายใน 7 วัน', en: 'Findings answered within 7 days'},
     severity: 'low',
     citation: {
-      instrument: 'เป้าหมายของหน่วยตรวจสอบภายในจังหวัด',
+      instrument: text.ownRuleInstrument,
       clause: null,
       certainty: 'practice',
       fact: 'office',

@@ -21,45 +21,18 @@ import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn, hasCome} from '../acting.ts'
 import {opennessDemo} from '../duties/openness.ts'
 import {exampleYears} from '../duties/years.ts'
+import {controlText as text} from './texts/index.ts'
 
 const secretary = 'control-secretary'
 const straight = {route: null, note: null}
 
-const components = {
-  environment: 'ผู้บริหารยึดมั่นในความซื่อตรง มีโครงสร้างและคำสั่งมอบหมายงานเป็นปัจจุบัน',
-  riskAssessment: 'ระบุและวิเคราะห์ความเสี่ยงของภารกิจหลัก รวมถึงโอกาสเกิดการทุจริต',
-  activities: 'แบ่งแยกหน้าที่ด้านการเงินและพัสดุ และมีคู่มือปฏิบัติงาน',
-  information: 'แจ้งเวียนระเบียบผ่านระบบสารบรรณ และประชุมประจำเดือน',
-  monitoring: 'ติดตามผลทุกไตรมาส และรายงานข้อบกพร่องต่อผู้บริหาร',
-  conclusion: 'การควบคุมภายในมีครบห้าองค์ประกอบและเพียงพอ โดยมีเรื่องที่ต้องปรับปรุงตามแบบ ปค.5',
-}
-
 /** By the account of each agency's head. */
-const rows = {
-  'unit-head': {
-    process: 'การเบิกจ่ายเงินงบประมาณ เพื่อให้ถูกต้องและทันเวลา',
-    risk: 'ลูกหนี้เงินยืมส่งใช้เกินกำหนด',
-    control: 'ทะเบียนคุมลูกหนี้เงินยืม',
-    evaluation: 'ปฏิบัติต่อเนื่อง แต่ยังไม่มีการเตือนก่อนครบกำหนด',
-    remaining: 'ผู้ยืมบางรายยังส่งใช้ล่าช้า',
-    improvement: 'แจ้งเตือนผู้ยืมก่อนครบกำหนด 7 วัน',
-    owner: 'หัวหน้าฝ่ายบริหารทั่วไป',
-  },
-  'head-of-office': {
-    process: 'การบริหารโครงการตามแผนพัฒนาจังหวัด เพื่อให้แล้วเสร็จในปี',
-    risk: 'ก่อหนี้ผูกพันไม่ทันตามแผน',
-    control: 'ประชุมเร่งรัดทุกเดือน',
-    evaluation: 'ลดความล่าช้าได้บางส่วน',
-    remaining: 'โครงการก่อสร้างยังรอการอนุญาตใช้พื้นที่',
-    improvement: 'ตรวจความพร้อมของพื้นที่ก่อนบรรจุโครงการ',
-    owner: 'กลุ่มงานยุทธศาสตร์',
-  },
-}
+const rows = {'unit-head': text.treasury, 'head-of-office': text.office}
 
 const risks = [
-  ['corruption', 'การจัดซื้อจัดจ้าง', 'กำหนดคุณลักษณะเอื้อผู้ขายรายใดรายหนึ่ง', 3, 4, 'เผยแพร่ร่างขอบเขตงานและหมุนเวียนกรรมการ'],
-  ['corruption', 'การอนุญาต', 'เรียกรับประโยชน์เพื่อเร่งการพิจารณา', 2, 4, 'พิจารณาตามลำดับรับเรื่องและแจ้งสถานะให้ผู้ขอทราบ'],
-  ['technology', 'ระบบข้อมูลจังหวัด', 'ข้อมูลสูญหายเมื่อเครื่องแม่ข่ายขัดข้อง', 2, 2, 'สำรองข้อมูลทุกวันและทดสอบกู้คืนทุกไตรมาส'],
+  {kind: 'corruption', likelihood: 3, impact: 4, ...text.risks.specifications},
+  {kind: 'corruption', likelihood: 2, impact: 4, ...text.risks.licensing},
+  {kind: 'technology', likelihood: 2, impact: 2, ...text.risks.dataLoss},
 ] as const
 
 const decide = (deps: Deps, day: string, id: string, outcome: 'approve' | 'note' | 'sign') =>
@@ -72,15 +45,14 @@ async function plan(deps: Deps, unitId: string, year: number, isOver: boolean): 
   const end = addDays(fiscalYearEnd(year), -12)
   const [id, paper] = await actingOn(deps, before)(secretary, async (tx, then) => {
     const id = await beginPlan(tx, unitId, year, true)
-    const usual = {response: 'reduce', owner: 'สำนักงานจังหวัด', dueOn: end} as const
-    for (const [kind, process, risk, likelihood, impact, measure] of isOver ? risks : [])
-      await addRisk(tx, id, {kind, process, risk, likelihood, impact, measure, ...usual})
+    const usual = {response: 'reduce', owner: text.riskOwner, dueOn: end} as const
+    for (const risk of isOver ? risks : []) await addRisk(tx, id, {...risk, ...usual})
     return [id, await proposePlan(tx, then, id, straight, await versionOf(planById(tx.db, id)))] as const
   })
   await decide(deps, before, paper, 'approve')
   if (!isOver) return
   const report = await actingOn(deps, end)(secretary, async (tx, then) => {
-    const done = {progress: 'done', progressWords: 'ดำเนินการครบตามมาตรการ'} as const
+    const done = {progress: 'done', progressWords: text.measuresCompleted} as const
     for (const {id: risk, likelihood, impact, version} of await risksOf(tx.db, id))
       await writeResult(tx, id, risk, {...done, likelihoodAfter: likelihood - 1, impactAfter: impact}, version)
     return proposeResults(tx, then, id, straight, await versionOf(planById(tx.db, id)))
@@ -100,20 +72,20 @@ async function report(deps: Deps, unitId: string, agencies: string[], fiscalYear
   for (const [at, [head, row]] of Object.entries(rows).entries())
     await on(55 + at * 8)?.(head, async (tx, then) => {
       const own = called.find((each) => each.unitId === agencies[at])?.id ?? ''
-      await writeComponents(tx, own, components, 1)
+      await writeComponents(tx, own, text.components, 1)
       await addRow(tx, own, {...row, dueOn: after(182), progress: null, progressWords: null})
       await submitAssessment(tx, then, own, await versionOf(assessmentById(tx.db, own)))
     })
   const version = await versionOf(reportById(deps.db, id))
   const merged = {
-    ...components,
+    ...text.components,
     verdict: 'adequate' as const,
     addressee: 'ปลัดกระทรวงมหาดไทย',
     rows: (await rowsOfReport(deps.db, id)).map((it) => it.id),
   }
   await on(68)?.(secretary, (tx) => mergeReport(tx, id, merged, version))
   await on(76)?.('chief-auditor', async (tx, then) => {
-    const observations = 'ควรรายงานลูกหนี้เงินยืมค้างชำระต่อผู้บริหารทุกเดือน'
+    const observations = text.reviewObservations
     await writeReview(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
     await signReview(tx, then, id, (await versionOf(reportById(tx.db, id))) + 1)
   })

@@ -20,16 +20,17 @@ import {addDays, addMonths, addYears, type Day, fiscalYearOf, fiscalYearStart} f
 import {actingOn} from '../acting.ts'
 import {numberMemoranda} from '../audit/memorandum-numbers.ts'
 import {prepareNext} from './next-cycle.ts'
+import {qualityText as text} from './texts/index.ts'
 
 // What the example unit scored in each practice, better from year to year, and the gaps that were found.
 
 /** Gaps by practice. Each was found in all assessments made more than `until` fiscal years ago. */
 const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
-  '1000.1': {until: 2, gap: 'กฎบัตรเผยแพร่เฉพาะในหน่วยงาน', remedy: 'แจ้งเวียนกฎบัตรแก่ทุกหน่วยรับตรวจ'},
-  '1220.1': {until: 0, gap: 'กระดาษทำการบางเรื่องไม่มีผู้สอบทาน', remedy: 'กำหนดผู้สอบทานทุกเรื่องก่อนออกรายงาน'},
-  '1230.1': {until: 0, gap: 'ผู้ตรวจสอบบางคนอบรมไม่ครบ 40 ชั่วโมง', remedy: 'จัดแผนอบรมรายบุคคลตั้งแต่ไตรมาสแรก'},
-  '2010.1': {until: 3, gap: 'แผนการตรวจสอบไม่อ้างผลการประเมินความเสี่ยง', remedy: 'ประเมินความเสี่ยงก่อนจัดทำแผนทุกปี'},
-  '2500.1': {until: 1, gap: 'ติดตามข้อเสนอแนะไม่เป็นระบบ', remedy: 'ใช้ทะเบียนติดตามและรายงานทุกไตรมาส'},
+  '1000.1': {until: 2, ...text.gaps.charter},
+  '1220.1': {until: 0, ...text.gaps.review},
+  '1230.1': {until: 0, ...text.gaps.training},
+  '2010.1': {until: 3, ...text.gaps.planning},
+  '2500.1': {until: 1, ...text.gaps.followUp},
 }
 
 /** The gap that was found in a practice, this many fiscal years ago. */
@@ -46,8 +47,7 @@ function scoreOf(code: string, at: number, ago: number): string {
   return at % 6 >= ago - 1 ? '5' : ago > 3 && at % 4 === 0 ? '3' : '4'
 }
 
-const reasonOf = (score: string): string =>
-  Number(score) >= 5 ? 'ปฏิบัติครบถ้วนและมีหลักฐานในระบบ' : 'ปฏิบัติเป็นส่วนใหญ่ ยังมีบางเรื่องที่ไม่ครบ'
+const reasonOf = (score: string): string => (Number(score) >= 5 ? text.scoreReasons.full : text.scoreReasons.partial)
 
 const unitOf = async ({db}: {db: Reader}): Promise<string> => (await auditUnits(db))[0]?.unitId ?? ''
 
@@ -77,8 +77,8 @@ async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void
       year: null,
       edition: null,
       completedOn,
-      assessorNames: 'นางสุภาวดี ศรีประเสริฐ กรมบัญชีกลาง\nนายอนุชา วงศ์สวัสดิ์ กรมบัญชีกลาง',
-      verdict: 'เป็นไปตามมาตรฐาน',
+      assessorNames: text.external.assessorNames,
+      verdict: text.external.verdict,
       statedScore: null,
       summary: summaryOf(true),
       coversAllStandards: true,
@@ -109,7 +109,7 @@ async function assess(deps: Deps, {year, ago, on, completedOn}: Made): Promise<v
     const version = (await assessmentById(tx.db, id))?.version ?? 1
     await concludeAssessment(tx, then, id, {
       overall: null,
-      verdict: 'เป็นไปตามมาตรฐานเป็นส่วนใหญ่',
+      verdict: text.selfAssessment.verdict,
       summary: summaryOf(false),
       recommendations: [],
       completedOn,
@@ -132,14 +132,11 @@ async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
   for (const {id, practice, version} of await actionsOfAssessment(tx.db, assessmentId)) {
     const first = open.find((each) => each.practice === practice && each.id !== id)
     if (first)
-      await markAsSame(tx, id, {sameAsId: first.id, onDay: tx.today, words: 'ตรงกับข้อเสนอแนะของกรมบัญชีกลาง', version})
+      await markAsSame(tx, id, {sameAsId: first.id, onDay: tx.today, words: text.improvement.sameAsExternal, version})
   }
 }
 
-const summaryOf = (fromOutside: boolean): string =>
-  fromOutside
-    ? 'การตรวจสอบภายในเป็นไปตามมาตรฐานเป็นส่วนใหญ่ ควรวางแผนจากผลการประเมินความเสี่ยงและติดตามข้อเสนอแนะให้เป็นระบบ'
-    : 'ปฏิบัติตามมาตรฐานได้ดีขึ้นจากปีก่อน เรื่องที่ยังขาดอยู่ในแผนปรับปรุงพร้อมผู้รับผิดชอบ'
+const summaryOf = (fromOutside: boolean): string => (fromOutside ? text.external.summary : text.selfAssessment.summary)
 
 async function fill(tx: Tx, id: string, ago: number): Promise<void> {
   const row = await assessmentById(tx.db, id)
@@ -178,11 +175,11 @@ const plan = (deps: Deps, {id, unitId, remedy, version}: ImprovementActionTable,
 
 async function close(deps: Deps, {id, remedy, ownerId, version}: ImprovementActionTable, on: Day): Promise<void> {
   const as = actingOn(deps, on)
-  const done = {outcome: 'done', onDay: on, words: `${remedy}แล้ว`, version} as const
+  const done = {outcome: 'done', onDay: on, words: text.improvement.done(remedy), version} as const
   const chiefs = await as('chief-auditor', async (tx, _deps, self) => {
     await followUpAction(tx, id, done, [])
     return ownerId === self
   })
-  const looked = {outcome: 'closed', onDay: on, words: 'ตรวจเอกสารแล้ว เป็นไปตามแผน', version: version + 1} as const
+  const looked = {outcome: 'closed', onDay: on, words: text.improvement.verified, version: version + 1} as const
   await as(chiefs ? 'auditor' : 'chief-auditor', (tx) => verifyAction(tx, id, looked))
 }

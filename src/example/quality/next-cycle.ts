@@ -8,10 +8,13 @@ import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
 import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
 import {colleaguesOf} from '#modules/quality/colleagues.ts'
 import {stepsOfAssessment} from '#modules/quality/cycle/cycle.store.ts'
+import {stepsOf} from '#modules/quality/cycle/cycle.ts'
 import {changeStep} from '#modules/quality/cycle/cycle-step.actions.ts'
 import {drawForAssessment} from '#modules/quality/sample/engagement-sample.actions.ts'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {actingOn} from '../acting.ts'
+import {exampleLang} from '../language.ts'
+import {qualityText as text} from './texts/index.ts'
 
 /** Marks the steps that were due as done, except the last of them, and makes somebody responsible for each step. */
 export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
@@ -28,7 +31,9 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
     await actingOn(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
       const people = await colleaguesOf(tx.db, step.unitId)
-      const {name, documents, dueOn: by, version} = step
+      const {unitId, dueOn: by, version} = step
+      // Mukda proposes the steps in Thai. The English example enters their English wording instead.
+      const {name, documents} = stepsOf({id, unitId, kind: 'peer'}, dueOn, exampleLang)[at] ?? step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
       await changeStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})
@@ -50,23 +55,23 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
         ...more,
       })
     await register({
-      name: 'นางสาวกัลยา พรหมดี',
-      office: 'หน่วยตรวจสอบภายในจังหวัดยโสธร',
-      post: 'หัวหน้าหน่วยตรวจสอบภายใน',
+      name: text.assessors.assessedByUs.name,
+      office: text.assessors.assessedByUs.office,
+      post: text.assessors.post,
       experience: null,
       assessedByUsOn: addMonths(on, -16),
     })
     const assessorId = await register({
-      name: 'นายธีรพล วัฒนโกศล',
-      office: 'หน่วยตรวจสอบภายในจังหวัดนครพนม',
-      post: 'หัวหน้าหน่วยตรวจสอบภายใน',
-      experience: 'ประเมินคุณภาพงานตรวจสอบภายในของจังหวัดสกลนครและจังหวัดบึงกาฬ',
+      name: text.assessors.independent.name,
+      office: text.assessors.independent.office,
+      post: text.assessors.post,
+      experience: text.assessors.independent.experience,
       assessedByUsOn: null,
     })
     await selectAssessor(tx, assessmentId, {
       assessorId,
       role: 'lead',
-      reason: 'มีประสบการณ์ประเมินสองจังหวัด และไม่เกี่ยวข้องกับจังหวัดมุกดาหาร',
+      reason: text.assessors.selectionReason,
       accountName: 'assessor',
       fromDay: on,
       toDay: dueOn,
@@ -78,7 +83,7 @@ async function invite(deps: Deps, assessmentId: string, {on, dueOn}: {on: Day; d
       toDay: on,
       strata: 'kind',
       size: 4,
-      seed: 'มุกดาหาร 2570',
+      seed: text.sampleSeed,
       reason: null,
       version: 0,
     })

@@ -1,0 +1,5 @@
+import {chooseCatalogue} from '../../language.ts'
+import {control as englishControl} from './en/control.ts'
+import {control as thaiControl} from './th/control.ts'
+
+export const controlText = chooseCatalogue(thaiControl, englishControl)
