@@ -54,7 +54,7 @@ export {type DateConvention, readThaiDate} from './read-thai-date.ts'
 export {bareName, isCalled, isSameName, mentionsName, nameLetters, nameMatcher, namesBorne} from './same-name.ts'
 export {searchText, writingsOf} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
-export {readTitle, splitTitle, titles} from './title.ts'
+export {englishTitles, readTitle, splitTitle, titles} from './title.ts'
 export {
   afterLabel,
   firstUncertainRow,

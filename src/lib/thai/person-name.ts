@@ -1,6 +1,7 @@
 // Names of people: which characters they may contain, and how their parts are joined.
 import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
+import {englishTitles} from './title.ts'
 
 export type ReadPersonName = {ok: true; name: string} | {ok: false; problem: Message}
 
@@ -26,6 +27,6 @@ const shown = (character: string): string =>
     ? `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`
     : character
 
-/** Joins the title to the first name without a space, and adds the surname after one: `นายสมชาย ใจดี`. */
+/** Joins the parts of a name. Only an English title is followed by a space: `นายสมชาย ใจดี`, `Mr Somchai Chaidi`. */
 export const fullName = (person: {title: string; firstName: string; surname: string}): string =>
-  `${person.title}${person.firstName} ${person.surname}`.trim()
+  `${person.title}${englishTitles.includes(person.title) ? ' ' : ''}${person.firstName} ${person.surname}`.trim()

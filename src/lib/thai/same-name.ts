@@ -1,11 +1,11 @@
 // The one comparison of people's names: whether two texts name the same person, and whom of many a text names.
 
 import {cleanText} from './clean-text.ts'
-import {splitTitle} from './title.ts'
+import {removeEnglishTitle, splitTitle} from './title.ts'
 
 /** A name without its title, with single spaces. */
 export function bareName(name: string): string {
-  const [first = '', ...others] = cleanText(name).split(' ')
+  const [first = '', ...others] = removeEnglishTitle(name).split(' ')
   return [splitTitle(first)?.rest ?? first, ...others].filter(Boolean).join(' ')
 }
 
@@ -31,7 +31,7 @@ const maxReadings = 12
 
 /** The letters of a name as written, then after each title. All count, since a first name may begin like a title. */
 function nameKeys(name: string): string[] {
-  const rests = new Set([cleanText(name).replace(/[\s()]/g, '')])
+  const rests = new Set([cleanText(name), removeEnglishTitle(name)].map((text) => text.replace(/[\s()]/g, '')))
   for (const rest of rests)
     for (const next of [splitTitle(rest)?.rest, ...otherTitles.map((title) => rest.replace(title, ''))])
       if (next && rests.size < maxReadings) rests.add(next)
@@ -52,7 +52,8 @@ export const namesBorne = ({firstName, surname, formerNames}: Bearer): string[] 
   ...(formerNames?.split(' · ') ?? []),
 ]
 
-const isOtherSex = (...titles: string[]) => titles.includes('นาย') && titles.some((each) => /^นาง|หญิง$/.test(each))
+const isOtherSex = (...titles: string[]) =>
+  titles.some((each) => /^(?:นาย|Mr)$/.test(each)) && titles.some((each) => /^นาง|หญิง$|^(?:Mrs|Miss|Ms)$/.test(each))
 
 /**
  * @returns a function that gives everybody whom a written name may mean, today or formerly. A title tells today's

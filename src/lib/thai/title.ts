@@ -16,6 +16,9 @@ const civil: readonly Title[] = [
   {title: 'ม.ร.ว.', aliases: ['หม่อมราชวงศ์']},
   {title: 'ม.ล.', aliases: ['หม่อมหลวง']},
 ]
+/** These titles are for names in Latin letters, and a space separates them from the name. */
+export const englishTitles: readonly string[] = ['Mr', 'Mrs', 'Miss', 'Ms']
+const english: readonly Title[] = englishTitles.map((title) => ({title, aliases: [title.toUpperCase()]}))
 const military: readonly Title[] = ranks.map(({title, abbreviation}) => ({
   title,
   aliases: abbreviation ? [abbreviation] : [],
@@ -35,9 +38,9 @@ const inEveryForm = (rank: Title): Title[] =>
     aliases: rank.aliases.map((alias) => before + alias + after),
   }))
 
-const closedList: readonly Title[] = [...civil, ...military.flatMap(inEveryForm)]
+const closedList: readonly Title[] = [...civil, ...military.flatMap(inEveryForm), ...english]
 
-/** All stored forms, civilian ones first. */
+/** All stored forms: Thai civilian titles, then ranks, then English titles. */
 export const titles: readonly string[] = closedList.map(({title}) => title)
 
 const bare = (text: string): string => text.replace(/[ .()]/g, '')
@@ -71,6 +74,15 @@ const glued = new RegExp(
   'u',
 )
 
+/** An English title needs a space or a full stop after it, so that `Missy` stays a name. */
+const englishOpening = new RegExp(
+  `^(?:${english.flatMap(({title, aliases}) => [title, ...aliases]).join('|')})(?:\\. ?| )(?=\\p{L})`,
+  'u',
+)
+
+/** Returns a name without the English title before it. */
+export const removeEnglishTitle = (name: string): string => cleanText(name).replace(englishOpening, '')
+
 function openings(): string {
   const forms = [...civil, ...military].flatMap(({title, aliases}) => [title, ...aliases])
   return forms
@@ -85,7 +97,7 @@ function openings(): string {
  */
 export function splitTitle(firstName: string): {title: string; rest: string} | null {
   const name = cleanText(firstName)
-  const found = glued.exec(name)
+  const found = glued.exec(name) ?? englishOpening.exec(name)
   if (!found || readTitle(name).ok) return null
   const read = readTitle(found[0])
   return read.ok ? {title: read.title, rest: name.slice(found[0].length)} : null

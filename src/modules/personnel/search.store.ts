@@ -4,7 +4,7 @@ import {type SqlBool, sql} from 'kysely'
 import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
 import {writtenNumber} from '#services/registers'
 import {indexed, leadingOf, type Question, type Source} from '#services/search'
-import {bangkokDay, readTitle, splitTitle} from '#thai'
+import {bangkokDay, fullName, readTitle, splitTitle} from '#thai'
 import {certificatePrint} from './certificate/certificate.ts'
 import {letterPath} from './liaison/liaison.ts'
 import {scopeOf} from './official/list/list.ts'
@@ -158,7 +158,7 @@ const certificates = indexed({
   show: (row, _, lang) => ({
     href: certificatePrint(row.id),
     title: `${numberOf(row)} ${translator(lang)('certificate.one')}`,
-    under: `${row.title}${row.firstName} ${row.surname}`,
+    under: fullName(row),
   }),
 })
 

@@ -40,7 +40,7 @@ const toPerson = ({
   ...rest
 }: {title: string; firstName: string; surname: string} & Omit<Person, 'name'>) => ({
   ...rest,
-  name: `${title}${firstName} ${surname}`,
+  name: fullName({title, firstName, surname}),
 })
 
 /** At most twenty officials whose first name or surname contains each of the words, in Thai order. */

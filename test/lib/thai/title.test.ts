@@ -1,5 +1,5 @@
 import test from 'ava'
-import {readTitle, splitTitle, titles} from '#thai'
+import {fullName, isSameName, readTitle, splitTitle, titles} from '#thai'
 import {problemOf, said} from './said.ts'
 
 test('a title has one stored form however it is written', (t) => {
@@ -31,7 +31,7 @@ test('a title has one stored form however it is written', (t) => {
 })
 
 test('a title that is not on the list is refused with the list', (t) => {
-  for (const text of ['ดร.', 'ผศ.', 'คุณ', 'Mr.', 'เด็กชาย', 'นายแพทย์', 'ว่าที่', 'หญิง', 'ว่าที่นาย'])
+  for (const text of ['ดร.', 'ผศ.', 'คุณ', 'Dr.', 'เด็กชาย', 'นายแพทย์', 'ว่าที่', 'หญิง', 'ว่าที่นาย'])
     t.is(problemOf(readTitle(text))?.key, 'person.title.unknown', text)
   t.regex(said(problemOf(readTitle('ดร.'))!).th, /“ดร\.”.*นาย, นาง, นางสาว, ม\.ร\.ว\., ม\.ล\./)
   t.is(problemOf(readTitle(' '))?.key, 'person.title.missing')
@@ -76,5 +76,22 @@ test('a name that only looks like a title is left whole', (t) => {
 })
 
 test('each title glued to a name comes off whole', (t) => {
-  for (const title of titles) t.deepEqual(splitTitle(`${title}แก้ว`), {title, rest: 'แก้ว'})
+  for (const title of titles)
+    t.deepEqual(splitTitle(fullName({title, firstName: 'แก้ว', surname: ''})), {title, rest: 'แก้ว'})
+})
+
+test('an English title is accepted with or without a full stop, and in capitals', (t) => {
+  for (const title of ['Mr', 'Mrs', 'Miss', 'Ms'])
+    for (const form of [title, `${title}.`, title.toUpperCase()]) t.deepEqual(readTitle(form), {ok: true, title}, form)
+})
+
+test('a space or a full stop separates an English title from the name', (t) => {
+  t.is(fullName({title: 'Mr', firstName: 'Kritsana', surname: 'Phiwdi'}), 'Mr Kritsana Phiwdi')
+  t.deepEqual(splitTitle('Mrs.Mali'), {title: 'Mrs', rest: 'Mali'})
+  for (const name of ['Missy', 'Mrinal', 'Mrs']) t.is(splitTitle(name), null, name)
+})
+
+test('an English title does not count when names are compared', (t) => {
+  t.true(isSameName('Ms Mali Simukda', 'Mrs Mali Simukda'))
+  t.true(isSameName('Mr Kritsana Phiwdi', 'Kritsana Phiwdi'))
 })

@@ -10,7 +10,7 @@ import {
   withEvents,
 } from '#core'
 import {firstDaysIn, type RecordSource} from '#services/settings'
-import type {Day} from '#thai'
+import {type Day, fullName} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
 import {breachPath, breachSubject, type DocumentKind, ethicsDocuments, questionPath, questionSubject} from './ethics.ts'
 
@@ -180,9 +180,7 @@ export async function officialsNamed(db: Reader, ids: readonly string[]) {
     .select(['official.id', 'official.title', 'firstName', 'surname', 'unit.provinceId'])
     .where('official.id', 'in', ids.length > 0 ? ids : [''])
     .execute()
-  return new Map(
-    rows.map((row) => [row.id, {name: `${row.title}${row.firstName} ${row.surname}`, unitId: row.provinceId}]),
-  )
+  return new Map(rows.map((row) => [row.id, {name: fullName(row), unitId: row.provinceId}]))
 }
 
 /**

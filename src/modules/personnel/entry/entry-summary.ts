@@ -1,7 +1,7 @@
 // Puts an entry into words: what it is, its further details, and its days.
 import {langs, type Translate, translator} from '#core'
 import {cacheFor} from '#lib'
-import {formatBaht, formatDay, type Lang} from '#thai'
+import {formatBaht, formatDay, fullName, type Lang} from '#thai'
 import type {Entry, EntryState} from './entry.ts'
 import {type EntryField, type EntryKind, entryKind} from './entry-kind.ts'
 
@@ -60,7 +60,11 @@ export function besideOf(kind: EntryKind, entry: Pick<Entry, 'details'>, locale:
 }
 
 const formerOf = ({details}: Pick<Entry, 'details'>): string =>
-  `${details.formerTitle}${details.formerFirstName} ${details.formerSurname}`
+  fullName({
+    title: `${details.formerTitle}`,
+    firstName: `${details.formerFirstName}`,
+    surname: `${details.formerSurname}`,
+  })
 
 /** The days of an entry in words, such as `1 Jan` or `1 Jan to 5 Jan`; null if none is known. */
 export function daysOf({validFrom, validTo}: Pick<Entry, 'validFrom' | 'validTo'>, {t, lang}: Locale): string | null {

@@ -1,7 +1,7 @@
 // Decides what a row of the workbook changes in the register. Reads and writes nothing itself.
 
 import type {CellProblem, Remark} from '#lib/tables'
-import {numberKey, plainNumber, samePhone, sameText, searchText} from '#thai'
+import {fullName, numberKey, plainNumber, samePhone, sameText, searchText} from '#thai'
 import {civilServant} from '../official/official.ts'
 import {type OfficialValues, valuesOf} from '../official/official-row.ts'
 import {levelBelongsTo, readPositionLevel} from '../position/position-level.ts'
@@ -49,7 +49,7 @@ export function planRow<S extends Stored>(
 }
 
 export const nameOf = ({title, firstName, surname}: Pick<OfficialValues, 'title' | 'firstName' | 'surname'>): string =>
-  `${title}${firstName} ${surname}`
+  fullName({title, firstName, surname})
 
 /** The national id belongs to somebody whom the importer may not see. He is told only that the id is taken. */
 export const refuseTaken = (read: RowRead): Refused => refuse(read, 'taken')

@@ -39,8 +39,7 @@ type Head = {unitId: string; system: string; covers: string}
 type Found = Pick<Difference, 'name' | 'about'> & Partial<Difference>
 
 const whoIs = (row: OfficialRow) => ({officialId: row.id, unitId: row.unitId, name: fullName(row)})
-const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) =>
-  `${title}${firstName} ${surname}`.trim()
+const nameIn = ({values: {title = '', firstName = '', surname = ''}}: Theirs) => fullName({title, firstName, surname})
 
 async function compare(tx: Tx, keys: Keys, head: Head, {id, name, again}: Taken, table: Table<TableField>) {
   const before = again ? await untouched(tx, id) : null

@@ -6,6 +6,6 @@ export type Sex = (typeof sexes)[number]
 /** Null means not recorded: a rank without หญิง, ม.ร.ว. and ม.ล. are borne by men and women alike. */
 export function sexOf({sex, title}: {sex: Sex | null; title: string}): Sex | null {
   if (sex !== null) return sex
-  if (title === 'นาย') return 'ชาย'
-  return /^นาง(สาว)?$|หญิง$/.test(title) ? 'หญิง' : null
+  if (title === 'นาย' || title === 'Mr') return 'ชาย'
+  return /^(นาง|นางสาว|Mrs|Miss|Ms)$|หญิง$/.test(title) ? 'หญิง' : null
 }

@@ -1,5 +1,5 @@
 // Takes apart a title, names and a national id that stand in one cell.
-import {cleanText, splitTitle} from '#thai'
+import {cleanText, englishTitles, splitTitle} from '#thai'
 
 const id = /\(?([\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,12})\)?/
 
@@ -18,6 +18,7 @@ const otherTitle = /^(นายแพทย์|นายสัตวแพทย
 export function titleAndName(name: string, own: string | undefined): {title?: string; rest: string} {
   const [taken = '', other] = otherTitle.exec(name) ?? []
   const split = other?.startsWith('นาย') ? null : splitTitle(name)
+  if (own && split && englishTitles.includes(split.title)) return {rest: split.rest}
   if (own) return {rest: split && name.endsWith(` ${split.rest}`) ? split.title + split.rest : name}
   return split ?? (other ? {title: other.trim(), rest: name.slice(taken.length)} : {rest: name})
 }

@@ -1,7 +1,7 @@
 // Reads a personnel workbook. Each row gives an official, or is refused with a helpful reason.
 import {type Sheet, textOf} from '#lib/sheets'
 import {type Answers, readTable, type TableRow} from '#lib/tables'
-import type {Day} from '#thai'
+import {type Day, fullName} from '#thai'
 import {officialsForm, type TableField} from './officials-form.ts'
 import {rowReader} from './read-row.ts'
 import type {RefusedRow, RowRead, WorkbookReading} from './reading.ts'
@@ -55,6 +55,6 @@ export function readEachOfficial(sheets: readonly Sheet[], options: ReadingOptio
 }
 
 const personIn = ({written: {title, firstName, surname, nationalId}}: TableRow<TableField>) => ({
-  name: `${textOf(title)}${textOf(firstName)} ${textOf(surname)}`.trim(),
+  name: fullName({title: textOf(title), firstName: textOf(firstName), surname: textOf(surname)}),
   nationalId: textOf(nationalId),
 })

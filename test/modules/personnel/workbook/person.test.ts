@@ -41,7 +41,7 @@ test('titles have one stored form', (t) => {
 })
 
 test('titles that are not on the list are refused with it', (t) => {
-  for (const other of ['ดร.', 'ผศ.', 'คุณ', 'Mr.', 'นาวสาว', 'นายนาย'])
+  for (const other of ['ดร.', 'ผศ.', 'คุณ', 'Dr.', 'นาวสาว', 'นายนาย'])
     t.is(refusalsOf({คำนำหน้า: other})[0]?.[0], 'คำนำหน้า')
 })
 

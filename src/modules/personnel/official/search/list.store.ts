@@ -3,6 +3,7 @@
 
 import {type SqlBool, sql} from 'kysely'
 import {askTexts, type Buckets, byIndex, cachedTextsQuery, isServer, type Reader, textsQuery} from '#core'
+import {englishTitles} from '#thai'
 import {endOfDay, type Moment} from '../../entry/entry.ts'
 import {inService, leftService, servesElsewhere} from '../official-status.ts'
 import {lotsOf} from './bucket.ts'
@@ -76,10 +77,13 @@ const nothing = {text: '', values: []}
 const statusSql = (table: string, isElsewhere: string) =>
   `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servesElsewhere}' else ${table}.status end)`
 
+/** The space that `fullName` writes after an English title. */
+const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
+
 /** The columns of today's row. */
 export const columns = {
   id: 'official.id',
-  name: "concat(official.title, official.first_name, ' ', official.surname)",
+  name: `concat(official.title, ${spaceAfterTitle}, official.first_name, ' ', official.surname)`,
   personnelType: 'official.personnel_type',
   positionNumber: 'official.position_number',
   positionTitle: 'official.position_title',
