@@ -7,8 +7,7 @@ import {addMonths, fiscalYearOf, fiscalYearStart} from '#thai'
 import {callerNamed, callerOf} from './acting.ts'
 import {exampleLang} from './language.ts'
 import {type DemoPerson, demoPeople} from './people.ts'
-
-const workbook = new URL('data/officials-mukdahan.xlsx', import.meta.url)
+import {readExampleWorkbook} from './workbook.ts'
 
 /** Builds the example province the way an office would: units, the personnel workbook, accounts with their roles. */
 export async function seedProvince(program: Deps): Promise<void> {
@@ -16,7 +15,7 @@ export async function seedProvince(program: Deps): Promise<void> {
   const deps = {...program, listeners: program.listeners.filter((each) => ![alerts.listeners].flat().includes(each))}
   const installer = await callerOf(deps, consoleActor('demo'))
   await transact(deps, installer, (tx) => seedUnits(tx, readUnits(readFileSync(shippedUnits))))
-  await importOfficials(deps, installer, readFileSync(workbook), {fileName: 'officials-mukdahan.xlsx'})
+  await importOfficials(deps, installer, await readExampleWorkbook(), {fileName: 'officials-mukdahan.xlsx'})
   // the governor comes first: nobody could confirm that role yet, and he confirms every other powerful one
   for (const person of [...demoPeople].sort((a, b) => first(b) - first(a))) await settle(deps, installer, person)
 }

@@ -14,6 +14,7 @@ import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {callerOf, todayAtLatest} from '../acting.ts'
 import {exampleYears} from '../duties/years.ts'
+import {coursesText as text} from './texts/index.ts'
 
 const analysis = 'การคิดวิเคราะห์'
 
@@ -21,7 +22,7 @@ const analysis = 'การคิดวิเคราะห์'
 const courses = [
   {
     after: 60,
-    title: 'การทำงานเป็นทีมข้ามหน่วยงาน',
+    title: text.titles.teamwork,
     need: 'การทำงานเป็นทีม',
     provider: 'own',
     budget: 48_000_00,
@@ -29,7 +30,7 @@ const courses = [
   },
   {
     after: 200,
-    title: 'การวิเคราะห์ข้อมูลเพื่อการตัดสินใจ',
+    title: text.titles.dataAnalysis,
     need: analysis,
     provider: 'ocsc',
     budget: 24_000_00,
@@ -51,7 +52,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     transact({...deps, clock: clockAt(todayAtLatest(deps, day), now())}, await callerOf(deps, actor), act)
   for (const fiscalYear of [year - 1, year]) {
     const start = fiscalYearStart(fiscalYear)
-    const aims = 'พัฒนาสมรรถนะที่ผลการประเมินพบว่ายังขาด โดยเน้นการเรียนรู้จากงานจริง และให้ทุกหน่วยงานมีแผนพัฒนารายบุคคล'
+    const aims = text.aimsOfYear
     await by(hr, addDays(start, 30), (tx) =>
       planYear(tx, {unitId, fiscalYear}, {aims, budget: 180_000_00, approvedOn: null, staffBudget: 6_400_000_00}, 0),
     )
@@ -60,7 +61,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
       const endsOn = addDays(start, after + 2)
       const id = await by(hr, addDays(start, 35), async (tx) => {
         const session = {organiser: null, letter: null, trainingKind: 'course', startsOn, endsOn, hours: 18} as const
-        const more = {venue: null, audience: 'ข้าราชการประเภทวิชาการและประเภททั่วไป', places: 20, budget, funds: null}
+        const more = {venue: null, audience: text.audience, places: 20, budget, funds: null}
         const id = await planCourse(tx, unitId, {...course, ...session, ...more})
         if (endsOn < today) await namePeople(tx, id, [], names.join('\n'))
         return id
@@ -86,7 +87,7 @@ export async function developmentDemo(deps: Deps): Promise<void> {
     if (followedOn < agreedOn) continue
     await by(official, followedOn, async (tx) => {
       const [{id} = {id: ''}] = await activitiesOf(tx.db, plan.id)
-      const found = {progress: 'running', result: 'เริ่มแล้วตามแผน', hours: null} as const
+      const found = {progress: 'running', result: text.activities.progress, hours: null} as const
       await followActivity(tx, plan.id, id, found, await seen(tx, plan.id))
     })
   }
@@ -101,11 +102,17 @@ async function written(tx: Tx, year: number) {
   const days = {startsOn: tx.today, endsOn: fiscalYearEnd(year)}
   const gaps = await activitiesOf(tx.db, id)
   for (const {id: gap, need} of gaps)
-    await writeActivity(tx, id, gap, {need, method: 'others', way: 'หัวหน้าสอนงานเดือนละครั้ง', ...days}, await seen(tx, id))
+    await writeActivity(
+      tx,
+      id,
+      gap,
+      {need, method: 'others', way: text.activities.coaching, ...days},
+      await seen(tx, id),
+    )
   const own = {
     need: analysis,
     method: 'course',
-    way: 'เข้าอบรมหลักสูตรของสำนักงาน ก.พ. แล้วนำมาใช้กับรายงานประจำเดือน',
+    way: text.activities.course,
   } as const
   if (!gaps.some(({need}) => need === analysis))
     await writeActivity(tx, id, null, {...own, ...days}, await seen(tx, id))

@@ -5,6 +5,7 @@ import {advance, mayActOn} from '#modules/development/decoration/decoration.acti
 import {listedOfficials, listOf, thisYear} from '#modules/development/decoration/list.ts'
 import {buddhistOffset} from '#thai'
 import {callerNamed} from '../acting.ts'
+import {decorationsText as text} from './texts/index.ts'
 
 export async function decorationsDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'hr-officer')
@@ -23,13 +24,8 @@ export async function decorationsDemo(deps: Deps): Promise<void> {
     const [refused = '', ...ids] = await proposed(now - 1, 7)
     const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
     await advance(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
-    await advance(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: 'กรมต้นสังกัดเสนอขอเองแล้ว'})
-    await advance(
-      tx,
-      {year, view: 'sent'},
-      {ids},
-      {gazette: 'ตัวอย่าง เล่ม 000 ตอนที่ 0 ข', grantedOn: `${year - buddhistOffset}-07-28`},
-    )
+    await advance(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
+    await advance(tx, {year, view: 'sent'}, {ids}, {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`})
     await proposed(now, 5)
   })
 }

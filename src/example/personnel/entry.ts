@@ -4,13 +4,12 @@ import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch
 import {type EntryKind, entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {officialsToEdit} from '#modules/personnel/official/official-records.store.ts'
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
+import {sortByThaiName} from '../workbook.ts'
+import {filesText as text} from './texts/index.ts'
 
 type Person = Awaited<ReturnType<typeof officialsToEdit>>[number]
 
 const kind = (name: string) => entryKind(name) as EntryKind
-const degrees = ['รัฐศาสตรบัณฑิต', 'บริหารธุรกิจบัณฑิต', 'นิติศาสตรบัณฑิต', 'บัญชีบัณฑิต', 'ศิลปศาสตรบัณฑิต']
-const schools = ['มหาวิทยาลัยรามคำแหง', 'มหาวิทยาลัยขอนแก่น', 'มหาวิทยาลัยสุโขทัยธรรมาธิราช', 'มหาวิทยาลัยอุบลราชธานี']
-const courses = ['ระเบียบงานสารบรรณ', 'การจัดซื้อจัดจ้างภาครัฐ', 'วินัยและจริยธรรมข้าราชการ', 'การคุ้มครองข้อมูลส่วนบุคคล']
 const orders = ['เบญจมาภรณ์มงกุฎไทย (บ.ม.)', 'จัตุรถาภรณ์มงกุฎไทย (จ.ม.)', 'ตริตาภรณ์มงกุฎไทย (ต.ม.)']
 
 const pick = <T>(some: readonly T[], at: number): T => some[at % some.length] as T
@@ -37,16 +36,16 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
     }),
     entry('education', addYears(enteredOn, -1), null, {
       educationLevel: 'bachelor',
-      degree: pick(degrees, at),
+      degree: pick(text.degrees, at),
       major: null,
-      institution: pick(schools, at),
+      institution: pick(text.schools, at),
       country: null,
     }),
   ]
   if (day(1) >= enteredOn)
     entries.push(
       entry('training', day(1), addDays(day(1), 1), {
-        course: pick(courses, at),
+        course: pick(text.courses, at),
         trainingKind: at % 3 === 0 ? 'online' : 'course',
         organiser: 'สำนักงานจังหวัดมุกดาหาร',
         hours: 6 + (at % 3) * 6,
@@ -80,7 +79,9 @@ function entriesFor(person: Person, at: number, today: Day): NewEntry[] {
 /** Writes all entries at once, as the first workbook from HR would. */
 export async function entriesDemo(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
-  const people = (await officialsToEdit(deps.db, caller.ability)).filter(({id}) => id !== caller.actor.officialId)
+  const people = sortByThaiName(await officialsToEdit(deps.db, caller.ability)).filter(
+    ({id}) => id !== caller.actor.officialId,
+  )
   const entries = people.flatMap((person, at) => entriesFor(person, at, today))
   await transact(deps, caller, (tx) => recordEntries(tx, entries))
 }

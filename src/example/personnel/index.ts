@@ -19,6 +19,7 @@ import {ordersDemo} from './orders.ts'
 import {ownerDemo} from './owner.ts'
 import {positionsDemo} from './position.ts'
 import {dateEvaluations} from './probation.ts'
+import {filesText as text} from './texts/index.ts'
 
 type Written = {nationalId: string; reason: string; fields: Record<string, string>}
 
@@ -29,37 +30,37 @@ type Written = {nationalId: string; reason: string; fields: Record<string, strin
 const written = (today: Day): Written[] => [
   {
     nationalId: '9490613660561',
-    reason: 'บันทึกการทดลองปฏิบัติหน้าที่ราชการ ประเมินแล้วหนึ่งครั้ง',
+    reason: text.reasons.probationLate,
     fields: {onProbationSince: addMonths(today, -8), probationEvaluations: '1'},
   },
   {
     nationalId: '9490213831953',
-    reason: 'บันทึกการทดลองปฏิบัติหน้าที่ราชการ ขยายเวลาแล้ว',
+    reason: text.reasons.probationExtended,
     fields: {onProbationSince: addMonths(today, -8), probationEvaluations: '2', probationExtended: 'yes'},
   },
   {
     nationalId: '9490618051082',
-    reason: 'บันทึกการทดลองปฏิบัติหน้าที่ราชการ',
+    reason: text.reasons.probation,
     fields: {onProbationSince: addMonths(today, -5), probationEvaluations: '1'},
   },
   {
     nationalId: '9490411218689',
-    reason: 'บันทึกผลการทดลองปฏิบัติหน้าที่ราชการครบสองครั้ง',
+    reason: text.reasons.probationEvaluated,
     fields: {onProbationSince: addMonths(today, -6), probationEvaluations: '2'},
   },
   {
     nationalId: '9490612551903',
-    reason: 'ไม่มาปฏิบัติราชการและไม่ได้ส่งใบลา',
+    reason: text.reasons.absent,
     fields: {absentSince: addDays(today, -20), absenceExcused: 'no'},
   },
   {
     nationalId: '9490415165172',
-    reason: 'ลาป่วย ส่งใบรับรองแพทย์แล้ว',
+    reason: text.reasons.sick,
     fields: {absentSince: addDays(today, -18), absenceExcused: 'yes'},
   },
   {
     nationalId: '9490215561121',
-    reason: 'บันทึกวันพ้นจากราชการตามบัญชีเดิม',
+    reason: text.reasons.retirement,
     fields: {retiresOn: '2029-10-01'},
   },
 ]
@@ -95,7 +96,7 @@ async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
   await transact(deps, caller, async (tx) => {
     for (const [at, unit] of offices.entries())
       await unitRows.change(tx, unit, {phone: `0 4200 0${100 + at}`}, 'corrected', {unitId: unit.id})
-    await saveList(tx, 'อายุ 55 ปีขึ้นไป', 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
+    await saveList(tx, text.savedList, 'ageFrom=55&columns=positionTitle,agency,age,service,retiresOn')
   })
 }
 
@@ -117,7 +118,12 @@ async function duplicatesDemo(deps: Deps): Promise<void> {
     unusualConfirmed: 'yes',
   } as Record<string, string>
   await transact(deps, caller, (tx) => createOfficial(tx, deps.keys, earlier))
-  const trial = {...earlier, nationalId: '9490600000028', firstName: 'ทดลอง', surname: 'กรอกข้อมูล'}
+  const trial = {
+    ...earlier,
+    nationalId: '9490600000028',
+    firstName: text.trialFile.firstName,
+    surname: text.trialFile.surname,
+  }
   const id = await transact(deps, caller, (tx) => createOfficial(tx, deps.keys, trial))
-  await transact(deps, caller, (tx) => voidFile(tx, id, {reason: 'สร้างไว้ระหว่างอบรมการใช้งาน', version: 1}))
+  await transact(deps, caller, (tx) => voidFile(tx, id, {reason: text.trialFile.whyVoided, version: 1}))
 }

@@ -9,6 +9,8 @@ import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Day, fiscalYearOf} from '#thai'
 import {actingOn} from '../acting.ts'
 import {demoPeople} from '../people.ts'
+import {sortByThaiName} from '../workbook.ts'
+import {filesText as text} from './texts/index.ts'
 
 /** In half days. Most take little; one has a day more than the increase allows, and one a day without excuse. */
 const totalAt = (at: number) => ({
@@ -22,13 +24,14 @@ const totalAt = (at: number) => ({
 async function totals(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const {from: halfYearFrom, to} = halfYearOf(fiscalPeriod(fiscalYearOf(today) - 1).to)
-  const people = await deps.db
+  const officials = await deps.db
     .selectFrom('official')
-    .select('id')
+    .select(['id', 'firstName', 'surname'])
     .where('enteredOn', '<=', to)
     .orderBy('sortKey')
     .orderBy('birthDate')
     .execute()
+  const people = sortByThaiName(officials)
   const act = actingOn(deps, today)
   const put = (account: string, keeps: (id: string, self: string) => boolean) =>
     act(account, async (tx, _, self) => {
@@ -62,16 +65,16 @@ export async function leaveDemo(deps: Deps): Promise<void> {
   if (!day(-12) || !day(8)) return
   const ask = (account: string, on: Day, input: LeaveInput) =>
     actingOn(deps, on)(account, (tx, then, self) => askLeave(tx, {...then, lang: 'th'}, self, input))
-  const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), 'เป็นไข้หวัด'))
+  const sick = await ask('official', day(-11), request('sick', day(-12), day(-12), text.leave.sick))
   const decidedByName = demoPeople.find(({account}) => account === 'deputy-governor')?.called ?? ''
   const signed = {decidedOn: day(-11), decidedByName, signedAs: 'governor' as const}
   await actingOn(deps, day(-10))('hr-officer', (tx, then) =>
     decideLeave(tx, then, sick, {...signed, outcome: 'approve', remark: null, version: 1}),
   )
   await ask('official', today, request('vacation', day(8), day(8)))
-  await ask('agency-clerk', today, request('personal', day(3), day(4), 'พามารดาไปพบแพทย์'))
+  await ask('agency-clerk', today, request('personal', day(3), day(4), text.leave.mother))
   const {nationalId = ''} = demoPeople.find(({account}) => account === 'front-office') ?? {}
   const away = await officialOf(deps.db, deps.keys, nationalId)
-  const paper = {...request('personal', day(-1), day(1), 'ไปติดต่อสำนักงานที่ดิน'), ...signed, decidedOn: day(-3)}
+  const paper = {...request('personal', day(-1), day(1), text.leave.landOffice), ...signed, decidedOn: day(-3)}
   await actingOn(deps, today)('hr-officer', (tx) => recordLeave(tx, {...deps, lang: 'th'}, away?.id ?? '', paper))
 }

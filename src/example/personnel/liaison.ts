@@ -10,16 +10,24 @@ import {ordersToKey} from '#modules/personnel/liaison/keying.store.ts'
 import {answerLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
 import {tableIn} from '#services/imports'
 import {addDays} from '#thai'
+import {sortByThaiName} from '../workbook.ts'
+import {filesText as text} from './texts/index.ts'
 
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
 async function exportOf({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
-  const all = (await editableOfficials(db, ability)).filter(
+  const all = sortByThaiName(await editableOfficials(db, ability)).filter(
     (row) => row.status !== leftService && row.id !== actor.officialId,
   )
   const [largest = []] = [...Map.groupBy(all, ({unitId}) => unitId).values()].sort((a, b) => b.length - a.length)
   const rows = largest.slice(1).map((row, at) => {
     const salary = row.salary === null ? '' : row.salary / 100 - (at < 2 ? 780 : 0)
-    return [readableNationalId(keys, row), row.title, row.firstName, at === 2 ? 'ศรีสมบัติ' : row.surname, salary]
+    return [
+      readableNationalId(keys, row),
+      row.title,
+      row.firstName,
+      at === 2 ? text.liaison.otherSurname : row.surname,
+      salary,
+    ]
   })
   return Buffer.from(['per_cardno,prename_th,per_name,per_surname,per_salary', ...rows].join('\n'))
 }
@@ -31,22 +39,22 @@ export async function liaisonDemo(deps: Deps, caller: Caller): Promise<void> {
   const table = await tableIn(deps, await exportOf(deps, caller), intake.form, {})
   await transact(deps, caller, async (tx) => {
     const id = newId()
-    await intake.take(tx, {id, name: 'ข้อมูลบุคลากรจากระบบของกรม.csv', again: false}, table)
+    await intake.take(tx, {id, name: text.liaison.exportFile, again: false}, table)
     const first = await differencesFor(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
     if (first) await decide(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
     const older = (await ordersToKey(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await keyOrders(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
       saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})
-    const answered = await letter('ตัวอย่าง ว 21', 'การสำรวจข้อมูลกำลังคนของจังหวัด', 200)
+    const answered = await letter(text.liaison.survey.number, text.liaison.survey.title, 200)
     const answer = {
       answeredOn: ago(180),
       answerer: tx.actor.name,
-      answer: 'ส่งแบบสำรวจทางระบบแล้ว',
+      answer: text.liaison.survey.answer,
       files: [],
       version: 1,
     }
     await answerLetter(tx, answered, answer)
-    await letter('ตัวอย่าง ว 2', 'การเสนอชื่อผู้เข้ารับการฝึกอบรม', 12)
+    await letter(text.liaison.training.number, text.liaison.training.title, 12)
   })
 }

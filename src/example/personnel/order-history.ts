@@ -9,8 +9,9 @@ import {openLine, storedLine} from '#modules/personnel/order/line/line.ts'
 import {insertLines, orders} from '#modules/personnel/order/order.store.ts'
 import type {OrderLineTable} from '#modules/personnel/order/tables.ts'
 import type {PositionType} from '#modules/personnel/position/position-level.ts'
-import {addDays, type Day} from '#thai'
+import {addDays, type Day, yearOf} from '#thai'
 import {governorName} from '../people.ts'
+import {ordersText as text} from './texts/index.ts'
 
 const years = 10
 
@@ -127,7 +128,7 @@ function carriedOver(tx: Tx, {id, name}: {id: string; name: string}, day: Day, r
     orderedBy: 'governor',
     number: `${round === 0 ? 'ง' : 'ต'} ${year}`,
     numberYear: year,
-    subject: `เลื่อนเงินเดือน รอบ ${day.slice(5, 7) === '04' ? '1 เมษายน' : '1 ตุลาคม'} ${year}`,
+    subject: text.subjects.salaryRound(day.slice(5, 7) === '04', yearOf(day)),
     orderedOn: day,
     signedByName: governorName,
     signedByPost: 'ผู้ว่าราชการจังหวัดมุกดาหาร',

@@ -12,6 +12,8 @@ import {enforceRecorded} from '#modules/personnel/order/order.actions.ts'
 import type {OrderKind} from '#modules/personnel/order/order.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {callerNamed} from '../acting.ts'
+import {sortByThaiName} from '../workbook.ts'
+import {ordersText as text} from './texts/index.ts'
 
 export type House = {
   deps: Deps
@@ -30,7 +32,7 @@ export async function houseOf(deps: Deps): Promise<House> {
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
   const today = deps.clock.today()
-  const rows = (await deps.db
+  const candidates = (await deps.db
     .selectFrom('official')
     .selectAll()
     .where('status', '=', 'ปฏิบัติราชการ')
@@ -49,6 +51,7 @@ export async function houseOf(deps: Deps): Promise<House> {
     .orderBy('sortKey', 'desc')
     .orderBy('id')
     .execute()) as OfficialRow[]
+  const rows = sortByThaiName(candidates, 'desc')
   const isCivil = ({personnelType}: OfficialRow) => personnelType === 'ข้าราชการ'
   const next = (wanted = isCivil) => {
     const at = rows.findIndex(wanted)
@@ -58,27 +61,11 @@ export async function houseOf(deps: Deps): Promise<House> {
   return {deps, caller, province, today, next}
 }
 
-const subjects: Partial<Record<OrderKind, string>> = {
-  relocate: 'ย้ายข้าราชการ',
-  promote: 'เลื่อนข้าราชการ',
-  second: 'ให้ข้าราชการช่วยราชการ',
-  resign: 'ให้ข้าราชการลาออกจากราชการ',
-  salary: 'ปรับเงินเดือนข้าราชการ',
-  renew: 'ต่อสัญญาจ้างพนักงานราชการ',
-  'end-contract': 'เลิกจ้างพนักงานราชการ',
-  'act-in': 'แต่งตั้งผู้รักษาการในตำแหน่ง',
-  transfer: 'รับโอนข้าราชการ',
-  retire: 'ให้ข้าราชการพ้นจากราชการเพราะเกษียณอายุ',
-  'probation-passed': 'ให้ข้าราชการพ้นการทดลองปฏิบัติหน้าที่ราชการ',
-  'probation-failed': 'ให้ข้าราชการออกจากราชการเพราะไม่ผ่านการทดลองปฏิบัติหน้าที่ราชการ',
-  cancel: 'ยกเลิกคำสั่ง',
-  correct: 'แก้ไขคำสั่ง',
-}
+const subjects: Partial<Record<OrderKind, string>> = text.subjectByKind
 
-const act = 'แห่งพระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
-export const powerToInstate = `มาตรา 53 มาตรา 57 และมาตรา 59 ${act}`
-export const powerToAct = `มาตรา 68 ${act}`
-export const powerToMove = `มาตรา 57 และมาตรา 63 ${act}`
+export const powerToInstate = text.powers.instate
+export const powerToAct = text.powers.act
+export const powerToMove = text.powers.move
 
 export const headOf = (kind: NewOrder['kind'], effectiveOn: Day, more: Partial<NewOrder> = {}): NewOrder => ({
   kind,

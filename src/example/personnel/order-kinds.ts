@@ -1,7 +1,6 @@
 // The other orders that an office sees in a year: people come, stay, leave, or act for others.
 
 import {type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
 import {createOfficial} from '#modules/personnel/official/official.actions.ts'
 import {draftOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
@@ -10,26 +9,19 @@ import {addLine, withinOffice} from '#modules/personnel/order/line/line.actions.
 import {type NewLine, openLine} from '#modules/personnel/order/line/line.ts'
 import {issueOrder, proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
-import {actorNamed} from '#services/accounts'
 import {sign} from '#services/approvals'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
+import {actingOn} from '../acting.ts'
 import {governorName} from '../people.ts'
 import {type House, headOf, issued, powerToInstate, recorded, recordedOrderOf} from './order-house.ts'
 import {dateEvaluations} from './probation.ts'
+import {ordersText as text} from './texts/index.ts'
 
 export async function ordersOfOtherKinds(house: House): Promise<void> {
   await newcomers(house)
   await transferred(house)
   await leaving(house)
   await actingForOthers(house)
-}
-
-/** Runs `act` as this account on another day. */
-async function acting<T>(deps: Deps, account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>) {
-  const then = {...deps, clock: clockOn(day)}
-  const actor = await actorNamed(then, account)
-  const ability = await then.abilityOf(actor)
-  return transact(then, {actor, ability, address: null, requestId: null}, (tx) => act(tx, then))
 }
 
 type Newcomer = {nationalId: string; title: string; firstName: string; surname: string; enteredOn: Day}
@@ -68,20 +60,20 @@ async function newcomers(house: House): Promise<void> {
   const post = await vacancy(deps)
   if (!post) throw new Error('the example has no vacant post')
   const begins = addDays(today, -20)
-  const comes = {title: 'นางสาว', firstName: 'พิมพ์ชนก', surname: 'ศรีมุกดา', nationalId: '9490999000012'}
+  const comes = {...text.newcomers.instated, nationalId: '9490999000012'}
   const officialId = await newcomer(house, post, {...comes, enteredOn: begins})
-  const order = await acting(deps, 'hr-head', addDays(begins, -9), async (tx) => {
-    const input = headOf('instate', begins, {subject: 'บรรจุและแต่งตั้งผู้สอบแข่งขันได้', cites: powerToInstate})
+  const order = await actingOn(deps, addDays(begins, -9))('hr-head', async (tx) => {
+    const input = headOf('instate', begins, {subject: text.subjects.instate, cites: powerToInstate})
     const id = await draftOrder(tx, province.id, province.name, input)
     await addLine(tx, id, {...openLine(officialId), ...lineTo(post), toSalary: 1_820_000})
     return id
   })
-  const approvalRequestId = await acting(deps, 'hr-head', addDays(begins, -8), (tx, then) =>
+  const approvalRequestId = await actingOn(deps, addDays(begins, -8))('hr-head', (tx, then) =>
     proposeOrder(tx, then, order, {route: 'governor', note: null}),
   )
   const approval = {outcome: 'approve' as const, words: null, returnTo: null, version: 1}
-  await acting(deps, 'governor', addDays(begins, -6), (tx, then) => sign(tx, then, approvalRequestId, approval))
-  await acting(deps, 'hr-head', addDays(begins, -5), (tx, then) =>
+  await actingOn(deps, addDays(begins, -6))('governor', (tx, then) => sign(tx, then, approvalRequestId, approval))
+  await actingOn(deps, addDays(begins, -5))('hr-head', (tx, then) =>
     issueOrder(tx, then, order, {
       version: 3,
       manner: 'next',
@@ -92,17 +84,11 @@ async function newcomers(house: House): Promise<void> {
       signedByPost: `ผู้ว่าราชการ${province.name}`,
     }),
   )
-  await acting(deps, 'hr-head', begins, (tx) => applyOrder(tx, order))
+  await actingOn(deps, begins)('hr-head', (tx) => applyOrder(tx, order))
   const entered = addMonths(today, -7)
   for (const [kind, who] of [
-    [
-      'probation-passed',
-      {title: 'นาย', firstName: 'ธนากร', surname: 'แสงโขง', nationalId: '9490999000021', number: '9101'},
-    ],
-    [
-      'probation-failed',
-      {title: 'นาย', firstName: 'ปกรณ์', surname: 'ภูผา', nationalId: '9490999000039', number: '9102'},
-    ],
+    ['probation-passed', {...text.newcomers.passed, nationalId: '9490999000021', number: '9101'}],
+    ['probation-failed', {...text.newcomers.failed, nationalId: '9490999000039', number: '9102'}],
   ] as const) {
     const id = await newcomer(house, {...post, number: who.number}, {...who, enteredOn: entered})
     await dateEvaluations(deps, house.caller, id)
@@ -221,12 +207,12 @@ async function actingForOthers(house: House): Promise<void> {
     agencies: [],
     consent: null,
   }
-  const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: 'แต่งตั้งผู้รักษาราชการแทนหัวหน้าสำนักงานจังหวัด'})
+  const was = ofProvince(house, 'act-for', addDays(today, -40), {subject: text.subjects.actForChief})
   const acts = (untilOn: Day) => async (tx: Tx, id: string) =>
     addLine(tx, id, await withinOffice(tx, deps, {...power, untilOn}))
   await issued(house, was, acts(addDays(today, -31)))
   const comes = ofProvince(house, 'delegate', addDays(today, 25), {
-    subject: 'มอบอำนาจให้ปฏิบัติราชการแทนหัวหน้าสำนักงานจังหวัด',
+    subject: text.subjects.delegate,
     orderedOn: addDays(today, -1),
   })
   await issued(house, comes, acts(addMonths(today, 9)))

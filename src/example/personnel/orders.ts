@@ -16,6 +16,7 @@ import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
 import {historyDemo, rounds} from './order-history.ts'
 import {type House, headOf, houseOf, powerToAct, powerToMove, recorded, recordedOrderOf} from './order-house.ts'
 import {ordersOfOtherKinds} from './order-kinds.ts'
+import {ordersText as text} from './texts/index.ts'
 
 export async function ordersDemo(deps: Deps): Promise<void> {
   const house = await houseOf(deps)
@@ -122,7 +123,10 @@ async function ordersUnderWay(house: House): Promise<void> {
     for (const line of [move(), move(), move()]) await addLine(tx, drafted, line)
   })
   await transact(deps, caller, async (tx) => {
-    const input = headOf('relocate', addDays(today, 20), {subject: 'ย้ายและแต่งตั้งข้าราชการ', cites: powerToMove})
+    const input = headOf('relocate', addDays(today, 20), {
+      subject: text.subjects.relocateAndAppoint,
+      cites: powerToMove,
+    })
     const proposed = await draftOrder(tx, province.id, province.name, input)
     for (const line of [move(), move()]) await addLine(tx, proposed, line)
     await proposeOrder(tx, deps, proposed, {route: 'governor', note: null})
@@ -140,7 +144,7 @@ async function ordersUnderWay(house: House): Promise<void> {
     .executeTakeFirstOrThrow()
   await actingDemo(deps, caller, {officialId: acts.id, unitId: acts.unitId, provinceId: province.id})
   await transact(deps, caller, async (tx) => {
-    const heading = headOf('act-in', addDays(today, 5), {subject: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด', cites: powerToAct})
+    const heading = headOf('act-in', addDays(today, 5), {subject: text.subjects.actInTreasurer, cites: powerToAct})
     const drafted = await draftOrder(tx, province.id, province.name, heading)
     const input = await withinOffice(tx, deps, {
       officialId: acts.id,
@@ -178,7 +182,7 @@ const actsFor = (deps: Deps, caller: Caller, {officialId, unitId, provinceId}: S
     const orderedOn = addDays(period.from, -2)
     const id = await recordOrder(tx, deps, provinceId, {
       kind: 'act-for',
-      subject: 'ให้ข้าราชการรักษาราชการแทนคลังจังหวัด',
+      subject: text.subjects.actForTreasurer,
       effectiveOn: period.from,
       cites: null,
       correctsOrderId: null,

@@ -9,6 +9,7 @@ import {entryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {visibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {askCorrection, certifyFile} from '#modules/personnel/owner/owner.actions.ts'
 import {callerNamed} from '../acting.ts'
+import {filesText as text} from './texts/index.ts'
 
 export async function ownerDemo(deps: Deps): Promise<void> {
   const owner = await callerNamed(deps, 'official')
@@ -24,8 +25,8 @@ export async function ownerDemo(deps: Deps): Promise<void> {
       id,
       {about: kind.name, entryId: degree.entryId, stood},
       {
-        typed: {...stood, major: 'การจัดการภาครัฐ'},
-        request: 'ยังไม่มีสาขาวิชาตามปริญญาบัตร',
+        typed: {...stood, major: text.correction.major},
+        request: text.correction.request,
         document: [],
         keys: deps.keys,
       },
@@ -42,10 +43,10 @@ export async function certificatesDemo(deps: Deps): Promise<void> {
   if (!row) throw new Error('the example official has no file')
   const [signer] = await certificateSigners(deps, deps.db, row)
   const issued = await transact(deps, owner, (tx) =>
-    askCertificate(tx, id, {purpose: 'ประกอบการขอสินเชื่อที่อยู่อาศัย', withSalary: true}),
+    askCertificate(tx, id, {purpose: text.certificates.mortgage, withSalary: true}),
   )
   await transact(deps, hr, (tx) =>
     settleCertificate(tx, deps, issued, {outcome: 'issue', signer: signer?.id ?? '', reason: null, version: 1}),
   )
-  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: 'ประกอบการขอวีซ่า', withSalary: false}))
+  await transact(deps, owner, (tx) => askCertificate(tx, id, {purpose: text.certificates.visa, withSalary: false}))
 }

@@ -9,6 +9,8 @@ import {addPosts} from '#modules/personnel/position/position-import.actions.ts'
 import type {NewPost} from '#modules/personnel/position/position-import.ts'
 import type {PositionLevel, PositionType} from '#modules/personnel/position/position-level.ts'
 import {addMonths, formatDay} from '#thai'
+import {sortByThaiName} from '../workbook.ts'
+import {filesText as text} from './texts/index.ts'
 
 const nextLevel: Partial<Record<string, PositionLevel>> = {ปฏิบัติการ: 'ชำนาญการ', ปฏิบัติงาน: 'ชำนาญงาน'}
 
@@ -18,6 +20,8 @@ const holders = ({db}: Deps) =>
     .innerJoin('unit', 'unit.id', 'official.unitId')
     .select([
       'official.id',
+      'official.firstName',
+      'official.surname',
       'official.personnelType',
       'official.status',
       'official.positionNumber',
@@ -64,7 +68,7 @@ const perVacancy = 20
 const moves = 3
 
 export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
-  const people = await holders(deps)
+  const people = sortByThaiName(await holders(deps))
   const known = new Map(
     people.map((holder, at) => [`${holder.personnelType} ${holder.positionNumber}`, postOf(holder, at)]),
   )
@@ -74,7 +78,9 @@ export async function positionsDemo(deps: Deps, caller: Caller): Promise<void> {
   // the posts they move to have their titles and units
   models.splice(3, moves, ...movers.map((mover) => postOf(mover, 0)))
   const made = addMonths(deps.clock.today(), -14)
-  const vacant = models.map(({post}, at) => ({post: {...post, number: `ว ${at + 1}`, since: made}}))
+  const vacant = models.map(({post}, at) => ({
+    post: {...post, number: text.positions.vacantNumber(at + 1), since: made},
+  }))
   await transact(deps, caller, (tx) => addPosts(tx, [...posts, ...vacant]))
   const numbers = vacant.map(({post}) => post.number)
   await moveSome(deps, caller, movers, numbers.slice(3, 3 + moves))
@@ -91,7 +97,7 @@ async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], n
     if (!row) throw new Error('the example workbook has nobody who could move')
     const since = formatDay(addMonths(deps.clock.today(), -3 - 2 * at), 'th', 'numeric')
     const own = {positionNumber: number, postingManner: 'change', postingSince: since, nationalId: ''}
-    const body = {...storedValues(row, 'th'), ...own, version: String(row.version), reason: 'ตามคำสั่งย้าย'}
+    const body = {...storedValues(row, 'th'), ...own, version: String(row.version), reason: text.positions.whyMoved}
     await transact(deps, caller, (tx) => correctOfficial(tx, deps.keys, row.id, body as Record<string, string>))
   }
 }
@@ -99,6 +105,6 @@ async function moveSome(deps: Deps, caller: Caller, people: readonly Holder[], n
 async function freezeSome(deps: Deps, caller: Caller, numbers: string[]): Promise<void> {
   const since = addMonths(deps.clock.today(), -2)
   const rows = await deps.db.selectFrom('position').select(['id', 'version']).where('number', 'in', numbers).execute()
-  const input = {since, reason: 'ชะลอการบรรจุตามมติคณะกรรมการจัดสรรอัตรากำลัง'}
+  const input = {since, reason: text.positions.whyFrozen}
   for (const {id, version} of rows) await transact(deps, caller, (tx) => freezePosition(tx, id, {...input, version}))
 }

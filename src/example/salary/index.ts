@@ -16,13 +16,14 @@ import {addDays, addMonths, type Day} from '#thai'
 import {actingOn} from '../acting.ts'
 import {finishedRoundOn} from '../personnel/order-history.ts'
 import {completeLeave, decidedAndIssued} from '../personnel/salary-orders.ts'
+import {roundsText as text} from './texts/index.ts'
 
 const confirmedTable = (deps: Deps) =>
   actingOn(deps, addMonths(deps.clock.today(), -9))('hr-head', async (tx) =>
     salaryTables.add(tx, 'edit', {
       unitId: (await ownProvince(tx.db, tx.ability)).id,
       validFrom: '2017-10-01',
-      source: 'ตารางของรอบ 1 ตุลาคม 2560 (ขั้นสูงของพนักงานราชการเป็นตัวเลขสมมติ)',
+      source: text.tableSource,
       levels: JSON.stringify(shippedBases.levels),
       groupMaxima: JSON.stringify(Object.fromEntries(payGroups.map((group, at) => [group, (30 + at * 10) * 100_000]))),
     }),
@@ -52,8 +53,8 @@ async function leaveOut(deps: Deps, day: Day, roundId: string, effectiveOn: Day)
   const lines = (await linesOfRound(deps.db, roundId)).filter(
     (line) => line.verdict === 'unanswered' || (line.verdict !== 'elsewhere' && hasLater(line)),
   )
-  const input = {answers: {isHere: false}, remark: 'กรมต้นสังกัดเป็นผู้สั่งเลื่อนในรอบนี้'}
-  const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: 'ลาศึกษาต่อตลอดครึ่งปี'}
+  const input = {answers: {isHere: false}, remark: text.remarks.raisedByDepartment}
+  const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: text.remarks.onStudyLeave}
   const isStudent = (line: NamedLine) => reasonsOf(line).includes('monthsServed') && !hasLater(line)
   await actingOn(deps, day)('hr-officer', async (tx, then) => {
     for (const line of lines)
@@ -70,9 +71,9 @@ async function finishedRound(deps: Deps): Promise<void> {
   await leaveOut(deps, day(26), id, effectiveOn)
   await hr(26)((tx, then) => proposeForAll(tx, then, id, {reservePercent: 5, anew: false}))
   await hr(30)(async (tx, then) => {
-    const screening = {screenedOn: day(30), screening: 'เห็นชอบร้อยละการเลื่อนเงินเดือนตามที่ฝ่ายเลขานุการเสนอ'}
+    const screening = {screenedOn: day(30), screening: text.screening}
     await recordScreening(tx, then, id, screening, (await rounds.locked(tx, id, null)).version)
-    await settleRound(tx, then, id, 'กฎ ก.พ. ว่าด้วยการเลื่อนเงินเดือน พ.ศ. 2552')
+    await settleRound(tx, then, id, text.legalBasis)
   })
   await decidedAndIssued(deps, day(33), idsOf(await ordersOfRound(deps.db, id)))
   await hr(36)(async (tx, then) => {

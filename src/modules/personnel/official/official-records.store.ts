@@ -43,6 +43,7 @@ export const officialsToEdit = (db: Reader, ability: Ability) =>
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
     .select(['official.id', 'official.unitId', 'official.enteredOn', 'official.personnelType', 'unit.ministry'])
+    .select(['official.firstName', 'official.surname'])
     .where(visible(ability, 'correct', 'Official', 'official'))
     .orderBy('sortKey')
     .orderBy('official.id')
