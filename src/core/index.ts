@@ -55,6 +55,7 @@ export {together} from './db/together.ts'
 export {tryAgain} from './db/try-again.ts'
 export {writeProbe} from './db/write-probe.ts'
 export {entity, namesFrom} from './entity.ts'
+export {citationIn} from './i18n/citations.ts'
 export {termsInEnglish} from './i18n/terms.ts'
 export {langs, readAreas, type Translate, translator} from './i18n/translator.ts'
 export {

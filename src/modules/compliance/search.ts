@@ -1,5 +1,6 @@
 // The rules of law for the search. They are open to everybody who is signed in.
 
+import {citationIn} from '#core'
 import type {Catalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
 import type {Source} from '#services/search'
@@ -10,7 +11,12 @@ import {catalogueOf} from './catalogue.ts'
 const entriesOf = ({rules}: Catalogue) =>
   [...rules.values()].map(({id, title, citation: {instrument, clause}}) => {
     const cited = [instrument, clause].filter(Boolean).join(' ')
-    return {id, title, cited, key: [title.th, title.en, cited].map((text) => searchText(text)).join(' ')}
+    return {
+      id,
+      title,
+      cited,
+      key: [title.th, title.en, cited, citationIn('en', cited)].map((text) => searchText(text)).join(' '),
+    }
   })
 
 const cachedEntries = cacheFor<Catalogue, ReturnType<typeof entriesOf>>(1)
@@ -20,7 +26,13 @@ const find: Source['find'] = async (_db, _ability, {words, after, limit, lang}, 
   return cachedEntries(catalogue, '', () => entriesOf(catalogue))
     .filter(({id, key}) => id > (after ?? '') && words.every((word) => key.includes(word)))
     .slice(0, limit)
-    .map(({id, title, cited}) => ({href: paths.rule(id), title: title[lang], under: cited, day: null, place: id}))
+    .map(({id, title, cited}) => ({
+      href: paths.rule(id),
+      title: title[lang],
+      under: citationIn(lang, cited),
+      day: null,
+      place: id,
+    }))
 }
 
 export const sources: Source[] = [{kind: 'rules', may: () => true, find}]

@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {termsInEnglish, translator} from '#core'
+import {citationIn, termsInEnglish, translator} from '#core'
 import {
   formatBaht,
   formatDay,
@@ -80,6 +80,17 @@ export function viewLabels(lang: Lang) {
     /** For places of a paper that would run the lines of a text together. */
     withBreaks: (text: string | null | undefined) =>
       new runtime.SafeString(runtime.escapeExpression(present(text, 'withBreaks') ?? '').replaceAll('\n', '<br>')),
+    /** An instrument and its clause, if given. An English title is followed by the Thai original in small type. */
+    lawCitation(instrument: string | undefined, clause: string | null | undefined | HelperOptions) {
+      const parts = [present(instrument, 'lawCitation'), present(clause, 'lawCitation')]
+      const original = parts.filter((part) => part && typeof part === 'string').join(' ')
+      const shown = citationIn(lang, original)
+      if (shown === original) return original
+      const [english, thai] = [shown, original].map((text) => runtime.escapeExpression(text))
+      return new runtime.SafeString(`${english} · <small lang="th">${thai}</small>`)
+    },
+    /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */
+    shortCitation: one<string>('shortCitation', (citation) => citationIn(lang, citation)),
     /** Written into English templates by `englishView`, not by hand. */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */

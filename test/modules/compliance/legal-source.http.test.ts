@@ -1,6 +1,9 @@
 import test from 'ava'
+import {checkAll} from '#modules/compliance'
+import {paths} from '#modules/compliance/addresses.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {lawOffice} from './law-office.ts'
+import {absence, lawOffice} from './law-office.ts'
+import {changeOfficial} from './support.ts'
 
 test("a rule's page shows each cited fact with its instrument, certainty and public source", async (t) => {
   const {hr, model} = await lawOffice(t)
@@ -12,4 +15,27 @@ test("a rule's page shows each cited fact with its instrument, certainty and pub
   for (const shown of [recalled.statement, related.certaintyWords, 'ยังไม่ได้อ่านฉบับที่เผยแพร่', '140A031N0000000001500'])
     t.true(text.includes(shown), shown)
   t.deepEqual(await htmlProblems(text), [])
+})
+
+test("a result's page shows the English title before the Thai one only to English readers", async (t) => {
+  const {deps, hr, absent, model} = await lawOffice(t)
+  await changeOfficial(deps, absent, {absentSince: '2026-12-01'})
+  await checkAll(deps, {full: true})
+  const {id} = await deps.db
+    .selectFrom('ruleResult')
+    .select('id')
+    .where('subjectId', '=', absent)
+    .where('ruleId', '=', absence)
+    .executeTakeFirstOrThrow()
+  const path = paths.result(id)
+  const {citation} = await model(path)
+  const original = [citation.instrument, citation.clause].filter(Boolean).join(' ')
+  const thai = (await hr.get(path)).text
+  t.true(thai.includes(`<span>${original} · `))
+  t.false(thai.includes('unofficial translation'))
+  const english = (await hr.get(`${path}?lang=en`)).text
+  const title = 'Civil Service Act B.E. 2551, section 85 (3) and section 90 (unofficial translation)'
+  t.true(english.includes(`${title} · <small lang="th">${original}</small>`))
+  t.deepEqual(await htmlProblems(english), [])
+  t.is((await model(`${path}?lang=en`)).citation.instrument, citation.instrument)
 })

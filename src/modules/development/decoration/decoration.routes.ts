@@ -1,4 +1,4 @@
-import {type Caller, can, canSome, type Deps, type Translate} from '#core'
+import {type Caller, can, canSome, citationIn, type Deps, type Translate} from '#core'
 import {forbidden, notFound, sum} from '#lib'
 import {provinceUnit} from '#modules/compliance'
 import {directoryOn, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
@@ -80,7 +80,7 @@ const certaintyOf = (lang: Lang, t: Translate) =>
   callout(
     citation.certainty === 'confirmed' ? 'info' : 'attention',
     t('decoration.certainty', {certainty: t(`rules.certainty.${citation.certainty}`)}),
-    `${citation.instrument} · ${citation.note[lang]}`,
+    `${citationIn(lang, citation.instrument)} · ${citation.note[lang]}`,
   )
 
 /** The table as facts: for each level its classes with their conditions. */

@@ -1,4 +1,4 @@
-import {canSome, type Deps} from '#core'
+import {canSome, citationIn, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {ownAuditUnit, ownAuditUnits} from '#modules/audit'
 import {formatDay} from '#thai'
@@ -28,7 +28,9 @@ function standardsPage(edition: Edition, {isInUse, usedFrom, bands}: UnitUse, {a
     })),
     choose: canSome(ability, 'correct', 'QualityProgramme') ? choicePath(edition.edition) : null,
     about: [
-      fact(t('standard.instrument'), citation.instrument),
+      fact(t('standard.instrument'), citationIn(lang, citation.instrument), {
+        note: lang === 'en' ? citation.instrument : null,
+      }),
       fact(t('standard.use'), t(isInUse ? 'standard.assessment' : 'standard.crosswalkOnly')),
       ...(usedFrom ? [fact(t('standard.field.usedFrom'), formatDay(usedFrom, lang, 'long'))] : []),
       fact(t('standard.certainty'), t(`rules.certainty.${citation.certainty}`)),

@@ -1,0 +1,35 @@
+import {globSync, readFileSync} from 'node:fs'
+import test from 'ava'
+import {citationIn} from '#core'
+import {shippedLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
+
+const act = 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'
+
+test('every shipped instrument has an English title, also together with its clause', (t) => {
+  const citations = [...shippedLegalFacts().values()].map(({instruments, clause}) =>
+    instruments.length > 0 ? `${instruments.join(' และ')} ${clause ?? ''}` : '',
+  )
+  for (const file of globSync('rules/**/*.json'))
+    JSON.parse(readFileSync(file, 'utf8'), (_key, value) => {
+      if (typeof value?.instrument === 'string') citations.push(`${value.instrument} ${value.clause ?? ''}`)
+      return value
+    })
+  citations.push(...Object.values<string>(JSON.parse(readFileSync('rules/sources/instruments.json', 'utf8'))))
+  t.true(citations.length > 300)
+  t.deepEqual(
+    citations.filter((citation) => citation && !citationIn('en', citation).endsWith('(unofficial translation)')),
+    [],
+  )
+})
+
+test('clause references are translated', (t) => {
+  t.is(citationIn('en', `${act} มาตรา 57`), 'Civil Service Act B.E. 2551, section 57 (unofficial translation)')
+  t.is(citationIn('en', 'ข้อ 9 วรรคสอง'), 'clause 9, paragraph 2')
+  t.is(citationIn('en', 'มาตรา 114, 116 และ 118'), 'sections 114, 116 and 118')
+})
+
+test('a citation stays unchanged for Thai readers, and if an office typed its own instrument', (t) => {
+  t.is(citationIn('th', `${act} มาตรา 57`), `${act} มาตรา 57`)
+  for (const typed of ['ระเบียบของสำนักงาน ข้อ 5', `${act} ฉบับของสำนักงาน`, 'Office manual'])
+    t.is(citationIn('en', typed), typed)
+})
