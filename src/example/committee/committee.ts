@@ -11,6 +11,7 @@ import {actorNamed} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
 import {callerNamed} from '../acting.ts'
 import {deputyGovernorName} from '../people.ts'
+import {committeesText as text} from './texts/index.ts'
 
 type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
@@ -68,15 +69,17 @@ async function subCommission(house: House): Promise<void> {
     person('expert', name, post, {fields, otherCommittees: 0, ...more})
   const id = await founded(
     house,
-    {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', from, letter: 'พระราชบัญญัติระเบียบข้าราชการพลเรือน พ.ศ. 2551'},
+    {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', from, letter: text.mandates.civilServiceAct},
     [
       {way: 'post', capacity: 'chair', positionId: governorPost},
-      person('vice-chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {
+      person('vice-chair', deputyGovernorName, text.assignedDeputy, {
         accountName: 'deputy-governor',
       }),
-      expert('นางมาลี ศรีมุกดา', 'ข้าราชการบำนาญ', ['human-resources'], {accountName: 'member'}),
-      expert('นายธรรมรงค์ พันธุ์ดี', 'ทนายความ', ['law']),
-      expert('ผู้ช่วยศาสตราจารย์วรรณา แก้วโขง', 'อาจารย์มหาวิทยาลัย', ['management']),
+      expert(text.subCommission.retiredOfficial.name, text.subCommission.retiredOfficial.post, ['human-resources'], {
+        accountName: 'member',
+      }),
+      expert(text.subCommission.lawyer.name, text.subCommission.lawyer.post, ['law']),
+      expert(text.subCommission.lecturer.name, text.subCommission.lecturer.post, ['management']),
       ...(await elected(house)),
       {way: 'official', capacity: 'secretary', officialId: caller.actor.officialId ?? ''},
     ],
@@ -84,21 +87,13 @@ async function subCommission(house: House): Promise<void> {
   const leaving = (await seatsOf(deps.db, [id])).filter(({capacity}) => capacity === 'elected').at(-1)
   if (!leaving) throw new Error('the example workbook has no head of an agency')
   const {version} = leaving
-  const end = {lastDay: addDays(today, -13), reason: 'ย้ายไปดำรงตำแหน่งที่จังหวัดอื่น', version}
+  const end = {lastDay: addDays(today, -13), reason: text.leavingReason, version}
   await transact(deps, caller, (tx) => endMember(tx, id, leaving.id, end))
 }
 
 async function goodGovernance(house: House): Promise<void> {
-  const districts = ['เมืองมุกดาหาร', 'นิคมคำสร้อย', 'ดอนตาล', 'ดงหลวง', 'คำชะอี', 'หว้านใหญ่', 'หนองสูง']
-  const citizens = [
-    'นางมาลี ศรีมุกดา',
-    'นายบุญมี ทองคำ',
-    'นางสายใจ ริมโขง',
-    'นายคำพันธ์ ภูผา',
-    'นางทองใบ นาคำ',
-    'นายสุวรรณ หาดทราย',
-    'นางอรุณี ผ้าทอ',
-  ]
+  const districts = Object.values(text.governance.districts)
+  const citizens = [text.subCommission.retiredOfficial.name, ...Object.values(text.governance.citizens)]
   const council = (name: string, post: string) => person('local-council', name, post, {localExecutive: 'no'})
   await founded(
     house,
@@ -106,19 +101,24 @@ async function goodGovernance(house: House): Promise<void> {
       kind: 'good-governance',
       name: 'คณะกรรมการธรรมาภิบาลจังหวัดมุกดาหาร (ก.ธ.จ.)',
       from: addDays(addMonths(house.today, -34), 10),
-      letter: 'พระราชบัญญัติระเบียบบริหารราชการแผ่นดิน พ.ศ. 2534',
+      letter: text.mandates.administrationAct,
     },
     [
-      {...person('chair', 'นายปกรณ์ ตรวจการ', ''), post: null, inspector: true},
+      {...person('chair', text.governance.chair, ''), post: null, inspector: true},
       ...citizens.map((name, at) =>
-        person('civil-society', name, `ผู้แทนอำเภอ${districts[at]}`, at === 0 ? {accountName: 'member'} : {}),
+        person(
+          'civil-society',
+          name,
+          text.governance.districtRepresentative(districts[at] ?? ''),
+          at === 0 ? {accountName: 'member'} : {},
+        ),
       ),
-      council('นายสมพงษ์ สภาดี', 'สมาชิกสภาองค์การบริหารส่วนจังหวัด'),
-      council('นางจันทรา เทศบาล', 'สมาชิกสภาเทศบาลเมืองมุกดาหาร'),
-      council('นายวีระ บ้านนา', 'สมาชิกสภาองค์การบริหารส่วนตำบล'),
-      person('private-sector', 'นายพาณิชย์ ค้าขาย', 'ผู้แทนหอการค้าจังหวัด'),
-      person('private-sector', 'นางอุตสาห์ ผลิตผล', 'ผู้แทนสภาอุตสาหกรรมจังหวัด'),
-      person('private-sector', 'นายท่องเที่ยว ริมน้ำ', 'ผู้แทนสมาคมธุรกิจท่องเที่ยว'),
+      council(text.governance.provincialCouncil.name, text.governance.provincialCouncil.post),
+      council(text.governance.townCouncil.name, text.governance.townCouncil.post),
+      council(text.governance.subdistrictCouncil.name, text.governance.subdistrictCouncil.post),
+      person('private-sector', text.governance.commerce.name, text.governance.commerce.post),
+      person('private-sector', text.governance.industry.name, text.governance.industry.post),
+      person('private-sector', text.governance.tourism.name, text.governance.tourism.post),
       {way: 'official', capacity: 'secretary', officialId: house.caller.actor.officialId ?? ''},
     ],
   )
@@ -132,19 +132,19 @@ async function ethics(house: House): Promise<void> {
       kind: 'ethics',
       name: 'คณะกรรมการมาตรฐานจริยธรรมพนักงานส่วนท้องถิ่นประจำจังหวัดมุกดาหาร',
       from: addMonths(house.today, -8),
-      letter: 'คำสั่งจังหวัดมุกดาหาร',
+      letter: text.mandates.provincialOrder,
     },
     [
-      person('chair', 'นายสุจริต ตั้งมั่น', 'อดีตรองผู้ว่าราชการจังหวัด'),
-      person('vice-chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย'),
-      person('local-executive', 'นายบุญเลิศ ริมโขง', 'นายกองค์การบริหารส่วนจังหวัด'),
-      person('local-executive', 'นางพรทิพย์ เมืองมุก', 'นายกเทศมนตรี'),
-      person('local-executive', 'นายคำพา ดงบัง', 'นายกองค์การบริหารส่วนตำบล'),
-      person('local-official', 'นางสาวจิราพร ภูผา', 'ปลัดองค์การบริหารส่วนจังหวัด'),
-      person('local-official', 'นายเกษม หอแก้ว', 'ปลัดเทศบาล'),
-      person('local-official', 'นายอุทัย นาคำ', 'ปลัดองค์การบริหารส่วนตำบล'),
-      person('expert', 'นางเที่ยงธรรม ใจซื่อ', 'ผู้ทรงคุณวุฒิภายนอก'),
-      person('member-secretary', 'นายวิเชียร ท้องทุ่ง', 'ท้องถิ่นจังหวัด'),
+      person('chair', text.ethics.chair.name, text.ethics.chair.post),
+      person('vice-chair', deputyGovernorName, text.assignedDeputy),
+      person('local-executive', text.ethics.provincialExecutive.name, text.ethics.provincialExecutive.post),
+      person('local-executive', text.ethics.mayor.name, text.ethics.mayor.post),
+      person('local-executive', text.ethics.subdistrictExecutive.name, text.ethics.subdistrictExecutive.post),
+      person('local-official', text.ethics.provincialClerk.name, text.ethics.provincialClerk.post),
+      person('local-official', text.ethics.municipalClerk.name, text.ethics.municipalClerk.post),
+      person('local-official', text.ethics.subdistrictClerk.name, text.ethics.subdistrictClerk.post),
+      person('expert', text.ethics.expert.name, text.ethics.expert.post),
+      person('member-secretary', text.ethics.secretary.name, text.ethics.secretary.post),
       {way: 'official', capacity: 'secretary', officialId: hr.officialId ?? ''},
     ],
   )
@@ -159,10 +159,10 @@ async function screening(house: House): Promise<void> {
       kind: 'screening',
       name: 'คณะกรรมการกลั่นกรองผลการประเมินการปฏิบัติราชการจังหวัดมุกดาหาร',
       from: addMonths(house.today, -11),
-      letter: 'คำสั่งจังหวัดมุกดาหาร',
+      letter: text.mandates.provincialOrder,
     },
     [
-      person('chair', deputyGovernorName, 'รองผู้ว่าราชการจังหวัดที่ได้รับมอบหมาย', {accountName: 'deputy-governor'}),
+      person('chair', deputyGovernorName, text.assignedDeputy, {accountName: 'deputy-governor'}),
       ...(await elected(house)).slice(0, 4).map((seat): Seat => ({...seat, capacity: 'member'})),
       {way: 'official', capacity: 'secretary', officialId: hr.officialId ?? ''},
     ],

@@ -5,6 +5,7 @@ import {committeesDemo} from './committee.ts'
 import {meetingsDemo, minutesDemo} from './meeting.ts'
 import {offerDemo} from './offer.ts'
 import {oversightDemo} from './oversight.ts'
+import {retitleDraftAgendas} from './standard-items.ts'
 
 export async function demo(deps: Deps): Promise<void> {
   await committeesDemo(deps)
@@ -12,4 +13,5 @@ export async function demo(deps: Deps): Promise<void> {
   await minutesDemo(deps)
   await oversightDemo(deps)
   await offerDemo(deps)
+  await retitleDraftAgendas(deps)
 }

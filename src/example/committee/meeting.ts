@@ -18,32 +18,35 @@ import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts
 import {closeItem, noteDiscussion, openItem} from '#modules/committee/room/item-in-room.actions.ts'
 import {arrive, endMeeting, openMeeting} from '#modules/committee/room/room.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
-import {addDays, type Day} from '#thai'
+import {holidayCalendar} from '#services/settings'
+import {addDays, type Day, firstWorkingDay} from '#thai'
 import type {Upload} from '#web'
 import {callerNamed} from '../acting.ts'
+import {retitleStandardItems} from './standard-items.ts'
+import {meetingsText as text} from './texts/index.ts'
 
 const pages: Block[][] = [
   [
-    {style: 'heading', text: 'ร่างกรอบการประเมินผลการปฏิบัติราชการ รอบที่ 1'},
-    {style: 'label', text: '1. องค์ประกอบการประเมิน'},
-    {style: 'text', text: 'ประเมินจากผลสัมฤทธิ์ของงานและพฤติกรรมการปฏิบัติราชการ ตามน้ำหนักที่จังหวัดประกาศ'},
-    {style: 'label', text: '2. การกำหนดตัวชี้วัด'},
-    {style: 'text', text: 'ผู้ประเมินและผู้รับการประเมินตกลงตัวชี้วัดและค่าเป้าหมายร่วมกันเมื่อเริ่มรอบการประเมิน'},
+    {style: 'heading', text: text.enclosure.heading},
+    {style: 'label', text: text.enclosure.components.label},
+    {style: 'text', text: text.enclosure.components.text},
+    {style: 'label', text: text.enclosure.indicators.label},
+    {style: 'text', text: text.enclosure.indicators.text},
   ],
   [
-    {style: 'heading', text: 'ขั้นตอนหลังสิ้นรอบการประเมิน'},
-    {style: 'text', text: '1. ส่วนราชการส่งผลการประเมินให้สำนักงานจังหวัด'},
-    {style: 'text', text: '2. คณะกรรมการกลั่นกรองให้ความเห็นต่อผู้ว่าราชการจังหวัด'},
-    {style: 'text', text: '3. ผู้ประเมินแจ้งผลให้ผู้รับการประเมินทราบเป็นรายบุคคล'},
+    {style: 'heading', text: text.enclosure.afterRound.heading},
+    {style: 'text', text: text.enclosure.afterRound.submit},
+    {style: 'text', text: text.enclosure.afterRound.screen},
+    {style: 'text', text: text.enclosure.afterRound.notify},
   ],
 ]
 
 /** An enclosure of the coming meeting, so that its pack has something to show. */
 async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
-  const book = {title: 'ร่างกรอบการประเมิน', pageWord: '', sections, attachments: []}
+  const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
   const pieces = await copyOf(await bindBook(book, []), {})
-  return {field: 'files', name: 'ร่างกรอบการประเมิน.pdf', bytes: Buffer.concat(pieces)}
+  return {field: 'files', name: text.enclosure.fileName, bytes: Buffer.concat(pieces)}
 }
 
 type House = {deps: Deps; caller: Caller; committeeId: string}
@@ -55,13 +58,18 @@ type Dealt = Matter & {
   task?: {what: string; who: string; days: number}
 }
 
+const noticeDays = 10
+
+/** The sub-commission decided the oldest disciplinary case on the first working day from this many days ago. */
+export const oldestMeetingAgo = 394
+
 const planned = (committeeId: string, heldOn: Day) => ({
   committeeId,
   heldOn,
   recallOf: null,
   number: null,
   startsAt: '09:30',
-  place: 'ห้องประชุมแก้วมุกดา ศาลากลางจังหวัดมุกดาหาร',
+  place: text.place,
   electronic: false,
   controls: [],
   version: 0,
@@ -96,16 +104,19 @@ export async function meetingsDemo(deps: Deps): Promise<void> {
   await screening(house('screening'), today)
 }
 
-/** Plans a meeting and calls its members in time. @returns the meeting and its voting members */
+/** Plans a meeting, unless it is planned already, and calls its members. @returns the meeting and its voting members */
 async function called(house: House, heldOn: Day, matters: readonly Matter[], letter: string) {
-  const notice = addDays(heldOn, -10)
+  const notice = addDays(heldOn, -noticeDays)
   const id = await onDay(house, notice, '02:00', async (tx) => {
-    const made = await planMeeting(tx, planned(house.committeeId, heldOn))
+    const sameDay = tx.db.selectFrom('meeting').select('id').where('committeeId', '=', house.committeeId)
+    const existing = await sameDay.where('heldOn', '=', heldOn).executeTakeFirst()
+    const made = existing?.id ?? (await planMeeting(tx, planned(house.committeeId, heldOn)))
     for (const {offer, papers, ...matter} of matters) {
       if (offer) await placeOffer(tx, offer.id, {meetingId: made, part: '4', version: offer.version})
       const itemId = offer ? null : await addItem(tx, made, item(matter))
       if (itemId && papers) await addAttachments(tx, house.deps.keys, made, itemId, papers)
     }
+    await retitleStandardItems(tx, made)
     return made
   })
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
@@ -124,7 +135,7 @@ export async function holdMeeting(
   const there = seats.slice(0, seats.length - away)
   for (const seat of seats.slice(there.length))
     await onDay(house, addDays(heldOn, -3), '03:00', (tx) =>
-      replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: 'ติดราชการที่กรุงเทพมหานคร', substitute: null}),
+      replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: text.apology, substitute: null}),
     )
   for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => arrive(tx, id, seat.id))
   await onDay(house, heldOn, '02:30', (tx) => openMeeting(tx, id))
@@ -166,7 +177,18 @@ async function deal(tx: Tx, {id, itemId, there}: Place, matter: Dealt | undefine
   await addTask(tx, id, itemId, {what, who, dueOn: addDays(tx.today, days)})
 }
 
+/**
+ * The story of the disciplinary case holds this meeting. It is planned before the later meetings are written, because
+ * a new agenda follows up all resolutions that have open action items.
+ */
+async function planOldestMeeting(house: House, today: Day): Promise<void> {
+  const day = addDays(today, -oldestMeetingAgo)
+  const heldOn = firstWorkingDay(day, await holidayCalendar(house.deps.db)) ?? day
+  await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) => planMeeting(tx, planned(house.committeeId, heldOn)))
+}
+
 async function subCommission(house: House, today: Day): Promise<void> {
+  await planOldestMeeting(house, today)
   const seats = (await seatsOn(house.deps.db, house.committeeId, addDays(today, -60))).filter(({counts}) => counts)
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
   await holdMeeting(
@@ -174,12 +196,12 @@ async function subCommission(house: House, today: Day): Promise<void> {
     addDays(today, -93),
     [
       {
-        title: 'แนวทางการพัฒนาข้าราชการในจังหวัด ปีงบประมาณ 2570',
+        title: text.development.title,
         kind: 'guideline',
-        background: 'กลุ่มงานบริหารทรัพยากรบุคคลสำรวจความต้องการพัฒนาของส่วนราชการ 32 แห่งแล้ว',
-        proposal: 'เห็นชอบแนวทางการพัฒนาข้าราชการในจังหวัดตามที่เสนอ',
+        background: text.development.background,
+        proposal: text.development.proposal,
         vote: {},
-        task: {what: 'แจ้งส่วนราชการในจังหวัดถือปฏิบัติ', who: 'สำนักงานจังหวัดมุกดาหาร', days: 30},
+        task: {what: text.development.task, who: 'สำนักงานจังหวัดมุกดาหาร', days: 30},
       },
     ],
     'มห 0017/ว 3120',
@@ -189,22 +211,22 @@ async function subCommission(house: House, today: Day): Promise<void> {
     addDays(today, -37),
     [
       {
-        title: 'การมอบหมายให้ข้าราชการไปช่วยราชการระหว่างอำเภอ',
+        title: text.secondment.title,
         kind: 'delegated',
-        proposal: 'เห็นชอบให้ข้าราชการไปช่วยราชการตามบัญชีที่เสนอ',
+        proposal: text.secondment.proposal,
         parties: concerned?.name ?? null,
         secrecy: 'secret',
-        discussion: 'กรรมการที่เรื่องเกี่ยวข้องออกจากห้องก่อนเริ่มพิจารณา',
+        discussion: text.secondment.discussion,
         vote: {},
       },
       {
-        title: 'หลักเกณฑ์การคัดเลือกข้าราชการพลเรือนดีเด่นของจังหวัด',
+        title: text.award.title,
         kind: 'guideline',
-        proposal: 'ใช้หลักเกณฑ์เดิมอีกหนึ่งปี',
-        discussion: 'กรรมการฝ่ายหนึ่งเห็นว่าควรใช้เกณฑ์เดิมเพื่อให้เปรียบเทียบกันได้ อีกฝ่ายเห็นว่าควรเพิ่มน้ำหนักงานบริการประชาชน',
+        proposal: text.award.proposal,
+        discussion: text.award.discussion,
         vote: {way: 'show', for: 3, against: 3, casting: 'for'},
-        dissent: 'เกณฑ์เดิมให้น้ำหนักงานบริการประชาชนน้อยเกินไป',
-        task: {what: 'ตรวจสอบวงเงินรางวัลสำหรับข้าราชการพลเรือนดีเด่น', who: 'สำนักงานคลังจังหวัดมุกดาหาร', days: 45},
+        dissent: text.award.dissent,
+        task: {what: text.award.task, who: 'สำนักงานคลังจังหวัดมุกดาหาร', days: 45},
       },
     ],
     'มห 0017/ว 3402',
@@ -218,10 +240,10 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
     addDays(house.deps.clock.today(), 10),
     [
       {
-        title: 'กรอบการประเมินผลการปฏิบัติราชการ รอบที่ 1',
+        title: text.framework.title,
         kind: 'guideline',
-        background: 'รอบการประเมินสิ้นสุดวันที่ 31 มีนาคม',
-        proposal: 'เห็นชอบกรอบการประเมินตามที่เสนอ',
+        background: text.framework.background,
+        proposal: text.framework.proposal,
         papers: [await frameworkPaper()],
       },
       ...offered,
@@ -238,29 +260,29 @@ export async function callNextMeeting(house: House, offered: readonly Matter[]):
 
 async function goodGovernance(house: House, today: Day): Promise<void> {
   const oversight = {
-    title: 'แผนการสอดส่องโครงการของจังหวัด ปีงบประมาณ 2570',
+    title: text.oversight.title,
     kind: 'oversight',
-    proposal: 'สอดส่องโครงการ 5 โครงการตามบัญชีที่เสนอ และรายงานต่อที่ประชุมทุกไตรมาส',
+    proposal: text.oversight.proposal,
     vote: {},
   } as const
   await holdMeeting(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
   const advice = {
-    title: 'ข้อเสนอแนะต่อโครงการปรับปรุงถนนเข้าแหล่งท่องเที่ยว',
+    title: text.advice.title,
     kind: 'advice',
-    proposal: 'เสนอแนะให้ติดป้ายแสดงงบประมาณและระยะเวลาก่อสร้างในที่เห็นได้ชัด',
+    proposal: text.advice.proposal,
     vote: {way: 'show', for: 9, against: 0},
   } as const
   await holdMeeting(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
   await transact(house.deps, house.caller, async (tx) => {
     const id = await planMeeting(tx, planned(house.committeeId, addDays(today, 26)))
-    await addItem(tx, id, item({title: 'ผลการลงพื้นที่ไตรมาสที่ 1', part: '3'}))
+    await addItem(tx, id, item({title: text.siteVisits, part: '3'}))
   })
 }
 
 async function screening(house: House, today: Day): Promise<void> {
   const results = {
-    title: 'ผลการประเมินการปฏิบัติราชการของข้าราชการ รอบที่ 2',
-    proposal: 'เห็นชอบผลการประเมินตามที่เสนอ',
+    title: text.appraisals.title,
+    proposal: text.appraisals.proposal,
     vote: {},
   } as const
   await holdMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
@@ -268,7 +290,7 @@ async function screening(house: House, today: Day): Promise<void> {
 
 // Minutes of the example's meetings. Each was confirmed at the next meeting; the latest are with the members.
 
-const closing = 'ประธานกล่าวขอบคุณผู้มาประชุม และนัดประชุมครั้งต่อไปตามปฏิทิน'
+const closing = text.closing
 
 export async function minutesDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'secretary')

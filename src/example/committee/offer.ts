@@ -7,6 +7,7 @@ import {addRemark} from '#modules/committee/oversight/remark.actions.ts'
 import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
 import {as, callerNamed} from '../acting.ts'
 import {callNextMeeting, holdMeeting, minuted} from './meeting.ts'
+import {offersText} from './texts/index.ts'
 
 const subject = 'Finding'
 
@@ -20,7 +21,7 @@ export async function offerDemo(deps: Deps): Promise<void> {
     .executeTakeFirstOrThrow()
   if (overdue.length === 0) return
   const ids = overdue.map(({id}) => id)
-  const note = 'หน่วยรับตรวจได้รับการติดตามแล้ว แต่ยังไม่แล้วเสร็จ'
+  const note = offersText.overdueNote
   await transact(deps, caller, (tx) =>
     offerRecords(tx, deps, {subject, ids, committeeId: committee.id, note, withFiles: false}),
   )
@@ -62,23 +63,21 @@ async function memberActsDemo(deps: Deps, committeeId: string): Promise<void> {
     .where('kind', '=', 'guideline')
     .executeTakeFirstOrThrow()
   const ask = (text: string) => as(deps, 'member', (tx) => askQuestion(tx, item, {text, memberId: null, askedOn: null}))
-  const first = await ask('กรอบนี้ต่างจากรอบที่แล้วอย่างไร')
-  const answer = {answer: 'เพิ่มน้ำหนักงานบริการประชาชน ส่วนอื่นคงเดิม', answeredOn: deps.clock.today(), version: 1}
+  const first = await ask(offersText.questions.changes)
+  const answer = {answer: offersText.questions.changesAnswer, answeredOn: deps.clock.today(), version: 1}
   await as(deps, 'secretary', (tx) => answerQuestion(tx, item, first, answer))
-  await ask('ข้าราชการที่ย้ายมาระหว่างรอบใช้กรอบของหน่วยงานใด')
+  await ask(offersText.questions.transfers)
 
   const proposal = {
-    title: 'การเตรียมผู้สืบทอดตำแหน่งของผู้ที่จะเกษียณอายุ',
-    background: 'หลายส่วนราชการจะมีหัวหน้ากลุ่มงานเกษียณอายุพร้อมกัน',
-    proposal: 'ให้สำรวจตำแหน่งที่จะว่างในสามปี',
+    title: offersText.succession.title,
+    background: offersText.succession.background,
+    proposal: offersText.succession.proposal,
     ...{memberId: null, proposedOn: null, parties: null, secret: false},
   }
   const id = await as(deps, 'member', (tx) => proposeItem(tx, committeeId, proposal))
-  await as(deps, 'secretary', (tx) =>
-    refuseOffer(tx, id, {reason: 'รวมอยู่ในแผนพัฒนาบุคลากรที่จะเสนอในไตรมาสหน้าแล้ว', version: 1}),
-  )
+  await as(deps, 'secretary', (tx) => refuseOffer(tx, id, {reason: offersText.succession.rejection, version: 1}))
 
   const visit = await deps.db.selectFrom('oversightVisit').select(['id', 'projectId']).executeTakeFirstOrThrow()
-  const remark = {memberId: null, text: 'ชาวบ้านแจ้งว่าทางเบี่ยงไม่มีไฟส่องสว่างในเวลากลางคืน', pictures: []}
+  const remark = {memberId: null, text: offersText.visitRemark, pictures: []}
   await as(deps, 'member', (tx) => addRemark(tx, visit.projectId, visit.id, remark))
 }

@@ -8,6 +8,7 @@ import {chooseProject, recordVisit} from '#modules/committee/oversight/oversight
 import type {ProjectInput} from '#modules/committee/oversight/oversight.fields.ts'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {callerNamed} from '../acting.ts'
+import {oversightText} from './texts/index.ts'
 
 export async function oversightDemo(deps: Deps): Promise<void> {
   const caller = await callerNamed(deps, 'secretary')
@@ -22,27 +23,27 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const choose = (day: Day, input: Omit<ProjectInput, 'fiscalYear'>) =>
     on(day, (tx) => chooseProject(tx, committee.id, {...input, fiscalYear: fiscalYearOf(today)}))
   const road = await choose(addDays(today, -60), {
-    name: 'ปรับปรุงถนนเลียบแม่น้ำโขง ตำบลบางทรายใหญ่',
-    agency: 'แขวงทางหลวงชนบทมุกดาหาร',
-    budgetSource: 'งบพัฒนาจังหวัด',
+    name: oversightText.road.name,
+    agency: oversightText.road.agency,
+    budgetSource: oversightText.budgetSource,
     budget: 1_850_000_000,
-    reason: 'วงเงินสูงที่สุดในแผนของจังหวัด',
+    reason: oversightText.road.reason,
   })
   await choose(addDays(today, -60), {
-    name: 'แหล่งน้ำเพื่อการเกษตร อำเภอคำชะอี',
-    agency: 'โครงการชลประทานมุกดาหาร',
-    budgetSource: 'งบพัฒนาจังหวัด',
+    name: oversightText.water.name,
+    agency: oversightText.water.agency,
+    budgetSource: oversightText.budgetSource,
     budget: 640_000_000,
-    reason: 'ประชาชนแจ้งว่างานล่าช้า',
+    reason: oversightText.water.reason,
   })
   const visitedOn = addDays(today, -40)
   const seated = await membersOn(deps.db, [committee.id], visitedOn)
   const members = seated.flatMap(({name, counted}) => (counted && name ? name : [])).slice(0, 4)
-  const observations = 'ผิวจราจรแล้วเสร็จร้อยละ 45 ช้ากว่าแผนสองสัปดาห์ และยังไม่มีป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง'
-  const visit = {visitedOn, members, others: 'นายช่างผู้ควบคุมงาน', observations, found: 'nothing' as const}
+  const observations = oversightText.road.observations
+  const visit = {visitedOn, members, others: oversightText.road.others, observations, found: 'nothing' as const}
   await on(visitedOn, (tx) => recordVisit(tx, road, visit, []))
   const sentOn = addDays(today, -33)
-  const text = 'ติดตั้งป้ายแจ้งวงเงินและระยะเวลาก่อสร้าง และเร่งรัดงานให้ทันแผน'
+  const text = oversightText.road.advice
   const advice = {addressee: 'agency' as const, letter: 'มห 0017.2/118', sentOn, text, ownerUnitId: null, dueOn: null}
   const id = await on(sentOn, (tx) => recordLetter(tx, deps, road, null, {...advice, letter: null, sentOn: null}))
   await on(sentOn, (tx) => changeLetter(tx, deps, {projectId: road, id}, {...advice, version: 1}))
@@ -50,7 +51,7 @@ export async function oversightDemo(deps: Deps): Promise<void> {
   const answer = {
     answeredOn,
     answerLetter: null,
-    answer: 'ติดตั้งป้ายแล้ว ผู้รับจ้างเพิ่มเครื่องจักรหนึ่งชุด',
+    answer: oversightText.road.answer,
     version: 2,
     files: [],
     wrongScans: [],

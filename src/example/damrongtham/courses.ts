@@ -1,6 +1,5 @@
 // What becomes of the example's matters: the old ones have ended, the latest stand at every step of the way.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
 import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {notices} from '#modules/damrongtham/consumer/consumer.ts'
 import {handOver} from '#modules/damrongtham/handover/handover.actions.ts'
@@ -22,8 +21,9 @@ import {unitNamed} from '#modules/personnel'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {State} from '#web'
-import {callerNamed} from '../acting.ts'
+import {callerNamed, onDay} from '../acting.ts'
 import type {Story} from './stories.ts'
+import {casesText, handlingText} from './texts/index.ts'
 
 export type Example = {matter: MatterTable; story: Story; at: number}
 
@@ -69,7 +69,7 @@ export async function takeAlong(deps: Deps, head: Caller, examples: readonly Exa
     if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
     else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
     else {
-      await transact({...deps, clock: clockOn(day)}, head, async (tx) => {
+      await transact(onDay(deps, day), head, async (tx) => {
         const {version} = await matters.locked(tx, matter.id, null)
         await closeMatter(tx, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
       })
@@ -93,36 +93,49 @@ type Scene = [step: string, days: number, form: (on: string) => State['body']]
 const invited = (days: number): Scene => [
   'invitation',
   days,
-  (plannedOn) => ({plannedOn, beginsAt: '10.00', venue: 'ห้องไกล่เกลี่ย ศูนย์ดำรงธรรมจังหวัด'}),
+  (plannedOn) => ({plannedOn, beginsAt: '10.00', venue: handlingText.mediation.venue}),
 ]
 const met = (days: number, result: string): Scene => [
   'record',
   days,
-  (heldOn) => ({heldOn, present: 'ผู้บริโภค ผู้แทนผู้ประกอบธุรกิจ และนิติกรของศูนย์', result}),
+  (heldOn) => ({heldOn, present: handlingText.mediation.present, result}),
 ]
-const terms = 'ผู้ประกอบธุรกิจคืนเงินให้ผู้บริโภคเต็มจำนวนภายใน 15 วัน\nผู้บริโภคไม่ติดใจเรียกร้องอื่นใดอีก'
+const terms = handlingText.mediation.terms
 const unsettled = [invited(7), met(7, 'again'), invited(14), met(14, 'failed')]
 const referred: Scene[] = [
   ...unsettled,
-  ['referral', 18, (referredOn) => ({referredOn, opinion: 'เห็นควรให้ผู้ประกอบธุรกิจคืนเงิน'})],
+  ['referral', 18, (referredOn) => ({referredOn, opinion: handlingText.mediation.opinion})],
 ]
 
 const stories: Scene[][] = [
   [invited(7), met(7, 'agreed'), ['agreement', 7, (settledOn) => ({settledOn, terms})]],
   referred,
-  [['evidence', 0, (evidenceAskedOn) => ({evidenceAskedOn, evidenceWanted: 'ใบเสร็จรับเงิน\nภาพถ่ายความเสียหาย'})]],
+  [['evidence', 0, (evidenceAskedOn) => ({evidenceAskedOn, evidenceWanted: handlingText.mediation.evidenceWanted})]],
   unsettled,
-  [...referred, ['outcome', 30, (decidedOn) => ({decidedOn, decision: 'ผู้ประกอบธุรกิจยินยอมคืนเงินกึ่งหนึ่ง'})]],
+  [...referred, ['outcome', 30, (decidedOn) => ({decidedOn, decision: handlingText.mediation.decision})]],
   [invited(7), met(7, 'again')],
 ]
 
-const firms = ['ร้านโขงเจริญพาณิชย์', 'ห้างหุ้นส่วนจำกัดตัวอย่างการค้า', 'บริษัท ริมโขงตัวอย่าง จำกัด']
+const firms = [handlingText.firms.shop, handlingText.firms.partnership, handlingText.firms.company]
 
 /** What was bought in each story, by the story's title. */
 const purchases: Record<string, Record<string, string>> = {
-  สั่งซื้อเครื่องตัดหญ้าแล้วไม่ได้รับของ: {goods: 'เครื่องตัดหญ้า', price: '4900', damage: 'ชำระเงินแล้วแต่ไม่ได้รับสินค้า'},
-  รถไถมือสองเสียในสัปดาห์แรก: {goods: 'รถไถเดินตามมือสอง', price: '38000', damage: 'เกียร์เสียหลังใช้งานห้าวัน และร้านไม่ซ่อมให้'},
-  หอพักไม่คืนเงินประกัน: {firmName: 'หอพักโขงเจริญ', goods: 'การเช่าห้องพัก', price: '6000', damage: 'ไม่ได้รับเงินประกันคืนเมื่อย้ายออก'},
+  [casesText.mower.title]: {
+    goods: handlingText.purchases.mower.goods,
+    price: '4900',
+    damage: handlingText.purchases.mower.damage,
+  },
+  [casesText.tractor.title]: {
+    goods: handlingText.purchases.tractor.goods,
+    price: '38000',
+    damage: handlingText.purchases.tractor.damage,
+  },
+  [casesText.deposit.title]: {
+    firmName: handlingText.purchases.room.firm,
+    goods: handlingText.purchases.room.goods,
+    price: '6000',
+    damage: handlingText.purchases.room.damage,
+  },
 }
 
 /** Takes consumers' matters that are `ours` along, each by another story and as far as the days since allow. */
@@ -138,9 +151,9 @@ export async function consumerDemo(
       boughtOn: addDays(receivedOn, -20),
       price: String(4500 + 1500 * at),
       paidBy: 'โอนเงิน',
-      damage: 'ชำระเงินแล้วแต่ไม่ได้รับตามที่ตกลง และร้านไม่แก้ไข',
-      wish: 'ขอเงินคืน',
-      evidence: 'หลักฐานการโอนเงิน',
+      damage: handlingText.dispute.damage,
+      wish: handlingText.dispute.wish,
+      evidence: handlingText.dispute.evidence,
       evidenceComplete: 'yes',
       notices: [...notices],
       noticesToldOn: receivedOn,
@@ -179,9 +192,9 @@ const courses = {
 type LinkStory = {matter: MatterTable; until: keyof typeof courses; agency?: string; answer?: string}
 
 const payload: Partial<Record<ActName, string>> = {
-  progress: 'ลงพื้นที่ตรวจสอบร่วมกับผู้ใหญ่บ้านแล้ว อยู่ระหว่างประสานหน่วยงานที่เกี่ยวข้อง',
-  'not-ours': 'ตรวจสอบแล้วเป็นเรื่องในอำนาจหน้าที่ขององค์กรปกครองส่วนท้องถิ่น',
-  answer: 'ตรวจสอบข้อเท็จจริงและแก้ไขความเดือดร้อนแล้ว ผู้เกี่ยวข้องรับทราบและพอใจ',
+  progress: handlingText.agency.progress,
+  'not-ours': handlingText.agency.outsideRemit,
+  answer: handlingText.agency.answer,
 }
 
 async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void> {
@@ -189,8 +202,7 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
   const officer = await callerNamed(deps, 'centre-officer')
   const chief = await callerNamed(deps, 'head-of-office')
   const contact = await callerNamed(deps, 'district-contact')
-  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) =>
-    transact({...deps, clock: clockOn(day)}, who, act)
+  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) => transact(onDay(deps, day), who, act)
   const agencies = await agenciesOf(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
   const clock = await linkClock(deps, deps.db)
@@ -229,20 +241,21 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
 
 const acts = {
   /** Of a new matter. */
-  ours: (on: On) => sort(on, 'ours', 'ศูนย์รับไว้ประสานการแก้ไข'),
-  advised: (on: On) => sort(on, 'advised', 'แนะนำขั้นตอนและเอกสารที่ต้องใช้ พร้อมให้หมายเลขติดต่อของเจ้าหน้าที่'),
-  referred: (on: On) => sort(on, 'referred', 'เป็นข้อพิพาททางแพ่งระหว่างเอกชน', 'สำนักงานอัยการคุ้มครองสิทธิและช่วยเหลือทางกฎหมาย'),
+  ours: (on: On) => sort(on, 'ours', handlingText.triage.accepted),
+  advised: (on: On) => sort(on, 'advised', handlingText.triage.advised),
+  referred: (on: On) => sort(on, 'referred', handlingText.triage.referred, handlingText.triage.referredTo),
   'handed-over': ({tx, deps, matter: {id, version}}: On) =>
-    handOver(tx, deps, id, {category: 'duty', against: 'เจ้าหน้าที่ผู้รับคำขอ ไม่ทราบชื่อ', named: [], version}),
+    handOver(tx, deps, id, {category: 'duty', against: handlingText.triage.accused, named: [], version}),
   /** Of an open one. */
-  progress: async (on: On) => tellPetitioner(on, 'progress', await usualText({...on.deps, db: on.tx.db}, on.matter)),
+  progress: async (on: On) =>
+    tellPetitioner(on, 'progress', handlingText.progressNotice(await usualText({...on.deps, db: on.tx.db}, on.matter))),
   withdrawn: (on: On) => close(on, 'withdrawn'),
   /** Of one that the centre has, or whose answer it has checked. */
-  result: (on: On) => tellPetitioner(on, 'result', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
+  result: (on: On) => tellPetitioner(on, 'result', handlingText.closing.solved),
   helped: async ({tx, deps, matter}: On) =>
     matter.replyWay === 'none' ? undefined : noteHelped(tx, deps, matter.id, {helped: 'yes', words: null}),
-  solved: (on: On) => close(on, 'solved', 'เจ้าหน้าที่ลงพื้นที่และแก้ไขเรียบร้อยแล้ว'),
-  'not-solved': (on: On) => close(on, 'not-solved', 'คู่กรณีไม่ยอมเจรจา และศูนย์ไม่มีอำนาจสั่ง', 'สำนักงานยุติธรรมจังหวัด'),
+  solved: (on: On) => close(on, 'solved', handlingText.closing.solved),
+  'not-solved': (on: On) => close(on, 'not-solved', handlingText.closing.notSolved, handlingText.closing.elsewhere),
 }
 
 type DemoAct = keyof typeof acts
@@ -294,7 +307,7 @@ const close = (
 
 /** Takes these steps with a matter, in one transaction on that day. `head`: of the centre. */
 export function tellingDemo(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
-  const then = {...deps, clock: clockOn(day)}
+  const then = onDay(deps, day)
   return transact(then, head, async (tx) => {
     for (const step of steps) await acts[step]({tx, deps: then, matter: await matters.locked(tx, id, null)})
   })

@@ -10,12 +10,13 @@ import {listsOn} from '#modules/damrongtham/lists.ts'
 import {matterNumber} from '#modules/damrongtham/matter/matter.ts'
 import {revealPetitioner} from '#modules/damrongtham/petitioner/petitioner.actions.ts'
 import {parseFields} from '#web'
+import {deskText as text} from './texts/index.ts'
 
 const letter = {
-  name: 'นายประยงค์ คนซื่อ',
-  address: '41 หมู่ 2 ตำบลคำบก อำเภอคำชะอี',
-  what: 'โรงสีข้างบ้านเดินเครื่องกลางคืนและมีฝุ่นมาก นางทองใบ ศรีเมือง เพื่อนบ้านป่วยเป็นหอบหืด',
-  title: 'เสียงและฝุ่นจากโรงสี',
+  name: text.mill.petitioner,
+  address: text.mill.address,
+  what: text.mill.what,
+  title: text.mill.title,
   place: 'คำชะอี คำบก',
   topic: 'เหตุเดือดร้อนรำคาญ',
   channel: 'จดหมาย',
@@ -31,7 +32,7 @@ export const deskDemo = (deps: Deps, head: Caller, unitId: string): Promise<void
       (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
     await joinMatters(tx, first, {ids: others.map(({id}) => id)})
-    await hideInMatter(tx, first.id, {phrases: 'นางทองใบ ศรีเมือง', fileIds: [], reason: 'เจ้าของข้อมูลขอให้ปกปิดชื่อ'})
-    await revealPetitioner(tx, deps.keys, first.id, {reason: 'ทำหนังสือแจ้งการรับเรื่อง'})
-    await enter({title: '', what: 'ร้องเรื่องโรงสีแล้วยังไม่มีเจ้าหน้าที่มาตรวจ', about: matterNumber(first)})
+    await hideInMatter(tx, first.id, {phrases: text.mill.neighbour, fileIds: [], reason: text.mill.redactionReason})
+    await revealPetitioner(tx, deps.keys, first.id, {reason: text.mill.revealReason})
+    await enter({title: '', what: text.mill.reminder, about: matterNumber(first)})
   })

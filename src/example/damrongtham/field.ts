@@ -12,27 +12,28 @@ import {
 } from '#modules/damrongtham/mobile/outing.actions.ts'
 import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
 import {addDays} from '#thai'
+import {fieldText as text} from './texts/index.ts'
 
 const noPictures = {files: [], remove: []}
 
 const plan = [
-  [-140, 'ดงหลวง กกตูม', 'บ้านกกตูม หมู่ 1'],
-  [-63, 'คำชะอี บ้านค้อ', 'บ้านค้อ หมู่ 1 และหมู่ 2'],
-  [-35, 'หว้านใหญ่ ป่งขาม', 'บ้านป่งขาม หมู่ 3'],
-  [-7, 'ดอนตาล ป่าไร่', 'บ้านป่าไร่ หมู่ 1 และหมู่ 4'],
-  [14, 'หนองสูง ภูวง', 'บ้านภูวง หมู่ 2'],
-  [42, 'นิคมคำสร้อย นาอุดม', 'บ้านนาอุดม หมู่ 5'],
+  [-140, 'ดงหลวง กกตูม', text.villages.kokTum],
+  [-63, 'คำชะอี บ้านค้อ', text.villages.banKho],
+  [-35, 'หว้านใหญ่ ป่งขาม', text.villages.pongKham],
+  [-7, 'ดอนตาล ป่าไร่', text.villages.paRai],
+  [14, 'หนองสูง ภูวง', text.villages.phuWong],
+  [42, 'นิคมคำสร้อย นาอุดม', text.villages.naUdom],
 ] as const
 
 async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
-  const officers = `${tx.actor.name}\nปลัดอำเภอประจำตำบล\nนิติกรสำนักงานยุติธรรมจังหวัด`
+  const officers = text.outing.officers(tx.actor.name)
   const version = 1
   for (const [days, place, villages] of plan) {
     const onDay = addDays(tx.today, days)
     const id = await planOuting(tx, unitId, {onDay, place, villages, officers})
-    if (days === -35) await cancelOuting(tx, id, {version, why: 'ศาลาประชาคมใช้เป็นที่พักของผู้ประสบภัย'})
+    if (days === -35) await cancelOuting(tx, id, {version, why: text.outing.cancellation})
     else if (days === 14)
-      await postponeOuting(tx, id, {version, onDay: addDays(tx.today, 21), why: 'ตรงกับงานบุญของหมู่บ้าน'})
+      await postponeOuting(tx, id, {version, onDay: addDays(tx.today, 21), why: text.outing.postponement})
     else if (days < 0) {
       const counts = {ให้คำปรึกษากฎหมาย: 12, ทะเบียนและบัตร: 20 - days / 7, สุขภาพ: 45}
       const served = Object.entries(counts).map(([service, count]) => ({key: serviceKey(service), count}))
@@ -48,7 +49,7 @@ async function lastOutingDemo(tx: Tx, unitId: string): Promise<void> {
   const mobile = await planOuting(tx, unitId, {
     onDay: matter.receivedOn,
     place: `${matter.district} ${matter.subdistrict}`,
-    villages: `บ้าน${matter.subdistrict} ${matter.spot ?? ''}`.trim(),
+    villages: text.villages.named(matter.subdistrict ?? '', matter.spot ?? '').trim(),
     officers: tx.actor.name,
   })
   await matters.change(tx, matter, {channel: 'ลงพื้นที่/หน่วยเคลื่อนที่เร็ว'})
@@ -65,8 +66,8 @@ export const fieldDemo = (deps: Deps, officer: Caller, unitId: string): Promise<
         visitedOn: tx.today,
         coordinates: null,
         place: placeOf(matter),
-        visitors: `${tx.actor.name}\nช่างรังวัดสำนักงานที่ดินจังหวัด\nผู้ใหญ่บ้าน`,
-        found: 'ไม่พบหลักเขตด้านทิศเหนือ ผู้เกี่ยวข้องชี้แนวเขตไม่ตรงกัน\nทุกฝ่ายตกลงให้รังวัดสอบเขตก่อน',
+        visitors: text.visit.visitors(tx.actor.name),
+        found: text.visit.found,
       }
       await recordVisit(tx, deps, matter.id, {...input, ...noPictures})
     }

@@ -1,7 +1,6 @@
 // The matters of the example province: those of the last fiscal year and of this one, each on its own day.
 
 import {type Caller, console as consoleActor, type Deps, transact} from '#core'
-import {clockOn} from '#lib'
 import {type Lists, listsOn} from '#modules/damrongtham/lists.ts'
 import {beginMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
@@ -14,12 +13,13 @@ import {accountIdOf} from '#services/accounts'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {actingOn, callerNamed, callerOf} from '../acting.ts'
+import {actingOn, callerNamed, callerOf, onDay} from '../acting.ts'
 import {type Example, takeAlong} from './courses.ts'
 import {deskDemo} from './desk.ts'
 import {fieldDemo} from './field.ts'
 import {permissionDemo} from './permission.ts'
 import {firstNames, lastNames, stories} from './stories.ts'
+import {deskText as text} from './texts/index.ts'
 
 /** Four more are taken at the desk today. */
 const count = 146
@@ -38,7 +38,7 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   const story = turn(stories, at)
   const {district, subdistricts} = turn(places, turn([0, 2, 1, 0, 4, 3, 0, 5, 2, 6, 0], at))
   const petitionerKind = story.topic === 'ยาเสพติด' ? 'unnamed' : story.topic === 'ผู้มีอิทธิพล' ? 'secret' : 'person'
-  const spot = `หมู่ ${1 + (at % 9)}`
+  const spot = text.village(1 + (at % 9))
   const subdistrict = turn(subdistricts, turn([0, 0, 1, 0, 2, 1, 0, at], at))
   const entry = {
     receivedOn: dayOf(at, today),
@@ -57,7 +57,7 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
   } as const
   const identity = {
     name: `${turn(firstNames, at)} ${turn(lastNames, at)}`,
-    address: `${10 + at} ${spot} ตำบล${subdistrict} อำเภอ${district}`,
+    address: text.address(10 + at, spot, subdistrict, district),
     phone: `080-000-${String(at).padStart(4, '0')}`,
     email: null,
   }
@@ -67,11 +67,11 @@ function matterAt(at: number, today: Day, {places, channels}: Lists) {
 /** Matters whose retention period has ended. */
 async function longAgo(deps: Deps, head: Caller, unitId: string, lists: Lists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
-  await transact({...deps, clock: clockOn(receivedOn)}, head, async (tx) => {
+  await transact(onDay(deps, receivedOn), head, async (tx) => {
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
       const {matter} = await beginMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
-      await end(tx, deps, matter, {outcome: 'advised', words: 'ให้คำแนะนำแล้ว', elsewhere: null}, identity && 'in-person')
+      await end(tx, deps, matter, {outcome: 'advised', words: text.advised, elsewhere: null}, identity && 'in-person')
     }
   })
 }
@@ -111,7 +111,7 @@ export async function demo(deps: Deps): Promise<void> {
   await longAgo(deps, head, unitId, lists)
   const examples: Example[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
-    await transact({...deps, clock: clockOn(day)}, officer, async (tx) => {
+    await transact(onDay(deps, day), officer, async (tx) => {
       for (const {story, entry, identity} of some) {
         const {matter} = await beginMatter(tx, deps, {unitId, ...entry}, {identity})
         examples.push({matter, story, at: examples.length})
@@ -135,6 +135,6 @@ export async function demo(deps: Deps): Promise<void> {
     const sent = {sentOn, letterNumber: `มห 0017.1/${119 - back}`, closingBalance: null, remove: false, version: 0}
     await transact(deps, officer, (tx) => recordPaperReport(tx, unitId, periodOf({month}, today), sent))
   }
-  const open = {from: null, to: null, version: 0, value: 'on', reason: 'เปิดรับเรื่องจากประชาชนทางเว็บไซต์'} as const
+  const open = {from: null, to: null, version: 0, value: 'on', reason: text.openingReason} as const
   await transact(deps, await callerOf(deps, consoleActor('demo')), (tx) => changeSetting(tx, 'centre.open', open))
 }

@@ -5,9 +5,10 @@ import {publishManual, receiveRequest, takeRequestStep} from '#modules/damrongth
 import {manualFields} from '#modules/damrongtham/permission/permission.fields.ts'
 import {addDays} from '#thai'
 import {parseFields} from '#web'
+import {permitsText as text} from './texts/index.ts'
 
-const documents = ['แบบคำขอ', 'บัตรประจำตัวประชาชน', 'แผนที่แสดงที่ตั้ง']
-const steps = 'ยื่นคำขอและตรวจเอกสารที่ศูนย์ดำรงธรรมจังหวัด\nหน่วยงานตรวจสถานที่และพิจารณา\nรับแจ้งผลและชำระค่าธรรมเนียม'
+const documents = [text.documents.form, text.documents.identityCard, text.documents.map]
+const steps = text.steps
 
 export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
   const ago = (days: number) => addDays(tx.today, -days)
@@ -16,21 +17,21 @@ export async function permissionDemo(tx: Tx, deps: Deps): Promise<void> {
       {...tx, today: ago(90)},
       parseFields(manualFields, {title, agency, steps, papers: documents.join('\n'), days, fee}),
     )
-  const trade = await manual('ขออนุญาตค้าของเก่า (ตัวอย่าง)', 'ที่ทำการปกครองจังหวัด', '15', '5000')
-  const well = await manual('ขออนุญาตเจาะน้ำบาดาล (ตัวอย่าง)', 'สำนักงานทรัพยากรธรรมชาติและสิ่งแวดล้อมจังหวัด', '30', '100')
+  const trade = await manual(text.trade.title, text.trade.agency, '15', '5000')
+  const well = await manual(text.well.title, text.well.agency, '30', '100')
   const request = (manualId: string, applicant: string, days: number, brought = documents) =>
     receiveRequest(tx, deps, manualId, {
       applicant,
-      contact: 'อำเภอเมืองมุกดาหาร โทร 042-000-000',
+      contact: text.contact,
       receivedOn: ago(days),
       papers: brought,
       supplyBy: ago(days - 10),
     })
-  const granted = await request(trade, 'นายคำพอง ใจตรง', 40)
+  const granted = await request(trade, text.applicants.granted, 40)
   await takeRequestStep(tx, deps, granted, 'decision', {decision: 'granted', decidedOn: ago(28)})
   await takeRequestStep(tx, deps, granted, 'telling', {toldOn: ago(26)})
-  const late = await request(trade, 'นางสมพร แสงโขง', 25)
-  await takeRequestStep(tx, deps, late, 'delay', {why: 'รอผลการตรวจสถานที่', explainedOn: ago(4)})
-  await request(well, 'นายบุญเลิศ นาดี', 8)
-  await request(well, 'นางสาวมาลี ภูผา', 2, documents.slice(0, 2))
+  const late = await request(trade, text.applicants.delayed, 25)
+  await takeRequestStep(tx, deps, late, 'delay', {why: text.delayReason, explainedOn: ago(4)})
+  await request(well, text.applicants.waiting, 8)
+  await request(well, text.applicants.incomplete, 2, documents.slice(0, 2))
 }

@@ -11,12 +11,13 @@ import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {hasCome} from '../acting.ts'
+import {ethicsText as text} from './texts/index.ts'
 import {actingOn, exampleYears} from './years.ts'
 
 const activities = [
-  [69, 'clean-thailand', 'วันต่อต้านคอร์รัปชันสากล จังหวัดมุกดาหาร', 420, 650],
-  [160, 'training', 'อบรมมาตรฐานทางจริยธรรมสำหรับข้าราชการบรรจุใหม่', 48, 0],
-  [250, 'activity', 'ประกาศเกียรติคุณข้าราชการต้นแบบด้านคุณธรรม', 180, 30],
+  [69, 'clean-thailand', text.activities.antiCorruptionDay, 420, 650],
+  [160, 'training', text.activities.training, 48, 0],
+  [250, 'activity', text.activities.awards, 180, 30],
 ] as const
 
 async function approveDocument(all: Deps, dutyId: string, kind: DocumentKind, day: Day): Promise<void> {
@@ -40,18 +41,14 @@ export async function ethicsDemo(all: Deps): Promise<void> {
     const sentOn = addDays(fiscalYearEnd(fiscalYear), 22)
     const over = fiscalYearEnd(fiscalYear) < today
     const question = await official(over ? addDays(start, 80) : addDays(today, -2), (tx) =>
-      ask(
-        tx,
-        unitId,
-        over ? 'ใช้รถราชการแวะรับบุตรระหว่างทางกลับสำนักงานได้หรือไม่' : 'รับเชิญเป็นวิทยากรให้บริษัทที่เป็นคู่สัญญาของสำนักงานได้หรือไม่',
-      ),
+      ask(tx, unitId, over ? text.questions.officialCar : text.questions.speaker),
     )
     await hr(over ? addDays(start, 83) : today, async (tx) => {
       const named = {
-        responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัดมุกดาหาร',
+        responsible: text.responsible,
         namedBy: null,
         namedOn: null,
-        remarks: over ? 'เจ้าหน้าที่ในอำเภอห่างไกลเข้าร่วมอบรมได้น้อย ควรจัดอบรมทางออนไลน์เพิ่มเติม' : null,
+        remarks: over ? text.remarks : null,
       }
       await nameResponsible(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of activities) {
@@ -60,18 +57,18 @@ export async function ethicsDemo(all: Deps): Promise<void> {
           kind,
           title,
           plannedOn: heldOn,
-          target: 'เจ้าหน้าที่ของส่วนราชการประจำจังหวัด',
+          target: text.activities.target,
         })
         if (heldOn < today) await addActivity(tx, id, {kind, title, staff, citizens, heldOn, plannedId, words: null})
       }
       if (!over) return
-      const forAll = 'รถราชการใช้เพื่องานราชการเท่านั้น แม้ธุระส่วนตัวจะอยู่ในเส้นทางเดียวกัน'
-      await advise(tx, question, 1, {answer: `ไม่ควร ${forAll}`, forAll})
+      const forAll = text.advice.forAll
+      await advise(tx, question, 1, {answer: text.advice.answer(forAll), forAll})
       await breaches.add(tx, 'edit', {
         ...{unitId, officialId: officialId ?? '', measure: 'warning', orderedOn: tx.today},
         standard: standardsOn(tx.today).standards[6] ?? '',
-        what: 'ใช้ถ้อยคำไม่สุภาพกับผู้มาติดต่อ',
-        orderedBy: 'คลังจังหวัดมุกดาหาร',
+        what: text.breach.what,
+        orderedBy: text.breach.orderedBy,
       })
     })
     if (over) await approveDocument(all, id, 'plan', addDays(start, 83))

@@ -18,39 +18,48 @@ import {measures} from '#modules/duties/openness/measure/measure.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
+import {opennessText as text} from './texts/index.ts'
 import {actingOn} from './years.ts'
 
-const hr = 'กลุ่มงานบริหารทรัพยากรบุคคล'
-const strategy = 'กลุ่มงานยุทธศาสตร์และข้อมูลเพื่อการพัฒนาจังหวัด'
+const hr = text.owners.humanResources
+const strategy = text.owners.strategy
 
 const planned = [
   [
     'anti-corruption',
-    'ประกาศเจตนารมณ์ในวันต่อต้านคอร์รัปชันสากล',
-    'ส่วนราชการเข้าร่วมทุกแห่ง',
+    text.measures.pledge.title,
+    text.measures.pledge.goal,
     hr,
     '12-09',
     20_000,
-    'เข้าร่วมครบทุกแห่ง',
+    text.measures.pledge.result,
   ],
   [
     'anti-corruption',
-    'อบรมเรื่องผลประโยชน์ทับซ้อน',
-    'อบรมเจ้าหน้าที่พัสดุและการเงิน 80 คน',
+    text.measures.training.title,
+    text.measures.training.goal,
     hr,
     '03-31',
     45_000,
-    'ผ่านการอบรม 84 คน',
+    text.measures.training.result,
   ],
-  ['integrity', 'ปรับแนวปฏิบัติการยืมทรัพย์สินของราชการ', 'แจ้งเวียนแนวปฏิบัติและแบบขอยืม', hr, '02-28', 0, 'แจ้งเวียนทุกกลุ่มงานแล้ว'],
   [
     'integrity',
-    'ชี้แจงแผนการใช้จ่ายงบประมาณแก่บุคลากร',
-    'แจ้งผลการใช้จ่ายในที่ประชุมทุกเดือน',
+    text.measures.borrowing.title,
+    text.measures.borrowing.goal,
+    hr,
+    '02-28',
+    0,
+    text.measures.borrowing.result,
+  ],
+  [
+    'integrity',
+    text.measures.spending.title,
+    text.measures.spending.goal,
     strategy,
     '03-31',
     0,
-    'ชี้แจงแล้ว 6 ครั้ง',
+    text.measures.spending.result,
   ],
 ] as const
 
@@ -82,7 +91,7 @@ export async function opennessDemo(all: Deps): Promise<void> {
   const now = fiscalYearOf(today)
   const unitId = (await unitNamed(all.db, 'จ.มห'))?.id ?? ''
   const last = now - 1
-  const analysis = 'คะแนนต่ำที่สุดในด้านการใช้ทรัพย์สินของราชการ และการรับรู้แผนการใช้จ่ายงบประมาณ'
+  const analysis = text.analysis
 
   async function begin(tx: Tx, deps: Deps, fiscalYear: number, iit: number) {
     await plan(tx, unitId, fiscalYear, tx.today)
@@ -106,8 +115,8 @@ export async function opennessDemo(all: Deps): Promise<void> {
   await on(dueIn(last, '06-30'), async (tx) => {
     const full = {score: 100, remark: null, explanation: null, finalScore: 100}
     const lower: Record<string, object> = {
-      O9: {score: 0, remark: 'ไม่พบค่าธรรมเนียม', explanation: 'ระบุไว้ในหน้า 4 ว่าไม่มีค่าธรรมเนียม'},
-      O19: {score: 0, remark: 'ไม่แสดงการนำผลไปใช้', finalScore: 0},
+      O9: {score: 0, remark: text.scores.feesRemark, explanation: text.scores.feesExplanation},
+      O19: {score: 0, remark: text.scores.resultsRemark, finalScore: 0},
     }
     for (const {id, code} of ended.items) await recordScore(tx, id, 0, {...full, ...lower[code]})
   })
@@ -116,13 +125,19 @@ export async function opennessDemo(all: Deps): Promise<void> {
     const {id, items} = await begin(tx, deps, now, 9047)
     for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
       await publish(tx, deps, item, now)
-    const entry = {code: 'O2', title: 'ข้อมูลผู้บริหาร', demands: ['ชื่อ ตำแหน่ง และช่องทางติดต่อ'], levels: [], page: null}
+    const entry = {
+      code: 'O2',
+      title: text.executives.title,
+      demands: [text.executives.requirement],
+      levels: [],
+      page: null,
+    }
     const added = await addListed(tx, deps, id, {
       ...entry,
       ownerId: tx.actor.accountId ?? '',
       dueOn: dueIn(now, '04-30'),
     })
-    const uploads = [{field: 'files', name: 'ผู้บริหาร.png', bytes: Buffer.from(picture, 'base64')}]
+    const uploads = [{field: 'files', name: text.executives.fileName, bytes: Buffer.from(picture, 'base64')}]
     await publishFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
   })
 }

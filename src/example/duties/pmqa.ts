@@ -19,34 +19,22 @@ import {actorNamed} from '#services/accounts'
 import {openDecision, sign} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {todayAtLatest} from '../acting.ts'
+import {pmqaText as text} from './texts/index.ts'
 import {actingOn} from './years.ts'
-
-const profile = {
-  mission: 'บริหารงานจังหวัดแบบบูรณาการ ให้เป็นเมืองการค้าชายแดนที่ประชาชนมีคุณภาพชีวิตที่ดี',
-  products: 'แผนพัฒนาจังหวัด การบริการประชาชน และการแก้ไขเรื่องร้องเรียน',
-  assets: 'ศาลากลางจังหวัด ที่ว่าการอำเภอ และระบบข้อมูลของจังหวัด',
-  laws: 'กฎหมายว่าด้วยระเบียบบริหารราชการแผ่นดิน',
-  structure: 'ผู้ว่าราชการจังหวัดกำกับส่วนราชการประจำจังหวัดและอำเภอ',
-  clients: 'ประชาชน เกษตรกร และผู้ประกอบการ ต้องการบริการที่รวดเร็วและเป็นธรรม',
-  partners: 'องค์กรปกครองส่วนท้องถิ่น หอการค้า และสถาบันการศึกษา',
-  competition: 'เทียบผลกับจังหวัดชายแดนที่มีขนาดใกล้เคียงกัน',
-  challenges: 'การเพิ่มมูลค่าสินค้าเกษตร และการปรับบริการสู่ดิจิทัล',
-  improving: 'ทบทวนผลตามคำรับรองทุกไตรมาส และประเมินตนเองทุกปี',
-}
 
 /** Answers the first items, each with so many of its check points met. */
 async function answer(tx: Tx, deps: Deps, id: string, most: number, met: (at: number) => number) {
   for (const [at, {item, checks, answer}] of (await standingById(tx.db, id)).asked.slice(0, most).entries()) {
     const link = {
       form: 'link',
-      title: `รายงานเรื่อง${item.title}`,
+      title: text.answer.evidence(item),
       url: `https://www.example.org/pmqa/${item.code}`,
     } as const
     const by = await addEvidence(tx, deps, item.id, link)
     await writeAnswer(tx, deps, item.id, {
-      approach: `คณะทำงานกำหนดแนวทางเรื่อง${item.title} พร้อมผู้รับผิดชอบและตัวชี้วัด`,
-      deployment: 'ชี้แจงในที่ประชุมกรมการจังหวัด และให้ทุกส่วนราชการรายงานผลทุกไตรมาส',
-      outcome: 'ส่วนราชการดำเนินการได้ตามแผนเป็นส่วนใหญ่',
+      approach: text.answer.approach(item),
+      deployment: text.answer.deployment,
+      outcome: text.answer.outcome,
       ties: ['mission', 'challenges'],
       claims: checks
         .flat()
@@ -67,8 +55,8 @@ export async function pmqaDemo(all: Deps): Promise<void> {
   const ownerId = (await actorNamed(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
-    await nameSource(tx, deps, id, 1, 'แบบประเมินสมมติของจังหวัดตัวอย่าง')
-    await writeProfile(tx, id, null, profile)
+    await nameSource(tx, deps, id, 1, text.source)
+    await writeProfile(tx, id, null, text.profile)
     const owner = (number: number) => (number === 1 ? ownerId : (tx.actor.accountId ?? ''))
     await handOutCategories(tx, id, new Map([1, 2, 3, 4, 5, 6, 7].map((number) => [number, owner(number)])))
     return id
@@ -76,7 +64,7 @@ export async function pmqaDemo(all: Deps): Promise<void> {
   await hr(day(-1), async (tx, deps) => {
     await answer(tx, deps, last, 30, (at) => [3, 2, 4, 3, 1][at % 5] ?? 0)
     const {asked} = await standingById(tx.db, last)
-    const gap = {opportunity: 'แผนยังไม่ตอบความท้าทายที่พบ', action: 'ทบทวนแผนพัฒนาจังหวัดตามความท้าทายของพื้นที่'}
+    const gap = {opportunity: text.gap.opportunity, action: text.gap.action}
     await planGap(tx, asked[4]?.item.id ?? '', {...gap, ownerId, dueOn: addDays(fiscalYearStart(year), 240)})
     await review(tx, deps, last, null, {note: null})
   })
@@ -96,14 +84,14 @@ export async function pmqaDemo(all: Deps): Promise<void> {
     })
   const now = await hr(day(40), async (tx, deps) => {
     await recordSubmission(tx, last, null, day(19))
-    const assessorNote = 'หมวด 1 ควรแสดงผลลัพธ์เป็นตัวเลขเทียบกับเป้าหมาย'
+    const assessorNote = text.assessorNote
     await recordAssessor(tx, last, null, {
       assessedOn: tx.today,
       assessorNote,
       scores: {'1.1': 30_000, '1.3': 35_000},
     })
     const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
-    await writeProfile(tx, id, null, profile)
+    await writeProfile(tx, id, null, text.profile)
     await closeDuty(tx, deps, last)
     return id
   })

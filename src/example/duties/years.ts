@@ -1,7 +1,6 @@
 // Two years of one duty in the example province: the last one finished and closed, this one under way.
 
 import {type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
 import {type DutyKind, dutyById, itemsOf} from '#modules/duties'
 import type {DutyTable, ItemTable} from '#modules/duties/duty.ts'
 import {addEvidence} from '#modules/duties/evidence/evidence.actions.ts'
@@ -10,13 +9,13 @@ import {assignItems, finishItem} from '#modules/duties/item/item.actions.ts'
 import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {unitNamed} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {callerNamed, hasCome, todayAtLatest} from '../acting.ts'
+import {callerNamed, hasCome, onDay, todayAtLatest} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
 export const actingOn =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
-    const deps = {...all, clock: clockOn(todayAtLatest(all, day))}
+    const deps = onDay(all, day)
     const caller = await callerNamed(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }

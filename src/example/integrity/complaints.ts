@@ -1,18 +1,19 @@
 // Dockets of the example in which nobody is charged.
 import {agreed, entered, grieved, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
+import {complaintsText as text} from './texts/index.ts'
 
 /** It lies with the head of the office. */
 const againstTheHeadOfHr: Story = [
   [
     2,
     entered(
-      'ศิริพร ศรีลาไพร',
+      text.recruitment.accused,
       {
-        title: 'เอื้อประโยชน์ในการสอบคัดเลือกพนักงานราชการ',
+        title: text.recruitment.title,
         category: 'duty',
-        what: 'ผู้สมัครรายหนึ่งซึ่งคุ้นเคยกับหัวหน้ากลุ่มงานได้รับอนุญาตให้ยื่นเอกสารหลังปิดรับสมัคร และสอบได้ลำดับที่ 1',
-        evidence: 'ภาพถ่ายสมุดลงรับใบสมัคร',
-        name: 'นางสาวปวีณา ใจมั่น',
+        what: text.recruitment.what,
+        evidence: text.recruitment.evidence,
+        name: text.recruitment.complainant,
         wantsSecrecy: 'yes',
       },
       'head-of-office',
@@ -23,13 +24,13 @@ const againstTheHeadOfHr: Story = [
 const atTheGovernor: Story = [
   [
     4,
-    entered('ภาณุพงศ์ ผิวคำภักดี', {
+    entered(text.fishStock.accused, {
       channel: 'telephone',
-      title: 'เรียกค่าตอบแทนในการแจกพันธุ์ปลา',
+      title: text.fishStock.title,
       category: 'corruption',
-      what: 'เก็บเงินเกษตรกรรายละ 200 บาท ก่อนแจกพันธุ์ปลาของโครงการซึ่งต้องแจกโดยไม่คิดมูลค่า',
-      witnesses: 'สมาชิกกลุ่มผู้เลี้ยงปลา 6 ราย',
-      name: 'นายบุญถิน ริมห้วย',
+      what: text.fishStock.what,
+      witnesses: text.fishStock.witnesses,
+      name: text.fishStock.complainant,
     }),
   ],
   [
@@ -37,7 +38,7 @@ const atTheGovernor: Story = [
     step('screened', {
       end: 'ours',
       marks: ['signed', 'identified', 'enough'],
-      words: 'ผู้ร้องได้มาลงลายมือชื่อในบันทึกคำร้องแล้ว โดยระบุตัวผู้ถูกกล่าวหา วัน และจำนวนเงินชัดเจน และมีพยานที่สอบถามได้',
+      words: text.fishStock.screening,
     }),
     agreed,
   ],
@@ -46,29 +47,29 @@ const atTheGovernor: Story = [
 const overdue: Story = [
   [
     66,
-    entered('นพดล สุขสาสาร', {
-      title: 'ไม่ไปควบคุมงานก่อสร้างเขื่อนป้องกันตลิ่ง',
+    entered(text.embankment.accused, {
+      title: text.embankment.title,
       category: 'duty',
-      what: 'ลงชื่อในรายงานควบคุมงานทุกวัน แต่ไม่เคยไปสถานที่ก่อสร้างตลอดเดือนที่เทคอนกรีต',
-      name: 'นายสมควร ท่าทราย',
+      what: text.embankment.what,
+      name: text.embankment.complainant,
     }),
     receiptSent,
   ],
-  [63, takenUp('คำร้องระบุโครงการและช่วงเวลา ตรวจสอบกับรายงานควบคุมงานได้')],
-  [59, signed('fact-finding-ordered', {chair: 'ผกามาศ แสนมาชาติ', words: 'ผู้ควบคุมงานไปปฏิบัติหน้าที่ตามที่รายงานหรือไม่'})],
+  [63, takenUp(text.embankment.screening)],
+  [59, signed('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question})],
 ]
 
 const ofAnotherCommander: Story = [
   [
     45,
-    entered('ศุภชัย เมืองโคชัย', {
+    entered(text.factoryLicence.accused, {
       channel: 'damrongtham',
       letter: 'ศดธ 412/2569',
-      handedBy: 'นางสาวกาญจนา รับเรื่อง',
-      title: 'ประวิงการออกใบอนุญาตประกอบกิจการโรงงาน',
+      handedBy: text.factoryLicence.handedBy,
+      title: text.factoryLicence.title,
       category: 'duty',
-      what: 'ยื่นคำขอพร้อมเอกสารครบถ้วนมาแล้วเจ็ดเดือน ยังไม่ได้รับแจ้งผล ขณะที่รายที่ยื่นภายหลังได้รับอนุญาตแล้ว',
-      name: 'นายเจริญ โรงสีทอง',
+      what: text.factoryLicence.what,
+      name: text.factoryLicence.complainant,
     }),
   ],
   [
@@ -76,34 +77,34 @@ const ofAnotherCommander: Story = [
     signed('screened', {
       end: 'other-commander',
       marks: ['signed', 'identified', 'enough'],
-      words: 'ผู้ถูกร้องเรียนดำรงตำแหน่งประเภทอำนวยการ ไม่อยู่ในอำนาจของผู้ว่าราชการจังหวัด',
+      words: text.factoryLicence.screening,
     }),
   ],
   [
     38,
-    signed('sent-on', {to: 'ปลัดกระทรวงอุตสาหกรรม', matter: 'พิจารณาคำขอใบอนุญาตโรงงานล่าช้าเกินสมควร'}),
-    step('told', {what: 'result', words: 'จังหวัดได้ส่งเรื่องให้ผู้บังคับบัญชาผู้มีอำนาจพิจารณาแล้ว'}),
+    signed('sent-on', {to: text.factoryLicence.referredTo, matter: text.factoryLicence.matter}),
+    step('told', {what: 'result', words: text.factoryLicence.result}),
   ],
 ]
 
 const withoutGrounds: Story = [
   [
     36,
-    entered('นงลักษณ์ ภูเกษโคตร', {
+    entered(text.vaccine.accused, {
       channel: 'in-person',
-      title: 'นำวัคซีนของทางราชการไปขาย',
+      title: text.vaccine.title,
       category: 'corruption',
-      what: 'เก็บเงินค่าฉีดวัคซีนโรคปากและเท้าเปื่อยตัวละ 50 บาท ทั้งที่เป็นวัคซีนของทางราชการ',
-      name: 'นายคำมี เลี้ยงโค',
+      what: text.vaccine.what,
+      name: text.vaccine.complainant,
     }),
     receiptSent,
   ],
-  [32, takenUp('คำร้องระบุวันและหมู่บ้าน ตรวจสอบกับบัญชีวัคซีนได้')],
+  [32, takenUp(text.vaccine.screening)],
   [
     9,
     signed('grounds-decided', {
       grounds: 'none',
-      words: 'บัญชีวัคซีนครบถ้วน ผู้ที่เก็บเงินเป็นผู้ให้บริการเอกชน และในวันดังกล่าวผู้ถูกกล่าวหาไปราชการต่างจังหวัด',
+      words: text.vaccine.grounds,
     }),
   ],
 ]
@@ -112,11 +113,11 @@ const grievance: Story = [
   [
     8,
     grieved(12, {
-      aggrieved: 'ภัทรวดี กล้าคง',
+      aggrieved: text.grievance.aggrieved,
       cause: 'below',
-      superior: 'ประมงจังหวัดมุกดาหาร',
-      title: 'ไม่ได้รับมอบหมายงานตามตำแหน่ง',
-      what: 'ถูกสั่งให้พ้นจากงานส่งเสริมการเพาะเลี้ยงโดยไม่แจ้งเหตุผล และไม่ได้รับมอบหมายงานอื่น ขอให้มอบหมายงานตามมาตรฐานกำหนดตำแหน่ง',
+      superior: text.grievance.superior,
+      title: text.grievance.title,
+      what: text.grievance.what,
     }),
   ],
 ]

@@ -22,6 +22,8 @@ import {asSender} from '#services/portal'
 import {addDays, type Day, formatDay} from '#thai'
 import {parseFields, type State} from '#web'
 import {callerOf} from '../acting.ts'
+import {exampleLang} from '../language.ts'
+import {officeText} from './texts/index.ts'
 
 /** `deps` are those of the deed's day; `docketId` is set by the first deed of a story. */
 type Scene = {deps: Deps; provinceId: string; docketId: string; letter(): string; orderNumber(day: Day): string}
@@ -101,8 +103,8 @@ export const step =
 export const chargedWith =
   (actDaysBefore: number, typed: Record<string, string>): Deed =>
   (scene) => {
-    const day = formatDay(addDays(today(scene), -actDaysBefore), 'th', 'long')
-    return step('charged', {...typed, whenWhere: `วันที่ ${day} ${typed.whenWhere}`})(scene)
+    const day = formatDay(addDays(today(scene), -actDaysBefore), exampleLang, 'long')
+    return step('charged', {...typed, whenWhere: officeText.whenWhere(day, typed.whenWhere ?? '')})(scene)
   }
 
 const signature =

@@ -1,7 +1,6 @@
 // The example province's policy of two years, some gifts, and an auditor's interest.
 
 import {type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
 import {decideGift, reportGift, sendGiftUp, settleGift} from '#modules/integrity/gift/gift.actions.ts'
 import {agencyOptions, reportFields} from '#modules/integrity/gift/gift.fields.ts'
@@ -10,7 +9,8 @@ import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
 import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {parseFields, type State} from '#web'
-import {callerNamed} from '../acting.ts'
+import {callerNamed, onDay} from '../acting.ts'
+import {giftsText as text} from './texts/index.ts'
 
 type Typed = State['body']
 
@@ -20,13 +20,13 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
 
   /** With the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
-    const then = {...deps, clock: clockOn(day)}
+    const then = onDay(deps, day)
     const caller = await callerNamed(deps, account)
     return transact(then, caller, (tx) => act(tx, then))
   }
   const report = (account: string, day: Day, typed: Typed) =>
     as(account, day, (tx, then) => {
-      const body = {giverIs: 'connected', receivedOn: day, occasion: 'เทศกาลปีใหม่', ...typed}
+      const body = {giverIs: 'connected', receivedOn: day, occasion: text.occasion, ...typed}
       return reportGift(tx, then, parseFields(reportFields, body))
     })
 
@@ -39,14 +39,14 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
     )
   }
 
-  const basket = await report('official', ago(375), {what1: 'กระเช้าผลไม้', value1: '1,200', giver: 'ร้านมุกดาเครื่องเขียน'})
+  const basket = await report('official', ago(375), {what1: text.fruit.what, value1: '1,200', giver: text.fruit.giver})
   await as('governor', ago(373), (tx, then) =>
     decideGift(tx, then, basket, {ruling: 'kept', rulingWords: null, version: 1}),
   )
   await as('hr-officer', ago(373), (tx, then) => archiveGiftReport(tx, then, basket, {letter: 'มห 0017.1/36'}))
   const silk = await report('unit-head', ago(370), {
-    ...{what1: 'ผ้าไหมมัดหมี่', value1: '6,500', giver: 'ห้างหุ้นส่วนจำกัด ริมโขงการโยธา'},
-    ...{receiver: 'นางสมใจ ใจมั่น', relation: 'มารดา'},
+    ...{what1: text.silk.what, value1: '6,500', giver: text.silk.giver},
+    ...{receiver: text.silk.receiver, relation: text.silk.relation},
   })
   await as('governor', ago(368), (tx, then) =>
     decideGift(tx, then, silk, {ruling: 'returned', rulingWords: null, version: 1}),
@@ -56,26 +56,26 @@ export async function giftsDemo(deps: Deps, provinceId: string): Promise<void> {
   )
 
   const clock = await report('governor', ago(10), {
-    what1: 'นาฬิกาตั้งโต๊ะ',
+    what1: text.clock.what,
     value1: '8,000',
-    giver: 'บริษัท สะพานมิตรขนส่ง จำกัด',
+    giver: text.clock.giver,
   })
-  const letter = {sentUpTo: 'ปลัดกระทรวงมหาดไทย', sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
+  const letter = {sentUpTo: text.clock.sentUpTo, sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
   await as('hr-officer', ago(8), (tx, then) =>
     sendGiftUp(tx, then, clock, {...letter, scan: null, signerChanges: null, files: [], version: 1}),
   )
   await report('official', ago(3), {
-    ...{what1: 'กระเช้าเครื่องดื่ม', value1: '1,500', giver: 'บริษัท แก้วมุกดาก่อสร้าง จำกัด'},
-    ...{what2: 'บัตรกำนัลที่พัก', kind2: 'travel', value2: '4,000'},
+    ...{what1: text.hamper.what, value1: '1,500', giver: text.hamper.giver},
+    ...{what2: text.hamper.voucher, kind2: 'travel', value2: '4,000'},
   })
 
   const agencyId = (await agencyOptions(deps.db)).find(({label}) => label.startsWith('สำนักงานคลัง'))?.value ?? null
   const interest = {
     nature: 'other',
     heldBy: 'spouse',
-    party: 'ร้านโขงงามคอมพิวเตอร์',
+    party: text.interest.party,
     agencyId,
-    words: 'รับซ่อมเครื่องคอมพิวเตอร์',
+    words: text.interest.business,
   } as const
   await as('auditor-2', ago(60), (tx) => declareInterest(tx, tx.actor.officialId ?? '', interest))
 }

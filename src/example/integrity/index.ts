@@ -12,6 +12,7 @@ import {complaints} from './complaints.ts'
 import {giftsDemo} from './gift.ts'
 import {minorCases} from './minor-cases.ts'
 import {seriousCases} from './serious-cases.ts'
+import {officeText as text} from './texts/index.ts'
 
 const onDay = (deps: Deps, day: Day, minutes = 0): Deps => ({
   ...deps,
@@ -51,7 +52,7 @@ export async function demo(deps: Deps): Promise<void> {
 async function openReport(deps: Deps): Promise<void> {
   const actor = consoleActor('demo')
   const caller = await callerOf(deps, actor)
-  const on = {value: 'on', reason: 'เปิดรับเรื่องร้องเรียนทางเว็บไซต์', from: null, to: null, version: 0}
+  const on = {value: 'on', reason: text.openingReason, from: null, to: null, version: 0}
   await transact(deps, caller, (tx) => changeSetting(tx, 'report.open', on))
   // the public pages promise only readers who have signed in
   for (const account of ['hr-head', 'head-of-office', 'centre-head']) {

@@ -1,35 +1,33 @@
 // Minor cases of the example, without a committee.
 import {byHand, chargedWith, entered, receiptSent, type Story, signed, step, takenUp} from './deeds.ts'
+import {minorCasesText as text} from './texts/index.ts'
 
 const cut: Story = [
   [
     88,
-    entered('ฉัตรชัย นิลเกษสาร', {
-      title: 'นำรถยนต์ของทางราชการไปใช้ส่วนตัว',
+    entered(text.vehicle.accused, {
+      title: text.vehicle.title,
       category: 'conduct',
-      what: 'พบรถกระบะของสำนักงานจอดที่ตลาดนัดในวันหยุดสองครั้ง และใช้บรรทุกของใช้ส่วนตัว',
-      evidence: 'ภาพถ่ายรถและป้ายทะเบียน',
-      name: 'นางบัวลอย ตลาดเช้า',
+      what: text.vehicle.what,
+      evidence: text.vehicle.evidence,
+      name: text.vehicle.complainant,
     }),
     receiptSent,
   ],
-  [86, takenUp('คำร้องมีภาพถ่าย และระบุวันเวลาที่ตรวจสอบกับสมุดใช้รถได้')],
-  [
-    67,
-    signed('grounds-decided', {grounds: 'minor', words: 'สมุดใช้รถไม่มีการขออนุญาตในวันดังกล่าว และเลขไมล์เพิ่มขึ้น 84 กิโลเมตร'}),
-  ],
+  [86, takenUp(text.vehicle.screening)],
+  [67, signed('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
   [
     64,
     step('charged', {
-      act: 'นำรถยนต์ส่วนกลางออกไปใช้ในกิจส่วนตัวสองครั้งโดยไม่ได้รับอนุญาต',
-      whenWhere: 'วันหยุดราชการสองวัน ในเขตอำเภอเมืองมุกดาหาร',
-      section: 'มาตรา 82 (2)',
-      words: 'ภาพถ่าย สมุดใช้รถ และเลขไมล์ของรถ',
+      act: text.vehicle.charge.act,
+      whenWhere: text.vehicle.charge.whenWhere,
+      section: text.vehicle.charge.section,
+      words: text.vehicle.charge.evidence,
       answerDays: '15',
     }),
     step('charge-served', byHand),
   ],
-  [53, step('heard', {answer: 'admits', words: 'ใช้รถขนของย้ายบ้านจริง และได้ชดใช้ค่าน้ำมันแล้ว'})],
+  [53, step('heard', {answer: 'admits', words: text.vehicle.defence})],
   [
     39,
     signed('penalty-ordered', {
@@ -37,10 +35,10 @@ const cut: Story = [
       section: '82 (2)',
       cutPercent: '2',
       cutMonths: '2',
-      words: 'นำรถยนต์ส่วนกลางไปใช้ในกิจส่วนตัวสองครั้งโดยไม่ได้รับอนุญาต เป็นการไม่ปฏิบัติตามระเบียบของทางราชการ',
+      words: text.vehicle.penalty,
     }),
     step('penalty-served', byHand),
-    step('payer-told', {to: 'คลังจังหวัดมุกดาหาร'}),
+    step('payer-told', {to: text.vehicle.payer}),
   ],
   [30, signed('reported-up', {to: 'ministry-subcommittee'})],
 ]
@@ -49,23 +47,23 @@ const cut: Story = [
 const charged: Story = [
   [
     25,
-    entered('อัญชลี สิงห์ราชสาย', {
-      title: 'ใช้วาจาไม่สุภาพกับผู้มาติดต่อราชการ',
+    entered(text.rudeness.accused, {
+      title: text.rudeness.title,
       category: 'conduct',
-      what: 'ตวาดและไม่รับคำร้องของผู้สูงอายุที่กรอกแบบฟอร์มไม่ครบ ต่อหน้าผู้มาติดต่อรายอื่น',
-      name: 'นายประสิทธิ์ บ้านโคก',
+      what: text.rudeness.what,
+      name: text.rudeness.complainant,
     }),
     receiptSent,
   ],
-  [23, takenUp('คำร้องระบุวันเวลาและช่องบริการชัดเจน')],
-  [7, signed('grounds-decided', {grounds: 'minor', words: 'ภาพจากกล้องวงจรปิดและบัตรคิวสอดคล้องกับคำร้อง'})],
+  [23, takenUp(text.rudeness.screening)],
+  [7, signed('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
   [
     3,
     chargedWith(28, {
-      act: 'ใช้วาจาไม่สุภาพและไม่ให้ความสะดวกแก่ประชาชนผู้มาติดต่อราชการ',
-      whenWhere: 'เวลาประมาณ 09.30 น. ที่ช่องบริการชั้น 1 ศาลากลางจังหวัด',
-      section: 'มาตรา 82 (8)',
-      words: 'ภาพจากกล้องวงจรปิด และถ้อยคำของผู้อยู่ในเหตุการณ์',
+      act: text.rudeness.charge.act,
+      whenWhere: text.rudeness.charge.whenWhere,
+      section: text.rudeness.charge.section,
+      words: text.rudeness.charge.evidence,
       answerDays: '15',
     }),
     step('charge-served', byHand),

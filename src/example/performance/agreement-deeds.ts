@@ -23,6 +23,7 @@ import {openDecision, sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
 import {as, onDay} from '../acting.ts'
 import {type DemoIndicator, labels, type ReportedValue} from './agreement-indicators.ts'
+import {agreementsText as text} from './texts/index.ts'
 
 const units = (value: number): number => Math.round(value * oneUnit)
 
@@ -119,7 +120,7 @@ export async function changedInMarch(deps: Deps, year: number, id: string, accou
   const day = addDays(fiscalYearStart(year), 165)
   await as(onDay(deps, day), account, async (tx) => {
     const version = (await agreements.locked(tx, id, null)).version
-    const reason = 'ระบบเบิกจ่ายปรับปรุงใหม่ ใช้เวลาตรวจรายการมากกว่าที่ประมาณไว้'
+    const reason = text.changeReason
     await beginChange(tx, id, {reason, version})
     const agreement = await agreements.locked(tx, id, null)
     const row = agreement && (await draftOf(tx.db, agreement))?.indicators.at(-1)

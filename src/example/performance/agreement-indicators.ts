@@ -1,6 +1,7 @@
 // What the agreements of the example province promise, and how they turned out. Targets and results are written as
 // people write them; last year's results come before this year's.
 import type {Direction} from '#modules/performance/tables.ts'
+import {agreementsText as text} from './texts/index.ts'
 
 /** `null`: there is no data, and `note` says why. `undefined`: nothing has been reported yet. */
 export type ReportedValue = number | null | undefined
@@ -25,12 +26,12 @@ export type DemoIndicator = {
   parts?: [numerator: string, denominator: string]
 }
 
-const disbursement = 'ร้อยละการเบิกจ่ายงบลงทุนเทียบกับเป้าหมายรายไตรมาส'
-const projects = 'ร้อยละของโครงการตามแผนปฏิบัติราชการของจังหวัดที่ดำเนินการได้ตามแผน'
-const complaints = 'จำนวนวันเฉลี่ยที่ใช้แก้ไขเรื่องร้องเรียนของศูนย์ดำรงธรรมจนได้ข้อยุติ'
-const fever = 'อัตราป่วยด้วยโรคไข้เลือดออกต่อประชากรแสนคน'
-const digital = 'ร้อยละของบุคลากรที่ผ่านการอบรมทักษะดิจิทัล'
-const openData = 'เผยแพร่ชุดข้อมูลเปิดของจังหวัดครบตามแผน'
+const disbursement = text.indicators.disbursement.name
+const projects = text.indicators.projects.name
+const complaints = text.indicators.complaints.name
+const fever = text.indicators.fever.name
+const digital = text.indicators.digital.name
+const openData = text.indicators.openData.name
 
 const percent = {measure: 'ร้อยละ', direction: 'rising'} as const
 
@@ -40,8 +41,8 @@ export const ofProvince: DemoIndicator[] = [
     name: disbursement,
     weight: 15,
     targets: [80, 85, 90, 95, 100],
-    dataSource: 'ระบบ New GFMIS Thai',
-    parts: ['เงินที่เบิกจ่ายแล้ว (ล้านบาท)', 'เป้าหมายการเบิกจ่าย (ล้านบาท)'],
+    dataSource: text.indicators.disbursement.source,
+    parts: [text.indicators.disbursement.numerator, text.indicators.disbursement.denominator],
     last: [],
     now: undefined,
   },
@@ -50,10 +51,10 @@ export const ofProvince: DemoIndicator[] = [
     name: projects,
     weight: 15,
     targets: [70, 75, 80, 85, 90],
-    dataSource: 'รายงานความก้าวหน้าโครงการของส่วนราชการ',
+    dataSource: text.indicators.projects.source,
     last: [72, 79, 88],
     now: 71.5,
-    ownSource: 'นับรวมโครงการของทุกส่วนราชการในจังหวัด',
+    ownSource: text.indicators.projects.ownSource,
   },
   {
     name: complaints,
@@ -61,7 +62,7 @@ export const ofProvince: DemoIndicator[] = [
     measure: 'วัน',
     direction: 'falling',
     targets: [30, 25, 20, 15, 10],
-    dataSource: 'ระบบเรื่องร้องเรียนของศูนย์ดำรงธรรมจังหวัด',
+    dataSource: text.indicators.complaints.source,
     last: [24, 19, 14.5],
     now: 17,
   },
@@ -71,7 +72,7 @@ export const ofProvince: DemoIndicator[] = [
     measure: 'ต่อประชากรแสนคน',
     direction: 'falling',
     targets: [100, 90, 80, 70, 60],
-    dataSource: 'รายงานเฝ้าระวังโรคของสำนักงานสาธารณสุขจังหวัด',
+    dataSource: text.indicators.fever.source,
     prorated: true,
     last: [39, 53, 66],
     now: 19,
@@ -81,21 +82,21 @@ export const ofProvince: DemoIndicator[] = [
     name: digital,
     weight: 10,
     targets: [60, 65, 70, 75, 80],
-    dataSource: 'ทะเบียนการฝึกอบรมของจังหวัด',
+    dataSource: text.indicators.digital.source,
     last: [58, 69, 77],
     now: 66,
-    ownSource: 'นับรวมบุคลากรของทุกส่วนราชการในจังหวัด',
+    ownSource: text.indicators.digital.ownSource,
   },
   {
-    name: 'จำนวนวันที่ฝุ่นละออง PM2.5 เกินค่ามาตรฐาน',
+    name: text.indicators.dust.name,
     weight: 10,
     measure: 'วัน',
     direction: 'falling',
     targets: [40, 35, 30, 25, 20],
-    dataSource: 'สถานีตรวจวัดคุณภาพอากาศ',
+    dataSource: text.indicators.dust.source,
     last: [31, 33, 33],
     now: null,
-    note: 'เครื่องตรวจวัดขัดข้องตั้งแต่ต้นเดือนธันวาคม อยู่ระหว่างซ่อม',
+    note: text.indicators.dust.note,
   },
   {
     name: openData,
@@ -103,17 +104,17 @@ export const ofProvince: DemoIndicator[] = [
     measure: 'ครบหรือไม่ครบ',
     direction: 'yes-no',
     targets: [],
-    dataSource: 'ระบบบัญชีข้อมูลภาครัฐ',
+    dataSource: text.indicators.openData.source,
     last: [0, 1, 1],
     now: 1,
   },
   {
-    name: 'ผลการประเมินสถานะการเป็นระบบราชการ 4.0 (PMQA 4.0)',
+    name: text.indicators.pmqa.name,
     weight: 10,
     measure: 'คะแนน',
     direction: 'rising',
     targets: [280, 290, 300, 310, 320],
-    dataSource: 'การประเมินตนเองของจังหวัดตามเกณฑ์ PMQA 4.0',
+    dataSource: text.indicators.pmqa.source,
     last: [286, 297, 311.9],
     now: 302,
   },
@@ -138,20 +139,20 @@ export const agencies: DemoAgency[] = [
     own: [
       {
         ...percent,
-        name: 'ร้อยละของหน่วยงานที่ส่งรายงานการเงินประจำเดือนทันกำหนด',
+        name: text.indicators.financialReports.name,
         weight: 35,
         targets: [80, 85, 90, 95, 100],
-        dataSource: 'ทะเบียนรับรายงานของสำนักงานคลังจังหวัด',
+        dataSource: text.indicators.financialReports.source,
         last: [88, 93, 96],
         now: 94,
       },
       {
-        name: 'จำนวนวันเฉลี่ยที่ใช้ตรวจรายการขอเบิกเงิน',
+        name: text.indicators.paymentChecks.name,
         weight: 25,
         measure: 'วันทำการ',
         direction: 'falling',
         targets: [3, 2.5, 2, 1.5, 1],
-        dataSource: 'ระบบ New GFMIS Thai',
+        dataSource: text.indicators.disbursement.source,
         last: [2.2, 1.9, 1.6],
         now: 1.8,
       },
@@ -178,10 +179,10 @@ export const agencies: DemoAgency[] = [
     own: [
       {
         ...percent,
-        name: 'ร้อยละของผู้สูงอายุที่ได้รับการคัดกรองสุขภาพ',
+        name: text.indicators.screening.name,
         weight: 35,
         targets: [75, 80, 85, 90, 95],
-        dataSource: 'ระบบคลังข้อมูลด้านการแพทย์และสุขภาพ',
+        dataSource: text.indicators.screening.source,
         last: [70, 82, 91],
         now: 78,
       },
@@ -197,10 +198,10 @@ export const below = [
     carries: {name: digital, weight: 60},
     own: {
       ...percent,
-      name: 'ร้อยละของคำสั่งบรรจุ แต่งตั้ง และย้ายที่ออกภายใน 7 วันทำการ',
+      name: text.indicators.orders.name,
       weight: 40,
       targets: [80, 85, 90, 95, 100],
-      dataSource: 'ทะเบียนคำสั่งของจังหวัด',
+      dataSource: text.indicators.orders.source,
     },
   },
   {
@@ -209,16 +210,16 @@ export const below = [
     carries: {name: complaints, weight: 70},
     own: {
       ...percent,
-      name: 'ร้อยละของเรื่องที่บันทึกในระบบครบถ้วนภายในวันที่รับเรื่อง',
+      name: text.indicators.caseEntry.name,
       weight: 30,
       targets: [80, 85, 90, 95, 100],
-      dataSource: 'ระบบเรื่องร้องเรียนของศูนย์ดำรงธรรมจังหวัด',
+      dataSource: text.indicators.complaints.source,
     },
   },
 ] as const
 
 export const labels = {
-  achievements: 'ดำเนินการตามแผนปฏิบัติราชการได้ต่อเนื่อง มีการติดตามความก้าวหน้าทุกเดือนในที่ประชุมหัวหน้าส่วนราชการประจำจังหวัด',
-  obstacles: 'การจัดซื้อจัดจ้างบางรายการล่าช้าเพราะต้องแก้ไขแบบรูปรายการ',
-  plans: 'ให้หน่วยงานเจ้าของโครงการรายงานรายการที่ยังไม่ผูกพันสัญญาทุกสองสัปดาห์',
+  achievements: text.report.achievements,
+  obstacles: text.report.obstacles,
+  plans: text.report.plans,
 }

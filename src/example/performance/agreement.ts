@@ -14,6 +14,7 @@ import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {as, onDay} from '../acting.ts'
 import {addMeasured, changedInMarch, indicatorInput, reported, signedBy, verified} from './agreement-deeds.ts'
 import {agencies, below, type DemoIndicator, ofProvince} from './agreement-indicators.ts'
+import {agreementsText as text} from './texts/index.ts'
 
 export async function agreementsDemo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(deps.clock.today())
@@ -94,7 +95,7 @@ async function promised(deps: Deps, year: number): Promise<Promised> {
   await signedBy(deps, addDays(start, -8), found.province, ['governor'])
   await as(onDay(deps, addDays(start, -3)), 'hr-head', async (tx) => {
     const version = (await agreements.locked(tx, found.province, null)).version
-    const signature = {receiverName: 'นายธำรง รักษ์แดนไทย', signedOn: tx.today, version}
+    const signature = {receiverName: text.receiver, signedOn: tx.today, version}
     await recordOutsideSignature(tx, found.province, signature)
   })
   return found

@@ -6,6 +6,7 @@ import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts
 import {actorNamed} from '#services/accounts'
 import {callerOf} from '../acting.ts'
 import {formsIn, itemsIn, type ShareToDo, sharesIn} from './calibration.store.ts'
+import {appraisalsText as text} from './texts/index.ts'
 
 type Superior = {officialId: string | null; office: string | null; name: string}
 
@@ -25,8 +26,8 @@ async function by(deps: Deps, {officialId, name}: Superior, act: (tx: Tx) => Pro
 }
 
 const indicators = [
-  {name: 'งานตามแผนปฏิบัติราชการของหน่วยงานแล้วเสร็จตามกำหนด', target: 'ร้อยละ 90 ของแผนงาน', weight: 6000},
-  {name: 'การให้บริการประชาชนและหน่วยงานภายในเวลามาตรฐาน', target: 'ร้อยละ 95 ของเรื่องที่รับ', weight: 4000},
+  {name: text.actionPlan.name, target: text.actionPlan.target, weight: 6000},
+  {name: text.service.name, target: text.service.target, weight: 4000},
 ]
 
 const assessorOf = ({assessorId, assessorOffice, assessorName}: ShareToDo): Superior => ({
@@ -61,7 +62,7 @@ export async function assessedThemselves(deps: Deps, round: AppraisalRoundTable)
   const some = (await sharesIn(deps.db, round.id)).filter((_, at) => at % 3 === 0)
   for (const {id: shareId, appraisalId, version, officialId, officialName} of some) {
     const own = (items.get(shareId) ?? []).map((id, place) => ({id, level: place % 4 === 0 ? 400 : 500, note: null}))
-    const comment = 'งานประจำเสร็จตามกำหนด และช่วยงานของกลุ่มงานอื่นในช่วงสิ้นปีงบประมาณ'
+    const comment = text.selfAssessment
     await by(deps, {officialId, office: null, name: officialName}, (tx) =>
       assessOneself(tx, {appraisalId, shareId}, {levels: own, comment, finished: true, version}),
     )

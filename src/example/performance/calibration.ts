@@ -13,6 +13,7 @@ import {sign} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {as, callerNamed, hasCome, onDay} from '../acting.ts'
 import {acknowledged, agreedBy, assessedThemselves, reviewed, scoredBy} from './calibration-people.ts'
+import {appraisalsText as text} from './texts/index.ts'
 
 export async function demo(deps: Deps): Promise<void> {
   const {id: unitId} = await deps.db
@@ -104,7 +105,7 @@ async function screenedDemo(deps: Deps, {id, endsOn}: AppraisalRoundTable, toldO
   if (!meeting) return
   const then = onDay(deps, meeting.heldOn)
   await as(then, 'hr-head', (tx) => nameCommittee(tx, id, {committeeId: committee.id, version: 0}))
-  const opinion = 'คะแนนสอดคล้องกับผลงานของหน่วยงาน ให้หัวหน้าส่วนราชการแจ้งเหตุผลแก่ผู้ที่ได้ต่ำกว่าระดับดีเป็นรายบุคคล'
+  const opinion = text.screeningOpinion
   await as(then, 'secretary', (tx) =>
     recordOpinion(tx, id, {meetingId: meeting.id, form: null, unit: null, agrees: true, opinion}),
   )

@@ -1,24 +1,24 @@
 // The example province: its record of processing, two requests, and a breach of last year and one of these days.
 
 import {type Deps, type Tx, transact} from '#core'
-import {clockOn} from '#lib'
 import {saveProcessingActivity} from '#modules/privacy/activity/activity.actions.ts'
 import type {OwnCode} from '#modules/privacy/activity/activity.tables.ts'
 import {recordBreach, sendNotice, tellPersons} from '#modules/privacy/breach/breach.actions.ts'
 import {answerRequest, askAboutOwnData, recordRequest} from '#modules/privacy/request/request.actions.ts'
 import {addDays} from '#thai'
-import {callerNamed} from '../acting.ts'
+import {callerNamed, onDay} from '../acting.ts'
 import {exampleYears} from '../duties/years.ts'
+import {privacyText as text} from './texts/index.ts'
 
 const purposes: Partial<Record<OwnCode, [purpose: string, recipients: string]>> = {
-  personnel: ['จัดทำทะเบียนประวัติ แต่งตั้ง และจ่ายค่าตอบแทน', 'ส่วนราชการต้นสังกัด สำนักงาน ก.พ. และกรมบัญชีกลาง'],
-  accounts: ['ยืนยันตัวผู้ใช้ และตรวจสอบย้อนหลังได้ว่าใครทำอะไร', 'ไม่เปิดเผย เว้นแต่พนักงานเจ้าหน้าที่เรียกตามกฎหมาย'],
-  performance: ['ประเมินผลการปฏิบัติราชการและเลื่อนเงินเดือน', 'ผู้บังคับบัญชาและคณะกรรมการกลั่นกรอง'],
-  discipline: ['พิจารณาเรื่องร้องเรียนและดำเนินการทางวินัย', 'คณะกรรมการสอบสวน อ.ก.พ. และ ป.ป.ช.'],
-  centre: ['รับและติดตามเรื่องร้องทุกข์ของประชาชน', 'หน่วยงานที่รับเรื่องไปดำเนินการ เท่าที่ผู้ร้องยินยอม'],
+  personnel: [text.activities.personnel.purpose, text.activities.personnel.recipients],
+  accounts: [text.activities.accounts.purpose, text.activities.accounts.recipients],
+  performance: [text.activities.performance.purpose, text.activities.performance.recipients],
+  discipline: [text.activities.discipline.purpose, text.activities.discipline.recipients],
+  centre: [text.activities.centre.purpose, text.activities.centre.recipients],
 }
 
-const contact = 'เจ้าหน้าที่คุ้มครองข้อมูลส่วนบุคคล สำนักงานจังหวัดมุกดาหาร ศาลากลางจังหวัด โทร. 0 4200 0000'
+const contact = text.contact
 const usual = {
   name: null,
   whom: null,
@@ -27,7 +27,7 @@ const usual = {
   basis: 'public-task',
   law: null,
   recipients: '',
-  keeping: 'ตามตารางกำหนดอายุการเก็บเอกสารของสำนักงาน',
+  keeping: text.retention,
   safeguards: null,
   ended: null,
 } as const
@@ -40,12 +40,12 @@ async function completeRecord(tx: Tx): Promise<void> {
     null,
     {
       ...usual,
-      name: 'กล้องวงจรปิดของศาลากลางจังหวัด',
-      whom: 'เจ้าหน้าที่และผู้มาติดต่อ',
-      held: 'ภาพเคลื่อนไหว วันและเวลา',
-      purpose: 'รักษาความปลอดภัยของอาคาร',
-      recipients: 'พนักงานสอบสวน เมื่อมีหนังสือขอ',
-      keeping: '30 วัน แล้วบันทึกทับ',
+      name: text.cameras.name,
+      whom: text.cameras.whom,
+      held: text.cameras.held,
+      purpose: text.cameras.purpose,
+      recipients: text.cameras.recipients,
+      keeping: text.cameras.retention,
     },
     0,
   )
@@ -55,27 +55,27 @@ export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
     const caller = await callerNamed(deps, account)
-    return transact({...deps, clock: clockOn(dayOf(ago))}, caller, act)
+    return transact(onDay(deps, dayOf(ago)), caller, act)
   }
   await as('privacy-officer', 200, async (tx) => {
     await completeRecord(tx)
     const id = await recordBreach(tx, deps, {
-      title: 'แฟลชไดรฟ์ที่มีรายชื่อผู้เข้าอบรมสูญหาย',
+      title: text.lostDrive.title,
       knownOn: dayOf(202),
       knownTime: '14:30',
       kinds: ['confidentiality', 'availability'],
       risk: 'high',
       riskReason: null,
-      nature: 'แฟลชไดรฟ์ที่ไม่ได้เข้ารหัสสูญหายระหว่างเดินทาง มีชื่อ เลขประจำตัวประชาชน และเลขบัญชีธนาคาร',
+      nature: text.lostDrive.nature,
       persons: 42,
       contact,
-      effects: 'อาจมีผู้นำข้อมูลไปแอบอ้างหรือหลอกลวง',
-      measures: 'แจ้งความไว้เป็นหลักฐาน และห้ามเก็บข้อมูลส่วนบุคคลในสื่อที่ไม่เข้ารหัส',
+      effects: text.lostDrive.effects,
+      measures: text.lostDrive.measures,
       lateReason: null,
     })
     const notice = {notifiedOn: dayOf(201), notifiedTime: '10:00', letter: 'มห 0017.5/2140', lateReason: null}
     await sendNotice(tx, deps, id, notice, 1)
-    const notification = {toldOn: dayOf(200), toldHow: 'หนังสือถึงแต่ละคน', remedy: 'ช่วยประสานธนาคารเพื่อเฝ้าระวังบัญชี'}
+    const notification = {toldOn: dayOf(200), toldHow: text.lostDrive.notifiedBy, remedy: text.lostDrive.remedy}
     await tellPersons(tx, deps, id, notification, 2)
   })
   await exampleYears(deps, 'privacy', 'privacy-officer')
@@ -91,22 +91,22 @@ export async function demo(deps: Deps): Promise<void> {
     await recordRequest(tx, deps, {
       kind: 'see',
       from: 'public',
-      applicant: 'นางบัวลา ริมโขง',
-      contact: '12 หมู่ 3 ตำบลบางทรายใหญ่ อำเภอเมืองมุกดาหาร',
-      identifiedBy: 'แสดงบัตรประจำตัวประชาชนต่อเจ้าหน้าที่',
-      words: 'ขอสำเนาข้อมูลของตนที่ศูนย์ดำรงธรรมเก็บไว้',
+      applicant: text.request.applicant,
+      contact: text.request.address,
+      identifiedBy: text.request.identifiedBy,
+      words: text.request.wording,
       postNumber: null,
       receivedOn: dayOf(18),
       files: [],
     })
     await recordBreach(tx, deps, {
-      title: 'ส่งบัญชีเงินเดือนทางอีเมลผิดผู้รับ',
+      title: text.wrongRecipient.title,
       knownOn: dayOf(1),
       knownTime: '16:10',
       kinds: ['confidentiality'],
       risk: 'some',
       riskReason: null,
-      nature: 'ส่งแฟ้มที่มีชื่อ ตำแหน่ง และเงินเดือน ไปยังหน่วยงานอื่นหนึ่งแห่ง',
+      nature: text.wrongRecipient.nature,
       persons: 18,
       contact,
       effects: null,

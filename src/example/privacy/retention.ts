@@ -6,6 +6,7 @@ import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {disposalSubject} from '#modules/privacy/retention/retention.ts'
 import {openDecision, sign} from '#services/approvals'
 import {as} from '../acting.ts'
+import {privacyText as text} from './texts/index.ts'
 
 export async function demo(deps: Deps): Promise<void> {
   const {records} = await as(deps, 'centre-head', (tx) => runOut(deps, tx, 'matter'))
@@ -19,6 +20,6 @@ export async function demo(deps: Deps): Promise<void> {
       const {id: paper = '', version = 0} = (await openDecision(tx.db, disposalSubject, id)) ?? {}
       await sign(tx, deps, paper, {outcome, words: null, returnTo: null, version})
     })
-  const hold = {kind: 'matter', reference: records[1]?.reference ?? '', reason: 'ศาลปกครองมีหมายเรียกเอกสารของเรื่องนี้'}
+  const hold = {kind: 'matter', reference: records[1]?.reference ?? '', reason: text.holdReason}
   await as(deps, 'centre-head', (tx) => placeHold(tx, deps, 'record', hold))
 }

@@ -1,0 +1,44 @@
+// The product titles the standard items of an agenda in Thai. The secretary of the English example types over them.
+import type {Deps, Reader, Tx} from '#core'
+import {changeItem} from '#modules/committee/agenda/agenda-item.actions.ts'
+import type {AgendaItemTable} from '#modules/committee/tables.ts'
+import {as} from '../acting.ts'
+import {meetingsText as text} from './texts/index.ts'
+
+async function chooseTitle(db: Reader, {title: proposed, sourceSubject, sourceId}: AgendaItemTable): Promise<string> {
+  const id = sourceId ?? ''
+  if (sourceSubject === 'Meeting') {
+    const {number, year} = await db.selectFrom('meeting').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
+    return text.standardTitles.confirmation({proposed, about: `${number}/${year}`})
+  }
+  if (sourceSubject === 'AgendaItem') {
+    const {title} = await db.selectFrom('agendaItem').select('title').where('id', '=', id).executeTakeFirstOrThrow()
+    return text.standardTitles.resolution({proposed, about: title})
+  }
+  if (sourceSubject !== 'OversightLetter') return proposed
+  const {name} = await db
+    .selectFrom('oversightLetter')
+    .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
+    .select('oversightProject.name')
+    .where('oversightLetter.id', '=', id)
+    .executeTakeFirstOrThrow()
+  return text.standardTitles.letter({proposed, about: name})
+}
+
+/** Gives the confirmations of minutes and the follow-ups on an agenda their titles from the catalogue. */
+export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<void> {
+  const waiting = tx.db.selectFrom('agendaItem').selectAll().where('state', '=', 'waiting')
+  for (const item of await waiting.where('meetingId', '=', meetingId).execute()) {
+    const title = await chooseTitle(tx.db, item)
+    if (title === item.title) continue
+    const {background, proposal} = item
+    const part = item.part === 2 ? '2' : '3'
+    const input = {part, kind: null, title, background, proposal, secrecy: 'open', parties: null} as const
+    await changeItem(tx, meetingId, item.id, input, item.version)
+  }
+}
+
+export async function retitleDraftAgendas(deps: Deps): Promise<void> {
+  const drafts = await deps.db.selectFrom('meeting').select('id').where('state', '=', 'draft').execute()
+  for (const {id} of drafts) await as(deps, 'secretary', (tx) => retitleStandardItems(tx, id))
+}

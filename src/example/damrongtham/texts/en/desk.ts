@@ -1,0 +1,48 @@
+import {termsInEnglish} from '#core'
+
+export const desk = {
+  mill: {
+    petitioner: 'Mr Prayong Khonsue',
+    address: '41 Village 2, Kham Bok Subdistrict, Khamcha-i District',
+    title: 'Noise and dust from a rice mill',
+    what: 'The rice mill next door runs at night and makes a lot of dust. My neighbour, Mrs Thongbai Simueang, has asthma.',
+    neighbour: 'Mrs Thongbai Simueang',
+    redactionReason: 'The data subject asked for her name to be redacted',
+    revealReason: 'To write the letter of acknowledgement',
+    reminder: 'I complained about the rice mill, but no officer has come to inspect it.',
+  },
+  village: (number: number) => `Village ${number}`,
+  address: (house: number, spot: string, subdistrict: string, district: string) =>
+    `${house} ${spot}, ${termsInEnglish(subdistrict)} Subdistrict, ${termsInEnglish(district)} District`,
+  advised: 'Advice was given.',
+  openingReason: 'To accept cases from the public through the website',
+  firstNames: [
+    'Mrs Buala',
+    'Mr Khamphan',
+    'Mrs Nuphian',
+    'Mr Bunthom',
+    'Ms Chanphen',
+    'Mr Saman',
+    'Mrs Thongbai',
+    'Mr Prayun',
+    'Mrs Phaiwan',
+    'Mr Wichian',
+    'Ms Orathai',
+    'Mr Khen',
+    'Mrs Somphon',
+  ],
+  lastNames: [
+    'Phasukdi',
+    'Huaisaithong',
+    'Kaeophupha',
+    'Sirimkhong',
+    'Khamnadi',
+    'Wongphuthai',
+    'Chaimankhong',
+    'Bunnakaeo',
+    'Thongdongluang',
+    'Suklamhuai',
+    'Phromnasi',
+    'Saengphumano',
+  ],
+}

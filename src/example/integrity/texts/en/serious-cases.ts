@@ -1,0 +1,86 @@
+export const seriousCases = {
+  place: 'Meeting room, 3rd floor, Mukdahan Provincial Hall',
+  whyLate: 'Several consecutive government holidays intervened.',
+  survey: {
+    accused: 'Sasithon Silasan',
+    secretary: 'Duangchai Phuketsing',
+    title: 'False report of a land survey',
+    what: 'The official reported that all neighbouring owners had attended and confirmed the boundary, although they had not. The new title deed overlaps the neighbouring land by about 800 square metres.',
+    evidence: 'Copy of the boundary confirmation',
+    complainant: 'Mrs Thongsuk Nadon',
+    screening: 'The complaint identifies the plot and includes copies of supporting documents.',
+    grounds: 'The signature on the boundary confirmation clearly differs from the specimen in the land file.',
+    firstMeeting: 'The committee defined the issues of the inquiry and called for the land file.',
+    chargeMeeting: 'The evidence is sufficient to bring a charge.',
+    charge: {
+      act: 'Falsely reporting that all neighbouring owners had confirmed the boundary',
+      whenWhere: 'at about 10:00, at the plot in Khamcha-i District',
+      section: 'Section 85 (7)',
+      evidence: 'The boundary confirmation, the survey report and the specimen signature in the land file',
+    },
+    defence: 'Someone attended with a power of attorney, so I believed in good faith that they represented the owner.',
+    opinionMeeting: 'The committee unanimously found a serious disciplinary offence.',
+    report: {
+      found:
+        'The neighbouring owner did not attend to confirm the boundary, and the land file contains no power of attorney.',
+      reasons: 'No document supports the defence, so it carries less weight than the documentary evidence.',
+    },
+    submission: 'I agree with the inquiry committee that the penalty should be dismissal.',
+    resolution: 'To impose the penalty of dismissal',
+    penalty:
+      'Falsely reported that all neighbouring owners had confirmed the boundary, causing serious damage to the government service',
+    appeal: 'The appellant asks for the order to be quashed, because the power of attorney has been found.',
+    ruling: 'The power of attorney exists but had been misfiled. It is not established that the report was false.',
+    result: 'The disciplinary proceedings have been concluded.',
+  },
+  kickback: {
+    accused: 'Suwit Lamsisuk',
+    investigator: 'Wilaiwan Uppawibut',
+    secretary: 'Waraphon Pakdi',
+    title: 'Demanding money from a contractor before payment',
+    against: 'Procurement officer, Provincial Community Development Office',
+    what: 'The contractor for a trade fair has to transfer 5% of the fee to the officer before the payment is processed.',
+    evidence: 'Records of three transfers to the officer’s account',
+    postSource: 'Appointment order of the Community Development Department',
+    screening: 'Although unsigned, the complaint identifies transfers and contracts that can be checked.',
+    investigation: {
+      found:
+        'The contractor made three transfers totalling 42,500 baht, each no more than three days before a payment request was submitted.',
+      reasons: 'For every contract, the amount equals 5% of the fee.',
+    },
+    grounds: 'I agree with the report of the preliminary investigation.',
+    naccAddressee: 'Secretary-General of the National Anti-Corruption Commission',
+    firstMeeting: 'The committee will interview the contractor and request statements from the bank.',
+    witness: {
+      name: 'Mr Anan Chatngandi',
+      post: 'Managing partner of the contractor',
+      statement:
+        'I made all three transfers as the officer instructed, because I feared that we would be paid late. There has never been a loan between us.',
+    },
+    exhibit: {
+      item: 'Bank statements for six months',
+      from: 'The bank that holds the account',
+    },
+  },
+  training: {
+    accused: 'Sarayut Rattanasilam',
+    title: 'Claiming meals and accommodation for training that never took place',
+    what: 'The National Anti-Corruption Commission has sent its inquiry report and its finding of an offence, so that a disciplinary penalty can be considered.',
+    section: 'Section 85 (1)',
+    finding: 'Falsified the records of four training courses for farmers, and claimed and kept 186,000 baht',
+  },
+  embezzlement: {
+    accused: 'Surachai Homsikhan',
+    sender: 'Mukdahan Chief of Community Development',
+    title: 'Embezzling the proceeds from sales of community products',
+    what: 'A court has passed a final sentence of six months’ imprisonment for embezzling money that an occupational group had entrusted to the official privately.',
+    screening: 'The superior has reported the matter with a copy of the judgment.',
+    grounds:
+      'The official was sentenced to imprisonment by a final judgment, for an offence that is neither negligent nor petty.',
+    proof: 'Copy of the judgment and the certificate that it is final',
+    sentence: 'Final sentence of six months’ imprisonment, not suspended',
+    submission: 'This is a serious disciplinary offence under section 85 (6). The penalty should be expulsion.',
+  },
+  inquiryChair: 'Phensi Kaeomamuk',
+  inquiryMember: 'Hathairat Thongsi',
+}
