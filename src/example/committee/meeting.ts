@@ -116,9 +116,10 @@ async function called(house: House, heldOn: Day, matters: readonly Matter[], let
       const itemId = offer ? null : await addItem(tx, made, item(matter))
       if (itemId && papers) await addAttachments(tx, house.deps.keys, made, itemId, papers)
     }
-    await retitleStandardItems(tx, made)
     return made
   })
+  // Follow-ups reach the agenda only at the end of the transaction that plans the meeting.
+  await onDay(house, notice, '02:15', (tx) => retitleStandardItems(tx, id))
   const input = {sentOn: notice, letter, announcedBefore: false, urgentReason: null, recallStated: false, version: 1}
   await onDay(house, notice, '02:30', (tx) => sendNotice(tx, house.deps, id, input))
   return {id, seats: (await seatsOn(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
