@@ -58,7 +58,10 @@ function missing(what: string): string {
   return what
 }
 
-/** Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`, `{{count, days}}`. */
+/**
+ * Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`, `{{count, days}}`.
+ * `row{{count, plural}}` adds the English plural ending unless the count is 1.
+ */
 const formats = (lang: Lang): Formats => ({
   day: (value) => formatDay(String(value), lang, 'short'),
   longDay: (value) => formatDay(String(value), lang, 'long'),
@@ -67,6 +70,7 @@ const formats = (lang: Lang): Formats => ({
   baht: (value) => formatBaht(Number(value)),
   days: (value) => `${formatNumber(Number(value))} ${lang === 'th' ? 'วัน' : Number(value) === 1 ? 'day' : 'days'}`,
   number: (value) => formatNumber(Number(value)),
+  plural: (value) => (Number(value) === 1 ? '' : 's'),
 })
 
 function load(lang: Lang): Translate {

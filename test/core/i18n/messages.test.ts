@@ -101,6 +101,11 @@ test('a message formats the values it names', (t) => {
   t.is(translator('th')('list.remove', {label: '<b>'}), 'เอาตัวกรอง <b> ออก')
 })
 
+test('an English noun that follows the number 1 is singular', (t) => {
+  t.is(translator('en')('schedule.workingDays', {count: 1}), '1 working day')
+  t.is(translator('en')('schedule.workingDays', {count: 1200}), '1,200 working days')
+})
+
 test('every file of messages has its twin', (t) => {
   const [one, other] = langs.map((lang) =>
     messageFiles(lang)
