@@ -91,7 +91,7 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
-  await describeUntil(page, () => confirm(page, 'ยกเลิกการนำเข้า', 'ยืนยันการยกเลิก'), 'ยกเลิกการนำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'ย้อนกลับการนำเข้า', 'ยืนยันการยกเลิก'), 'ย้อนกลับการนำเข้าแล้ว')
   t.is((await count()).length, 390)
   await page.goto(`/personnel/officials?q=${encodeURIComponent(person(1).surname as string)}`)
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
