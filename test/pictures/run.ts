@@ -1,4 +1,5 @@
 // `npm run pictures [-- guide or picture …]`: takes the pictures of README and help from the example province.
+// The English pictures show the English example, and the Thai pictures show the Thai example.
 import {once} from 'node:events'
 import {mkdirSync, readdirSync, rmSync, writeFileSync} from 'node:fs'
 import type {AddressInfo} from 'node:net'
@@ -12,22 +13,28 @@ import {exampleProvince, seeded} from '../support/example.ts'
 import type {Picture, Pictures} from './picture.ts'
 
 const wanted = process.argv.slice(2)
-const deps = await seeded({teardown() {}}, exampleProvince, {demo: true})
 // the health page looks at these, and shows the key file's path
 const dataDir = 'data-example'
 const secretFile = `${dataDir}/secret`
 mkdirSync(dataDir)
 process.on('exit', () => rmSync(dataDir, {recursive: true}))
 writeFileSync(secretFile, '', {mode: 0o600})
-Object.assign(deps.config, {dataDir, secretFile, backupDir: dataDir})
-const server = createApp(deps).listen(0, '127.0.0.1')
-await once(server, 'listening')
-const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 // hinted letters run into each other when the picture is scaled
 const browser = await launchChromium('--font-render-hinting=none')
-const page = await browser.newPage({baseURL, timezoneId: 'Asia/Bangkok', reducedMotion: 'reduce'})
-// Playwright itself writes no WebP
-const devtools = await page.context().newCDPSession(page)
+
+async function openExample(demoLang: Lang) {
+  const deps = await seeded({teardown() {}}, exampleProvince, {demo: true, demoLang})
+  Object.assign(deps.config, {dataDir, secretFile, backupDir: dataDir})
+  const server = createApp(deps).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const page = await browser.newPage({baseURL, timezoneId: 'Asia/Bangkok', reducedMotion: 'reduce'})
+  page.setDefaultTimeout(15_000)
+  // Playwright itself writes no WebP
+  return {deps, baseURL, page, devtools: await page.context().newCDPSession(page)}
+}
+
+const examples = {th: await openExample('th'), en: await openExample('en')}
 
 /** The README shows the whole window. The help leaves out the menu, so that the rest can be read. */
 const whole = {window: {width: 1280, height: 760}, x: 0, scale: 1, quality: 80, folder: 'images'}
@@ -42,6 +49,7 @@ const content = {
 
 async function take(name: string, {as, path, prepare, mark}: Picture, lang: Lang, frame: typeof whole) {
   const {window, x, scale, quality, folder} = frame
+  const {deps, baseURL, page, devtools} = examples[lang]
   await page.setViewportSize(window)
   await page.request.post('/demo/sign-in', {form: {account: as}, headers: {origin: baseURL}, maxRedirects: 0})
   const url = new URL(typeof path === 'string' ? path : await path(deps), baseURL)
@@ -67,7 +75,6 @@ async function take(name: string, {as, path, prepare, mark}: Picture, lang: Lang
   writeFileSync(file, data, 'base64')
 }
 
-page.setDefaultTimeout(15_000)
 for (const file of readdirSync(new URL('of/', import.meta.url))) {
   const guide = basename(file, '.ts')
   const {pictures}: {pictures: Pictures} = await import(`./of/${file}`)
@@ -83,5 +90,5 @@ for (const file of readdirSync(new URL('of/', import.meta.url))) {
   }
 }
 await browser.close()
-await deps.db.destroy()
+for (const {deps} of Object.values(examples)) await deps.db.destroy()
 process.exit()

@@ -17,7 +17,14 @@ import {replaying} from './replay.ts'
 /** The day in tests that do not choose another: Friday 15 January 2570. */
 export const testDay = '2027-01-15'
 
-type Options = {today?: string; modules?: Module[]; demo?: boolean; log?: Deps['log']; keys?: Deps['keys']}
+type Options = {
+  today?: string
+  modules?: Module[]
+  demo?: boolean
+  demoLang?: 'th' | 'en'
+  log?: Deps['log']
+  keys?: Deps['keys']
+}
 
 /** The parts of the whole application, with an empty database for this test alone. */
 export const testDeps = async (t: ExecutionContext, options: Options = {}): Promise<Deps> =>
@@ -30,7 +37,7 @@ let render: Deps['render'] | undefined
 export function depsOn(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig(
     {DATA_DIR: '/nonexistent', BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
-    {demo: options.demo === true},
+    {demo: options.demo === true, demoLang: options.demoLang ?? 'th'},
   )
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}
   const log = options.log ?? pino({level: process.env.TEST_LOG ?? 'silent'})

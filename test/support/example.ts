@@ -21,16 +21,18 @@ export const keys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), fil
 /**
  * Parts on a database that holds what `seed` writes.
  * @param t closes the database when the test, or all of its file, has ended
+ * @param options `demoLang: 'en'` selects the English version of `exampleProvince`
  */
 export async function seeded(
   t: {teardown(close: () => Promise<void>): unknown},
   seed: Seed,
-  options: {demo?: boolean; today?: string} = {},
+  options: {demo?: boolean; demoLang?: 'th' | 'en'; today?: string} = {},
 ): Promise<Deps> {
   const url = await freshDatabaseUrl()
   const isKept = seed === exampleProvince || seed === seedProvince
   if (isKept) {
-    const {file: image} = await imageOf(seed === seedProvince ? 'province' : 'example')
+    const example = options.demoLang === 'en' ? 'example-en' : 'example'
+    const {file: image} = await imageOf(seed === seedProvince ? 'province' : example)
     if (url.startsWith('sqlite:')) copyFileSync(image, url.slice('sqlite:'.length))
     else await copyInto(url, image)
   }

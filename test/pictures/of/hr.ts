@@ -31,12 +31,20 @@ async function lateRise({db}: Deps, sign: 1 | -1): Promise<string> {
   return '/personnel/salary-rounds/amendments'
 }
 
+const chiefAuditorFile = record('/personnel/officials/:id', ({db}) =>
+  db
+    .selectFrom('official')
+    .innerJoin('account', 'account.officialId', 'official.id')
+    .select('official.id')
+    .where('accountName', '=', 'chief-auditor'),
+)
+
 const openFirstRow = follow('tbody a')
 const openMenu = (page: Page) => page.locator('.page-actions .menu summary').last().click()
 
 export const pictures: Pictures = {
   import: {as, path: '/personnel/imports', mark: 'form[enctype] button[type=submit]'},
-  file: {as, path: '/personnel/officials?q=ปาริชา', prepare: openFirstRow, mark},
+  file: {as, path: chiefAuditorFile, mark},
   merge: {as, path: '/personnel/officials/duplicates', prepare: follow('a[href*="/merger/"]')},
   retirements: {as, path: '/personnel/officials/retirements', mark},
   certificate: {as, path: '/personnel/certificates', prepare: follow('a[href*="/issue"]')},
