@@ -25,13 +25,26 @@ async function chooseTitle(db: Reader, {title: proposed, sourceSubject, sourceId
   return text.standardTitles.letter({proposed, about: name})
 }
 
-/** Gives the confirmations of minutes and the follow-ups on an agenda their titles from the catalogue. */
+async function chooseBackground(db: Reader, {background, sourceSubject, sourceId}: AgendaItemTable) {
+  if (!background) return background
+  if (sourceSubject === 'OversightLetter') return text.standardBackgrounds.letter(background)
+  if (sourceSubject !== 'AgendaItem') return background
+  const resolution = await db
+    .selectFrom('resolution')
+    .select('text')
+    .where('itemId', '=', sourceId ?? '')
+    .executeTakeFirst()
+  return resolution ? text.standardBackgrounds.resolution({proposed: background, about: resolution.text}) : background
+}
+
+/** Gives the confirmations of minutes and the follow-ups on an agenda their titles and backgrounds from the catalogue. */
 export async function retitleStandardItems(tx: Tx, meetingId: string): Promise<void> {
   const waiting = tx.db.selectFrom('agendaItem').selectAll().where('state', '=', 'waiting')
   for (const item of await waiting.where('meetingId', '=', meetingId).execute()) {
     const title = await chooseTitle(tx.db, item)
     if (title === item.title) continue
-    const {background, proposal} = item
+    const background = await chooseBackground(tx.db, item)
+    const {proposal} = item
     const part = item.part === 2 ? '2' : '3'
     const input = {part, kind: null, title, background, proposal, secrecy: 'open', parties: null} as const
     await changeItem(tx, meetingId, item.id, input, item.version)

@@ -1,5 +1,5 @@
-// What the search finds of units: the open ones, by name or abbreviation.
-import {can, canSome} from '#core'
+// What the search finds of units: the open ones, by name, English name or abbreviation.
+import {can, canSome, termsInEnglish} from '#core'
 import {cacheFor} from '#lib'
 import type {Source} from '#services/search'
 import {searchText} from '#thai'
@@ -13,7 +13,11 @@ const searchedUnitsOf = (directory: Directory) =>
   [...directory.values()]
     .filter(({closedOn}) => closedOn === null)
     .sort((one, other) => Number(isGroup(one)) - Number(isGroup(other)))
-    .map((unit) => ({unit, nameKey: searchText(unit.name), shortKey: withoutDots(searchText(unit.abbreviation ?? ''))}))
+    .map((unit) => ({
+      unit,
+      nameKey: searchText(unit.name, termsInEnglish(unit.name)),
+      shortKey: withoutDots(searchText(unit.abbreviation ?? '')),
+    }))
 
 const cachedUnits = cacheFor<Directory, ReturnType<typeof searchedUnitsOf>>(1)
 const searchedUnits = (directory: Directory) => cachedUnits(directory, '', () => searchedUnitsOf(directory))

@@ -73,7 +73,7 @@ export const stories = {
         'The auditee is engaged in flood relief. The Governor has agreed to postpone the audit until next year',
     },
   },
-  auditTitle: (area: string) => `Audit: ${area}`,
+  auditTitle: (area: string) => area,
   additionalAudit: 'The Governor ordered an additional audit',
   thisYear: {
     embankment: {

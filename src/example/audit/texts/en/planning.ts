@@ -21,7 +21,7 @@ export const planning = {
     returnComment: 'Please add the reasons why some high-risk areas will not be audited',
     resubmissionNote: 'The reasons have been added as instructed',
     revisionReason: 'Audits were postponed because of flooding and additional work ordered by the governor',
-    itemTitle: (area: string) => `Audit: ${area}`,
+    itemTitle: (area: string) => area,
   },
   delegationOrder: (year: number) => `Mukdahan Provincial Order No. 2145/${year}`,
 }

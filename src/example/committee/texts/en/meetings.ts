@@ -65,4 +65,10 @@ export const meetings = {
     resolution: ({about}: Title) => `Follow-up of a resolution: ${about}`,
     letter: ({about}: Title) => `Follow-up of a recommendation: ${about}`,
   },
+  standardBackgrounds: {
+    resolution: ({about}: {proposed: string; about: string}) =>
+      `Earlier resolution: ${about}\nThis item reports on the progress of its task.`,
+    letter: (_proposed: string) =>
+      'The committee sent its recommendations to the agency by letter. This item reports on the reply.',
+  },
 }

@@ -65,4 +65,8 @@ export const meetings = {
     resolution: ({proposed}: Title) => proposed,
     letter: ({proposed}: Title) => proposed,
   },
+  standardBackgrounds: {
+    resolution: ({proposed}: {proposed: string; about: string}) => proposed,
+    letter: (proposed: string) => proposed,
+  },
 }
