@@ -185,6 +185,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     }),
     badge: signerChangesBadge(decision, t) ?? stateBadge(decision.state, t),
     signerChanges: signerChangesNotice(decision, t),
+    documentName: isCorrection ? null : read.kindLabel,
     documentTitle: t(isCorrection ? 'decision.byHand.facts' : 'decision.document'),
     since:
       read.since.length > 0

@@ -91,6 +91,8 @@ export function viewLabels(lang: Lang) {
     },
     /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */
     shortCitation: one<string>('shortCitation', (citation) => citationIn(lang, citation)),
+    /** For what only readers without Thai need: `{{#if (isEnglish)}}`. */
+    isEnglish: () => lang === 'en',
     /** Written into English templates by `englishView`, not by hand. */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
     /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
