@@ -24,7 +24,7 @@ export function preparingApp(config: Config, progress: () => Progress): Koa<Stat
   )
   app.use(localhostOnly())
   app.use((ctx) => {
-    const lang = chosenLang(ctx) ?? (ctx.acceptsLanguages('th', 'en') === 'en' ? 'en' : 'th')
+    const lang = chosenLang(ctx) ?? (ctx.acceptsLanguages('th', 'en') === 'en' ? 'en' : config.demoLang)
     const t = translator(lang)
     const title = t('preparing.title')
     const {step, percent} = progress()

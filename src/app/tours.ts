@@ -1,4 +1,5 @@
 // The demo's four tours. Each step looks up its record when it is opened, and leads to a list if that record is gone.
+// A fragment scrolls to the part that the step describes. New steps are appended, because a step's number is its address.
 import type {Deps, Module} from '#core'
 import {notFound} from '#lib'
 import {type DefinePages, setTourStep, type Tour} from '#web'
@@ -6,10 +7,10 @@ import {type DefinePages, setTourStep, type Tour} from '#web'
 type Query = {executeTakeFirst(): Promise<{id: string} | undefined>}
 
 const recordIn =
-  (list: string, query: (deps: Deps) => Query, tab = '') =>
+  (list: string, query: (deps: Deps) => Query, suffix = '') =>
   async (deps: Deps) => {
     const found = await query(deps).executeTakeFirst()
-    return found ? `${list}/${found.id}${tab}` : list
+    return found ? `${list}/${found.id}${suffix}` : list
   }
 
 const reportToSign = ({db}: Deps) =>
@@ -21,6 +22,9 @@ const inFieldwork = ({db}: Deps) => db.selectFrom('engagement').select('id').whe
 
 const followedFinding = ({db}: Deps) =>
   db.selectFrom('finding').select('id').where('closedOn', 'is', null).orderBy('lastFollowedUpOn', 'desc')
+
+const comingAssessment = ({db}: Deps) =>
+  db.selectFrom('qualityAssessment').select('id').where('state', '=', 'preparing')
 
 const lateProbation = ({db}: Deps) =>
   db
@@ -42,6 +46,11 @@ const calledMeeting = ({db}: Deps) => db.selectFrom('meeting').select('id').wher
 const tiedMeeting = ({db}: Deps) =>
   db.selectFrom('resolution').select('meetingId as id').where('casting', 'is not', null)
 
+async function tiedItemPath(deps: Deps) {
+  const found = await tiedMeeting(deps).select('itemId').executeTakeFirst()
+  return found ? `/meetings/${found.id}/items/${found.itemId}#resolution` : '/meetings'
+}
+
 const all: Tour[] = [
   {
     account: 'governor',
@@ -50,8 +59,9 @@ const all: Tour[] = [
       {name: 'overview', path: () => '/overview'},
       {name: 'sign', path: recordIn('/decisions', reportToSign)},
       {name: 'findings', path: () => '/audit/findings'},
-      {name: 'checks', path: () => '/compliance'},
+      {name: 'checks', path: () => '/compliance#breaches'},
       {name: 'centre', path: () => '/damrongtham'},
+      {name: 'agreements', path: () => '/agreements'},
     ],
   },
   {
@@ -63,12 +73,14 @@ const all: Tour[] = [
       {name: 'papers', path: recordIn('/audit/engagements', inFieldwork, '/papers')},
       {name: 'finding', path: recordIn('/audit/findings', followedFinding)},
       {name: 'followUp', path: () => '/audit/findings'},
+      {name: 'readiness', path: () => '/audit/quality'},
+      {name: 'assessment', path: recordIn('/audit/quality/assessments', comingAssessment)},
     ],
   },
   {
     account: 'hr-head',
     steps: [
-      {name: 'today', path: () => '/'},
+      {name: 'today', path: () => '/#overdue'},
       {name: 'result', path: recordIn('/compliance/results', (deps) => lateProbation(deps).select('id'))},
       {name: 'file', path: recordIn('/personnel/officials', (deps) => lateProbation(deps).select('subjectId as id'))},
       {name: 'order', path: recordIn('/personnel/orders', proposedOrder)},
@@ -80,9 +92,9 @@ const all: Tour[] = [
     account: 'member',
     steps: [
       {name: 'today', path: () => '/'},
-      {name: 'committee', path: recordIn('/committees', subCommission)},
-      {name: 'agenda', path: recordIn('/meetings', calledMeeting)},
-      {name: 'vote', path: recordIn('/meetings', tiedMeeting)},
+      {name: 'committee', path: recordIn('/committees', subCommission, '#seats')},
+      {name: 'agenda', path: recordIn('/meetings', calledMeeting, '#reply')},
+      {name: 'vote', path: tiedItemPath},
       {name: 'minutes', path: recordIn('/meetings', tiedMeeting, '/minutes')},
       {name: 'resolutions', path: () => '/resolutions'},
     ],

@@ -1,6 +1,6 @@
 // What every module builds on: database, transactions, permissions, audit trail, translation and configuration.
 
-export {cliCommand} from './config/command-name.ts'
+export {cliCommand, demoCommand} from './config/command-name.ts'
 export {type Config, ConfigError, embeddedDatabaseFile, readConfig, shownUrl, writtenFolders} from './config/config.ts'
 export {adoptKeys, compareKeys, confirmKeys} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'

@@ -162,6 +162,7 @@ once('the command line speaks Thai, and English where the settings beside it say
   const {runIn, folder} = await commandLine(t)
   t.regex((await runIn(folder, 'doctor')).out, /ฐานข้อมูล/)
   t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจ \d+ เหตุการณ์ พบที่ไม่ตรง 0 รายการ\n$/)
+  t.regex((await runIn(folder, '--help')).out, /^npm run demo:en$/m)
   const help = await runIn(folder, 'trail', '--help')
   t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจว่าประวัติการดำเนินการ/)
   t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)

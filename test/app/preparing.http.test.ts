@@ -7,8 +7,8 @@ import {steps} from '#example'
 import {clientOf} from '../support/client.ts'
 import {quick} from '../support/marks.ts'
 
-async function preparing(t: ExecutionContext, progress = {step: 'audit', percent: 25}) {
-  const config = readConfig({PORT: '0'}, {demo: true})
+async function preparing(t: ExecutionContext, progress = {step: 'audit', percent: 25}, demoLang: 'th' | 'en' = 'th') {
+  const config = readConfig({PORT: '0'}, {demo: true, demoLang})
   const server = await listen(config, preparingApp(config, () => progress).callback())
   t.teardown(() => void server.close())
   return clientOf(urlOf(config, server), new Agent(), null)
@@ -29,6 +29,11 @@ quick(test)(
     t.regex((await client.get('/?lang=th', {'accept-language': 'en-GB'})).text, /<h1>กำลังเตรียม/)
   },
 )
+
+test('the English demo shows its progress in English to a Thai browser', async (t) => {
+  const client = await preparing(t, undefined, 'en')
+  t.regex((await client.get('/', {'accept-language': 'th'})).text, /<h1>Preparing/)
+})
 
 test('every step of the preparation has a label', async (t) => {
   for (const step of ['database', ...Object.keys(steps), 'opening'])

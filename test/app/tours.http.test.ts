@@ -21,7 +21,7 @@ async function open(client: Client, step: string) {
   const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
   const path = answer.location ?? ''
   const touring = client.as(`${client.cookie}; ${cookie}; mukda_lang=en`)
-  return {path, cookie, page: await touring.get(path)}
+  return {path, cookie, page: await touring.get(path.replace(/#.*/, ''))}
 }
 
 test('the start page offers four tours, and everybody else once', async (t) => {
@@ -50,7 +50,7 @@ test('each tour leads step by step to pages that its person may open, some of th
     }
     t.is(next, undefined)
   }
-  t.is(records.length, 13)
+  t.is(records.length, 14)
 })
 
 test('a step whose record is gone leads to its list', async (t) => {

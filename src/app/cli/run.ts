@@ -1,4 +1,4 @@
-import {ConfigError, cliCommand} from '#core'
+import {ConfigError, cliCommand, demoCommand, langs} from '#core'
 import {Refusal} from '#lib'
 import {refuseBuddhistClock} from '#services/health'
 import {type Command, type Exit, printError, refusalLines, t, WrongUse} from './command.ts'
@@ -10,7 +10,8 @@ process.exitCode = await main(process.argv.slice(2))
 
 async function main([name, ...args]: string[]): Promise<Exit> {
   if (name === undefined || name === '--help' || name === 'help') {
-    process.stdout.write(`${usageOf(Object.values(commands)).join('\n')}\n`)
+    const demos = langs.flatMap((lang) => [demoCommand(lang), `      ${t(`cli.demo.${lang}`)}`])
+    process.stdout.write(`${[...usageOf(Object.values(commands)), '', ...demos].join('\n')}\n`)
     return name === undefined ? 2 : 0
   }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined

@@ -1,4 +1,4 @@
-import {type Deps, type Role, roles, type Translate, transact} from '#core'
+import {type Deps, demoCommand, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, chosenLang, formGroup, type Routes, setLangCookie, tourStepPath, toursOf} from '#web'
 import {accountToSignIn} from './account.store.ts'
@@ -52,7 +52,9 @@ export async function demoChoices(deps: Deps, t: Translate) {
   const everybody = await people(deps)
   const tours = toursOf(deps).filter((tour) => everybody.some(({account}) => account === tour.account))
   const others = everybody.filter((person) => !tours.some(({account}) => account === person.account))
+  const otherLang = deps.config.demoLang === 'en' ? 'th' : 'en'
   return {
+    otherDemo: {text: t(`identity.demo.otherDemo.${otherLang}`), command: demoCommand(otherLang)},
     demo: byRole(everybody, t),
     others: {count: others.length, roles: byRole(others, t)},
     tours: tours.map(({account, steps}, at) => ({
@@ -66,7 +68,7 @@ export async function demoChoices(deps: Deps, t: Translate) {
   }
 }
 
-/** The example's accounts are Thai, so the browser's wish for English is kept as if the visitor had switched to it. */
+/** The Thai example's accounts are set to Thai, so the browser's wish for English is kept as if the visitor had switched to it. */
 export function followBrowserLanguage(ctx: Ctx): void {
   if (chosenLang(ctx) || ctx.acceptsLanguages('th', 'en') !== 'en') return
   ctx.state.lang = 'en'

@@ -23,7 +23,7 @@ export function setLangCookie(ctx: ParameterizedContext<State>, lang: Lang | nul
   ctx.cookies.set(langCookie, lang, {httpOnly: true, sameSite: 'lax', path: '/'})
 }
 
-/** Sets up the state that all later steps rely on: nobody signed in, Thai, an empty body. */
+/** Sets up the state that all later steps rely on: nobody signed in, Thai (except in the English demo), an empty body. */
 export const begin = (config: Config): Middleware<State> =>
   function beginRequest(ctx, next) {
     const requestId = randomUUID()
@@ -31,7 +31,7 @@ export const begin = (config: Config): Middleware<State> =>
     ctx.state = {
       requestId,
       address,
-      lang: chosenLang(ctx) ?? 'th',
+      lang: chosenLang(ctx) ?? config.demoLang,
       account: null,
       body: {},
       uploads: [],

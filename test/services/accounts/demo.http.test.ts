@@ -57,3 +57,17 @@ onceOf(test)('Thai stays for who asks for it or has chosen it, and outside the d
   ])
     t.regex(page.text, /<html lang="th"/)
 })
+
+test('the English demo opens in English for a Thai browser, until the visitor switches', async (t) => {
+  const {deps, client} = await office(t, {demo: true, demoLang: 'en'})
+  await account(deps, 'official')
+  const {text} = await client.get('/sign-in', {'accept-language': 'th'})
+  t.regex(text, /<html lang="en".*>npm run demo</s)
+  t.regex((await client.as('mukda_lang=th').get('/sign-in')).text, /<html lang="th"/)
+})
+
+test('the start page of the Thai demo names the command for the English demo', async (t) => {
+  const {deps, client} = await office(t, {demo: true})
+  await account(deps, 'official')
+  t.regex((await client.get('/sign-in')).text, />npm run demo:en</)
+})

@@ -36,8 +36,15 @@ const home: Module = {
 export type Office = {deps: Deps; clock: MovedClock; client: Client}
 
 /** An installation with nothing but identity, on a clock of its own. */
-export async function office(t: ExecutionContext, options: {demo?: boolean; modules?: Module[]} = {}): Promise<Office> {
-  const deps = await testDeps(t, {modules: [accounts, home, ...(options.modules ?? [])], demo: options.demo === true})
+export async function office(
+  t: ExecutionContext,
+  options: {demo?: boolean; demoLang?: 'th' | 'en'; modules?: Module[]} = {},
+): Promise<Office> {
+  const deps = await testDeps(t, {
+    modules: [accounts, home, ...(options.modules ?? [])],
+    demo: options.demo === true,
+    demoLang: options.demoLang ?? 'th',
+  })
   const clock = movedClock()
   deps.clock = clock
   return {deps, clock, client: await serve(t, deps)}

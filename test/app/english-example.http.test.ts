@@ -1,0 +1,66 @@
+// What a reader without Thai sees in `npm run demo:en`.
+import test, {type ExecutionContext} from 'ava'
+import {formatDay} from '#thai'
+import {tourStepPath, toursOf} from '#web'
+import {serve} from '../support/app.ts'
+import {exampleProvince, seeded} from '../support/example.ts'
+import {slow} from '../support/marks.ts'
+import {signedIn} from '../support/people.ts'
+
+const maxThaiPercent = 5
+const officialDocument = /<article class="(?:paper|minutes-document)".*?<\/article>/gs
+/** The content of a closed `details` element, which follows its summary. */
+const folded = /(<details(?![^>]* open)[^>]*>.*?<\/summary>).*?<\/details>/gs
+const invisible = /<(head|script|template|select|svg)\b.*?<\/\1>|<[^>]*>|&[#\w]+;/gs
+
+function thaiPercent(html: string): number {
+  const letters = html.replace(officialDocument, '').replace(folded, '$1').replace(invisible, '').match(/\p{L}/gu) ?? []
+  return (100 * letters.filter((letter) => /\p{Script=Thai}/u.test(letter)).length) / letters.length
+}
+
+async function englishDemo(t: ExecutionContext) {
+  t.timeout(240_000)
+  const deps = await seeded(t, exampleProvince, {demo: true, demoLang: 'en'})
+  const nobody = await serve(t, deps)
+  return {deps, as: (account: string) => signedIn(deps, nobody, account)}
+}
+
+slow(test)('every tour step has its fragment, and at most 5 % Thai letters outside official documents', async (t) => {
+  const {deps, as} = await englishDemo(t)
+  for (const {account, steps} of toursOf(deps)) {
+    const client = await as(account)
+    for (const [at, {name}] of steps.entries()) {
+      const {location} = await client.get(tourStepPath(account, at + 1))
+      const [path = '', fragment] = (location ?? '').split('#')
+      const {status, text} = await client.get(path)
+      const step = `${account} ${name}`
+      t.is(status, 200, step)
+      t.true(thaiPercent(text) <= maxThaiPercent, `${step}: ${thaiPercent(text).toFixed(1)} % Thai`)
+      if (fragment) t.true(text.includes(`id="${fragment}"`), `${step}: #${fragment}`)
+      if (text.match(officialDocument)) t.regex(text, /Official document, in Thai: [A-Z]/, step)
+    }
+  }
+})
+
+slow(test)('an English search finds an audit by its title and a unit by its English name', async (t) => {
+  const client = await (await englishDemo(t)).as('chief-auditor')
+  const link = async (query: string, path: string) =>
+    new RegExp(`<a [^>]*href="${path}/\\w+"[^>]*>.*?</a>`, 's').exec(
+      (await client.get(`/search?q=${query}`)).text,
+    )?.[0] ?? ''
+  t.regex(await link('medicines', '/audit/engagements'), /Procurement of medicines/)
+  t.regex(await link('Treasury', '/personnel/units'), /Mukdahan Treasury Office/)
+})
+
+slow(test)('the history of the report that awaits the governor shows the date on which it was proposed', async (t) => {
+  const {deps, as} = await englishDemo(t)
+  const {id, proposedOn} = await deps.db
+    .selectFrom('decision')
+    .select(['id', 'proposedOn'])
+    .where('matter', '=', 'engagement-report')
+    .where('state', '=', 'open')
+    .executeTakeFirstOrThrow()
+  const {text} = await (await as('governor')).get(`/decisions/${id}`)
+  const history = text.slice(text.lastIndexOf('>History<'))
+  t.true(history.includes(formatDay(proposedOn, 'en', 'short')), history)
+})
