@@ -38,10 +38,10 @@ onceOf(test)('the example is whole on the first day of its year, and when Songkr
       const client = await signedIn(deps, nobody, account)
       for (const at of steps.keys()) {
         const path = (await client.get(`/demo/tours/${account}/${at + 1}`)).location ?? ''
-        t.is((await client.get(path)).status, 200, `${today} ${path}`)
+        t.is((await client.get(path.replace(/#.*/, ''))).status, 200, `${today} ${path}`)
         paths.push(path)
       }
     }
-    t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 13, today)
+    t.is(paths.filter((path) => /[0-9A-Z]{26}/.test(path)).length, 14, today)
   }
 })
