@@ -83,7 +83,7 @@ test.serial('the report goes from three agencies through the auditors to the sig
   await chief.locator('#next').waitFor()
   t.is(await chief.getByRole('link', {name: 'รวมผลการประเมิน'}).count(), 0)
   t.is(await statusOf(chief, `${report}/merge`), 403)
-  await go(chief, 'เขียน ปค.6')
+  await go(chief, 'จัดทำ ปค.6')
   await chief.getByLabel('เพียงพอ แต่มีข้อตรวจพบหรือข้อสังเกต').check()
   await box(chief, 'ข้อสังเกตต่อการควบคุม').fill('ควรรายงานลูกหนี้ทุกเดือน')
   await press(chief, 'บันทึก ปค.6')

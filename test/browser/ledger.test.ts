@@ -39,7 +39,7 @@ test('an auditor brings 20,000 payments with planted errors, every test finds it
   await page
     .locator('input[type=file]')
     .setInputFiles({name: 'จ่าย.xlsx', mimeType: workbookType, buffer: Buffer.from(workbook)})
-  await click('ส่งไฟล์และอ่านข้อมูล', 'button')
+  await click('อัปโหลดไฟล์', 'button')
   await jobDone()
   await click('กระทบยอดและยืนยัน')
   await page.locator('#f-controlTotal').fill(formatBaht(rows.reduce((sum, {amount}) => sum + (amount ?? 0), 0)))

@@ -133,7 +133,7 @@ async function confirmAtTheNext(page: Page, minutes: string) {
     .waitFor()
   await page.goto(minutes)
   await page.getByRole('link', {name: 'บันทึกการรับรองรายงาน'}).click()
-  await page.getByLabel('การแก้ไขที่ที่ประชุมให้ทำ').fill('แก้คำผิดในเรื่องที่ 4.2')
+  await page.getByLabel('ข้อแก้ไขตามมติที่ประชุม').fill('แก้คำผิดในเรื่องที่ 4.2')
   await page.getByRole('button', {name: 'บันทึกการรับรอง'}).click()
   await page.getByText('แก้คำผิดในเรื่องที่ 4.2').first().waitFor()
 }

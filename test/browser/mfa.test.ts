@@ -88,14 +88,14 @@ test.serial('somebody adds a passkey and comes in by it; its answer counts for o
 
   await signOut(page)
   await signIn(page, accountName, password)
-  t.deepEqual(await problemsOf(page, 'ยืนยันว่าเป็นท่าน'), [])
+  t.deepEqual(await problemsOf(page, 'ยืนยันตัวตน'), [])
   const sent = page.waitForRequest((request) => request.method() === 'POST')
   await press(page, 'ใช้พาสคีย์')
   const body = (await sent).postData()
   await signOut(page)
 
   await signIn(page, accountName, password)
-  await heading(page, 'ยืนยันว่าเป็นท่าน').waitFor()
+  await heading(page, 'ยืนยันตัวตน').waitFor()
   const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
   t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
   await browser.send('WebAuthn.clearCredentials', device)

@@ -34,7 +34,7 @@ test.serial('an agency learns by mail of a request, signs in and answers it from
   await page.goto(choices)
   await page.check('[name=asked][value=day]')
   await submit()
-  await page.getByText('บันทึกการแจ้งเตือนแล้ว').waitFor()
+  await page.getByText('บันทึกการตั้งค่าการแจ้งเตือนแล้ว').waitFor()
   await send(t, auditor, `${path}/requests`, {what: 'ใบสำคัญ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
   t.false((await soon()).some(({rcpt}) => rcpt === mailOf(contact.accountId)))
 })

@@ -63,7 +63,7 @@ test.serial('an official asks for a correction with evidence and for a certifica
   await hr.getByText('เลขที่ 1/2570').waitFor()
 
   await own.goto('/')
-  await follow(own, 'คำตอบคำขอของท่าน')
+  await follow(own, 'ผลการพิจารณาคำขอของท่าน')
   await own.getByText('แก้ไขตามคำขอของเจ้าของแฟ้ม').waitFor()
   await follow(own, 'หนังสือรับรอง ที่ 1/2570')
   await own.getByText('นายสมชาย ใจดียิ่ง เป็นข้าราชการพลเรือนสามัญ').waitFor()

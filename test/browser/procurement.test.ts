@@ -44,7 +44,7 @@ test('a file of e-GP goes in as it was published, a split purchase becomes a fin
   await box(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
   const buffer = Buffer.from([egp2568, ...contracts.map(egpRow)].join('\r\n'))
   await page.locator('input[type=file]').setInputFiles({name: 'egp.csv', mimeType: 'text/csv', buffer})
-  await press('ส่งไฟล์และอ่านข้อมูล')
+  await press('อัปโหลดไฟล์')
   await jobDone()
   await sees('อ่านได้ 6 รายการ จำนวนเงินรวม 1,492,500 บาท')
   const ledger = page.url()

@@ -50,7 +50,7 @@ test.serial(
     await press('บันทึก')
     await follow(office)
     await follow('นายขยัน ใจดี')
-    await follow('เติมข้อมูล')
+    await follow('กรอกข้อมูลที่ขาด')
     await box(hr, 'คะแนน').fill('92')
     await box(hr, 'วันขาดราชการ').fill('0')
     await press('บันทึก')

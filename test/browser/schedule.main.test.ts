@@ -115,7 +115,7 @@ async function chartOfNovember(t: ExecutionContext) {
   }
 }
 
-const said = {moved: 'แก้ไขช่วงเวลาแล้ว', placed: 'จัดลงปฏิทินแล้ว', undone: 'เลิกทำการเปลี่ยนแปลงแล้ว'}
+const said = {moved: 'แก้ไขช่วงเวลาแล้ว', placed: 'จัดลงปฏิทินแล้ว', undone: 'ยกเลิกการเปลี่ยนแปลงแล้ว'}
 
 test.serial('bars are moved, resized and added by mouse, and each change is undone in turn', async (t) => {
   const {page, month, panel, head, other, drag, slotsAfter} = await chartOfNovember(t)
@@ -147,9 +147,9 @@ test.serial('bars are moved, resized and added by keyboard, and a change is undo
   await type('ArrowRight', 'Escape', 'Shift+ArrowRight', 'ArrowRight')
   t.regex(await page.locator('.gantt-status').innerText(), /9.*15.*Person-days: 5/)
   await type('Enter')
-  t.deepEqual(await slotsAfter('The period was changed'), ['head 09-15:5'])
+  t.deepEqual(await slotsAfter('The period was updated'), ['head 09-15:5'])
   await type('End', 'ArrowRight', 'ArrowRight', 'Home', 'ArrowLeft', 'Enter')
-  t.deepEqual(await slotsAfter('The period was changed'), ['head 08-17:8'])
+  t.deepEqual(await slotsAfter('The period was updated'), ['head 08-17:8'])
   await type('Control+z')
   t.deepEqual(await slotsAfter('The change was undone'), ['head 09-15:5'])
   await page.locator(`[data-auditor="${other}"] .gantt-add`).focus()

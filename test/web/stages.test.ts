@@ -28,7 +28,7 @@ test('a docket shows no stage as done that it skipped', (t) => {
   t.deepEqual(
     docketStages(dossier, 'en', translator('en')).map(({label, done}) => [label, done]),
     [
-      ['Receipt, screening', true],
+      ['Intake and screening', true],
       ['Consideration', false],
       ['Decision', false],
       ['End', false],

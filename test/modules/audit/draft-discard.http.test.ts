@@ -60,7 +60,7 @@ test('a plan that was sent back is given up: its paper stays with who read it an
   const kept = await read(governor, paper)
   t.is(kept.badge.label, 'ส่งกลับแล้ว ไม่เสนออีก')
   t.regex(JSON.stringify(kept.document), /ตรวจสอบโครงการปรับปรุงถนน/)
-  t.is((await governor.client.getJson(`${paper}?lang=en`)).json().badge.label, 'Sent back and abandoned')
+  t.is((await governor.client.getJson(`${paper}?lang=en`)).json().badge.label, 'Returned, not resubmitted')
 })
 
 test('what was proposed meanwhile, or approved, is not discarded, and the reason that was typed is not lost', async (t) => {

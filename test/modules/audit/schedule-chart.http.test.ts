@@ -51,7 +51,7 @@ test('the message after undoing mentions the team only if a member is left witho
   const {head, other, place, moveFirst, save} = await chart(t)
   await place(head, november(1, 5))
   const messageAfter = async ({undo}: {undo: unknown}) => (await save(undoPath, {undo: JSON.stringify(undo)})).message
-  t.is(await messageAfter(await moveFirst(november(8, 12))), 'เลิกทำการเปลี่ยนแปลงแล้ว')
+  t.is(await messageAfter(await moveFirst(november(8, 12))), 'ยกเลิกการเปลี่ยนแปลงแล้ว')
   t.regex(await messageAfter(await moveFirst({...november(1, 5), officialId: other})), /ยังคงอยู่ในคณะ/)
 })
 

@@ -47,7 +47,7 @@ test('each member gets what he may read, under the same page numbers, and secret
 
   const {copies, history} = await model(secretary, secret)
   t.like(copies, {takeBack: null, rows: [{number: 1, name: member.name, electronic: true}, {number: 2}]})
-  t.is(history.filter(({what}: {what: string}) => what === 'ดาวน์โหลดเล่มที่มีเรื่องนี้').length, 3)
+  t.is(history.filter(({what}: {what: string}) => what === 'ดาวน์โหลดเอกสารการประชุมที่มีเรื่องนี้').length, 3)
   t.notRegex(JSON.stringify((await model(chair.client, secret)).history), new RegExp(member.name))
   const stranger = await person(deps, {roles: ['hr-head'], unitId})
   t.is((await nobody.as(stranger.cookie).get(pack)).status, 404)

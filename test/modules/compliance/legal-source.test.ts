@@ -89,6 +89,6 @@ test('unknown codes are left out of a description, and a fact without a source s
     facts.map(({code}) => code),
     ['SL-02', 'PD-07'],
   )
-  t.is(facts[0]?.noSourceNote, 'No public copy was read.')
+  t.is(facts[0]?.noSourceNote, 'No published copy was consulted.')
   t.regex(facts[1]?.noSourceNote ?? '', /not recorded/)
 })

@@ -30,5 +30,5 @@ test('rules that need somebody come first, the most breached on top; all others 
 test('when nothing needs anybody, the page says so', async (t) => {
   const {model, html} = await overview(t, [{}])
   t.deepEqual([model.pressedRules, model.units], [[], []])
-  t.true(html.includes('ขณะนี้ไม่มีเรื่องที่ต้องดูแล'))
+  t.true(html.includes('ขณะนี้ไม่มีเรื่องที่ต้องดำเนินการ'))
 })

@@ -19,5 +19,5 @@ test('a late committee is a task for who keeps the docket, and a figure for who 
   t.deepEqual([head('queues', '/integrity/clocks'), head('queues', '/integrity/complaints')], [[], []])
   const governor = await cardsOf('governor')
   t.deepEqual([governor('first', '/integrity'), governor('queues', '/integrity/clocks')], [[], []])
-  t.is(governor('figures', '/integrity/clocks')[0]?.label, 'กำหนดเวลาที่พ้นแล้ว')
+  t.is(governor('figures', '/integrity/clocks')[0]?.label, 'รายการที่พ้นกำหนดแล้ว')
 })

@@ -20,7 +20,7 @@ quick(test)(
     t.is((await chief.client.get(`${assessment}/scores`)).status, 403, 'nobody scores his own unit')
     t.like(await read(auditor, assessment), {
       title: 'การประเมินโดยหน่วยตรวจสอบภายในจังหวัดอื่น ปีงบประมาณ 2570',
-      lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อส่งร่างผลแล้ว หน่วยตรวจสอบภายในชี้แจงได้เป็นรายข้อ',
+      lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อผู้ประเมินส่งร่างผลแล้ว หน่วยตรวจสอบภายในจะชี้แจงเป็นรายข้อได้',
     })
     await score(t, assessor, assessment, '4')
     t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว ส่งร่างผล/)

@@ -117,7 +117,7 @@ onServer(test)('the data folder of a database server on this machine is found', 
 test('on Windows the key file is reported as not checked', async (t) => {
   const deps = await open(t)
   const {platform} = process
-  if (!isWindows) t.like(await checkNamed(deps, 'secret'), {caveat: null, message: 'Only this program can read it'})
+  if (!isWindows) t.like(await checkNamed(deps, 'secret'), {caveat: null, message: 'Only Mukda can read this file'})
   Object.defineProperty(process, 'platform', {value: 'win32'})
   const check = await checkNamed(deps, 'secret').finally(() =>
     Object.defineProperty(process, 'platform', {value: platform}),

@@ -29,7 +29,7 @@ test.serial(
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
       const lines = async (year: number) => (await linesOf({deps, province}, page, year)) ?? []
-      t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
+      t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่มีตัวเลขของช่วงเวลานี้'])
       const setting = `/settings/records.${records}`
       t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
       t.is((await admin.post(setting, {value: '1/10/2567', reason: 'บันทึกย้อนหลังครบแล้ว'})).status, 303)

@@ -100,7 +100,7 @@ test('a list gives a list of the same length and order; a wrong element stands r
     {rule: 'interior/nothing', error: 'There is no rule interior/nothing.'},
     {rule: breached.rule, outcome: 'breached'},
     {rule: null, error: 'Each element must be {rule, asOf, facts}.'},
-    {rule: null, error: 'The name of the rule (rule) is missing.'},
+    {rule: null, error: 'The rule name (rule) is missing.'},
     {rule: met.rule, error: 'The date of the check (asOf) is missing.'},
   ])
   t.is(status, 2)

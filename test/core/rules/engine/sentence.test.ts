@@ -50,7 +50,7 @@ test('an undecided result names the years without a holiday table', async (t) =>
 test('without a version in force it says so', async (t) => {
   const catalogue = catalogueOf([{onDay: 'receivedOn', to: '2026-01-01'}])
   const [, english] = await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-02-05', catalogue)
-  t.is(english, 'No version of this rule was in force on the date of the matter.')
+  t.is(english, 'No version of this rule was in force on the relevant date.')
 })
 
 test('flags, numbers and lists are written in words', async (t) => {

@@ -444,7 +444,7 @@ test('file and forms stand in English too, with what is to come, what went wrong
   await english(at.client.get('/personnel/officials/new?lang=en'), 'Add the official')
   await english(at.client.get(`${at.address}/correction?lang=en`), 'Save the correction')
   await english(at.client.post(`${at.address}/revelation?lang=en`), 'Shown only once')
-  await english(at.client.post(`${at.address}/correction?lang=en`, {...shown, surname: 'ใหม่'}), 'You typed')
+  await english(at.client.post(`${at.address}/correction?lang=en`, {...shown, surname: 'ใหม่'}), 'You entered')
   await english(
     at.client.post('/personnel/officials?lang=en', filledForm(3, at.unitId, {positionType: 'ทั่วไป'})),
     'Level: ',
