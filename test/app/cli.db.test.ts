@@ -23,7 +23,7 @@ once('a token is made for an account, and its owner is said to be told', async (
   const {json, err} = await add('personnel,audit')
   t.like(json(), {account: 'somsri', name: 'รายงาน', areas: ['personnel', 'audit'], access: 'read'})
   t.regex(String(json().token), /^mukda_[\w-]{43}$/)
-  t.regex(err, /somsri จะเห็นในหน้าแรก/)
+  t.regex(err, /somsri ทราบที่หน้าแรก/)
   t.like(await add('integrity'), {code: 2, out: ''})
 })
 
@@ -161,10 +161,10 @@ once('an account is opened with a link shown once, and given a role over a unit'
 once('the command line speaks Thai, and English where the settings beside it say so', async (t) => {
   const {runIn, folder} = await commandLine(t)
   t.regex((await runIn(folder, 'doctor')).out, /ฐานข้อมูล/)
-  t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจ \d+ เหตุการณ์ พบที่ไม่ตรง 0 รายการ\n$/)
+  t.regex((await runIn(folder, 'trail', 'verify')).out, /^ตรวจสอบแล้ว \d+ เหตุการณ์ ไม่ผ่านการตรวจสอบ 0 รายการ\n$/)
   t.regex((await runIn(folder, '--help')).out, /^npm run demo:en$/m)
   const help = await runIn(folder, 'trail', '--help')
-  t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจว่าประวัติการดำเนินการ/)
+  t.regex(help.out, /^วิธีใช้: npm run -s mukda -- <คำสั่ง>.*\n {2}trail verify\n {6}ตรวจสอบว่าประวัติการดำเนินการ/)
   t.regex((await runIn(folder, 'check', '--all')).err, /^ใช้ตัวเลือก --all ไม่ถูกต้อง\n/)
   writeFileSync(join(folder, '.env'), 'MUKDA_LANG=en\n')
   // a process reads its language once

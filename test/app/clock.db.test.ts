@@ -131,7 +131,7 @@ test('after a leap people sign in and read, and all else waits until the adminis
   const refused = await admin.post('/accounts', newAccount)
   t.is(refused.status, 409)
   t.true(refused.text.includes(newAccount.name))
-  t.regex((await run('doctor')).text, /✗ clock: .*has leapt.*clock confirm/)
+  t.regex((await run('doctor')).text, /✗ clock: .*has jumped.*clock confirm/)
   t.is((await run('trail', 'seal', join(folder, 'seal'))).code, 1)
   t.is((await run('backup', join(folder, 'by-hand'))).code, 0)
   t.is((await hr.post('/health/clock', {day: dayIn(60)})).status, 403)

@@ -28,7 +28,7 @@ onceOf(test)('from the wrong folder no command creates a database or replaces a 
   for (const command of allCommands) {
     const {code, err} = await writeIn(otherFolder, command)
     t.is(code, 2)
-    t.regex(err, /There is no Mukda database/)
+    t.regex(err, /No Mukda database was found/)
   }
   t.deepEqual(readdirSync(otherFolder), [])
 
@@ -37,7 +37,7 @@ onceOf(test)('from the wrong folder no command creates a database or replaces a 
   for (const command of allCommands) {
     const {code, err} = await writeIn(otherFolder, command)
     t.is(code, 1)
-    t.regex(err, /was not replaced/)
+    t.regex(err, /was not overwritten/)
   }
   t.deepEqual(contents(), before)
 
@@ -57,8 +57,8 @@ onceOf(test)('older data replaces no file of newer data, and no command replaces
   for (const command of historyCommands) t.is((await writeIn(folder, command)).code, 0)
   const before = contents()
   for (const command of historyCommands) {
-    t.regex((await writeIn(otherFolder, command)).err, /was not replaced/)
-    t.regex((await runIn(folder, ...command, 'data/secret')).err, /was not replaced/)
+    t.regex((await writeIn(otherFolder, command)).err, /was not overwritten/)
+    t.regex((await runIn(folder, ...command, 'data/secret')).err, /was not overwritten/)
   }
   t.deepEqual(contents(), before)
 })

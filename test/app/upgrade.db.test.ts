@@ -63,7 +63,7 @@ once('backup, doctor and trail verify answer on old data and leave it as it is',
   const before = await contentsOf(db)
   t.is((await run(['backup', join(folder, 'own')])).code, 0)
   const {out, err} = await run(['doctor'])
-  t.regex(err, /leaves it as it is/)
+  t.regex(err, /This command does not change it/)
   t.regex(out, /– migrations: .*0092/)
   t.notRegex(out, /Could not check/)
   t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
@@ -102,7 +102,7 @@ once('an upgrade without its copy is refused with the cause, until the copy is w
   const noKey = {SECRET_FILE: join(folder, 'other')}
   t.regex((await run(['migrate'], noKey)).err, /holds other keys.*migrate --no-copy/)
   const noFolder = {SECRET_FILE: join(folder, 'secret'), DATA_DIR: join(folder, 'secret', 'data')}
-  t.regex((await run(['migrate'], noFolder)).err, /Nothing was upgraded.*mkdir.*BACKUP_DIR/)
+  t.regex((await run(['migrate'], noFolder)).err, /The upgrade did not start.*mkdir.*BACKUP_DIR/)
   t.deepEqual(JSON.parse((await run(['migrate', '--no-copy', '--json'], noKey)).out), {migrations: pending})
   t.deepEqual(copies(), [])
 })
@@ -127,6 +127,6 @@ once('work after a failed upgrade gets a new copy, which can be restored as the 
 
 once('an empty database gets its tables and no copy', async (t) => {
   const {run, copies} = installation(t, await emptyDatabaseUrl())
-  t.like(await run(['trail', 'verify']), {code: 0, err: 'Creating the tables of a new database.\n'})
+  t.like(await run(['trail', 'verify']), {code: 0, err: 'Creating the tables for a new database.\n'})
   t.deepEqual(copies(), [])
 })

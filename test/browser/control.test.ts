@@ -75,7 +75,7 @@ test.serial('the report goes from three agencies through the auditors to the sig
   await go(secretary, 'รวมผลการประเมิน')
   await secretary.getByLabel('เพียงพอ', {exact: true}).check()
   await press(secretary, 'รวมผลและส่งให้สอบทาน')
-  t.is(await secretary.getByRole('link', {name: /เขียน ปค.6|เสนอลงนาม/}).count(), 0)
+  t.is(await secretary.getByRole('link', {name: /จัดทำ ปค.6|เสนอลงนาม/}).count(), 0)
   t.is(await statusOf(secretary, `${report}/review`), 403)
 
   await chief.goto('/')

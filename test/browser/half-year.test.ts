@@ -81,7 +81,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
     await follow(head, '/results')
     if (at === 0) {
       await enter(head, {'ตัวตั้ง ข้อ 1': `${paid}0`, 'ตัวหาร ข้อ 1': allocated})
-      await head.getByText('ตัวชี้วัดที่ 1 เป็นร้อยละ แต่ผลเป็น 824').waitFor()
+      await head.getByText('ตัวชี้วัดที่ 1 มีหน่วยเป็นร้อยละ แต่ผลที่กรอกคือ 824').waitFor()
     }
     await enter(head, {'ตัวตั้ง ข้อ 1': paid, 'ตัวหาร ข้อ 1': allocated, 'ผล ข้อ 2': cases})
     await send(head)
@@ -105,7 +105,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
   }
 
   await hr.goto(`${province}/reports/6/results`)
-  await hr.getByText('มีผลจากผู้รับตัวชี้วัด 3 จาก 3 ราย').first().click()
+  await hr.getByText('ได้รับผลจากผู้รับตัวชี้วัดแล้ว 3 จาก 3 ราย').first().click()
   await enter(hr, {'ใช้ผลจากผู้รับตัวชี้วัด ข้อ 1': 'ผลรวม 82.5', 'ใช้ผลจากผู้รับตัวชี้วัด ข้อ 2': 'ผลรวม 32'})
   const governor = await house().as('governor')
   await governor.goto('/agreements/dashboard')

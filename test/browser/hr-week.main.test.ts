@@ -114,7 +114,7 @@ test.serial(
     await name(hr, order, 'มานะ', {toUnitId: labour, toPositionNumber: '91'})
     await name(hr, order, 'มานี', {toUnitId: labour, toPositionNumber: '92'})
     await name(hr, order, 'ปิติ', {toUnitId: labour, toPositionNumber: '92'})
-    const twice = hr.getByText('มีสองคนในบัญชีเดียวกัน')
+    const twice = hr.getByText('แต่งตั้งบุคลากรสองคนให้ดำรงตำแหน่ง')
     await twice.waitFor()
     const wrong = hr.locator('#lines tbody tr', {hasText: 'ปิติ'})
     await wrong.locator('summary').click()

@@ -24,11 +24,11 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
   await page.getByRole('button', {name: 'เทียบข้อมูล'}).click()
   for (const [field, right, text] of [
     ['นามสกุล', 'ไฟล์ถูกต้อง:', 'แก้ทะเบียนประวัติแล้ว 1'],
-    ['เงินเดือน', 'ทะเบียนถูกต้อง:', 'ในระบบนั้นแล้ว 1'],
+    ['เงินเดือน', 'ทะเบียนถูกต้อง:', 'ในระบบที่นำมาเทียบแล้ว 1'],
   ] as const) {
     await page.getByRole('checkbox', {name: field}).check()
     await page.getByLabel(right).check()
-    await page.getByRole('button', {name: 'บันทึกการตัดสิน'}).click()
+    await page.getByRole('button', {name: 'บันทึกผลการพิจารณา'}).click()
     await page.getByText(text).waitFor()
   }
   await page.goto('/')

@@ -56,7 +56,7 @@ test.serial('on his phone a member asks, declares an interest and proposes an it
 
   await follow(member, 'แจ้งส่วนได้เสีย')
   await member.getByLabel('เป็นญาติของคู่กรณี').check()
-  await see(member, 'กรรมการท่านอื่นไม่เห็นข้อความนี้')
+  await see(member, 'เฉพาะผู้ดูแลเรื่องนี้เท่านั้นที่เห็นข้อความนี้')
   await press(member, 'แจ้งและไม่ร่วมพิจารณา')
   await see(member, 'ส่วนได้เสียที่ท่านแจ้งไว้')
   await desk.goto(`${secretary.url}${meeting}`)

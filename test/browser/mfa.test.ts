@@ -100,7 +100,7 @@ test.serial('somebody adds a passkey and comes in by it; its answer counts for o
   t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)
   await browser.send('WebAuthn.clearCredentials', device)
   await press(page, 'ใช้พาสคีย์')
-  await page.getByText('อุปกรณ์ยังไม่ได้ยืนยัน').waitFor()
+  await page.getByText('ยืนยันตัวตนไม่สำเร็จ ซึ่งอาจเกิดจากการยกเลิก').waitFor()
 
   await page.addInitScript('delete window.PublicKeyCredential')
   await page.reload()

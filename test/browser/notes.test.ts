@@ -39,7 +39,7 @@ test.serial('what is typed while a slow line saves is saved too, and stays in it
   await sent
   await notes(page).pressSequentially(' ที่ประชุมซักถาม')
   line.resolve()
-  await said(page, 'เก็บไว้แล้ว')
+  await said(page, 'บันทึกแล้ว')
   t.is(await notes(page).inputValue(), 'ประธานแจ้ง ที่ประชุมซักถาม')
   t.is(await savedOf(first), 'ประธานแจ้ง ที่ประชุมซักถาม')
 
@@ -61,8 +61,8 @@ test.serial('a line that breaks is told, and the words are saved when it is back
   const page = await windowOf()
   await page.route('**/discussion', (route) => route.fulfill({status: 503, body: ''}), {times: 1})
   await notes(page).fill('ถ้อยคำที่ต้องไม่หาย')
-  await said(page, 'ยังไม่ได้เก็บ')
-  await said(page, /^เก็บไว้แล้ว/)
+  await said(page, 'ยังบันทึกไม่สำเร็จ')
+  await said(page, /^บันทึกแล้ว/)
   t.is(await savedOf(first), 'ถ้อยคำที่ต้องไม่หาย')
 })
 
@@ -71,13 +71,13 @@ test.serial('of two windows the second is shown what the first saved, and decide
   const one = await windowOf()
   const other = await windowOf()
   await notes(one).fill('จากหน้าต่างแรก')
-  await said(one, 'เก็บไว้แล้ว')
+  await said(one, 'บันทึกแล้ว')
   await notes(other).fill('จากหน้าต่างที่สอง')
-  await said(other, /มีข้อความอื่นเก็บไว้[\s\S]*จากหน้าต่างแรก/)
+  await said(other, /มีการบันทึกข้อความจากหน้าต่างอื่นแล้ว[\s\S]*จากหน้าต่างแรก/)
   t.is(await savedOf(first), 'จากหน้าต่างแรก', 'nothing is written over unasked')
   await notes(other).fill('จากหน้าต่างแรก จากหน้าต่างที่สอง')
   await other.getByRole('button', {name: 'เก็บบันทึก'}).click()
-  await said(other, /^เก็บไว้แล้ว/)
+  await said(other, /^บันทึกแล้ว/)
   t.is(await savedOf(first), 'จากหน้าต่างแรก จากหน้าต่างที่สอง')
 })
 

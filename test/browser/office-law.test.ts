@@ -40,7 +40,7 @@ const press = (page: Page, name: string) => page.getByRole('button', {name, exac
 test.serial('a breach is foreseen, assigned and avoided', async (t) => {
   const governor = await house().holding(cookies.governor)
   await governor.goto('/overview')
-  await follow(governor, '90 วันข้างหน้า จะไม่ผ่านเกณฑ์ 2 รายการ')
+  await follow(governor, '90 วันข้างหน้า จะมีเรื่องที่ไม่เป็นไปตามเกณฑ์ 2 รายการ')
   const row = governor.locator('#breaches tr', {hasText: 'นายทดลอง'})
   t.regex(await row.innerText(), /2 ก.พ. 2570[\s\S]*ยังไม่มอบหมาย/)
   await follow(governor, 'นายทดลอง')

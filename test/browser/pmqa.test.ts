@@ -55,7 +55,7 @@ test.serial('a working group takes PMQA from profile to score and plan', async (
   await follow(hr, '/pmqa/assessor')
   await fillIn(hr, {'score-1': '280'})
   await hr.getByRole('heading', {name: 'คะแนนรวม 10.00'}).waitFor()
-  t.regex(await hr.locator('.way-current').innerText(), /ทำตามแผน/)
+  t.regex(await hr.locator('.way-current').innerText(), /ดำเนินการตามแผน/)
 
   await owner.goto('/')
   for (const more of await owner.locator('details.card-more > summary').all()) await more.click()

@@ -69,7 +69,7 @@ test('a sample to its conclusion: planned, drawn, ticked on a phone, and put int
     await item.getByRole('group', {name: 'มีใบเสร็จรับเงิน'}).getByLabel('ไม่ผ่าน').check()
     await item.getByLabel('ยอดที่ถูกต้อง').fill(audited)
     await item.getByLabel('สิ่งที่พบ').fill('ใบเสร็จไม่ครบ')
-    for (const rest of await page.getByLabel('ส่วนที่ไม่ได้ระบุถูกต้องทั้งหมด').all()) await rest.check()
+    for (const rest of await page.getByLabel('ช่องที่เว้นว่างถูกต้องทั้งหมด').all()) await rest.check()
     await submit()
   }
   // 200,000 as found, and a sixteenth of the 2,178,990 that were sampled

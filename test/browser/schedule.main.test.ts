@@ -49,7 +49,7 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   await page.locator('[name=toDay]').fill('19/11/2570')
   await press(page, 'บันทึก')
   await follow(page, 'เสนอตารางใหม่ตั้งแต่ 10 พ.ย. 2570')
-  await page.getByText('ไม่อยู่ตั้งแต่ 10 พ.ย. 2570').waitFor()
+  await page.getByText('ไม่อยู่ปฏิบัติงานตั้งแต่ 10 พ.ย. 2570').waitFor()
   t.deepEqual(await faultsOn(page), [])
   await press(page, 'ใช้ข้อเสนอที่เลือก')
   await page.getByText('จัดเวลาครบทุกเรื่องของปีนี้แล้ว').waitFor()

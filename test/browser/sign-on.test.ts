@@ -66,7 +66,7 @@ test.serial(
 
     provider.trouble = {at: '/', how: 'down'}
     const without = await arrive()
-    await isSound(without, 'ขณะนี้ติดต่อ ThaiD ไม่ได้')
+    await isSound(without, 'ขณะนี้ระบบติดต่อ ThaiD ไม่ได้')
     await follow(without, 'เข้าสู่ระบบด้วยรหัสผ่าน')
     await typePassword(without, 'เข้าสู่ระบบ')
     await without.locator('summary', {hasText: 'ยกเลิกการเชื่อม'}).click()

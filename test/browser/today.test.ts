@@ -29,7 +29,7 @@ const firstScreens = [
   {
     account: 'auditor',
     shortcuts: ['เปิดงานตรวจสอบ', 'ติดตามข้อตรวจพบ', 'ดูปฏิทินการตรวจ'],
-    rows: [/ติดตามข้อตรวจพบที่เกินกำหนด/, /ตอบหนังสือ.*บัญชีพัก/, /ตรวจตามวิธีการตรวจสอบ.*4 รายการ/],
+    rows: [/ติดตามข้อตรวจพบที่เกินกำหนด/, /ตอบหนังสือ.*บัญชีพัก/, /ปฏิบัติงานตามวิธีการตรวจสอบ.*4 รายการ/],
     entry: '/audit/engagements',
   },
   {
@@ -47,7 +47,7 @@ const firstScreens = [
   {
     account: 'official',
     shortcuts: ['ยื่นใบลา', 'ขอหนังสือรับรอง', 'ประวัติของฉัน'],
-    rows: [/อ่านคำตอบคำขอของท่าน/],
+    rows: [/อ่านผลการพิจารณาคำขอของท่าน/],
     entry: '/personnel/leave',
   },
 ]
@@ -63,7 +63,7 @@ for (const {account, shortcuts, rows, entry} of firstScreens)
       [],
     )
     t.is((await onFirstScreen(page, `.rail-link[href="${entry}"]`)).length, 1)
-    t.notRegex(await page.locator('main').innerText(), /นำคณะตรวจสอบ|(?<!\d)1 รายการ/)
+    t.notRegex(await page.locator('main').innerText(), /ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ|(?<!\d)1 รายการ/)
     await page.setViewportSize({width: 375, height: 740})
     t.true((await onFirstScreen(page, '#queue > .queue > li')).length >= 2)
     t.true(await page.locator('html').evaluate((root) => root.scrollWidth <= root.clientWidth))

@@ -31,7 +31,7 @@ test.serial("next year's ITA list goes from a workbook to /open", async (t) => {
 
   await page.goto('/duties/years/new?kind=openness&year=2571')
   await send('เปิดปี')
-  const warning = page.getByText('เป็นของปี 2569 ควรแทนด้วยของปี 2571')
+  const warning = page.getByText('เป็นฉบับปี 2569 ควรเปลี่ยนเป็นฉบับปี 2571')
   await warning.waitFor()
   await follow('นำเข้าบัญชีรายการ')
   const rows = [

@@ -73,7 +73,8 @@ function testDeadline(test: TestFn, row: DeadlineRow): void {
       await duty.perform(dayAfter, await form())
       t.is(await state(), late)
       if (!isChecked) return
-      if (row.isDateFinal) t.regex((await duty.owner.getJson(path)).json().ask, /ไม่มีแบบฟอร์ม/)
+      if (row.isDateFinal)
+        t.regex((await duty.owner.getJson(path)).json().ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจได้/)
       else await assertOpensForm(t, duty.owner, (await form()).href)
       setToday(duty.deps, addDays(dayAfter, 400))
       t.is(await state({full: true}), late)

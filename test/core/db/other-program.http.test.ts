@@ -47,7 +47,7 @@ onceOf(test)('while another program writes, pages are read, and a change waits f
   other.exec('begin immediate')
   const refused = await hr.post('/personnel/orders', {...change, subject: 'คำสั่งที่ยังไม่ได้บันทึก'})
   t.is(refused.status, 503)
-  t.regex(refused.text, /ยังไม่ได้บันทึก และไม่มีข้อมูลใดหายไป[\s\S]*คำสั่งที่ยังไม่ได้บันทึก/, 'with what was typed')
+  t.regex(refused.text, /ยังไม่ได้บันทึกรายการของท่าน แต่ไม่มีข้อมูลใดสูญหาย[\s\S]*คำสั่งที่ยังไม่ได้บันทึก/, 'with what was typed')
   other.exec('rollback')
   other.close()
 })

@@ -67,7 +67,7 @@ test('during a restore a running program serves no page and does no job, and aft
   const begun = async () => (await db.selectFrom('job').select('id').where('attempts', '>', 0).execute()).length
   for (const answer of [await client.get('/account'), await nobody.post('/setup'), await nobody.get('/tell')]) {
     t.is(answer.status, 503)
-    t.regex(answer.text, /กำลังนำข้อมูลสำรองกลับ/)
+    t.regex(answer.text, /กำลังกู้คืนข้อมูลสำรอง/)
   }
   t.like(await nobody.get('/health'), {status: 503, text: '{"status":"restoring"}'})
   await pause(100)

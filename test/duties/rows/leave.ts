@@ -50,7 +50,7 @@ const refusalRow = ([rule, wrong, right, official]: Case): EnforcedRow => ({
   async prove(t) {
     const {id, self, clerk} = await leaveOffice(t, official)
     const asked = await clerk.post(`${leaveOfPath(id)}/paper`, {...signed, ...wrong, confirmed: 'none'})
-    t.regex(asked.text, /หากตรงกับใบลาที่ลงนามแล้ว/)
+    t.regex(asked.text, /หากข้อมูลตรงกับใบลาที่ลงนามแล้ว/)
     t.is((await self.post(`${leavesPath}/new`, wrong)).status, 422)
     t.is((await self.post(`${leavesPath}/new`, {...wrong, ...right})).status, 303)
   },

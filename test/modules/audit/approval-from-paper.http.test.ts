@@ -43,8 +43,8 @@ test('an approval without its scan or with impossible days is not recorded', asy
   const office = await unitWithPast(t)
   const {plan, chief, agency, refused} = office
   const path = `${plan}/from-paper`
-  t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องไม่ก่อนวันที่อนุมัติ/s)
-  t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันนี้/)
+  t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องเป็นวันเดียวกับหรือหลังวันที่อนุมัติ/s)
+  t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันที่ที่ระบุ/)
   const road = await send(t, chief, '/audit/universe', thing(agency, {year: '2570'}))
   await send(t, chief, `${road}/risk`, scores('3'))
   await send(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})

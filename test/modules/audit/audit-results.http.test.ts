@@ -104,7 +104,7 @@ test('a breach that is frozen with the report is shown on the engagement’s pag
   )
   t.is(line.outcome, 'breached')
   t.is(line.mend, null)
-  t.regex((await read(chief, line.href)).ask, /ไม่มีแบบฟอร์ม/)
+  t.regex((await read(chief, line.href)).ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจได้/)
   const [seen] = (await linesOf(governor)).filter(({outcome}: {outcome: string}) => outcome === 'breached')
   t.is(seen.mend, null, 'the governor reads, and does not mend')
 })

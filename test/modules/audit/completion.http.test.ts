@@ -88,7 +88,7 @@ test('an agency without a head is told who can go on, and an auditor verifies wi
   t.false(await headed(id('จังหวัดมุกดาหาร')))
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()
   t.false(await headed())
-  t.regex((await contact.client.get(agency)).text, /ยังไม่มีหัวหน้าที่มีบัญชีผู้ใช้/)
+  t.regex((await contact.client.get(agency)).text, /หัวหน้าหน่วยงาน ซึ่งยังไม่มีบัญชีผู้ใช้/)
   const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจครบ', returned: '', ...(await version())}
   const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
   t.is((await auditor.client.upload(`${audit}/verification`, seen, evidence)).status, 303)

@@ -32,7 +32,7 @@ test('only the chief auditor opens; a second time it says there is one', async (
   await send(t, chief, action)
   t.is((await chief.client.post(action, {})).status, 409)
   const page = await chief.client.get(engagement)
-  t.notRegex(page.text, /ไม่อยู่ในแผนฉบับที่ใช้อยู่แล้ว/)
+  t.notRegex(page.text, /ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/)
 })
 
 test('each gate lists what still stands before it, with the way there, and a step too early says so', async (t) => {
@@ -83,8 +83,8 @@ test('an item that a later edition drops: its engagement stays, and says so', as
   await send(t, chief, draft.items[0].removal.action, {version: '1'})
   const paper = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await send(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
-  t.regex((await chief.client.get(engagement)).text, /รายการนี้ไม่อยู่ในแผนฉบับที่ใช้อยู่แล้ว/)
-  t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /<main.*รายการนี้ไม่อยู่ในแผนฉบับที่ใช้อยู่แล้ว/s)
+  t.regex((await chief.client.get(engagement)).text, /รายการนี้ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/)
+  t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /<main.*รายการนี้ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/s)
 })
 
 test('an engagement is the audit unit’s and the governor’s: nobody else finds it', async (t) => {
@@ -108,10 +108,10 @@ test("the draft report proposes the day that the rule gives, by the office's own
   const {chief, engagement} = await audited(t, {today: '2027-01-15'})
   const form = `/audit/engagements/${(await engagement()).id}/draft-report`
   const proposed = async () => (await read(chief, form)).form.fields.responseDueOn
-  t.like(await proposed(), {value: '14/2/2570', help: 'เสนอไว้ 30 วัน ซึ่งเป็นค่าที่สำนักงานตั้งเองได้'})
+  t.like(await proposed(), {value: '14/2/2570', help: 'ค่าเริ่มต้นคือ 30 วัน สำนักงานปรับได้ในการตั้งค่า'})
   const own = {value: '45', from: '15/1/2570', to: '', reason: 'ตามกฎบัตร', version: '0'}
   await send(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
-  t.like(await proposed(), {value: '1/3/2570', help: 'เสนอไว้ 45 วัน ซึ่งเป็นค่าที่สำนักงานตั้งเองได้'})
+  t.like(await proposed(), {value: '1/3/2570', help: 'ค่าเริ่มต้นคือ 45 วัน สำนักงานปรับได้ในการตั้งค่า'})
 })
 
 test('an objective is reworded and removed', async (t) => {

@@ -42,7 +42,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   t.regex(evidence[0].origin, /^มาตามคำขอเอกสาร “สัญญาจ้าง” ส่งโดย ผู้ประสานงาน เมื่อ/)
   t.regex(await textOf(auditor, `${paper}/print`), /มากับคำชี้แจงข้อตรวจพบ “เรื่องหนึ่ง”.*มากับรายงานความคืบหน้า/)
   t.deepEqual(await offered(form), [])
-  t.regex(problemsOf((await auditor.client.post(form, {sent})).text), /อยู่แล้วที่กระดาษทำการ A-1/)
+  t.regex(problemsOf((await auditor.client.post(form, {sent})).text), /แนบอยู่แล้วในกระดาษทำการ A-1/)
 
   const reviewer = await peer(deps, office.engagementId, chief.client)
   t.is((await reviewer.client.get(evidence[0].href)).text, 'เนื้อหาของ สัญญา.txt')

@@ -18,7 +18,7 @@ test('evidence is kept with its hash, and the same content is refused where it l
   t.is(kept.hash, kept.sha256.slice(0, 12))
   const again = await auditor.client.upload(`${second}/evidence`, {}, file('ชื่ออื่น.pdf', bytes))
   t.is(again.status, 422)
-  t.regex(again.text, /อยู่แล้วที่กระดาษทำการ A-1/)
+  t.regex(again.text, /แนบอยู่แล้วในกระดาษทำการ A-1/)
   t.is((await read(auditor, second)).evidence.length, 0)
   t.is((await auditor.client.upload(`${second}/evidence`, {}, file('x.pdf', samples.exe))).status, 422)
   t.is((await auditor.client.post(`${second}/evidence`, {})).status, 422, 'no file is told at the field')

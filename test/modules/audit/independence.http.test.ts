@@ -62,7 +62,7 @@ test('the head records a duty, which stays a breach after its last day', async (
   t.is((await chief.get(end)).status, 200)
   const early = await chief.post(end, {toDay: '30 ก.ย. 2569', version: '1'})
   t.is(early.status, 422)
-  t.regex(early.text, /วันสุดท้ายต้องไม่ก่อนวันเริ่ม/)
+  t.regex(early.text, /วันสิ้นสุดต้องเป็นวันเดียวกับหรือหลังวันเริ่มต้น/)
   t.is((await chief.post(end, {toDay: '14 ม.ค. 2570', version: '1'})).status, 303)
   t.is((await chief.post(end, {toDay: '13 ม.ค. 2570', version: '1'})).status, 409, 'somebody was faster')
   await runJobs(deps)
@@ -84,7 +84,7 @@ test('a form that cannot be is told whole, and what was typed is still there', a
   }
   const ahead = await chief.post(`${list}/${other}/trainings`, {topic: 'ก', heldOn: '1 ก.พ. 2570', hours: '6'})
   t.is(ahead.status, 422)
-  t.regex(ahead.text, /ยังไม่ถึงวันนี้/)
+  t.regex(ahead.text, /ยังไม่ถึงวันที่ที่ระบุ/)
 })
 
 test('training counts in its fiscal year, and can be taken out again', async (t) => {

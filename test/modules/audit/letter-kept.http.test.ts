@@ -40,5 +40,5 @@ test('a notice sent before letters were kept is drawn by the job after an upgrad
   t.deepEqual(await archiveEarlier(deps, run), {kept: 1})
   const page = (await people.chief.client.get(`${engagement}/notice/print`)).text
   t.regex(page, /มห 9/)
-  t.regex(page, /จัดทำขึ้นภายหลังจากข้อมูลของวันนั้น/)
+  t.regex(page, /จัดทำสำเนานี้ขึ้นในภายหลัง โดยใช้ข้อมูล ณ วันที่ออกเอกสาร/)
 })

@@ -177,7 +177,7 @@ test('a plan for years that have one is refused, but for the next edition, which
   ] as const) {
     const wrong = await auditor.client.post(list, {...plan, fromYear, toYear})
     t.is(wrong.status, 422, fromYear)
-    t.regex(wrong.text, /มีแผน พ.ศ. 2571–2575 ที่มีปีซ้ำกันอยู่แล้ว \(สถานะ: อนุมัติแล้ว\)/)
+    t.regex(wrong.text, /ซ้อนกับแผน พ.ศ. 2571–2575 ที่มีอยู่แล้ว \(สถานะ: อนุมัติแล้ว\)/)
     t.regex(wrong.text, /มุ่งโครงการที่มีความเสี่ยงสูง/)
   }
   const later = await auditor.client.post(list, {...plan, fromYear: '2576', toYear: '2578'})

@@ -46,7 +46,7 @@ test('a table of findings with a wrong row is refused whole, and one sent twice 
   const {deps, record, refused} = await unitWithPast(t)
   const row = (day: string) => `${agency},เรื่อง ${day},ยส 1/2,${day},ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`
   const wrong = tableOf([findingHeadings, row('15/6/2569'), row('15/6/2570')])
-  t.regex(await refused('/audit/findings/import', {}, wrong), /แถว 3 วันที่แจ้ง: ยังไม่ถึงวันนี้/)
+  t.regex(await refused('/audit/findings/import', {}, wrong), /แถว 3 วันที่แจ้ง: ยังไม่ถึงวันที่ที่ระบุ/)
   for (const _ of [1, 2]) await record('/audit/findings/import', {}, tableOf([findingHeadings, row('15/6/2569')]))
   t.is((await deps.db.selectFrom('finding').select('id').execute()).length, 1)
 })
@@ -68,14 +68,14 @@ test('an agency’s letters are recorded with their days and withdrawn in turn, 
   const answer = {doneOn: '1/7/2569', signer: 'คลังจังหวัด', stance: 'disagree', reasons: 'มีครบ'}
   const progress = {doneOn: '1/8/2569', signer: 'คลังจังหวัด', percent: '100', words: 'ครบแล้ว'}
   t.regex(await refused(`${path}/progress-letter`, progress), /คำชี้แจงของหน่วยรับตรวจก่อน/)
-  t.regex(await refused(`${path}/answer-letter`, {...answer, doneOn: '1/6/2569'}), /ต้องไม่ก่อน/)
+  t.regex(await refused(`${path}/answer-letter`, {...answer, doneOn: '1/6/2569'}), /ต้องเป็นวันเดียวกับหรือหลัง/)
   await record(`${path}/answer-letter`, {...answer, paperNumber: 'ยส 0003/417'})
   t.deepEqual(await found(chief.client, '0003/417'), [path])
   t.regex(await refused(`${path}/answer-letter`, answer), /ชี้แจงแล้ว/)
   await record(`${path}/progress-letter`, progress)
   t.like(await row(), {respondedOn: '2026-07-01', doneReportedOn: '2026-08-01'})
   const [first = '', second = ''] = (await marksOf(chief.client, path)).map(({withdraw}) => withdraw)
-  t.regex(await refused(first, {reason: 'ผิด'}, []), /มีขั้นตอนถัดมาแล้ว/)
+  t.regex(await refused(first, {reason: 'ผิด'}, []), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
   for (const each of [second, first]) await record(each, {reason: 'ผิด'}, [])
   t.like(await row(), {state: 'issued', respondedOn: null, percent: null, doneReportedOn: null})
   t.deepEqual(await found(chief.client, '0003/417'), [])

@@ -203,7 +203,7 @@ test('carried work from outside the plan that is cancelled later gets no twin', 
   deps.clock.today = () => '2028-10-01'
   t.deepEqual(await office.unopened(2572), [third])
   t.is((await chief.client.post(`/audit/engagements/planned/${idIn(ordered)}`, {})).status, 409)
-  t.regex(await textOf(chief, next), /ให้แก้ข้อเสนอของงานนั้น/)
+  t.regex(await textOf(chief, next), /โปรดแก้ไขข้อเสนอของงานนั้น/)
   for (const year of ['2571', '2572']) {
     const {figures} = await read(chief, await send(t, chief, '/audit/annual-reports', {year}))
     t.like(figures.audits.at(-1), {outcome: 'cancelled', fate: undefined})
@@ -239,7 +239,7 @@ test('the governor can open what he drops, and reads what is left undecided', as
   const request = await send(t, chief, `${next}/proposal`, proposal)
   for (const page of [request, next]) t.true((await textOf(governor, page)).includes(`href="${ordered}"`))
   t.is((await governor.client.get(ordered)).status, 200)
-  t.regex(await textOf(chief, '/new-year'), /ยังไม่ตัดสินใจ 1 เรื่อง/)
+  t.regex(await textOf(chief, '/new-year'), /มีงานที่ยังไม่ได้พิจารณา 1 เรื่อง/)
   await office.reportRoads()
   await send(t, governor, `${request}/signature`, approval)
   t.regex(await paperOf(chief, next), /ยังไม่ได้ยกมาหรือยกเลิก.*ตรวจถนน/s)

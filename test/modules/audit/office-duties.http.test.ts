@@ -48,7 +48,7 @@ test('a duty the year has already is marked and not added twice, by whatever way
     [['administration-10', 'อยู่ในปีนี้แล้ว']],
   )
   t.regex((await auditor.client.get(`${page}?year=2571`)).text, /value="administration-10" checked disabled/)
-  t.regex((await auditor.client.get(`${page}?year=2571&lang=en`)).text, /Already in this year/)
+  t.regex((await auditor.client.get(`${page}?year=2571&lang=en`)).text, /Already added for this year/)
   await send(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
   await send(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
   t.is((await read(auditor, '/audit/universe?year=2571')).total, 2)

@@ -120,7 +120,7 @@ test('a peer hears nothing of what bears on the unit’s auditors', async (t) =>
 test('the account is named exactly, is from outside, and is asked once; only the chief auditor asks', async (t) => {
   const {deps, agency, chief, auditor, governor, staff, peer, name, engagement} = await office(t)
   t.regex(problemsOf((await name(peer, {accountName: 'ไม่มีใคร', office: ''})).text), /หน่วยงานต้นสังกัด/)
-  t.regex(problemsOf((await name(peer, {accountName: 'nobody'})).text), /ไม่มีบัญชีชื่อนี้/)
+  t.regex(problemsOf((await name(peer, {accountName: 'nobody'})).text), /ไม่พบบัญชีที่ใช้งานอยู่ตามชื่อผู้ใช้นี้/)
   t.regex(problemsOf((await name(auditor)).text), /ต้องมาจากภายนอก/)
   t.regex(problemsOf((await name(chief)).text), /ต้องมาจากภายนอก/)
   const clerk = await staff(null, 'เจ้าหน้าที่คลัง', {officialId: await officialIn(deps, agency)})

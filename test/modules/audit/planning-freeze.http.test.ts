@@ -11,7 +11,7 @@ test('what a plan was proposed on stands still, and is open again once it is ret
   await send(t, auditor, `${plan}/items`, item(office))
   const paper = await propose()
   const page = await auditor.client.get(`${universe}?year=2571`)
-  t.regex(page.text, /ถูกตรึงไว้/)
+  t.regex(page.text, /ตรึงขอบเขตงานและคะแนนความเสี่ยงไว้/)
   t.notRegex(page.text, /universe\/new/)
   t.like(await read(auditor, road), {score: null, edit: null, removal: null})
   const refused = [
@@ -38,7 +38,7 @@ test('a thing a plan speaks of is not removed', async (t) => {
   await send(t, auditor, `${plan}/items`, item(office, {auditableId: road.split('/').at(-1) ?? ''}))
   const refused = await auditor.client.post(`${road}/removal`)
   t.is(refused.status, 409)
-  t.regex(refused.text, /อยู่ในแผนการตรวจสอบ ลบไม่ได้/)
+  t.regex(refused.text, /อยู่ในแผนการตรวจสอบ จึงลบไม่ได้/)
   t.regex((await auditor.client.get(road)).text, /ตรวจสอบโครงการปรับปรุงถนน/, 'its page names the plan')
   await send(t, auditor, `${well}/removal`)
 })

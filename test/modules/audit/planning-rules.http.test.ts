@@ -208,7 +208,7 @@ test('an approval older than this program by one who had no power is mended by t
   t.is(half.status, 422)
   for (const field of ['earlierBy', 'earlierLetter']) t.regex(half.text, new RegExp(`href="#f-${field}"`))
   const ahead = {...foundation, earlierOn: '16 ม.ค. 2570', earlierBy: 'other', earlierLetter: 'ท 1'}
-  t.regex(problemsOf((await chief.client.post(`${plan}/foundation`, ahead)).text), /ยังไม่ถึงวันนี้/)
+  t.regex(problemsOf((await chief.client.post(`${plan}/foundation`, ahead)).text), /ยังไม่ถึงวันที่ที่ระบุ/)
   await send(t, chief, `${plan}/foundation`, {...ahead, earlierOn: '14 ม.ค. 2570'})
   await send(t, chief, `${plan}/items`, item(office))
   const decide = async () => {
@@ -240,16 +240,16 @@ test('an audit of an agency that was merged is marked, and changed before the pl
   const address = await send(t, auditor, `${plan}/items`, item(office))
   t.is(address, plan)
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร')
-  t.regex((await chief.client.get(plan)).text, /หน่วยงานนี้ยุบหรือรวมแล้ว/)
+  t.regex((await chief.client.get(plan)).text, /หน่วยงานนี้ยุบเลิกหรือยุบรวมแล้ว/)
   const refused = await chief.client.post(`${plan}/proposal`, {route: 'governor', note: 'โปรดพิจารณา'})
   t.is(refused.status, 409)
-  t.regex(refused.text, /แก้หน่วยรับตรวจก่อนเสนอ/)
+  t.regex(refused.text, /เปลี่ยนหน่วยรับตรวจก่อนเสนอ/)
   t.regex(refused.text, /โปรดพิจารณา/)
   t.is((await read(chief, plan)).badge.label, 'ฉบับร่าง')
   const [{edit}] = (await read(chief, plan)).items
   const again = await auditor.client.post(edit, item(office, {version: '1'}))
   t.is(again.status, 422)
-  t.regex(problemsOf(again.text), /โปรดเลือกหน่วยงานที่รับงานต่อ/)
+  t.regex(problemsOf(again.text), /โปรดเลือกหน่วยงานที่รับโอนงาน/)
   const elsewhere = {...office, agency: id('สำนักงานจังหวัดมุกดาหาร')}
   await send(t, auditor, edit, item(elsewhere, {version: '1'}))
   await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
@@ -259,6 +259,6 @@ test('a thing whose agency was merged is still there, and says so', async (t) =>
   const {auditor, merge, id} = await auditOffice(t)
   const road = await send(t, auditor, '/audit/universe', thing(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร')
-  t.regex((await auditor.client.get('/audit/universe?year=2571')).text, /หน่วยงานนี้ยุบหรือรวมแล้ว/)
+  t.regex((await auditor.client.get('/audit/universe?year=2571')).text, /หน่วยงานนี้ยุบเลิกหรือยุบรวมแล้ว/)
   await send(t, auditor, `${road}/risk`, scores('3'))
 })

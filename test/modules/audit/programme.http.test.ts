@@ -123,7 +123,7 @@ test('who wrote a word of a programme never approves it, and with a colleague th
   t.is((await aide.client.post(`${base}/submission`)).status, 409, 'signed already')
   const own = await aide.client.post(`${base}/review`, {content: '', note: ''})
   t.is(own.status, 403)
-  t.regex(own.text, /ผู้ที่ร่วมจัดทำอนุมัติแนวการตรวจสอบเองไม่ได้/)
+  t.regex(own.text, /ท่านร่วมจัดทำแนวการตรวจสอบนี้ จึงต้องให้ผู้อื่นสอบทานและอนุมัติ/)
   t.is((await aide.client.get(`${base}/review`)).status, 403)
   const page = await read(aide, base)
   t.is(page.review, null)

@@ -168,10 +168,10 @@ test('a pen signature under a report is taken back until it is amended or sent o
   t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
   await signAmended()
   await office.bring({state: 'closed'})
-  t.regex(await takeBack(409, second), /มีขั้นตอนถัดมาแล้ว/)
+  t.regex(await takeBack(409, second), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
   await office.bring({state: 'follow-up'})
   await post(303, `${address}/distribution/report`, sending)
-  t.regex(await takeBack(409, second), /มีขั้นตอนถัดมาแล้ว/)
+  t.regex(await takeBack(409, second), /มีการบันทึกขั้นตอนถัดไปแล้ว/)
 })
 
 test('a pen signature under an annual report is taken back; that of an amendment leaves the first day', async (t) => {

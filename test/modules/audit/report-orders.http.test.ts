@@ -102,13 +102,14 @@ test('a day that had passed at the signature moves no deadline', async (t) => {
 test('the chief records the day that the governor wrote, also when it has passed', async (t) => {
   const {chief, governor, head, notice, report, paper, propose, printed, alerts, days, turnTo} = await proposed(t)
   await send(t, governor, `${paper}/signature`, {...ordered, words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม'})
-  for (const path of [paper, report, `${report}/letter`]) t.regex(await pageText(chief.client, path), /หากท่านกำหนดวันอื่น/)
+  for (const path of [paper, report, `${report}/letter`])
+    t.regex(await pageText(chief.client, path), /กำหนดวันแล้วเสร็จเป็นวันอื่น/)
   turnTo('2027-04-01')
   const [first, {recordDay}] = (await read(chief, report)).orders
   await resend(t, chief, recordDay, {writtenDay: '14/1/2570'}, 422)
   await resend(t, chief, recordDay, {writtenDay: '15/3/2570'})
   t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
-  t.notRegex(await printed('letter'), /31 พฤษภาคม|หากท่านกำหนดวันอื่น/)
+  t.notRegex(await printed('letter'), /31 พฤษภาคม|กำหนดวันแล้วเสร็จเป็นวันอื่น/)
   t.regex(await printed('print'), /ภายในวันที่ 31 พฤษภาคม/, 'as it was signed')
   t.like((await read(head, notice)).orders[1], {number: 2, byWhen: '2027-03-15'})
   t.notRegex(await alerts(), /ช้ากว่า/)

@@ -135,7 +135,7 @@ test('a report dated before fieldwork ended is refused, and so is one over a gat
   await bring({fieldworkEndedOn: '2027-01-16'})
   const early = await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})
   t.is(early.status, 409)
-  t.regex(early.text, /ก่อนวันปฏิบัติงานเสร็จสิ้น/)
+  t.regex(early.text, /หรือหลังวันสิ้นสุดการปฏิบัติงาน/)
   await bring({fieldworkEndedOn: '2026-12-30', conclusion: null})
   const refused = await t.throwsAsync(
     transact(deps, chief.caller, (tx) => proposeReport(tx, deps, engagementId, {route: null, note: null})),

@@ -150,7 +150,7 @@ test('a quality report and its letter are reworded, and bear the caveat until th
 
   const caveats = () =>
     Array.fromAsync([page, `${page}/print`, print], async (path) =>
-      (await chief.client.get(path)).text.includes('ยังไม่ได้เทียบกับแบบของผู้ประเมิน'),
+      (await chief.client.get(path)).text.includes('ยังไม่ได้ตรวจสอบกับแบบประเมินของผู้ประเมิน'),
     )
   t.deepEqual(await caveats(), [true, true, true])
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')

@@ -65,37 +65,37 @@ test(
   'a file in another place than its id says',
   refused,
   () => problemsOf(textsOf(soundRule(), soundCases(), 'interior/answers')),
-  'interior/answers.json: id: The file is not in the place given by its id interior/answered. Move it to interior/answered.json, or correct the id.',
+  'interior/answers.json: id: The file’s location does not match its id, interior/answered. Move it to interior/answered.json, or correct the id.',
 )
 test(
   'an authority nobody knows',
   refused,
   () => problemsOf(textsOf({...soundRule(), id: 'palace/answered'}, soundCases(), 'palace/answered')),
-  'palace/answered.json: id: There is no authority palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
+  'palace/answered.json: id: Unknown authority: palace. Use one of: comptroller-general, interior, civil-service, administrative-procedure, prime-minister, public-sector-development, data-protection, internal-auditors, anti-corruption, state-audit, consumer-protection.',
 )
 test(
   'a name with capitals',
   refused,
   () => problemsOf(textsOf({...soundRule(), id: 'interior/Answered'}, soundCases(), 'interior/Answered')),
-  'interior/Answered.json: id: The name interior/Answered must have only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
+  'interior/Answered.json: id: The name interior/Answered must contain only lower-case letters and digits, with hyphens between words, for example civil-service/retirement-date.',
 )
 test(
   'a subject nobody declared',
   refused,
   () => withRule({subject: 'mater'}),
-  `${file}: subject: There is no subject mater. Did you mean matter?`,
+  `${file}: subject: Unknown subject: mater. Did you mean matter?`,
 )
 test(
   'no citation',
   refused,
   () => withRule({citation: undefined}),
-  `${file}: citation: This is missing. Please add it.`,
+  `${file}: citation: This value is missing. Please add it.`,
 )
 test(
   'a citation without its legal fact',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), fact: undefined}}),
-  `${file}: citation.fact: This is missing. Please add it.`,
+  `${file}: citation.fact: This value is missing. Please add it.`,
 )
 test(
   'an unknown certainty',
@@ -107,7 +107,7 @@ test(
   'an impossible day',
   refused,
   () => withVersion({from: '2020-02-30'}),
-  `${file}: versions[0].from: This date does not exist. Write dates as YYYY-MM-DD in the Christian Era, for example 2026-10-01.`,
+  `${file}: versions[0].from: This date does not exist. Use the format YYYY-MM-DD with a Gregorian year, for example 2026-10-01.`,
 )
 test(
   'a property a rule file does not have',
@@ -119,25 +119,25 @@ test(
   'nothing required',
   refused,
   () => withVersion({requires: undefined}).filter((line) => !line.includes('sentences')),
-  `${file}: versions[0].requires: This is missing. Please add it.`,
+  `${file}: versions[0].requires: This value is missing. Please add it.`,
 )
 test(
   'no cases',
   refused,
   () => problemsOf(textsOf(soundRule(), null)),
-  'interior/answered.cases.json: This rule has no cases. Write at least four.',
+  'interior/answered.cases.json: This rule has no test cases. Add at least four.',
 )
 test(
   'three cases',
   refused,
   () => problemsOf(textsOf(soundRule(), soundCases().slice(1))),
-  'interior/answered.cases.json: There are fewer than four cases. Add cases for both sides of every boundary day and number.',
+  'interior/answered.cases.json: There are fewer than four test cases. Add cases on both sides of every date and number threshold.',
 )
 test(
   'two cases of one name',
   refused,
   () => problemsOf(textsOf(soundRule(), [...soundCases(), soundCases()[0]])),
-  'interior/answered.cases.json: [4].name: More than one case is called one. Give each one its own name.',
+  'interior/answered.cases.json: [4].name: More than one test case is named one. Give each one a unique name.',
 )
 test(
   'a case that expects what is no outcome',
@@ -149,13 +149,13 @@ test(
   'cases without their rule',
   refused,
   () => problemsOf([{path: 'interior/gone.cases.json', text: '[]'}]),
-  'interior/gone.cases.json: There are cases but no rule. Add the rule file, or remove this file.',
+  'interior/gone.cases.json: There are test cases but no rule. Add the rule file, or remove this file.',
 )
 test(
   'versions that overlap',
   refused,
   () => withRule({versions: [soundVersion(), {...soundVersion(), from: '2026-10-01'}]}),
-  `${file}: versions[1].from: This starts on 2026-10-01, but versions[0] lasts until null. Set versions[0].to to 2026-09-30 or earlier.`,
+  `${file}: versions[1].from: This version starts on 2026-10-01, but versions[0] is in force until null. Set versions[0].to to 2026-09-30 or earlier.`,
 )
 test('versions with days between them are taken', (t) => {
   const closed = {...soundVersion(), to: '2025-09-30'}
@@ -187,25 +187,25 @@ test(
       citation: {...(soundRule().citation as Json), certainty: 'recalled'},
       versions: [{...soundVersion(), settings: []}],
     }),
-  `${file}: versions[0].settings: The number days comes from a source that is recalled, so the office must be able to change it. Add its name to settings.`,
+  `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change it. Add its name to settings.`,
 )
 test(
   'a day of the law that is no date',
   refused,
   () => withVersion({onDay: 'urgent'}),
-  `${file}: versions[0].onDay: This must be of the type date, but is of the type flag.`,
+  `${file}: versions[0].onDay: Expected type date, but found flag.`,
 )
 test(
   'a step of a deadline after one that always holds',
   refused,
   () => withVersion({dueOn: [{fact: 'endsOn'}, {than: 'receivedOn', days: 'days'}]}),
-  `${file}: versions[0].dueOn[0]: This step has no when, so the steps after it are never reached. Add a when, or move it to the end.`,
+  `${file}: versions[0].dueOn[0]: This step has no "when", so the steps after it are never reached. Add a "when", or move the step to the end.`,
 )
 test(
   'a deadline that is no day',
   refused,
   () => withVersion({dueOn: {fact: 'meetings'}}),
-  `${file}: versions[0].dueOn: This must be of the type date, but is of the type int.`,
+  `${file}: versions[0].dueOn: Expected type date, but found int.`,
 )
 test(
   'no sentence for a rule that can be due',
@@ -217,7 +217,7 @@ test(
   'a sentence with a name nothing fills',
   refused,
   () => withRule({sentences: {...(soundRule().sentences as Json), met: {th: '{{answeredBy}}', en: 'Answered.'}}}),
-  `${file}: sentences.met.th: The sentence uses answeredBy, which is not available for this kind of result. Use a fact from the conditions, a parameter, or dueOn.`,
+  `${file}: sentences.met.th: The sentence uses answeredBy, which is not available for this type of result. Use a fact from the conditions, a parameter, or dueOn.`,
 )
 test(
   'another sentence with a name nothing fills, or chosen by a comparison nobody makes',
@@ -233,8 +233,8 @@ test(
         {when: [{fact: 'answeredOn', operator: 'known', holds: false}], th: '-', en: '-'},
       ],
     }),
-  `${file}: sentences.breached.instead[0].en: The sentence uses late.endsOn, which is not available for this kind of result. Use a fact from the conditions, a parameter, or dueOn.`,
-  `${file}: sentences.breached.instead[1].when[0]: Not every version has a condition that compares answeredOn using known, so it cannot be used to choose anything. Correct the names, or remove this.`,
+  `${file}: sentences.breached.instead[0].en: The sentence uses late.endsOn, which is not available for this type of result. Use a fact from the conditions, a parameter, or dueOn.`,
+  `${file}: sentences.breached.instead[1].when[0]: Some versions have no condition that compares answeredOn using known, so this comparison cannot be used to select a sentence. Correct the names, or remove this entry.`,
 )
 test(
   'another sentence that is never chosen',

@@ -20,19 +20,19 @@ test(
   'a condition on a fact nobody declared',
   refused,
   () => requiring({fact: 'anweredOn', operator: 'known', value: true}),
-  `${at}.all[0].fact: There is no fact anweredOn. Did you mean answeredOn?`,
+  `${at}.all[0].fact: Unknown fact: anweredOn. Did you mean answeredOn?`,
 )
 test(
   'an operator nobody knows',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'onOrbefore', value: {fact: 'endsOn'}}),
-  `${at}.all[0].operator: There is no operator onOrbefore. Did you mean onOrBefore?`,
+  `${at}.all[0].operator: Unknown operator: onOrbefore. Did you mean onOrBefore?`,
 )
 test(
   "an operator of the library's own",
   refused,
   () => requiring({fact: 'kind', operator: 'in', value: ['praise']}),
-  `${at}.all[0].operator: There is no operator in. Use one of: known, equal, notEqual, onOrBefore, onOrAfter, before, after, lessThan, lessThanInclusive, greaterThan, greaterThanInclusive, oneOf, noneOf, includesAll, includesNone, validNationalId.`,
+  `${at}.all[0].operator: Unknown operator: in. Use one of: known, equal, notEqual, onOrBefore, onOrAfter, before, after, lessThan, lessThanInclusive, greaterThan, greaterThanInclusive, oneOf, noneOf, includesAll, includesNone, validNationalId.`,
 )
 test(
   "a decorator of the library's own",
@@ -56,13 +56,13 @@ test(
   'not',
   refused,
   () => requiring({not: {fact: 'urgent', operator: 'equal', value: true}}),
-  `${at}.all[0].not: not cannot be used, because it would turn missing information into a yes. Use the opposite comparison.`,
+  `${at}.all[0].not: "not" is not allowed, because it would treat missing information as true. Use the opposite comparison.`,
 )
 test(
   'path',
   refused,
   () => requiring({fact: 'urgent', path: '$.x', operator: 'equal', value: true}),
-  `${at}.all[0].path: path cannot be used. Let the slice declare what you need as a separate fact.`,
+  `${at}.all[0].path: "path" is not allowed. Declare the value you need as a separate fact in the slice that provides it.`,
 )
 test(
   'priority, which would leave conditions unasked',
@@ -83,25 +83,25 @@ test(
     withVersion({applies: {fact: 'urgent', operator: 'equal', value: true}}).filter(
       (line) => !line.includes('sentences'),
     ),
-  `${file}: versions[0].applies: The outermost condition must be all or any. Write {"all": [ ... ]} around this condition.`,
+  `${file}: versions[0].applies: The outermost condition must be "all" or "any". Wrap this condition in {"all": [ ... ]}.`,
 )
 test(
   'a text where a flag belongs',
   refused,
   () => requiring({fact: 'urgent', operator: 'equal', value: 'true'}),
-  `${at}.all[0].value: This must be a value of the type flag.`,
+  `${at}.all[0].value: This must be a value of type flag.`,
 )
 test(
   'a day that cannot be',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'before', value: '2027-02-29'}),
-  `${at}.all[0].value: This date does not exist. Write dates as YYYY-MM-DD in the Christian Era, for example 2026-10-01.`,
+  `${at}.all[0].value: This date does not exist. Use the format YYYY-MM-DD with a Gregorian year, for example 2026-10-01.`,
 )
 test(
   'a number of the law without a name',
   refused,
   () => requiring({fact: 'meetings', operator: 'greaterThanInclusive', value: 2}),
-  `${at}.all[0].value: A number from the law needs a name. Add it to parameters and write {"parameter": "<name>"} here. Only 0 can be written directly.`,
+  `${at}.all[0].value: Numbers set by law must be named. Add the number to parameters and write {"parameter": "<name>"} here. Only 0 can be written directly.`,
 )
 test('nought needs no name', (t) => t.deepEqual(requiring({fact: 'meetings', operator: 'equal', value: 0}), []))
 test(
@@ -114,25 +114,25 @@ test(
   'null',
   refused,
   () => requiring({fact: 'routedTo', operator: 'equal', value: null}),
-  `${at}.all[0].value: Nothing can be compared with null. Use the operator known with true or false.`,
+  `${at}.all[0].value: Values cannot be compared with null. Use the operator "known" with true or false.`,
 )
 test(
   'days compared as numbers',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'greaterThan', value: {fact: 'receivedOn'}}),
-  `${at}.all[0].operator: greaterThan cannot compare the type date. It can compare: int, number.`,
+  `${at}.all[0].operator: greaterThan cannot be used with type date. Supported types: int, number.`,
 )
 test(
   'a day compared with a number',
   refused,
   () => requiring({fact: 'answeredOn', operator: 'after', value: {fact: 'meetings'}}),
-  `${at}.all[0].value: This must be of the type date, but is of the type int.`,
+  `${at}.all[0].value: Expected type date, but found int.`,
 )
 test(
   'notEqual where none would fire it',
   refused,
   () => requiring({fact: 'routedTo', operator: 'notEqual', value: 'governor'}),
-  `${at}.all[0].operator: notEqual on routedTo, which can be none, is ambiguous. Add {"fact": "routedTo", "operator": "known", "value": true} to the same all.`,
+  `${at}.all[0].operator: Using notEqual on routedTo is ambiguous because the fact may have no value. Add {"fact": "routedTo", "operator": "known", "value": true} to the same "all" group.`,
 )
 test(
   'notEqual where known is only one of several ways',
@@ -144,7 +144,7 @@ test(
         {fact: 'routedTo', operator: 'notEqual', value: 'governor'},
       ],
     }),
-  `${at}.all[0].any[1].operator: notEqual on routedTo, which can be none, is ambiguous. Add {"fact": "routedTo", "operator": "known", "value": true} to the same all.`,
+  `${at}.all[0].any[1].operator: Using notEqual on routedTo is ambiguous because the fact may have no value. Add {"fact": "routedTo", "operator": "known", "value": true} to the same "all" group.`,
 )
 test('notEqual beside known is taken', (t) =>
   t.deepEqual(
@@ -158,7 +158,7 @@ test(
   'known of what is never null',
   refused,
   () => requiring({fact: 'kind', operator: 'known', value: true}),
-  `${at}.all[0].operator: kind is never null, so known has no effect here. If it is not recorded, the result is undecided anyway. Remove this condition.`,
+  `${at}.all[0].operator: kind is never null, so "known" has no effect here. If it is not recorded, the result is undecided anyway. Remove this condition.`,
 )
 test(
   'a parameter nobody named',
@@ -177,7 +177,7 @@ test(
   'a later day by nothing',
   refused,
   () => requiring(later({than: 'receivedOn'})),
-  `${at}.all[0].value.params: later needs exactly one of: days, workingDays, months, years.`,
+  `${at}.all[0].value.params: later requires exactly one of: days, workingDays, months, years.`,
 )
 test(
   'a day later than what is no day',
@@ -186,14 +186,14 @@ test(
     withVersion({requires: {all: [later({than: 'urgent', days: 'days'})]}}).filter(
       (line) => !line.includes('sentences'),
     ),
-  `${at}.all[0].value.params.than: This must be of the type date, but is of the type flag.`,
+  `${at}.all[0].value.params.than: Expected type date, but found flag.`,
 )
 test(
   'an argument a term does not take',
   refused,
   () => requiring(later({than: 'receivedOn', weeks: 'weeks'})),
   `${at}.all[0].value.params.weeks: later does not take weeks. Possible names: than, days, workingDays, months, years.`,
-  `${at}.all[0].value.params: later needs exactly one of: days, workingDays, months, years.`,
+  `${at}.all[0].value.params: later requires exactly one of: days, workingDays, months, years.`,
 )
 test(
   'arguments for a plain fact',

@@ -87,7 +87,7 @@ test('wrong input is refused in words, with status 2', async (t) => {
   t.deepEqual(output, {
     rule: 'interior/national-id-valid',
     error:
-      'official has no fact nationalID. Did you mean nationalId? birthDate: the date 31/1/2531 does not exist. Write it as YYYY-MM-DD, in the Christian Era.',
+      'official has no fact named nationalID. Did you mean nationalId? birthDate: the date 31/1/2531 does not exist. Use the format YYYY-MM-DD with a Gregorian year.',
   })
   t.is(status, 2)
 })
@@ -97,7 +97,7 @@ test('a list gives a list of the same length and order; a wrong element stands r
   const {output, status} = await evalRules(shipped, list, say)
   t.like(output, [
     {rule: met.rule, outcome: 'met'},
-    {rule: 'interior/nothing', error: 'There is no rule interior/nothing.'},
+    {rule: 'interior/nothing', error: 'Unknown rule: interior/nothing.'},
     {rule: breached.rule, outcome: 'breached'},
     {rule: null, error: 'Each element must be {rule, asOf, facts}.'},
     {rule: null, error: 'The rule name (rule) is missing.'},

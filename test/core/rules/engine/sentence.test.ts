@@ -43,7 +43,7 @@ test('an undecided result names the years without a holiday table', async (t) =>
   )
   t.deepEqual(await sentences({receivedOn: '2028-01-03', answeredOn: null}, '2028-02-05', catalogue), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่มีตารางวันหยุดราชการของปี พ.ศ. 2571',
-    'There is not enough information to decide. There is no holiday table for 2028.',
+    'There is not enough information to decide. There is no holiday calendar for 2028.',
   ])
 })
 

@@ -207,7 +207,7 @@ test('long results of an earlier version are exported as they were found, or say
   t.regex((await page(`${address}/ranking`)).basis, /รุ่นก่อน/)
   const changed = await sheetOf(await earlier(query, {rowCount: 2599}))
   t.is(changed.length, 500)
-  t.regex(String(changed[0]?.ที่มาของข้อมูล), /^ไฟล์นี้มีไม่ครบ/)
+  t.regex(String(changed[0]?.ที่มาของข้อมูล), /^ไฟล์นี้มีข้อมูลไม่ครบ/)
 })
 
 quick(test)('packed hits come back as they were', async (t) => {

@@ -31,7 +31,7 @@ test('a letter stands on the board with its number, its money and the reply that
     `${finding}/correction`,
     letter(agency, {toReturn: '1,000', reason: 'ก', version: '2'}),
   )
-  t.regex(problemsOf(less.text), /ไม่น้อยกว่าที่ส่งคืนแล้ว/)
+  t.regex(problemsOf(less.text), /ไม่น้อยกว่าจำนวนที่ส่งคืนแล้ว/)
   t.regex(
     (await auditor.client.get(`${finding}/print`)).text.replace(/<[^>]*>|\u200b/g, ''),
     /ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน/,

@@ -82,12 +82,12 @@ test.serial('a ledger waits for its answers, is read again with them, and can be
   const {action, form, columns} = (await page(path)).reading
   await client.post(`${action}/draft`, {version: String(form.version), [columns[2].field.name]: 'description'})
   const early = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
-  t.regex(early.text, /ยังไม่ได้ใช้/)
+  t.regex(early.text, /แต่ระบบยังไม่ได้อ่านไฟล์ใหม่/)
   await answerAt(client, path, {ผู้รับเงิน: 'description'})
   await runJobs(deps)
   t.is(await stored(), 3)
   const late = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
-  t.regex(late.text, /ถูกอ่านใหม่/)
+  t.regex(late.text, /ระบบอ่านไฟล์นี้ใหม่/)
 
   t.is((await client.post(`${path}/removal`, {})).status, 303)
   t.is((await client.get(path)).status, 404)
@@ -151,7 +151,7 @@ once('a row of e-GP has the best day that it names, whatever was answered about 
   t.is((await daysOf(first))[4], '1 ต.ค. 2568', 'an answer holds for its own file')
   const path = await send(file)
   t.deepEqual(await daysOf(path), ['3 พ.ย. 2568', '4 พ.ย. 2568', '2 ต.ค. 2568', '1 ต.ค. 2568', 'อ่านไม่ได้: 31 พ.ย. 68'])
-  t.regex((await client.get(path)).text, /2 แถวไม่มีวันที่ลงนาม/)
+  t.regex((await client.get(path)).text, /2 แถวที่ไม่มีวันที่ลงนาม/)
   await tie(path, {differenceReason: 'ไม่มียอดคุม'})
   const {location} = await client.post(`${path}/tests/splitting`, {limit: '500000', least: '50000', days: '7'})
   await runJobs(deps)

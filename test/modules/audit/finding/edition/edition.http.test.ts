@@ -89,7 +89,7 @@ test('a withdrawn finding keeps its number and counts nowhere, and agency and go
   await send(t, contact, `/audits/findings/${id}/response`, disagreement)
   await office.issues(await office.withdraws(id, chief), office.auditor)
   t.like(await read(contact, `/audits/findings/${id}`), {answer: null, waiting: null, awaitsHead: null})
-  t.regex(await textOf(contact, `/audits/findings/${id}`), /ถอนแล้วเมื่อ.*ได้รับยกเว้นแล้ว/)
+  t.regex(await textOf(contact, `/audits/findings/${id}`), /ได้ถอนข้อตรวจพบนี้เมื่อ.*ได้รับยกเว้นแล้ว/)
   t.is((await contact.client.post(`/audits/findings/${id}/response`, answer({version: '1'}))).status, 409)
   for (const [who, list] of [
     [contact, '/audits'],

@@ -22,7 +22,7 @@ test('a finding goes from answer to closure only by progress, evidence and verif
     evidence,
   )
   t.is(early.status, 409, 'its agency has time to answer')
-  t.regex(early.text, /ยังมีเวลาถึงวันที่ 10 /)
+  t.regex(early.text, /ยังมีเวลาชี้แจงถึงวันที่ 10 /)
   t.is((await auditor.client.get(`${audit}/verification`)).status, 409)
   t.false((await auditor.client.get(audit)).text.includes(`${audit}/verification`))
   await answered(finding)
