@@ -41,7 +41,7 @@ test('every form of a table of posts gives its right result, and a number is the
   t.like(await apply(await send(formFile('80-posts-control.xlsx'))), {...good, state: {tone: 'good'}})
   t.like(await send(formFile('83-posts-thai-digits.xlsx')), {total: 0, reading: {notes: [{kind: 'known', count: 5}]}})
   t.like((await send(zeros)).reading.notes, [{kind: 'known', count: 1}])
-  t.regex((await apply(early)).failed, /ส่งไฟล์ตรวจอีกครั้ง/)
+  t.regex((await apply(early)).failed, /ส่งไฟล์เพื่อตรวจสอบอีกครั้ง/)
 })
 
 once('offices stand in the title or between the posts, and levels end the titles', async (t) => {

@@ -142,7 +142,7 @@ test('where a number was taken after the look, nothing is added and that is told
   }
   t.deepEqual(await numbers(), ['2'])
   const {failed} = (await client.getJson(first)).json() as Preview
-  t.true(failed?.includes('ส่งไฟล์ตรวจอีกครั้ง'))
+  t.true(failed?.includes('ส่งไฟล์เพื่อตรวจสอบอีกครั้ง'))
 })
 
 test('an agency adds posts of its own units only, who only reads none, and nobody sees another’s file', async (t) => {

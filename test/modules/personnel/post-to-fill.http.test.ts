@@ -96,9 +96,9 @@ test('the file links to the post, says where it stands, and what the governor ma
   const client = (await serve(t, deps)).as(cookie)
   const {text} = await client.get(`/personnel/officials/${official}`)
   t.true(text.includes(`/personnel/positions/${id}`))
-  t.true(text.includes(`ตำแหน่งตั้งอยู่ที่${treasury} แต่ปฏิบัติงานที่${labour}`))
+  t.true(text.includes(`ตำแหน่งนี้สังกัด${treasury} แต่ผู้ครองตำแหน่งปฏิบัติงานที่${labour}`))
   t.true(text.includes('มาตรา 53'))
   const other = (await client.get(`/personnel/officials/${unknown}`)).text
-  t.true(other.includes('ยังไม่ทราบว่าเป็นราชการส่วนภูมิภาคหรือส่วนกลาง'))
+  t.true(other.includes('ยังไม่ทราบว่าตำแหน่งนี้อยู่ในราชการส่วนภูมิภาคหรือส่วนกลาง'))
   t.true(other.includes('ข้อมูลไม่พอวินิจฉัย'))
 })

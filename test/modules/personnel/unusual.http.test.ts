@@ -70,7 +70,7 @@ test('the form of an official replaces nothing that an order wrote, and still re
   await inForce(raise, {toSalary: '30,000', ...confirmed})
   const refused = async (typed: Record<string, string>) => {
     const {status, text} = await correct(hr, official.id, typed)
-    return status === 422 && /ค่านี้เป็นไปตามคำสั่งที่ \S+ มีผลตั้งแต่ 10 ม\.ค\. 2570/.test(text)
+    return status === 422 && /ค่านี้เป็นไปตามคำสั่งที่ \S+ ซึ่งมีผลตั้งแต่ 10 ม\.ค\. 2570/.test(text)
   }
   t.true(await refused({salary: '31,000', salaryManner: 'correction'}))
   t.true(await refused({salary: '31,000', salaryManner: 'change', salarySince: '10/1/2570'}))
@@ -105,7 +105,7 @@ test('pay that has no ceiling is compared with the pay before', async (t) => {
   for (const toSalary of ['218,100', '2,181']) {
     const answer = await hr.post(`${order}/lines`, {officialId, toSalary})
     t.true(asksBack(answer))
-    t.regex(answer.text, /จากเดิม 21,180 บาท/)
+    t.regex(answer.text, /จากอัตราเดิม \(21,180 บาท\)/)
   }
 })
 
@@ -166,7 +166,7 @@ test('a renewed contract may end no later than one that is typed into the file',
   const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
-  t.regex((await page(order)).notice.items[0].text, /ล่วงหน้าเกินหกปี/)
+  t.regex((await page(order)).notice.items[0].text, /ในอนาคตเกินกว่าหกปี/)
   t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 422)
 })
 
@@ -227,7 +227,7 @@ test('the file says when the wage of its latest step is not the pay', async (t) 
 test('a step from 21,880 to 26,000 is asked back in an order, its annex and the file', async (t) => {
   const {deps, hr, treasury, page} = await hrDesk(t)
   const {id: officialId} = await officialIn(deps, 2, treasury, {salary: '21,880'})
-  const step = /26,000 บาท ต่างจากเดิม 21,880 บาท ร้อยละ 19/
+  const step = /26,000 บาท ต่างจากอัตราเดิม \(21,880 บาท\) ร้อยละ 19/
   const order = (await hr.post('/personnel/orders', raise)).location
   const annex = await hr.upload(
     `${order}/annexes`,

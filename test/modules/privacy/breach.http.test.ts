@@ -59,7 +59,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
   t.is((await guardian.postJson(`${path}/facts`, {...whole, version: 1})).status, 409)
   const changed = await guardian.postJson(`${path}/facts`, {...whole, risk: 'high', knownOn: '6/1/2570', version: 2})
   t.is(changed.json().cards[0].facts[0].value, '4 ม.ค. 2570 14:30 น.')
-  t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดแจ้งเพิ่มเติม/)
+  t.regex(changed.json().callout.items[0].text, /ครบแล้ว โปรดส่งหนังสือแจ้งเพิ่มเติม/)
   const first = sheetOf(await guardian.get(`${path}/papers/notice`))
   t.notRegex(first, /เรียกคืนแล้ว|ตามที่จังหวัดได้แจ้ง/)
   await guardian.postJson(`${path}/supplement`, {lastSentOn: '9/1/2570'})
@@ -78,13 +78,13 @@ test('a breach is notified in time with what is known, supplemented, and told to
 test('where only the number of persons is unknown, the page asks for that', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
-  t.regex((await guardian.get(path)).text, /ยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
+  t.regex((await guardian.get(path)).text, /ยังขาดข้อมูลต่อไปนี้: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a notice one minute late needs its reasons, which stand in the paper', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, whole))
-  t.regex((await guardian.get(path)).text, /อย่างช้าภายใน 19 ม\.ค\. 2570/)
+  t.regex((await guardian.get(path)).text, /ต้องไม่เกินวันที่ 19 ม\.ค\. 2570/)
   await guardian.postJson(`${path}/facts`, {...whole, lateReason: 'รอผลตรวจ'})
   t.regex(sheetOf(await guardian.get(`${path}/papers/notice`)), /รอผลตรวจ/, 'the draft that is signed has them')
   const late = {notifiedOn: '7/1/2570', notifiedTime: '14.31'}

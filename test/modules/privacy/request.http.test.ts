@@ -218,13 +218,13 @@ test('erasure and objection are answered in words, give no copy, and have a rule
   const {accused: he, guardian, grant, deps} = await privacyOffice(t)
   const ask = (kind: string, words = 'รูปถ่ายบนเว็บไซต์') => he.postJson(`${requestsAt}/objection`, {kind, words})
   t.deepEqual(Object.keys((await ask('see', '')).json().error.fields), ['kind', 'words'])
-  for (const [kind, named] of [
-    ['erase', /ขอให้ลบ/],
-    ['object', /คัดค้าน/],
+  for (const [kind, named, caution] of [
+    ['erase', /ขอให้ลบ/, /ระบบจะไม่ลบข้อมูลโดยอัตโนมัติ/],
+    ['object', /คัดค้าน/, /การตอบคำขอไม่ทำให้การใช้ข้อมูลหยุดลง/],
   ] as const) {
     const path = pathOf(await ask(kind))
     t.is((await ask(kind)).status, 409)
-    t.regex((await guardian.get(`${path}/answer`)).text, /การตอบนี้ไม่/)
+    t.regex((await guardian.get(`${path}/answer`)).text, caution)
     t.is((await grant(path)).status, 422)
     await guardian.postJson(`${path}/answer`, {state: 'granted', answer: 'นำรูปออกแล้ว', answeredOn: '15/1/2570'})
     t.regex(sheetOf(await he.get(`${path}/letter`)), named)

@@ -104,7 +104,7 @@ test('the administrator takes out a period, with his reason on the trail', async
   const [sheet = {}] = Object.values(read(await answer.bytes()).Sheets)
   t.regex(utils.sheet_to_csv(sheet), /^[^\n]+\n[\d/]+,00:00:00,=1\+1,,10\.0\.0\.1,GET,\/,200$/)
   const [, event = ''] = /href="(\/trail\/\w{26})"/.exec((await governor.get('/trail?subject=TrafficLog')).text) ?? []
-  t.regex((await governor.get(event)).text, /นำข้อมูลจราจรออก[\s\S]*พนักงานเจ้าหน้าที่ขอ/)
+  t.regex((await governor.get(event)).text, /ส่งออกข้อมูลจราจรทางคอมพิวเตอร์[\s\S]*พนักงานเจ้าหน้าที่ขอ/)
 })
 
 test('an export of the log is recorded with its reason', async (t) => {

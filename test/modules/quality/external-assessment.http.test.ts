@@ -23,7 +23,7 @@ quick(test)(
       lead: 'ผู้ประเมินกำลังให้คะแนน เมื่อผู้ประเมินส่งร่างผลแล้ว หน่วยตรวจสอบภายในจะชี้แจงเป็นรายข้อได้',
     })
     await score(t, assessor, assessment, '4')
-    t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว ส่งร่างผล/)
+    t.regex((await read(assessor, assessment)).lead, /^ให้คะแนนครบทุกข้อแล้ว โปรดส่งร่างผล/)
     const [first = ''] = codesOf(await read(assessor, assessment))
     await practice(t, assessor, assessment, first, {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
     const early = await assessor.client.post(`${assessment}/conclusion`, {
@@ -73,8 +73,8 @@ test('a draft goes out only when every low score has its gap, which the unit can
   await score(t, assessor, assessment, '4', {'1000.2': '1', '2500.1': '2'})
   const edit = (code: string) => `${assessment}/practices/${code}/edit`
   const page = await read(assessor, assessment)
-  t.like(page, {sendDraft: null, lacks: {title: 'ยังส่งร่างผลให้ชี้แจงไม่ได้ เหลือ 2 ข้อ'}})
-  t.deepEqual(page.lacks.items[0], {text: '1000.2 คะแนนต่ำ ต้องระบุปัญหาที่พบและข้อเสนอแนะ', href: edit('1000.2')})
+  t.like(page, {sendDraft: null, lacks: {title: 'ยังส่งร่างผลให้ชี้แจงไม่ได้ เนื่องจากข้อมูลยังไม่ครบ 2 ข้อ'}})
+  t.deepEqual(page.lacks.items[0], {text: '1000.2 ได้คะแนนต่ำ โปรดระบุปัญหาที่พบและข้อเสนอแนะ', href: edit('1000.2')})
   const early = await assessor.client.postJson(`${assessment}/draft`, {version: '2'})
   t.is(early.status, 409)
   t.regex(early.json().error.message, /1000\.2, 2500\.1/)
@@ -86,7 +86,7 @@ test('a draft goes out only when every low score has its gap, which the unit can
 
   await past(deps, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
   const {remarks} = await read(auditor, assessment)
-  t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
+  t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ซึ่งท่านชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
   t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
 })
 

@@ -101,7 +101,7 @@ test.serial('the example is as ready as a list made by hand says, standard by st
     [...rows].map(([code, {text}]) => [code, text]),
     expected,
   )
-  t.regex(rows.get('1.2')?.lacking ?? '', /รับทราบจริยธรรม/)
+  t.regex(rows.get('1.2')?.lacking ?? '', /รับทราบจรรยาบรรณ/)
   t.regex(rows.get('7.2')?.lacking ?? '', /แนบคำสั่งแต่งตั้ง/)
 })
 

@@ -51,7 +51,7 @@ test('the unit assesses itself, states its verdict, plans what lacks, and report
   const unplanned = {label: 'มอบหมายข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
   t.true((await read(chief, '/')).awaits.some(isLike(unplanned)))
   t.like(await read(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
-  t.regex((await read(chief, own)).lead, /กำหนดผู้รับผิดชอบ/)
+  t.regex((await read(chief, own)).lead, /โปรดระบุผู้รับผิดชอบ/)
   const print = await governor.client.get(`${own}/print`)
   t.regex(print.text, /ทบทวนกฎบัตรในเดือนกันยายน/)
 })
@@ -71,7 +71,7 @@ test('beside each practice of the table stand the score before and what the reco
   await conclude(t, chief, before)
   const own = await send(t, auditor, assessments, {year: '2570'})
   const [line] = (await read(auditor, `${own}/scores`)).groups[0].rows
-  t.regex(line.hints, /^ข้อมูลในระบบแสดงได้ \d+% · คะแนนครั้งก่อน 4$/)
+  t.regex(line.hints, /^ความพร้อมตามข้อมูลในระบบ \d+% · คะแนนครั้งก่อน 4$/)
 })
 
 test('of two who fill in the table at once, each keeps his own lines and sees the other’s', async (t) => {
@@ -89,7 +89,7 @@ test('of two who fill in the table at once, each keeps his own lines and sees th
   t.deepEqual(scores.slice(0, 2), ['3', '5'])
   const both = await auditor.client.post(`${own}/scores`, {...untouched, [`score-${one}`]: '4'})
   t.is(both.status, 422)
-  t.regex(problemsOf(both.text), /หัวหน้าตรวจสอบ แก้ไขระหว่างนี้ คะแนนตอนนี้คือ 3/)
+  t.regex(problemsOf(both.text), /หัวหน้าตรวจสอบ แก้ไขข้อนี้หลังจากที่ท่านเปิดหน้า คะแนนปัจจุบันคือ 3/)
 })
 
 test('what cannot be read in the table of scores is told line by line, and what was typed stays', async (t) => {

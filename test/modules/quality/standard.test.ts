@@ -53,7 +53,7 @@ test('a new edition is a new file, and old assessments keep theirs', (t) => {
 test('two editions in force on one day are refused with the day that closes the first', (t) => {
   const next = {...fileOf(ours), edition: 'comptroller-general-2571', from: '2027-10-01'}
   t.deepEqual(problemsOf(fileOf(ours), next), [
-    'standards/comptroller-general-2571.json: from: This comes into force while comptroller-general-2561 is still in force. Set the to of comptroller-general-2561 to 2027-09-30 or earlier.',
+    'standards/comptroller-general-2571.json: from: This version comes into force while comptroller-general-2561 is still in force. Set "to" in comptroller-general-2561 to 2027-09-30 or earlier.',
   ])
 })
 
@@ -62,12 +62,12 @@ test('everything wrong with a file is told at once, with what was meant', (t) =>
   const [first, second, ...rest] = file.standards as Json[]
   const standards = [{...first, crosswalk: ['6.21']}, {...second, group: '1001', code: '1000'}, ...rest]
   t.deepEqual(problemsOf({...file, standards}), [
-    'standards/comptroller-general-2561.json: standards[1].code: 1000 appears here more than once. Make each one different.',
-    'standards/comptroller-general-2561.json: standards[1].group: There is no 1001 to refer to. Did you mean 1000?',
-    'standards/comptroller-general-2561.json: standards[0].crosswalk[0]: There is no 6.21 to refer to. Did you mean 6.1?',
+    'standards/comptroller-general-2561.json: standards[1].code: 1000 appears more than once. Each code must be unique.',
+    'standards/comptroller-general-2561.json: standards[1].group: Unknown reference: 1001. Did you mean 1000?',
+    'standards/comptroller-general-2561.json: standards[0].crosswalk[0]: Unknown reference: 6.21. Did you mean 6.1?',
   ])
   t.deepEqual(problemsOf({...file, use: 'both', name: {th: 'มาตรฐาน'}}), [
-    'standards/comptroller-general-2561.json: name.en: This is missing. Please add it.',
+    'standards/comptroller-general-2561.json: name.en: This value is missing. Please add it.',
     'standards/comptroller-general-2561.json: use: This is not one of the possible values: assessment, crosswalk.',
   ])
 })

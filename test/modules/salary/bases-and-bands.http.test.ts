@@ -10,8 +10,8 @@ test('a base of 2,441 for 24,410 is asked back, and so is a highest wage that la
   const mistyped = {[rowField('lowerBase', '5')]: '2,441', [rowField('maximum', 'services')]: '2,021'}
   const {status, text} = await send(mistyped)
   t.is(status, 409)
-  t.regex(text, /วิชาการ ชำนาญการ[^<]*2,441 บาท ต่างจากเดิม 24,410 บาท/)
-  t.regex(text, /2,021 บาท ผิดปกติ/)
+  t.regex(text, /วิชาการ ชำนาญการ[^<]*2,441 บาท ต่างจากอัตราเดิม \(24,410 บาท\)/)
+  t.regex(text, /2,021 บาท สูงหรือต่ำผิดปกติ/)
   t.is((await send({...mistyped, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})).status, 303)
 })
 
@@ -22,7 +22,7 @@ test('government employees have the bands that the office sets, and their lowest
   for (const [firstName] of scores) await somebody(energy, {...employee, firstName, surname: 'ทดสอบ'})
   await confirmTable({[rowField('maximum', 'services')]: '20,210'})
   const asked = await hr.post(`${roundsPath}/new`, {round: '2026-10-01-employees', confirmed: 'none'})
-  t.regex(asked.text, /ดีเด่น 90, ดีมาก 80.*ตั้งแต่คะแนน 0/)
+  t.regex(asked.text, /ดีเด่น 90, ดีมาก 80.*คะแนนตั้งแต่ 0 ขึ้นไป/)
   const {round, pool, row} = await begin('2026-10-01-employees')
   await save(`${round}/conditions`, {postsDeclared: 'yes'})
   for (const [name, score] of scores)

@@ -88,7 +88,10 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
     ['มาสายเกินที่กำหนด', {}, (id) => total(id, {lateTimes: 19})],
     ['เงินเดือนของผู้นี้สูงกว่าขั้นสูง โปรดตรวจสอบแฟ้มประวัติและตารางฐานในการคำนวณ', {salary: 5_840_000}],
     ['แฟ้มประวัติไม่มีข้อมูลเงินเดือน โปรดเพิ่มในแฟ้มประวัติ', {salary: null}],
-    ['แฟ้มไม่ระบุวันเริ่มลาศึกษาหรือพักราชการ จึงไม่ทราบเวลาปฏิบัติราชการ · ยังไม่ทราบเวลาที่ถูกพักราชการ', {status: 'ลาศึกษาต่อ'}],
+    [
+      'ระบบคำนวณระยะเวลาปฏิบัติราชการไม่ได้ เนื่องจากแฟ้มประวัติไม่ได้ระบุวันเริ่มลาศึกษาหรือพักราชการ · ยังไม่ทราบระยะเวลาที่ถูกพักราชการ',
+      {status: 'ลาศึกษาต่อ'},
+    ],
     ['', {enteredOn: '2026-12-01', positionSince: '2026-12-01'}],
     ['', {}, (id) => punished(id, 'ภาคทัณฑ์')],
     ['', {}, (id) => leaveIn(deps, id, ['maternity', '2027-01-11', '2027-03-21'])],
@@ -125,11 +128,11 @@ test('percentages are tried out without being saved, and 9.80 baht over the budg
   const over = {'rate-วิชาการ-ดีเด่น': '3.6'}
   t.like((await tried({})).totals, {payroll: 14_334_000, budget: 430_020, used: 429_000, remainder: 1020})
   t.like((await tried(over)).tiles[3], {value: '9.80', tone: 'danger'})
-  t.regex((await tried({'rate-ทั่วไป-ดี': 'สาม'})).trial, /อ่านไม่ได้/)
+  t.regex((await tried({'rate-ทั่วไป-ดี': 'สาม'})).trial, /ร้อยละที่ไม่ถูกต้อง/)
   t.like((await model(hr, pool)).totals, {used: 0, withoutRate: 5})
   const refused = await typeOver(hr, pool, {...fitting, ...over})
   t.is(refused.status, 422)
-  t.regex(refused.text, /เกินวงเงิน 4,300\.20 บาทอยู่ 9\.80 บาท[\s\S]*value="3\.6"/)
+  t.regex(refused.text, /เกินวงเงิน 4,300\.20 บาท อยู่ 9\.80 บาท[\s\S]*value="3\.6"/)
   t.deepEqual(await htmlProblems(refused.text), [])
   t.is((await typeOver(hr, pool, {'rate-ทั่วไป-ดี': '6.01'})).status, 422)
   await save(pool, fitting)
@@ -169,12 +172,12 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   const changes = await model(hr, `${round}/changes`)
   t.is(changes.count, 2)
   t.deepEqual(changes.items.find(({name}: {name: string}) => /จัตวา/.test(name)).what, ['คะแนน: 65.00 → 91.00'])
-  t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /ข้อมูลของ 2 คนเปลี่ยนไป/)
+  t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /ข้อมูลของบุคลากร 2 คนมีการเปลี่ยนแปลง/)
   await save(`${round}/changes`)
   t.like(await row('จัตวา'), {grade: 'ดีเด่น', percent: '3.50'})
   t.regex((await row('โท')).under, /เปลี่ยนระหว่างรอบ/, 'he stays in the pool that has his salary')
   const refused = await hr.post(`${round}/orders`, {cites: 'กฎ'})
-  t.regex(problemsIn(refused.text), /เกินวงเงิน 149\.80 บาท/)
+  t.regex(problemsIn(refused.text), /เกินวงเงินอยู่ 149\.80 บาท/)
   await save(`${round}/proposal`)
   await save(`${round}/orders`, {cites: 'กฎ'})
   await doJobs(t, deps)

@@ -136,5 +136,5 @@ test('the preview names the total of an unreleased form, or of an earlier list, 
   const {html} = await previewOf(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(html, /วีระ ขยันยิ่ง: ผู้ประเมินให้คะแนนในแบบประเมินไว้ 80.00/)
   t.regex(html, /มานะ อดทน: แทนคะแนนเดิม 70.00/)
-  t.notRegex(html, /มานะ อดทน: [^<]*ใช้เฉพาะการเลื่อนรอบนี้/)
+  t.notRegex(html, /มานะ อดทน: [^<]*เฉพาะในการเลื่อนรอบนี้/)
 })

@@ -38,7 +38,7 @@ test('a round’s order records the signer’s changes, and leads HR to the amen
     signedOn: deps.clock.today(),
   }
   t.is((await hr.upload(`${request}/paper`, signature, pdfNamed('signed.pdf', 'scan'))).status, 303)
-  t.regex((await hr.get(`${order}/issue`)).text, /ให้ออกคำสั่งนี้แยกจากฉบับอื่น/)
+  t.regex((await hr.get(`${order}/issue`)).text, /โปรดออกคำสั่งนี้แยกจากฉบับอื่น/)
   await save(`${order}/issue`, {signerChanges: 'แก้ร้อยละของลำดับที่ 1'})
   t.regex((await hr.get(`${order}/print`)).text, /แก้ร้อยละของลำดับที่ 1/)
   const [amendment = ''] = /[\w/-]+\/amendment(?=")/.exec((await hr.get(order)).text) ?? []

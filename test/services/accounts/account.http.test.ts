@@ -190,7 +190,7 @@ test('the list is searched, filtered and walked page by page', async (t) => {
   t.is((await admin.getJson('/accounts?q=%25')).json().total, 0)
   const html = await admin.get('/accounts?q=clerk-0&role=auditee-contact&lang=en')
   t.is(html.status, 200)
-  t.regex(html.text, /Head of unit/)
+  t.regex(html.text, /Unit head/)
 })
 
 test('no page and no JSON of an account holds the hash of a password or a token', async (t) => {

@@ -66,7 +66,7 @@ test('a test account of the first day comes before HR, and confirms nothing unti
   t.is(await confirm(early, later), 200)
   const chief = await grant('chief-auditor')
   t.is(await confirm(hr, chief), 200)
-  t.regex((await alertTexts(chief.client))[0] ?? '', /ยังไม่มีใครตรวจสอบบทบาท/)
+  t.regex((await alertTexts(chief.client))[0] ?? '', /บทบาทของตนยังไม่ผ่านการตรวจสอบ/)
 })
 
 test('an overseer is closed or revoked only with the order, and the others are told', async (t) => {

@@ -56,7 +56,7 @@ test('a meeting keeps its chair when his role and account end, unless the role w
   t.deepEqual(await chairs(), [true, true, false])
   await end({isMistake: 'on'})
   t.false((await chairs())[0])
-  t.regex((await hr.client.get('/alerts')).text, /โดยระบุว่าให้ผิด/)
+  t.regex((await hr.client.get('/alerts')).text, /เนื่องจากให้บทบาทโดยผิดพลาด/)
   t.regex((await admin.client.get(`/accounts/${governor.accountId}`)).text, /ไม่นับว่าเคยมีบทบาทนี้/)
 })
 
@@ -107,7 +107,7 @@ test('two governors at once are warned of until the first has his last day', asy
   await send(t, hr, `${path}/confirmation`, {version: '1'})
   for (const {client} of [admin, hr]) t.regex((await client.get('/')).text, /ผู้ว่าราชการจังหวัด: นายเดิม ครองเมือง และ/)
   await end({lastDay: '31/1/2570'})
-  t.notRegex((await admin.client.get('/')).text, /ผู้ดำรงสองคน/)
+  t.notRegex((await admin.client.get('/')).text, /ผู้ดำรงตำแหน่งซ้อนกัน/)
   t.false((await hr.client.get(path)).text.includes(warning))
 })
 

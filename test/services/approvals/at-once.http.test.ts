@@ -20,7 +20,7 @@ test('two decide at once: one wins, the other hears who was first and finds agai
   const won = answers.find(({status}) => status === 303)
   const lost = answers.find(({status}) => status === 409)
   if (!won || !lost) return t.fail(answers.map(({status}) => status).join(' '))
-  t.regex(lost.text, new RegExp(`ลงนามล่าสุดโดย ${won.name}`))
+  t.regex(lost.text, new RegExp(`ผู้ลงนามคนล่าสุดคือ ${won.name}`))
   t.regex(lost.text, new RegExp(lost.words))
   t.is(office.bought.ended.length, 1)
   t.is(office.bought.ended[0]?.words, won.words)
@@ -52,7 +52,7 @@ test('the page and the pen at once: the front office hears that it was signed, w
   }
   const late = await recordPen(office, front, paper, pen, {name: 'slip.pdf', bytes: samples.pdf})
   t.is(late.status, 409)
-  t.regex(late.text, /ลงนามล่าสุดโดย ผู้ว่า/)
+  t.regex(late.text, /ผู้ลงนามคนล่าสุดคือ ผู้ว่า/)
   t.regex(late.text, /ตามที่เขียนในใบสั่งการ/)
   t.is((await office.clerk.client.post(`${paper}/recall`, {reason: 'ขอคืน', version: '1'})).status, 409)
   t.deepEqual(await office.deps.db.selectFrom('file').select('id').execute(), [])

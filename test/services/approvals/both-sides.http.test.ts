@@ -25,7 +25,7 @@ test('who wrote it down signs for his own side, and never for both', async (t) =
   t.is((await sign(office, head, another, {outcome: 'sign'})).status, 303)
   const twice = await sign(office, head, another, {outcome: 'sign'})
   t.is(twice.status, 403)
-  t.regex(twice.text, /ลงนามแทนอีกฝ่ายไม่ได้/)
+  t.regex(twice.text, /ลงนามแทนทั้งสองฝ่ายไม่ได้/)
   t.is((await sign(office, office.governor, another, {outcome: 'sign'})).status, 303)
 })
 

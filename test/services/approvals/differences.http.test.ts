@@ -74,7 +74,7 @@ test('a colleague cannot take the differences over for an author who could then 
   for (const paper of papers) await change(paper)
   await send(t, colleague, `${papers[0]}/update`)
   await mandate(author)
-  t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้นำข้อมูลล่าสุดมาใช้เอง/)
+  t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้ปรับเอกสารให้ตรงกับข้อมูลล่าสุดด้วยตนเอง/)
   t.is((await sign(office, author, await send(t, author, `${papers[1]}/update`), approve)).status, 403)
 })
 
@@ -119,7 +119,7 @@ test('batch signing and the folder say that a paper differs', async (t) => {
   for (const each of [paper, other]) await read(governor, each)
   await change(paper)
   const batch = await governor.client.post('/decisions/signatures', {ids: [paper, other].map(idOf)})
-  t.regex(await flashOf(governor, batch), /ลงนามแล้ว 1 เรื่อง.*เปลี่ยนไปจากที่เสนอ 1 เรื่อง/)
+  t.regex(await flashOf(governor, batch), /ลงนามแล้ว 1 เรื่อง.*มี 1 เรื่องที่ข้อมูลเปลี่ยนไปจากที่เสนอ/)
   const ids = [paper, await proposed()].map(idOf)
   const {differences} = await read(clerk, `/decisions/folder?papers=${ids.join('&papers=')}`)
   t.deepEqual(differences.items, [(await read(clerk, paper)).title])

@@ -44,7 +44,7 @@ test('a folder is recorded whole or not at all, and names the paper that fails',
   t.deepEqual(wrongIn(await send({'signedOn-governor': ''})), ['papers', 'signedOn-governor'])
   t.deepEqual(wrongIn(await send({papers: []})), ['papers'])
   await record(papers[1] ?? '', {signer: chiefId, outcome: 'agree', signedOn: '11/1/2570'})
-  t.regex((await send()).text, /บางเรื่องเปลี่ยนแปลงไปก่อนแล้ว/)
+  t.regex((await send()).text, /สถานะของบางเรื่องเปลี่ยนไปแล้ว/)
   t.deepEqual(await states(), ['open', 'open'])
 })
 

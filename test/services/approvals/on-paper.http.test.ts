@@ -39,7 +39,7 @@ test('a pen’s day before the paper came there, or to come, is refused', async 
   const pen = {signer: deputy, outcome: 'agree'}
   const early = await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})
   t.is(early.status, 422)
-  t.regex(early.text, /วันที่ลงนามต้องไม่ก่อน 15 ม\.ค\. 2570/)
+  t.regex(early.text, /วันที่ลงนามต้องเป็นวันที่ 15 ม\.ค\. 2570 ซึ่งเป็นวันที่ผู้ลงนามได้รับเรื่อง หรือหลังจากนั้น/)
   const late = await recordPen(office, front, paper, {...pen, signedOn: '16/1/2570'})
   t.is(late.status, 422)
   t.regex(late.text, /วันที่ลงนามต้องไม่เกินวันนี้/)
@@ -70,7 +70,7 @@ test('who signed must have been entitled on that day: also by an order that is o
   for (const day of ['10/1/2570', '14/1/2570']) {
     const refused = await on(day)
     t.is(refused.status, 422, day)
-    t.regex(refused.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันนั้น/)
+    t.regex(refused.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันดังกล่าว/)
   }
   t.is((await on('11/1/2570', ended)).status, 422)
   t.is((await on('15/1/2570', ended)).status, 422, 'ended on this day')

@@ -39,5 +39,5 @@ test('the proposer records the result only with the scan, and never that he sign
   const theirs = await office.proposed({by: acting})
   const penned = await recordPen(office, front, theirs, {outcome: 'approve', signer: acting, signedOn})
   t.is(penned.status, 422)
-  t.regex(penned.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันนั้น/)
+  t.regex(penned.text, /ไม่มีอำนาจลงนามเรื่องนี้ในวันดังกล่าว/)
 })

@@ -92,7 +92,7 @@ test('an edition that was signed in Mukda is not corrected, although the one bef
   await send(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   const request = await send(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   t.is((await sign(office, governor, request, {outcome: 'approve'})).status, 303)
-  t.regex((await add('correction/items/new')).text, /ไม่ได้คัดลอกจากเอกสาร/)
+  t.regex((await add('correction/items/new')).text, /ไม่ใช่ฉบับที่คัดลอกจากเอกสาร/)
   await t.throwsAsync(compared(governor.client, waiting), {message: /409/})
   t.is(await partOf(chief, plan, /./), '')
 })
@@ -268,5 +268,5 @@ test('an agreement that was signed in Mukda is not corrected', async (t) => {
   const path = await signed()
   const [{id}] = (await pageOf(hr, path)).indicators
   const typed = {...indicators[0], target1: '60', version: '1', correctionReason}
-  t.regex((await hr.client.post(`${path}/correction/indicators/${id}`, typed)).text, /ไม่ได้คัดลอกจากเอกสาร/)
+  t.regex((await hr.client.post(`${path}/correction/indicators/${id}`, typed)).text, /ไม่ใช่ฉบับที่คัดลอกจากเอกสาร/)
 })

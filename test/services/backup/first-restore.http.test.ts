@@ -88,7 +88,7 @@ test('officials who were imported before the first account are not replaced', as
   await officialIn(deps, (await seededUnits(deps)).units[0]?.id ?? '')
   const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
   t.is(answer.status, 409)
-  t.regex(answer.text, /ข้อมูลบุคลากรแล้ว/)
+  t.regex(answer.text, /ข้อมูลบุคลากรอยู่แล้ว/)
   t.is(await officialsIn(deps), 1)
 })
 

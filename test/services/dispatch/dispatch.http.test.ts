@@ -91,7 +91,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
 
   const wrong = await auditor.post(href, {accounts: people.hr.accountId, addresses: 'a@example.go.th\nBcc:x@y'})
   t.is(wrong.status, 422)
-  t.regex(wrong.text, /ไม่อยู่ในรายชื่อ[\s\S]*Bcc:x@y ไม่ใช่อีเมล[\s\S]*a@example.go.th/)
+  t.regex(wrong.text, /ไม่อยู่ในรายชื่อ[\s\S]*Bcc:x@y ไม่ใช่ที่อยู่อีเมล[\s\S]*a@example.go.th/)
   t.is((await auditor.post(href, {})).status, 422)
 
   const otherTab = await offered(auditor, href)
@@ -125,7 +125,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   smtp.mode = 'down'
   await smtp.deliver()
   minutesLater(deps, 61)
-  t.regex((await auditor.get('/')).text, /ตรวจหนังสือที่อีเมลยังไม่ออก/)
+  t.regex((await auditor.get('/')).text, /ตรวจหนังสือที่ยังค้างส่งทางอีเมล/)
   smtp.mode = 'up'
   const files = (await smtp.deliver()).map(wordFiles)
   t.deepEqual(

@@ -17,7 +17,7 @@ test('a field for attachments says the limit that the office has set, before any
   t.deepEqual(await htmlProblems(page), [])
   const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
   await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
-  t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'At most 10 MB a file, and 20 files at a time')
+  t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'Up to 10 MB per file and 20 files at a time')
 })
 
 quick(test)('there is one field for files, so that none is without its limit', (t) => {

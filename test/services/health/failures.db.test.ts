@@ -35,7 +35,10 @@ test('a backup is OK only once it is made, while it is new and still there', asy
   t.like(await check('backup'), {ok: false, pending: false})
   const {location} = await admin.post('/health/backups')
   await runJobs(deps)
-  t.regex((await admin.get(`${location}?lang=en`)).text, /failed once[\s\S]*in the way \(EEXIST .*backups/)
+  t.regex(
+    (await admin.get(`${location}?lang=en`)).text,
+    /failed once[\s\S]*the same name already exists \(EEXIST .*backups/,
+  )
   t.regex((await admin.get('/?lang=en')).text, /why the backup failed/)
   rmSync(backups)
   t.regex((await check('backup')).message, /EEXIST/, 'a folder that works now has no backup yet')

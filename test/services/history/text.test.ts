@@ -55,6 +55,6 @@ test('a value is said as people read it, or not at all', (t) => {
   t.is(describeValue('state', 'draft', 'en', names, {messages: 'finding'}), 'Draft')
   t.is(describeValue('title', 'draft', 'en', names, {messages: 'finding'}), 'draft')
   t.is(fieldLabel('Import', 'changed', translator('en')), 'Changed')
-  t.is(fieldLabel('Check', 'changed', translator('en')), 'Results that changed')
+  t.is(fieldLabel('Check', 'changed', translator('en')), 'Changed results')
   t.is(fieldLabel('Setting', 'secretInternal', translator('th')), null)
 })

@@ -256,7 +256,7 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
       const asked = await preview(title)
       t.like(asked, {taken: null, confirms: false, questions: {length: 1}}, title)
       t.notRegex(asked.html, /ไม่พบคอลัมน์/)
-      t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่กำลังนำเข้าข้อมูลของ`))
+      t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่ท่านกำลังนำเข้าข้อมูลของ`))
       const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
       await runJobs(deps)
       const read = await previewAfter(client, answered)

@@ -95,5 +95,5 @@ test('how far a job is can be seen while its transaction holds the database', as
   end()
   await running.stop()
   t.is(page.percent, 50)
-  t.regex(page.progress.note, /ท่านออกไปทำงานอื่นได้/)
+  t.regex(page.progress.note, /ท่านออกจากหน้านี้ได้/)
 })

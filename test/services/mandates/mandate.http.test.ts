@@ -92,7 +92,7 @@ test('nobody records an order for himself, or confirms one', async (t) => {
   const deputy = await office.staff('deputy-governor', 'รองผู้ว่า')
   const own = await front.client.post('/mandates', order(office, front))
   t.is(own.status, 422)
-  t.regex(own.text, /บันทึกอำนาจให้ตนเองไม่ได้/)
+  t.regex(own.text, /บันทึกคำสั่งที่มอบอำนาจให้ตนเองไม่ได้/)
   const made = await front.client.post('/mandates', order(office, deputy))
   const path = made.location ?? ''
   t.is((await read(deputy, path)).confirm, null)
@@ -144,7 +144,7 @@ test('an order for several agencies, within the office only', async (t) => {
   const beyond = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [id(treasury)]})
   const refused = await governor.client.post('/mandates', beyond)
   t.is(refused.status, 422)
-  t.regex(refused.text, /หน่วยงานที่เลือกไม่ได้อยู่ในสังกัดของตำแหน่งนั้น/)
+  t.regex(refused.text, /หน่วยงานบางแห่งที่เลือกไม่ได้ขึ้นตรงต่อตำแหน่งดังกล่าว/)
   const audit = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [office.unit]})
   t.is((await governor.client.post('/mandates', audit)).status, 422, 'the audit unit reports to the governor')
 })
@@ -167,8 +167,8 @@ test('what an order lacks is told at its fields, and what was typed and ticked i
     t.regex(answer.text, new RegExp(`value="${office.id(name)}" (checked|selected)`), name)
   t.deepEqual(await htmlProblems(answer.text), [])
   const days = await office.governor.client.post('/mandates', {...wrong, position: 'ปลัดจังหวัด', limit: '500,000'})
-  t.regex(days.text, /วันสิ้นสุดต้องไม่ก่อนวันเริ่ม/)
-  t.regex(days.text, /วันเริ่มต้องไม่ก่อนวันที่ของคำสั่ง/)
+  t.regex(days.text, /วันสิ้นสุดต้องเป็นวันเดียวกับหรือหลังวันเริ่มต้น/)
+  t.regex(days.text, /วันเริ่มต้นต้องเป็นวันเดียวกับหรือหลังวันที่ของคำสั่ง/)
 })
 
 test('the order’s scan stands with it; an order with something else instead is not recorded', async (t) => {

@@ -59,7 +59,7 @@ onceOf(test)('an altered trail shows on the page, in the night’s mail and as a
   await deps.db.updateTable('event').set({actor: 'คนอื่น'}).execute()
   const {location} = await verify(seal)
   await runJobs(deps)
-  t.regex((await governor.get(location ?? '')).text, /พบที่ไม่ตรง 1 รายการ/)
+  t.regex((await governor.get(location ?? '')).text, /พบข้อมูลไม่ตรงกัน 1 รายการ/)
   t.regex((await governor.get('/seals')).text, /\w{26}: เหตุการณ์ถูกแก้หลังผนึก/)
   t.regex((await night())[0]?.subject ?? '', /ไม่ตรงกับตราผนึก/)
   t.deepEqual(await deps.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [

@@ -70,7 +70,7 @@ once('a hidden field carries a 0, and an error in a field that nobody sees says 
     t.deepEqual((await client.postJson(path)).json().error.fields, {place: 'โปรดกรอกข้อมูลในช่องนี้'}, name)
   }
   t.notRegex((await client.post('/trial/open/text')).text, /เปิดหน้านี้ใหม่/)
-  t.regex((await client.post('/trial/open/carried?lang=en')).text, /open the page again/)
+  t.regex((await client.post('/trial/open/carried?lang=en')).text, /reload the page and try again/)
 })
 
 once('a form does not open while its record takes no change, but one that was open keeps what was typed', async (t) => {

@@ -108,7 +108,7 @@ test('who entered on 2 November has no vacation on 30 April, and 9 days left aft
   await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
   t.like(await balance(self, id, 'vacation'), {left: 9, isWhole: true})
   t.like(await balance(self, id, 'personal'), {days: 15})
-  await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /ก่อนวันบรรจุ/)
+  await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /วันเดียวกับหรือหลังวันบรรจุ/)
 })
 
 test('4.5 days of illness leave 55.5 paid, and maternity from 11 January ends on 10 April', async (t) => {
@@ -285,7 +285,7 @@ test('a holiday that is announced inside approved leave gives its day back, and 
   const hr = await as({roles: ['hr-head'], unitId: province})
   const added = await post(hr, '/settings/holidays', {day: '12/4/2570', name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'})
   t.true(added.status < 300, added.text)
-  t.regex(textOf((await self.get(at)).text), /เดิมนับ 4 วัน ขณะนี้นับ 3 วัน.*12 เม.ย. 2570 วันหยุดพิเศษ/s)
+  t.regex(textOf((await self.get(at)).text), /เปลี่ยนจาก 4 วัน เป็น 3 วัน.*12 เม.ย. 2570 วันหยุดพิเศษ/s)
   t.like(await balance(self, id, 'vacation'), {used: 3})
 })
 

@@ -24,7 +24,7 @@ test('an order that took effect waits to be keyed, and again when it is correcte
 
   t.is((await send(`${at}/correction/lines/${line.id}/change`, {toSalary: '26,500', reason: 'พิมพ์ผิด'})).status, 303)
   const [again] = (await page(href)).items
-  t.regex(`${again.under} ${again.cells[1].text}`, /คำสั่งเปลี่ยนไป.*26,500/)
+  t.regex(`${again.under} ${again.cells[1].text}`, /คำสั่งมีการเปลี่ยนแปลง.*26,500/)
   await hr.post(keying, {ids: id})
   t.deepEqual((await page(keying)).items, [])
 

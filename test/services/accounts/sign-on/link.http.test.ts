@@ -179,7 +179,7 @@ test('Entra verifies an address by xms_edov, which never overrules email_verifie
   await giveAddress(deps, somchai.accountId, email)
   const finds = async (claims: object) => {
     provider.lie = {email, ...claims}
-    return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะเชื่อมกับบัญชี somchai')
+    return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะได้รับการเชื่อมกับบัญชี somchai')
   }
   for (const xms_edov of [true, '1']) t.true(await finds({xms_edov}))
   for (const xms_edov of [false, '0', undefined]) t.false(await finds({xms_edov}))
@@ -212,10 +212,10 @@ test('nobody links a person who belongs to another account, or after signing out
     return text
   }
   t.regex(await refusal(''), /ถูกยกเลิก/)
-  t.regex(await refusal(pid), /เป็นของบัญชีอื่น/)
+  t.regex(await refusal(pid), /เป็นเจ้าของบัญชีอื่น/)
   await browser().signOn(pid)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', somchai.accountId).execute()
-  t.regex(await refusal(pid), /เป็นของบัญชีอื่น/)
+  t.regex(await refusal(pid), /เป็นเจ้าของบัญชีอื่น/)
   const his = browser(admin.cookie)
   const {at} = await his.signOn('him', linking, '/sign-on/return')
   await his.go('/sign-out', {})

@@ -157,7 +157,7 @@ test('page and paper of a handover follow the role of the successor', async (t) 
   async function says(words: RegExp) {
     for (const each of [path, `${path}/print`]) t.regex((await o.hr.getJson(each)).text, words)
   }
-  await says(/รอผู้ยืนยันบทบาท/)
+  await says(/รอบุคคลที่สองยืนยันบทบาท/)
   await o.decide('refusal')
   await says(/บทบาทของผู้รับมอบไม่ได้รับการยืนยัน/)
   await o.grant('auditor')

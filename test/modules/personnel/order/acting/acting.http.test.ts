@@ -135,7 +135,7 @@ test('delegated power is not handed on: an order of delegation that a delegate a
   const {location: paper = ''} = await hr.client.post(`${location}/proposal`, {route: 'governor', note: ''})
   const refused = await sign(office, delegate, paper ?? '', {outcome: 'approve'})
   t.is(refused.status, 409)
-  t.regex(refused.text, /ผู้รับมอบอำนาจมอบอำนาจต่อไม่ได้/)
+  t.regex(refused.text, /ผู้รับมอบอำนาจไม่สามารถมอบอำนาจต่อได้/)
   t.is((await sign(office, office.governor, paper ?? '', {outcome: 'approve'})).status, 303)
   t.is((await hr.client.getJson(location ?? '')).json().badge.label, 'อนุมัติแล้ว รอออกเลข')
 })

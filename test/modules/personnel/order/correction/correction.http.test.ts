@@ -38,7 +38,7 @@ test('number and day are corrected with a reason, and the file follows', async (
   const {text} = await heading(at, {reason: '', number: '87/2569', orderedOn: 'เมื่อวาน'})
   for (const field of ['reason', 'number', 'orderedOn']) t.true(text.includes(`#f-${field}"`), field)
   t.is((await heading(at, {})).status, 422, 'nothing changed')
-  t.regex((await heading(at, {effectiveOn: '1/1/2550'})).text, /ลำดับที่ 1 วันที่มีผลอยู่ก่อนวันเข้ารับราชการ 1 ตุลาคม/)
+  t.regex((await heading(at, {effectiveOn: '1/1/2550'})).text, /ลำดับที่ 1 คำสั่งมีผลก่อนวันที่ผู้นี้เข้ารับราชการ \(1 ตุลาคม/)
   t.is((await heading(at, {number: '87', effectiveOn: '1/1/2570'})).status, 303)
   t.deepEqual(await paid(), ['2027-01-01 2600000'])
   t.like(await told('order.heading-changed'), {before: {number: '77'}, after: {number: '87'}, reason})
@@ -87,7 +87,7 @@ test('a transfer is corrected until a later post rests on it', async (t) => {
   await line(at, {toPositionTitle: 'นิติกร', toDepartment: 'กรมที่ดิน'})
   t.like(await file(), {positionTitle: 'นิติกร'})
   await inForce({kind: 'promote', number: '78', effectiveOn: '12/1/2570'}, {toPositionLevel: 'ชำนาญการพิเศษ'})
-  t.regex((await line(at, {toPositionTitle: 'นายช่าง'})).text, /มีคำสั่งที่ 78\/2570 ภายหลัง/)
+  t.regex((await line(at, {toPositionTitle: 'นายช่าง'})).text, /คำสั่งที่ 78\/2570 ซึ่งออกภายหลัง/)
   t.regex((await page(at)).lines[0].after, /นิติกร.*กรมที่ดิน/)
 })
 

@@ -55,7 +55,7 @@ test('a draft promotion by the governor says that it cites no delegation, and is
   const all = await house(t)
   const {deps, hr, as} = all
   const order = await drafted(all, {kind: 'promote', delegationCited: 'no'}, {...line, toPositionLevel: 'ชำนาญการพิเศษ'})
-  t.true((await hr.get(order)).text.includes('กำลังตรวจตามเกณฑ์'))
+  t.true((await hr.get(order)).text.includes('กำลังตรวจรายการนี้ตามเกณฑ์'))
   await runJobs(deps)
   const breached = (await said(hr, order)).find(({outcome}) => outcome === 'breached')
   t.regex(breached?.said ?? '', /เลื่อน ซึ่งเป็นอำนาจของกรม แต่คำสั่งไม่ได้อ้างการมอบอำนาจ/)
