@@ -68,7 +68,7 @@ test('a sample that cannot be drawn says why at its fields, and what was typed s
   const wrong = await send({count: '', size: 'มาก', method: ''})
   t.is(wrong.status, 422)
   for (const field of ['count', 'size', 'method(-0)?']) t.regex(wrong.text, new RegExp(`href="#f-${field}"`))
-  t.regex((await send({size: '501'})).text, /มากกว่าประชากรซึ่งมี 500 รายการ/)
+  t.regex((await send({size: '501'})).text, /ต้องไม่เกินจำนวนประชากร ซึ่งมี 500 รายการ/)
   t.is((await send({population: 'list', lines: ' \n '})).status, 422)
   t.is((await send({population: 'workbook'})).status, 422)
   t.is((await auditor.client.post(`${path}/sample`, {...asked, version: '9'})).status, 409)

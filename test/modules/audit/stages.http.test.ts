@@ -104,7 +104,7 @@ test('a notice without audit days, or with days that have passed, is asked back 
   await (await open(chief, `${engagement}/preparation`)).post({scope: 'ปี 2570', notify: ''})
   deps.clock.today = () => '2027-11-09'
   const late = await (await open(chief, `${engagement}/preparation`)).post({...prepared, confirmed: 'none'})
-  t.regex(late.text, /อยู่ก่อนวันที่ของหนังสือ/)
+  t.regex(late.text, /เป็นวันก่อนวันที่ของหนังสือ/)
   t.deepEqual((await read(chief, engagement)).next.links, [], 'the notice is not offered a second time')
   const alone = await open(chief, `${engagement}/notice`)
   t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /ยังไม่มีวันเข้าตรวจ/)

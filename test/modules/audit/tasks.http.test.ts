@@ -47,7 +47,7 @@ test("an auditor's procedures stand by day, today's first, until their papers ar
     state: 'prepared',
   })
   t.deepEqual(
-    (await listed(auditor, /วิธีการ/)).map((line) => line.replace('ตรวจตามวิธีการตรวจสอบ: ', '')),
+    (await listed(auditor, /วิธีการ/)).map((line) => line.replace('ปฏิบัติงานตามวิธีการตรวจสอบ: ', '')),
     ['today วันนี้', 'overdue ปีก่อน', 'overdue ร่างอยู่', 'on-2027-01-18 วันจันทร์', 'later เดือนหน้า', 'undated ไม่มีวัน'],
   )
   t.regex((await auditor.client.get('/')).text, /id="overdue".*ปีก่อน.*ร่างอยู่.*วันนี้ · /s)
@@ -57,8 +57,8 @@ test("an auditor's procedures stand by day, today's first, until their papers ar
 
 test('an engagement stands with whoever leads it, until it is over', async (t) => {
   const {auditor, chief, bring} = await auditedAgency(t)
-  const led = (who: Staff) => listed(who, /นำคณะ/)
-  t.deepEqual([await led(chief), await led(auditor)], [['undated นำคณะตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
+  const led = (who: Staff) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
+  t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
   await bring({state: 'response', responseDueOn: '2027-01-20'})
   t.regex((await led(chief)).join(), /^on-2027-01-20/)
   await bring({state: 'cancelled'})

@@ -377,5 +377,5 @@ test('the chief auditor who served at the agency within the year signs nothing o
   await send(t, chief, `${engagement}/programme/procedures`, procedure())
   const sent = await chief.client.post(`${engagement}/programme/submission`, {})
   t.is(sent.status, 403)
-  t.regex(sent.text, /ท่านมีเหตุบั่นทอนความเที่ยงธรรมต่อหน่วยรับตรวจนี้ จึงลงนามไม่ได้/)
+  t.regex(sent.text, /ท่านมีเหตุบั่นทอนความเที่ยงธรรมที่เกี่ยวข้องกับหน่วยรับตรวจนี้ จึงไม่สามารถลงนาม/)
 })

@@ -123,6 +123,6 @@ once('a preview that was stored without its file still opens', async (t) => {
   const id = newId()
   await (deps.db as Writer).updateTable('universeImport').set({id, content}).execute()
   const old = address.slice(0, -26) + id
-  t.regex((await auditor.client.get(old)).text, /ไม่รู้จักประเภท “ก”/)
+  t.regex((await auditor.client.get(old)).text, /ไม่พบประเภท “ก”/)
   t.is((await auditor.client.post(`${old}/removal`)).status, 303)
 })

@@ -54,7 +54,7 @@ test('of two who change one thing the second is told, and what he typed is still
   const second = await chief.client.post(path, {...thing(agency, {name: 'ของคนที่สอง'}), version: '1'})
   t.is(second.status, 409)
   t.regex(second.text, /value="ของคนที่สอง"/)
-  t.regex(second.text, /มีผู้แก้ไขข้อมูลนี้หลังจากที่ท่านเปิดหน้า/)
+  t.regex(second.text, /มีผู้อื่นแก้ไขข้อมูลนี้หลังจากที่ท่านเปิดหน้า/)
   t.is((await read(chief, path)).title, 'ของคนแรก')
 })
 
@@ -84,7 +84,7 @@ test('everything that is wrong is told at once, each at its field', async (t) =>
   const answer = await auditor.client.postJson(list, {...thing(agency), ...between})
   t.is(answer.status, 422)
   t.regex(answer.text, /ต้องระบุแหล่งเงิน/)
-  t.regex(answer.text, /เบิกจ่ายเกินงบประมาณ/)
+  t.regex(answer.text, /ยอดเบิกจ่ายสูงกว่างบประมาณ/)
   const unknown = await auditor.client.post(list, thing(newId()))
   t.is(unknown.status, 422)
   t.regex(unknown.text, /href="#f-agencyId"/)

@@ -100,7 +100,7 @@ test('what is wrong with a new member is told all at once, at the field, and wha
   t.regex(sent.text, /value="ทนายความ"/)
   t.true((sent.text.match(/field-error/g) ?? []).length >= 4)
   const unknown = {way: 'official', capacity: 'elected', officialId: 'x', fromDay: '1/5/2567', toDay: '1/5/2566'}
-  t.regex((await secretary.post(`${path}/members`, unknown)).text, /วันสิ้นสุดต้องไม่ก่อนวันเริ่ม/)
+  t.regex((await secretary.post(`${path}/members`, unknown)).text, /วันสิ้นสุดต้องเป็นวันเดียวกับหรือหลังวันเริ่มต้น/)
   t.is((await secretary.post(`${path}/members`, {...unknown, toDay: ''})).status, 422)
   t.is((await secretary.post(`${path}/members`, {way: 'magic'})).status, 422)
 })
@@ -122,7 +122,7 @@ test('who follows somebody in the middle of a term serves the rest of it, and th
   t.is(end.status, 303)
   const vacant = await shown(secretary, path)
   t.like(vacant.former[0], {name: 'นายเดิม ก่อนหน้า', lastDay: '2026-12-20'})
-  t.regex(vacant.warnings[0]?.text ?? '', /วาระเหลือน้อย/, '131 days of the term are left')
+  t.regex(vacant.warnings[0]?.text ?? '', /ใกล้ครบวาระแล้ว/, '131 days of the term are left')
   const again = (version: string, lastDay = '21 ธ.ค. 2569') =>
     secretary.post(`${path}/members/${before}/end`, {lastDay, reason: 'ย้ายไปจังหวัดอื่น', version})
   t.is((await again('1')).status, 409)

@@ -70,8 +70,8 @@ test('a file with a linked picture is attached unconverted, and the secretary is
   const file = {field: 'files', name: 'ตรา.odt', bytes: await textWithBackground('../emblem.png')}
   const sent = await secretary.upload(`${last}/papers`, {}, file)
   const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(last)
-  t.regex(page.text, /“ตรา\.odt” เชื่อมโยงรูปภาพ.*โปรดฝังรูปภาพ/)
-  t.regex((await model(member.client, last)).papers[1].notShown, /นอกไฟล์/)
+  t.regex(page.text, /“ตรา\.odt” ไว้ในเล่ม เนื่องจากเชื่อมโยงกับรูปภาพ.*โปรดฝังรูปภาพ/)
+  t.regex((await model(member.client, last)).papers[1].notShown, /ข้อมูลภายนอก/)
   t.regex((await pagesAt(member.client, pack)).join(), /เชื่อมโยงเนื้อหานอกไฟล์\sแนบอยู่ในไฟล์นี้/)
 })
 
@@ -104,7 +104,7 @@ inLibreOffice(test)('upload and invitation name what cannot be shown, and lead t
   t.is((await model(secretary, `${meeting}/notice`)).callout.tone, 'info', 'no enclosure is warned of')
   const sent = await secretary.upload(`${item}/papers`, {}, {...table, name: 'ร่าง.docx', bytes: await trackedWord()})
   const page = await secretary.as(`${secretary.cookie}; ${sent.headers.get('set-cookie')?.split(';')[0]}`).get(item)
-  t.regex(page.text, /“ร่าง\.docx” แสดงให้ตรงกับต้นฉบับไม่ได้/)
+  t.regex(page.text, /ระบบแสดง “ร่าง\.docx” ให้ตรงกับต้นฉบับไม่ได้/)
   const narrow = {...table, bytes: workbookOf([dayAs('#,##0.00')], 4)}
   await attach(t, secretary, item, narrow, {...table, name: 'เก่า.xls', bytes: workbookOf([dayAs('0')], 40, 'xls')})
   await runJobs(deps)

@@ -31,7 +31,10 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   const real = {opened: '๐๗:๓๐', ended: '08.15 น.', reason: 'บันทึกย้อนหลัง', version: String(seen)}
   const form = await secretary.get(record)
   t.deepEqual(await htmlProblems(form.text), [])
-  t.regex(problemsIn((await secretary.post(record, {...real, came, ended: '07:00'})).text), /เวลาเลิกต้องอยู่หลังเวลาเริ่ม/)
+  t.regex(
+    problemsIn((await secretary.post(record, {...real, came, ended: '07:00'})).text),
+    /เวลาเลิกประชุมต้องเป็นเวลาหลังจากเริ่มประชุม/,
+  )
   t.regex(problemsIn((await secretary.post(record, {...real, came: came.slice(0, 1)})).text), /องค์ประชุม/)
   t.regex(problemsIn((await secretary.post(record, {...real, came, reason: ''})).text), /เหตุผล/)
   t.is((await secretary.post(record, {...real, came})).status, 303)

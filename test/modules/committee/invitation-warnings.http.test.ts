@@ -8,6 +8,6 @@ test('the draft of an invitation warns its signer only when the notice period ha
     const meeting = await send(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ห้องประชุม'})
     return printedText(secretary, `${meeting}/invitation`)
   }
-  t.regex(await invitationFor('15/1/2570'), /เลยกำหนดส่งหนังสือเชิญแล้ว/)
-  t.notRegex(await invitationFor('15/2/2570'), /เลยกำหนดส่งหนังสือเชิญแล้ว/)
+  t.regex(await invitationFor('15/1/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)
+  t.notRegex(await invitationFor('15/2/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)
 })

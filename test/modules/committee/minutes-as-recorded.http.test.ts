@@ -14,7 +14,7 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
   const vote = `${item}/resolution`
   for (const path of [meeting, item]) await post(`${path}/opening`)
   t.is((await read(`${vote}?way=show`)).form.fields.text.label, 'ข้อเสนอที่นำมาลงคะแนน')
-  t.regex((await secretary.post(vote, {...lost, text: decision})).text, /กลับความหมาย/)
+  t.regex((await secretary.post(vote, {...lost, text: decision})).text, /มีความหมายตรงกันข้าม/)
   const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motion}`, instead: decision}
   t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ข้อเสนอผ่านตามคะแนนนี้/)
   t.regex((await secretary.post(vote, {...assent, text: 'เห็นชอบร่างประกาศ พ.ศ. …', confirmed: 'none'})).text, /จะพิมพ์ว่า/)
@@ -40,7 +40,7 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
     t.regex((await secretary.get(path)).text, printed, path)
 
   const wrong = {...lost, text: decision, reason: 'พิมพ์ผิด', version: await versionOf(`${item}/vote`)}
-  t.regex((await secretary.post(`${item}/vote`, wrong)).text, /กลับความหมาย/)
+  t.regex((await secretary.post(`${item}/vote`, wrong)).text, /มีความหมายตรงกันข้าม/)
   t.notRegex((await secretary.get(letter)).text, /หลังออกหนังสือนี้/)
   await edit(`${item}/vote`, {...lost, text: motion, instead: 'ให้รอปีหน้า'})
   t.is((await read('/resolutions?q=รอปีหน้า')).items.length, 1)

@@ -42,13 +42,13 @@ test('a vote that no longer fits the attendance is named, and corrected before t
   for (const step of ['ending', 'minutes']) await post(`${meeting}/${step}`)
   const path = `${meeting}/record`
   const record = {...hours, came: ids.slice(1), reason: 'ผิด', version: await versionOf(path)}
-  t.regex((await secretary.post(path, {...record, confirmed: 'none'})).text, /ไม่ตรงกับผู้มาประชุม.*4\.1/)
+  t.regex((await secretary.post(path, {...record, confirmed: 'none'})).text, /ไม่ตรงกับรายชื่อผู้มาประชุม.*4\.1/)
   await post(path, record)
-  t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับผู้มาประชุม/)
+  t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   t.true((await html(`${meeting}/minutes`)).includes(`${meeting}/proceedings#item-${item?.slice(-26)}`))
-  t.regex(await printedText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับผู้มาประชุม/)
+  t.regex(await printedText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await edit(`${item}/vote`, vote)
-  t.notRegex(await printedText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับผู้มาประชุม/)
+  t.notRegex(await printedText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await post(`${meeting}/minutes/sending`)
   t.like(await facts(), {present: 5, votesFor: 3, votesAgainst: 2})
 })
@@ -66,7 +66,7 @@ test('sent minutes are not confirmed while an absent member dissents in them', a
   await post(`${href}/resolution`, {way: 'assent', text: 'รับรอง'})
   const path = `${meeting}/minutes/confirmation`
   const input = {meetingId: next.split('/').at(-1) ?? '', version: await versionOf(path)}
-  t.regex((await secretary.post(path, input)).text, /4\.1 ไม่ตรงกับผู้มาประชุม/)
+  t.regex((await secretary.post(path, input)).text, /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await edit(`${item}/vote`, vote)
   await post(path, input)
   t.regex((await secretary.get(`${href}/vote/withdrawal`)).text, /ใช้รับรองรายงาน/)

@@ -11,7 +11,10 @@ test('the room of a called meeting is corrected, and a member who had answered i
   const fields = {heldOn: '15/1/2570', startsAt: '09:30', place: 'ห้องภูผาเทิบ', reason: 'พิมพ์ผิด', version: '2'}
   t.is((await client.post(path, fields)).status, 403)
   t.is((await secretary.post(path, {...fields, place: 'ห้องประชุมแก้วมุกดา'})).status, 409)
-  t.regex((await secretary.post(path, {...fields, heldOn: '6/1/2570'})).text, /วันประชุมผ่านไปแล้ว[\s\S]*ต้องส่งก่อนประชุม/)
+  t.regex(
+    (await secretary.post(path, {...fields, heldOn: '6/1/2570'})).text,
+    /วันประชุมผ่านไปแล้ว[\s\S]*ต้องส่งหนังสือเชิญก่อนประชุม/,
+  )
   await send(t, secretary, path, fields)
   t.regex((await secretary.get(`${meeting}/invitation`)).text, /ห้องภูผาเทิบ/)
   t.regex((await client.get('/')).text, /#reply/)
@@ -26,8 +29,8 @@ test("a notice's mistyped number and day are corrected, and nobody has to answer
   const correct = (typed: Record<string, string>) =>
     typeOver(secretary, `${meeting}/correction`, {reason: 'พิมพ์ผิด', ...typed})
   t.is((await correct({})).status, 409)
-  t.regex((await correct({sentOn: '14/1/2570'})).text, /ต้องส่งก่อนประชุม/)
-  t.regex((await correct({heldOn: '13/1/2570', sentOn: '14/1/2570'})).text, /ไม่เกินวันประชุม/)
+  t.regex((await correct({sentOn: '14/1/2570'})).text, /ต้องส่งหนังสือเชิญก่อนประชุม/)
+  t.regex((await correct({heldOn: '13/1/2570', sentOn: '14/1/2570'})).text, /วันเดียวกับหรือก่อนวันประชุม/)
   t.is((await correct({letter: 'มห 0017.5/ว 987', sentOn: '7/1/2570'})).status, 303)
   t.regex((await secretary.get(`${meeting}/invitation`)).text, /ว (987|๙๘๗)[\s\S]*[7๗] มกราคม/)
   t.notRegex((await client.get('/')).text, /#reply/)

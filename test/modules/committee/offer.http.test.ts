@@ -44,7 +44,7 @@ test('an overdue finding goes before a committee, which hears only what the agen
   await send(t, auditor.client, '/meetings/offers', {subject: 'Finding', ids: finding, committeeId, note: 'ค้างนาน'})
   const twice = await auditor.client.post('/meetings/offers', {subject: 'Finding', ids: finding, committeeId})
   t.is(twice.status, 422)
-  t.regex(twice.text, /เสนอต่อคณะกรรมการนี้ไว้แล้ว/)
+  t.regex(twice.text, /เสนอต่อคณะกรรมการนี้แล้วและอยู่ระหว่างรอพิจารณา/)
   t.is((await contact.client.get(make)).status, 403)
 
   const [offer] = (await secretary.client.getJson('/meetings/offers')).json().items

@@ -65,8 +65,8 @@ test('what is wrong with a project or a visit is told all at once, and what was 
   t.regex(chosen.text, /value="แขวงทางหลวง"/)
   const visited = await secretary.post(`${project}/visits`, {visitedOn: '1/2/2570', observations: ''})
   t.is(visited.status, 422)
-  t.regex(visited.text, /ยังไม่ถึงวันนั้น/)
-  t.regex(visited.text, /เลือกกรรมการที่ไป/)
+  t.regex(visited.text, /วันที่ต้องไม่เกินวันนี้/)
+  t.regex(visited.text, /เลือกกรรมการหรือพิมพ์ชื่อผู้ลงพื้นที่อย่างน้อยหนึ่งคน/)
   t.is((visited.text.match(/class="field-error/g) ?? []).length, 4, problemsIn(visited.text))
   t.is((await secretary.post(`${project}/visits`, {...visit, members: 'ผู้อื่น'})).status, 422)
 })
@@ -109,7 +109,7 @@ test('advice goes to the agency by letter, and its answer is recorded with its d
   t.is((await secretary.getJson(plan)).json().items[0].badge.label, 'รอคำตอบ')
   const [{edit, reply}] = (await secretary.getJson(project)).json().letters
   const answer = {answeredOn: '12/1/2570', answerLetter: '', answer: 'จะแล้วเสร็จในเดือนมีนาคม', version: '1'}
-  t.regex((await secretary.post(reply.href, answer)).text, /ต้องไม่ก่อนวันที่ของหนังสือ/)
+  t.regex((await secretary.post(reply.href, answer)).text, /ต้องเป็นวันเดียวกับหรือหลังวันที่ของหนังสือ/)
   await send(t, secretary, reply.href, {...answer, answeredOn: '15/1/2570'})
   t.is((await secretary.post(edit, {...advice, version: '1'})).status, 409)
   await send(t, secretary, edit, {...advice, letter: 'มห 0017/46', version: '2'})
@@ -133,7 +133,7 @@ test('neglect or corruption found at a visit must be told to the governor or the
   t.regex((await secretary.get(project)).text, /มาตรา 55\/1 วรรคสาม/)
   t.is((await secretary.get(`${project}/visits/${fine.id}/notice`)).status, 404)
   const notice = {addressee: 'governor', letter: 'มห 0017/47', sentOn: '12/1/2570', text: 'ไม่มีป้ายแจ้งวงเงิน'}
-  t.regex((await secretary.post(found.duty.fix.href, notice)).text, /ต้องไม่ก่อนวันที่ลงพื้นที่/)
+  t.regex((await secretary.post(found.duty.fix.href, notice)).text, /ต้องเป็นวันเดียวกับหรือหลังวันที่ลงพื้นที่/)
   await send(t, secretary, found.duty.fix.href, {...notice, sentOn: '14/1/2570'})
   t.is((await secretary.post(found.duty.fix.href, {...notice, sentOn: '14/1/2570'})).status, 409)
   const [told] = (await secretary.getJson(project)).json().visits

@@ -68,7 +68,7 @@ test('the reader shows the pack’s page numbers, goes to a page, and says why i
   for (const [page, place] of Object.entries(places)) t.is((await go(page)).location, place)
   for (const page of ['6', '9']) {
     const {text} = await go(page, recused)
-    t.regex(text, /อยู่ในเรื่องที่ 4\.2 ซึ่งไม่แสดงให้ท่าน/)
+    t.regex(text, /อยู่ในเรื่องที่ 4\.2 ซึ่งท่านไม่มีสิทธิ์อ่าน/)
     t.false(secretWords.test(text) || text.includes(idOf(secret)))
   }
   t.regex((await go('99')).text, /ไม่มีหน้า 99/)

@@ -83,9 +83,9 @@ test('what the minutes were not asked for is no breach, and the next meeting con
 test('half a resolution, a day to come, a taken number and a stranger record nothing', async (t) => {
   const {members, committeeId, record, recorded, page} = await office(t)
   const {text} = await record({'text-4': '', 'who-1': '', 'dueOn-1': '1/1/2570', startsAt: 'เช้า'})
-  for (const said of [/href="#[\w-]*text-4"/, /โปรดระบุผู้รับผิดชอบ/, /ต้องไม่ก่อนวันที่มีมติ/, /พิมพ์เวลาเป็นชั่วโมง/])
+  for (const said of [/href="#[\w-]*text-4"/, /โปรดระบุผู้รับผิดชอบ/, /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/, /โปรดระบุเวลาเป็นชั่วโมง/])
     t.regex(text, said)
-  t.regex((await record({doneOn: '16/1/2570'})).text, /ยังไม่ถึงวันดังกล่าว/)
+  t.regex((await record({doneOn: '16/1/2570'})).text, /วันที่ต้องไม่เกินวันนี้ หากเป็นการประชุม/)
   t.regex((await record({doneOn: '8/1/2560'})).text, /คณะกรรมการนี้ตั้งเมื่อ/)
   t.is((await members[0]!.client.post('/meetings/from-paper', {committeeId, ...minutes})).status, 403)
   await recorded()

@@ -38,10 +38,13 @@ test('a ballot that is incomplete, impossible or lost is refused at its field', 
   for (const [typed, error] of [
     [ballot(items[0], members[2], ''), /#f-keepVotesFor/],
     [ballot(items[0], undefined, '4'), /#f-challenged/],
-    [ballot(items[0], members[2], '6'), /4\.1 .*มากกว่ากรรมการที่อยู่ในห้อง 5/],
+    [ballot(items[0], members[2], '6'), /4\.1 .*มากกว่าจำนวนกรรมการที่อยู่ในห้องประชุม ซึ่งมี 5/],
     [ballot(items[0], members[2], '3'), /ไม่ถึงสองในสาม/],
     [{...ballot(items[0], members[2], '4'), ...away(items[0], members[2], 'out')}, /เลือกกรรมการที่ร่วมพิจารณา/],
-    [{...ballot(items[1], members[5], '5'), ...away(items[1], members[5], '')}, /เป็นเรื่องของ นายมานะ/],
+    [
+      {...ballot(items[1], members[5], '5'), ...away(items[1], members[5], '')},
+      /นายมานะ \S+ ร่วมพิจารณาไม่ได้ เนื่องจากเป็นผู้เกี่ยวข้องโดยตรง/,
+    ],
   ] as const) {
     const answer = await submit({...plain, ...typed})
     t.is(answer.status, 422)

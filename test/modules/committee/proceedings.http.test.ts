@@ -217,7 +217,7 @@ test('the chair records the item that concerns the secretary, who never sees it'
     deps.db.selectFrom('agendaItem').select(['state', 'discussion']).where('id', '=', hidden.id).execute()
   t.is((await chair.get(`${meeting}/proceedings`)).status, 409)
   const page = (await secretary.get(`${meeting}/proceedings`)).text
-  t.regex(page, /ท่านไม่มีสิทธิเห็นเรื่องที่ 4\.2/)
+  t.regex(page, /ท่านไม่มีสิทธิ์อ่านเรื่องที่ 4\.2/)
   t.notRegex(page, /เรื่องของเลขานุการ/)
   await record({...plain, ...row(hidden.id, {outcome: 'noted', discussion: 'แอบพิมพ์'})})
   t.deepEqual(await state(), [{state: 'deferred', discussion: null}])
@@ -304,9 +304,9 @@ test('the secretary is asked about an early leaver who missed no item, and befor
   await record({...plain, ...row(items[2], {outcome: 'voted', for: '4', against: '1'})})
   await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})
   const leftEarly = {confirmed: 'none', ...row(members[3]?.id, {left: '11.00'})}
-  t.regex((await submit(leftEarly)).text, /นายปิติ ยินดี มาสายหรือกลับก่อน แต่ยังนับ/)
+  t.regex((await submit(leftEarly)).text, /นายปิติ ยินดี มาสายหรือกลับก่อน แต่ระบบยังนับ/)
   const asked = (await submit({...leftEarly, ...away(items[2], members[3], 'out')})).text
   t.regex(asked, /ความเห็นแย้งของ นายปิติ ยินดี/)
-  t.notRegex(asked, /แต่ยังนับ/)
+  t.notRegex(asked, /แต่ระบบยังนับ/)
   await record({...leftEarly, ...away(items[1], members[3], 'out')})
 })

@@ -17,7 +17,7 @@ test('a recusal changes the quorum of its item alone, and a quorum lost stops th
   const vote = {way: 'assent', text: 'เห็นชอบ', version: '1'}
   const stopped = await secretary.post(`${first}/resolution`, vote)
   t.is(stopped.status, 409)
-  t.regex(problemsIn(stopped.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน ต้องมีอย่างน้อย 3 คน/)
+  t.regex(problemsIn(stopped.text), /ผู้มีสิทธิอยู่ในห้อง 2 คน แต่ต้องมีอย่างน้อย 3 คน/)
   t.regex(stopped.text, /<textarea[^>]*>\s*เห็นชอบ/, 'what was typed stays')
   await send(t, secretary, `${meeting}/arrivals`, {memberId: members[2]?.id ?? ''})
   await send(t, secretary, `${first}/resolution`, vote)
@@ -104,7 +104,7 @@ test('nobody is there twice, nor has a substitute while he is there', async (t) 
   const twice = await secretary.post(`${meeting}/arrivals`, {memberId: here ?? ''})
   t.regex(problemsIn(twice.text), /อยู่ในห้องแล้วตั้งแต่/)
   const instead = {memberId: here ?? '', substitute: 'นายแทน ขยัน'}
-  t.regex(problemsIn((await secretary.post(`${meeting}/substitutes`, instead)).text), /ผู้อื่นเข้าประชุมแทนไม่ได้/)
+  t.regex(problemsIn((await secretary.post(`${meeting}/substitutes`, instead)).text), /จึงบันทึกผู้เข้าประชุมแทนไม่ได้/)
   await send(t, secretary, `${meeting}/substitutes`, {...instead, memberId: members[2]?.id ?? ''})
 })
 
@@ -113,7 +113,7 @@ test('where the committee has no substitutes, nobody sits for another', async (t
   const instead = {memberId: members[0]?.id ?? '', substitute: 'นายแทน ขยัน'}
   const refused = await secretary.post(`${meeting}/substitutes`, instead)
   t.is(refused.status, 409)
-  t.regex(problemsIn(refused.text), /ให้ผู้อื่นเข้าประชุมแทนไม่ได้/)
+  t.regex(problemsIn(refused.text), /ไม่สามารถมอบหมายผู้อื่นเข้าประชุมแทนได้/)
 })
 
 test('what a meeting leaves undecided stands on the next agenda, still hidden from whom it concerns', async (t) => {

@@ -166,7 +166,7 @@ test('a secretary whom an item concerns neither sees nor keeps it: another one d
   t.is(JSON.parse(Buffer.from(text, 'base64url').toString()).key, 'agenda.said.concernsYou')
   const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie)
   const item = (await other.getJson(meeting)).json().agenda[3].items[1].href
-  t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่เรื่องนี้เกี่ยวข้อง/)
+  t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่มีส่วนได้เสียในเรื่องนี้/)
   for (const path of [meeting, `${meeting}/room`, `${meeting}/print`, '/trail', '/resolutions'])
     t.false((await secretary.get(path)).text.includes(name), path)
   for (const path of ['', '/edit', '/papers', '/recusals', '/resolution'])

@@ -53,7 +53,7 @@ test('the completion of confirmed minutes takes a reason, and no date after the 
   setToday(deps, '2027-04-01')
   const path = `${record.href}/minutes/completion`
   const version = String((await owner.getJson(path)).json().form.version)
-  t.regex((await owner.post(path, {completedOn: '2027-04-01', version})).text, /ไม่เกินวันดังกล่าว/)
+  t.regex((await owner.post(path, {completedOn: '2027-04-01', version})).text, /โปรดระบุวันเดียวกันหรือก่อนหน้านั้น/)
   await formAt(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
   t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
 })

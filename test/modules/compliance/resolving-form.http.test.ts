@@ -43,7 +43,7 @@ test('a wrong level links to the withdrawal of the score, and wrong weights say 
     )?.id
   const weights = await readResult(owner, await findBreach('weights'))
   t.is(weights.mend, null)
-  t.regex(weights.ask, /ไม่มีแบบฟอร์ม/)
+  t.regex(weights.ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจ/)
   const {mend} = await readResult(owner, await findBreach('grade'))
   await formAt(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
   t.is(await findBreach('grade'), undefined)

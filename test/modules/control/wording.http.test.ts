@@ -27,15 +27,15 @@ test('the three requests of internal control are decided in the secretary’s wo
   const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
   const response = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
   await send(secretary, `${plan}/risks/new`, {...risk, ...response})
-  t.regex(await printedText(secretary.client, `${plan}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*เกณฑ์ของโปรแกรม/s)
+  t.regex(await printedText(secretary.client, `${plan}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*เกณฑ์ที่ระบบกำหนด/s)
   const earlier = await planApprovals.plan.draw(deps.db, plan.split('/').at(-1) ?? '', {})
   t.regex(
     JSON.stringify(earlier?.document),
-    /เป็นสูง \(เกณฑ์ของโปรแกรม มิใช่ข้อกฎหมาย\)/,
+    /เป็นระดับสูง \(เป็นเกณฑ์ที่ระบบกำหนด มิใช่ข้อกำหนดตามกฎหมาย\)/,
     'an earlier request keeps its text',
   )
   await rewordAndDecide(`${plan}/proposal`, 'approve')
-  t.notRegex(await printedText(secretary.client, `${plan}/print`), /เกณฑ์ของโปรแกรม/)
+  t.notRegex(await printedText(secretary.client, `${plan}/print`), /เกณฑ์ที่ระบบกำหนด/)
   t.regex(await printedText(secretary.client, `${plan}/results/print`), /บันทึกผลอีก 1 รายการ/)
   const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
   await send(secretary, (await sectionOf(secretary, plan, 'risks')).entries[0].ways[0].href, result)
@@ -57,7 +57,7 @@ test('a form that was recorded as a scan leads to the scan and has no signature 
   await assertCoverSheet(`${first.own}/print`)
   t.is((await client.get(`${first.own}/print?as=word`)).status, 200)
   await send(secretary, `${first.own}/return`, {returnedWords: 'ไม่ครบ'})
-  t.regex(await printedText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ปค\.4 ยังว่างอยู่/s)
+  t.regex(await printedText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ปค\.4 ยังไม่ได้กรอก/s)
   await first.write()
   await first.submit()
   t.regex((await client.get(`${first.own}/print`)).text, /<table.*class="sign-line"/s)

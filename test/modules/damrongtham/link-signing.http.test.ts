@@ -175,8 +175,8 @@ test('a comment on screen does not tell its signer which name is that of the pet
   const {sorted, officer, chief} = await linkOffice(t)
   const link = await (await sorted()).proposed()
   const page = `/decisions/${(await link.paper()).id}`
-  t.regex((await chief.get(page)).text, /โปรดอย่าพิมพ์ชื่อ/)
-  t.regex((await officer.get(`${page}/paper`)).text, /โปรดอย่าพิมพ์ชื่อ/)
+  t.regex((await chief.get(page)).text, /โปรดอย่าระบุชื่อ/)
+  t.regex((await officer.get(`${page}/paper`)).text, /โปรดอย่าระบุชื่อ/)
   await link.sign({outcome: 'return', returnTo: '0', words: 'นางบัวลา ผาสุข หรือนางคำมี ใจดี'})
   for (const path of [page, `${page}/print`, link.address]) {
     t.regex((await officer.getJson(path)).text, /นาง\[ปกปิด\] หรือนางคำมี/, path)

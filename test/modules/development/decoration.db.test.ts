@@ -88,7 +88,7 @@ test('a proposal goes from the list to the gazette, which writes the entry in th
     t.is((await hr.post(list('sent'), {ids, gazette: 'เล่ม 1', grantedOn})).status, 422)
   t.is((await hr.post(list('sent'), {ids, gazette: 'เล่ม 1', grantedOn: '10/1/2570'})).status, 303)
   t.regex((await hr.get(`/personnel/officials/${official.id}/entries/decoration`)).text, /ทวีติยาภรณ์มงกุฎไทย.*เล่ม 1/s)
-  t.regex((await page(list('not', 2571))).items[0].cells[3].text, /ได้รับเมื่อปี 2570/)
+  t.regex((await page(list('not', 2571))).items[0].cells[3].text, /ได้รับพระราชทานเมื่อปี 2570/)
 })
 
 test('HR may propose against the table with a reason, is warned of what changes, and may withdraw', async (t) => {
@@ -102,7 +102,7 @@ test('HR may propose against the table with a reason, is warned of what changes,
   t.is((await (await as({roles: ['agency-hr-clerk'], unitId: treasury})).post(list('reach'), {ids})).status, 403)
   await hr.post(list('reach'), {ids})
   await correct(hr, official.id, {status: 'พักราชการ', statusManner: 'change', statusSince: '10/1/2570'})
-  t.regex((await hr.get(list('proposed'))).text, /ไม่ถึงเกณฑ์แล้ว · อยู่ระหว่างพักราชการ/)
+  t.regex((await hr.get(list('proposed'))).text, /ไม่เข้าเกณฑ์เสนอขอชั้นใดแล้ว · อยู่ระหว่างพักราชการ/)
   t.is((await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'พักราชการ'})).status, 303)
   t.is((await hr.post(list('dropped'), {ids})).status, 303)
   t.like((await page(list('not'))).items, [{id: ids}])

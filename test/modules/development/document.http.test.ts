@@ -148,11 +148,11 @@ test('the proposer and the signer are warned when the courses exceed the budget'
   await send(t, hr, `${development}/courses/new`, course({title: 'การบริการ', budget: '1200'}))
   const request = String((await propose()).location?.split('?')[0])
   for (const address of [`${path}/proposal`, request, `${request}/print`])
-    t.regex((await hr.getJson(address)).text, /เกินงบประมาณของปี 1,200/, address)
+    t.regex((await hr.getJson(address)).text, /เกินงบประมาณประจำปี 1,200/, address)
 })
 
 for (const [decoration, expected] of [
-  ['ประถมาภรณ์มงกุฎไทย (ป.ม.)', /เสนอขอต่างจากเกณฑ์ ซึ่งให้ขอ \S+ภรณ์/],
+  ['ประถมาภรณ์มงกุฎไทย (ป.ม.)', /เสนอขอต่างจากชั้นตามเกณฑ์ ซึ่งได้แก่ \S+ภรณ์/],
   [serviceMedal, /เสนอขอโดยยังไม่ถึงเกณฑ์/],
 ] as const)
   test(`the signer is told that HR's choice of ${decoration} differs from the table`, async (t) => {
@@ -177,6 +177,6 @@ test('sending a signed row is asked about once the file shows that its class was
   const post = (confirmed = 'no') =>
     hr.post('/duties/decorations?view=proposed', {ids, letter: 'มห 1', sentOn: '15/1/2570', confirmed})
   const {text} = await post()
-  t.regex(text, /โปรดตรวจว่าต้องถอนชื่อ/)
+  t.regex(text, /โปรดตรวจสอบว่าต้องถอนชื่อ/)
   t.is((await post(/name="confirmed" value="(\w{16})"/.exec(text)?.[1])).status, 303)
 })

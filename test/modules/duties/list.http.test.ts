@@ -119,7 +119,7 @@ test("a list asks to be replaced until it is confirmed, and again as last year's
   t.deepEqual(await codes(next.id), await codes())
   const {address, dueOn} = await next.item('O2')
   t.is(dueOn, '2028-04-30')
-  t.regex((await hr.get(address)).text, /ของปี 2570 ควรแทนด้วยของปี 2571/)
+  t.regex((await hr.get(address)).text, /ฉบับปี 2570 ควรเปลี่ยนเป็นฉบับปี 2571/)
   await send(hr, `${next.address}/source`, {source: 'คู่มือ 2571'})
   await send(hr, `${next.address}/source`)
   t.not(await doubt(next.address), null)

@@ -92,7 +92,7 @@ test("an appeal's last day rolls over Songkran, and a later one is marked", asyn
     await take('appealed', {onDay: `${16 + at}/4/2570`})
     said.push((await page()).steps[0].facts[0].value)
   }
-  t.deepEqual(said, ['ยื่นภายในกำหนด วันสุดท้ายคือ 16 เมษายน พ.ศ. 2570', 'ยื่นเกินกำหนด วันสุดท้ายคือ 16 เมษายน พ.ศ. 2570'])
+  t.deepEqual(said, ['ยื่นภายในกำหนด (ครบกำหนดวันที่ 16 เมษายน พ.ศ. 2570)', 'ยื่นเกินกำหนด (ครบกำหนดวันที่ 16 เมษายน พ.ศ. 2570)'])
 })
 
 test('an appeal is extended twice, and raises a penalty only when ก.พ. asked', async (t) => {

@@ -77,7 +77,7 @@ test('a grievance is closed to both its sides, also to the one who enters it', a
 test('a late grievance is marked, and a wrong one is refused with all its errors', async (t) => {
   const {file, officer} = await grieving(t)
   const {page, send} = await file({causeKnownOn: '15/12/2569'})
-  t.regex(JSON.stringify((await page()).steps[0].facts), /ยื่นเกินกำหนด วันสุดท้ายคือ 14 มกราคม/)
+  t.regex(JSON.stringify((await page()).steps[0].facts), /ยื่นเกินกำหนด \(ครบกำหนดวันที่ 14 มกราคม/)
   t.is((await send('grievance-decided', {outcome: 'late', words: 'ยื่นช้า'})).status, 200)
   const wrong = {...letter, superior: letter.aggrieved, title: '', causeKnownOn: '20/1/2570', receivedOn: '16/1/2570'}
   t.deepEqual(refusedAt(await officer.postJson(newGrievancePath, wrong)), [

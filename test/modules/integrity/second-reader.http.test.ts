@@ -11,7 +11,7 @@ import type {Colleague} from '../../support/integrity/dockets.ts'
 import {withoutReplay} from '../../support/replay.ts'
 import {alertTexts, openAlerts} from '../../support/services/alerts.ts'
 
-const promise = /เรื่องจะไปถึงผู้ที่ไม่เกี่ยวข้องแทน/
+const promise = /ระบบจะส่งเรื่องให้ผู้ที่ไม่เกี่ยวข้องแทน/
 const elsewhere = /ปลัดกระทรวงมหาดไทย/
 
 /** The head of HR is the only one in the line of command who has an account. */

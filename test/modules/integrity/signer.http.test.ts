@@ -137,7 +137,7 @@ test('a secretary whom the complaint names is not asked, and an account for the 
   const {hr, secretary, chief, account, record} = await withCase(t, 'auditor', {what: 'ร่วมกับ นายวาระ ประชุมดี'})
   const sent = await record('screened', dismissed)
   await assertUnaware(t, secretary, sent.location ?? '')
-  t.regex((await read(hr, sent.location ?? '')).status.text, /^ยังไม่มีผู้ตรวจเทียบได้/)
+  t.regex((await read(hr, sent.location ?? '')).status.text, /^ยังไม่มีผู้ใดตรวจเทียบรายการนี้ได้/)
   await compared((await account('head-of-office', chief)).client, sent)
 })
 
@@ -200,7 +200,7 @@ test('HR cannot make herself the chief auditor’s relative; another’s entry i
   const bars = async () =>
     (await deps.db.selectFrom('docketBar').select('id').where('why', '=', 'kin').execute()).length
   t.deepEqual([(await enter(hr)).status, (await enter(clerk)).status, await bars()], [422, 303, 1])
-  t.regex((await alertTexts(auditor.client)).join(), /รายการญาติของ นายเที่ยง/)
+  t.regex((await alertTexts(auditor.client)).join(), /ข้อมูลญาติของ นายเที่ยง/)
   const {entryId} = await deps.db
     .selectFrom('officialEntry')
     .select('entryId')

@@ -66,7 +66,7 @@ test('every reader of a verified score is warned of an agency’s correction, un
   await assertWarned(false)
   await correct('15')
   await assertWarned(true)
-  t.regex(await inWord(governor, dashboard), /ได้คะแนน 3\.10.*จะได้ 2\.60 คะแนน.*รวมได้ 36/)
+  t.regex(await inWord(governor, dashboard), /ได้คะแนน 3\.10.*จะได้ 2\.60 คะแนน.*รวมผลได้ 36/)
   t.notRegex((await pageOf(governor, dashboard)).shown.source, /ตรวจแล้ว/)
   t.regex(await partOf(await download(governor, `${dashboard}/export.xlsx`), 'xl/worksheets/sheet1.xml'), outdated)
   t.deepEqual(await htmlProblems(await html(governor, dashboard)), [])
@@ -93,8 +93,11 @@ test('the signed way of combining binds the grid, the single form and the workbo
   ]
   for (const cells of others)
     t.is((await postGrid(hr, report, {rollUp1: '', ...cells})).status, 422, JSON.stringify(cells))
-  t.regex((await hr.client.post(`${indicator}/results/6`, {value: '41', version: '0'})).text, /ลงนามไว้ได้ผล 20\.5/)
-  t.regex((await preview(hr, report, `${cases.name},41,`)).items[0].problems[0], /ได้ผล 20\.5/)
+  t.regex(
+    (await hr.client.post(`${indicator}/results/6`, {value: '41', version: '0'})).text,
+    /วิธีรวมผลในคำรับรองคือ 20\.5/,
+  )
+  t.regex((await preview(hr, report, `${cases.name},41,`)).items[0].problems[0], /วิธีรวมผลในคำรับรองคือ 20\.5/)
   await reopen(farming)
   await sent(t, hr.client, `${indicator}/results/6`, {value: '21', version: '0'})
   await send(hr, report)
@@ -194,5 +197,5 @@ test('the papers name who signed and when, and a score that a change has moved s
   t.regex(changed, /ฉบับแก้ไขครั้งที่ 1.*5 เมษายน พ\.ศ\. 2570/)
   t.notRegex(changed, /15 ตุลาคม|ด้วยปากกา/)
   t.regex(await html(hr, `${path}/print?edition=1`), /15 ตุลาคม/)
-  t.regex((await pageOf(hr, dashboard)).shown.source, /รายงานที่ส่งได้ 2\.20/)
+  t.regex((await pageOf(hr, dashboard)).shown.source, /คะแนนตามรายงานคือ 2\.20/)
 })

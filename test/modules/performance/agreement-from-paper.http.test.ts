@@ -42,7 +42,7 @@ test('without its scan, on a day to come or with the sides in the wrong order, n
   const wrong = await record({makerSignedOn: '16/10/2569'}, [])
   t.is(wrong.status, 422)
   t.regex(wrong.text, /โปรดแนบไฟล์สแกน/)
-  t.regex(wrong.text, /ผู้ทำคำรับรองลงนามก่อนผู้รับคำรับรอง/)
+  t.regex(wrong.text, /ผู้ทำคำรับรองต้องลงนามก่อนผู้รับคำรับรอง/)
   t.regex((await record({doneOn: '15/10/2570'})).text, /ยังมาไม่ถึง/)
   t.is((await row()).state, 'draft')
 })
@@ -140,5 +140,5 @@ test('the first signature is corrected while a change is on its way and after it
     {closedOn: '2027-01-25'},
   ])
   deps.clock.today = () => '2027-01-26'
-  t.regex((await redate('26/1/2570', '3')).text, /ต้องไม่อยู่หลังวันที่ลงนามฉบับแก้ไข/)
+  t.regex((await redate('26/1/2570', '3')).text, /ต้องเป็นวันเดียวกับหรือก่อนวันที่ลงนามฉบับแก้ไข/)
 })

@@ -113,7 +113,7 @@ test('HR names who assesses a group, and its people follow; two who would assess
   await moved(deps, colleague.id, id(culture), '2026-10-01')
   const refused = await hr.post('/appraisal/assessors', {...circle, assessor: 'วีระ ขยันยิ่ง'})
   t.is(refused.status, 422)
-  t.regex(refused.text, /วนกัน/)
+  t.regex(refused.text, /เป็นผู้ประเมินของกันและกัน/)
   t.regex(refused.text, /value="วีระ ขยันยิ่ง"/)
   await send(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
 })
@@ -177,8 +177,8 @@ test('government employees have a round of their own for the whole year', async 
     undefined,
   )
   const page = await hr.get(own.href)
-  t.regex(page.text, /ยังไม่มีตัวบทในระบบ/)
-  t.regex(page.text, /ประกาศหลังเริ่มรอบ 106 วัน/)
+  t.regex(page.text, /ระบบยังไม่มีตัวบทกฎหมายอ้างอิง/)
+  t.regex(page.text, /ประกาศหลังจากเริ่มรอบแล้ว 106 วัน/)
 })
 
 /** A signed agreement of an office, with one indicator that somebody answers for and its reported results. */

@@ -58,7 +58,7 @@ test('the grid refuses a stale form, a period to come, a sent report and whoever
   t.is((await governor.client.get(`${report}/results`)).status, 403)
   const doubted = await postGrid(clerk, report, {value1: '824'})
   await send(head, report)
-  t.regex((await doubted.again()).text, /ส่งรายงานของรอบนี้แล้ว/)
+  t.regex((await doubted.again()).text, /ส่งรายงานของรอบนี้ไปแล้ว/)
   const toCome = `${path}/reports/12/results`
   for (const closed of [`${report}/results`, toCome]) t.is((await clerk.client.get(closed)).status, 409)
   t.is((await clerk.client.post(toCome, {version: '1'})).status, 409)
@@ -70,13 +70,13 @@ test('824 for a percentage, or ten times the last period’s value, is asked bac
   const report = await signedOnPaper(path)
   const high = await postGrid(clerk, report, {value1: '824', value2: '22'})
   t.is(high.status, 409)
-  t.regex(high.text, /เป็นร้อยละ แต่ผลเป็น 824/)
+  t.regex(high.text, /เป็นร้อยละ แต่ผลที่กรอกคือ 824/)
   t.is((await pageOf(clerk, report)).score, null)
   t.is((await high.again()).status, 303)
   t.is((await postGrid(clerk, report, {note1: 'รวมเงินกันเหลื่อมปี'})).status, 303, 'it was asked about already')
   t.is((await postGrid(clerk, report, {value1: '100'})).status, 303)
   const next = `${path}/reports/9`
-  t.regex((await postGrid(clerk, next, {value2: '220'})).text, /ผลรอบ 6 เดือน \(22\) ตั้งแต่สิบเท่า/)
+  t.regex((await postGrid(clerk, next, {value2: '220'})).text, /ตั้งแต่สิบเท่าขึ้นไปของผลรอบ 6 เดือน \(22\)/)
   t.regex((await postGrid(clerk, next, {value2: '2.2'})).text, /หนึ่งในสิบ/)
   t.is((await postGrid(clerk, next, {value2: '219'})).status, 303)
   const [{href}] = (await pageOf(clerk, path)).indicators
@@ -85,7 +85,7 @@ test('824 for a percentage, or ten times the last period’s value, is asked bac
     denominator: '250',
     confirmed: 'none',
   })
-  t.regex(single.text, /เป็นร้อยละ แต่ผลเป็น 824/)
+  t.regex(single.text, /เป็นร้อยละ แต่ผลที่กรอกคือ 824/)
   const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน\n${cases.name},320\n`)}
   const {location} = await clerk.client.upload(`${path}/imports/9`, {}, file)
   t.regex((await pageOf(clerk, location ?? '')).apply.follows[0], /สิบเท่า/)
@@ -164,7 +164,7 @@ test('what agencies have sent is offered to the province, which is told when it 
   await step(hr, farming, 'reopening', {reason: 'นับซ้ำ'})
   await postGrid(hr, farming, {value2: '15'})
   await send(hr, farming)
-  t.regex((await pageOf(hr, report)).items[1].outdated, /รวมได้ 27/)
+  t.regex((await pageOf(hr, report)).items[1].outdated, /รวมผลได้ 27/)
   const anew = await postGrid(hr, report, {})
   t.regex(anew.text, /จะเปลี่ยนจาก 32 เป็น 27/)
   await anew.again()

@@ -36,7 +36,7 @@ test('what a person signed on paper is recorded with the day of his pen, and his
   const path = await sent(t, hr.client, '/agreements', fields)
   await sent(t, hr.client, `${path}/indicators`, whole)
   const version = String((await office.pageVersion(path)).version)
-  t.regex((await hr.client.post(`${path}/proposal`, {signedOn: '1/2/2570', version})).text, /ยังไม่ถึงวันนั้น/)
+  t.regex((await hr.client.post(`${path}/proposal`, {signedOn: '1/2/2570', version})).text, /วันที่ต้องไม่เกินวันนี้/)
   const paper = await sent(t, hr.client, `${path}/proposal`, {signedOn: '5/1/2570', version})
   t.is((await sign(office, head, paper, {outcome: 'sign'})).status, 403)
   const acting = await office.staff('unit-head', 'ผู้รักษาราชการแทน', {unitId: office.unitId})

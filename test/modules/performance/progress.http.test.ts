@@ -28,7 +28,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   t.regex(early.text, /ยังไม่ได้เขียนผลการดำเนินงาน/)
   const nothing = await clerk.client.post(`${third}/results/6`, {version: '0'})
   t.is(nothing.status, 422)
-  t.regex(nothing.text, /หากไม่มีข้อมูล โปรดบอกเหตุผล/)
+  t.regex(nothing.text, /หากไม่มีข้อมูล โปรดระบุเหตุผล/)
   await sent(t, clerk.client, `${third}/results/6`, {value: 'yes', version: '0'})
   await sent(t, head.client, `${report}/edit`, {achievements: 'เบิกจ่ายได้ตามแผน', version: '1'})
   await sent(t, head.client, `${report}/sending`, {version: '2'})

@@ -221,7 +221,7 @@ test('somebody who leaves after the drafting is removed as owner, and his own dr
   await deps.db.updateTable('official').set({retiresOn: '2027-10-01'}).where('id', '=', owner).execute()
   await renew()
   t.is((await rowsOf(await draftOf(treasury)))[2]?.ownerOfficialId, null)
-  t.regex((await post(own, 'proposal', {signedOn: '16/8/2570'})).text, /ผู้ทำคำรับรองไม่อยู่แล้ว/)
+  t.regex((await post(own, 'proposal', {signedOn: '16/8/2570'})).text, /ผู้ทำคำรับรองไม่ได้เป็นบุคลากรในสังกัด/)
 })
 
 test('the draft of an agency whose head retires names nobody, and not the Chief of the Provincial Office', async (t) => {
@@ -276,7 +276,7 @@ test('the outgoing governor does not sign in the name of the incoming one, for e
   const requests = [await submit(treasury), await submit(provinceName)] as const
   await sign(office, head, requests[0], {outcome: 'sign'})
   for (const each of requests)
-    t.regex((await sign(office, governor, each, {outcome: 'sign'})).text, /นายใหม่ มาแทน ยังไม่เข้ารับตำแหน่ง/)
+    t.regex((await sign(office, governor, each, {outcome: 'sign'})).text, /นายใหม่ มาแทน ยังไม่ได้เข้ารับตำแหน่ง/)
   on('2027-09-20')
   for (const each of requests) t.is((await sign(office, incoming, each, {outcome: 'sign'})).status, 303)
 })

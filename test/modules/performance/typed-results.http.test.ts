@@ -46,11 +46,12 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
 test('a bare percentage switches off neither the signed sum nor the warning', async (t) => {
   const {hr, top, report, indicator, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
   const issued = await inWord(hr, report)
-  for (const page of [top, report, indicator, `${report}/print`]) t.regex(await html(hr, page), /กรอกเอง ไม่ได้รวม/, page)
+  for (const page of [top, report, indicator, `${report}/print`])
+    t.regex(await html(hr, page), /กรอกเอง ไม่ได้คำนวณตามวิธีรวมผล/, page)
   await agencySends(0, {value1: '40'})
   await assertWarned(true)
   await agencySends(1, {numerator1: '300', denominator1: '600'})
-  t.regex(await html(hr, report), /รวมได้ 50 \(มีผล 1 จาก 2/)
+  t.regex(await html(hr, report), /รวมผลได้ 50 \(คิดจากผู้รับตัวชี้วัด 1 จาก 2/)
   t.is(await inWord(hr, report), issued)
   await reopen(report)
   t.is((await postGrid(hr, report, {rollUp1: '', value1: '98'})).status, 422)
@@ -72,7 +73,7 @@ test('a typed figure that differs from an agency’s is asked back, and the pape
   await agencySends(0, {value1: '30'})
   await reopen(report)
   const asked = await postGrid(hr, report, {})
-  t.regex(asked.text, /ต่างจากที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
+  t.regex(asked.text, /ไม่ตรงกับตัวเลขที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
   await asked.again()
   await (await postGrid(hr, report, {note2: 'ตัดเรื่องซ้ำออก'})).again()
   t.regex(JSON.stringify((await pageOf(hr, report)).send), /\(30\)/)
@@ -117,7 +118,7 @@ test('putting off a reported result is asked back, and the score says what it le
   await postGrid(clerk, report, typed)
   await send(clerk, report)
   await step(hr, report, 'reopening', {reason: 'หลักฐานไม่ครบ'})
-  const question = /เคยบันทึกผล/
+  const question = /มีผลของรอบนี้บันทึกไว้แล้ว/
   const [, , {name}] = (await pageOf(governor, report)).items
   t.regex((await preview(clerk, report, `${name.slice(3)},,ยังไม่ถึงกำหนด`)).apply.follows.join(), question)
   const asked = await postGrid(clerk, report, {value3: '', notDue3: 'yes', note3: 'สิงหาคม'})

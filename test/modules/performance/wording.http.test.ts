@@ -26,7 +26,7 @@ test('a reworded announcement cites the circular before its deadlines, with a wa
     await printedText(hr, `${request}/print`),
     /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จบข้อความของร่างประกาศ.*จึงเรียนมาเพื่อโปรดพิจารณา/s,
   )
-  for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบเริ่มแล้ว \d+ วัน/)
+  for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบการประเมินเริ่มมาแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
   for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
   await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))

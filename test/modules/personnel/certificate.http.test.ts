@@ -105,9 +105,9 @@ test('HR issues one for an official who has no account, never for himself, and r
   t.notRegex(without.text.join(' '), /เดือนละ/)
   t.is(without.text.length, 1)
   await hr.post(location ?? '', {...asShown(without.form), outcome: 'refuse', reason: 'ออกให้แล้วเมื่อวานนี้'})
-  t.true((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'))
+  t.true((await owner.get('/')).text.includes('ผลการพิจารณาคำขอของท่าน'))
   t.true((await owner.get(`${base}/owner`)).text.includes('ออกให้แล้วเมื่อวานนี้'))
-  t.false((await owner.get('/')).text.includes('คำตอบคำขอของท่าน'), 'it was read')
+  t.false((await owner.get('/')).text.includes('ผลการพิจารณาคำขอของท่าน'), 'it was read')
 
   await hr.post(`/personnel/officials/${officer.id}/certificates`, {})
   const [own] = await waiting(hr)

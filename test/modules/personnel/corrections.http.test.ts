@@ -204,7 +204,7 @@ test('only its owner withdraws the certification of a file, and the one before i
   t.regex((await hr.get(base)).text, /ถอนการรับรองข้อมูลในแฟ้มของตน/)
 })
 
-const lostRoles = /สิ้นสุดเพราะรายการที่ถอนหรือแก้ไขแล้ว/
+const lostRoles = /สิ้นสุดลงตามรายการซึ่งถูกถอนหรือแก้ไขในภายหลัง/
 
 for (const table of ['officialStatus', 'officialPosting'] as const)
   test(`HR and the administrator hear of the roles that a withdrawn ${table} cannot give back to an account with a new password`, async (t) => {
@@ -231,7 +231,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
       .executeTakeFirstOrThrow()
     t.regex(
       (await hr.get(`/personnel/officials/${official.id}`)).text,
-      /ไม่กลับคืนเอง[\s\S]{0,300}เจ้าหน้าที่บริหารทรัพยากรบุคคล/,
+      /ไม่คืนบทบาทเหล่านี้โดยอัตโนมัติ[\s\S]{0,300}เจ้าหน้าที่บริหารทรัพยากรบุคคล/,
     )
     t.regex((await hr.get('/')).text, lostRoles)
     t.notRegex((await otherHr.get('/')).text, lostRoles)

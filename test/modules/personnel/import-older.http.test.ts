@@ -50,7 +50,7 @@ test('an older workbook undoes no salary, promotion or corrected birthday unless
   const older = person(1, {phone: '042-111-111'})
   const preview = await send(older)
   t.is(preview.reading.questions.length, 3)
-  t.regex((await hr.get(preview.href)).text, /ทะเบียนแก้เป็น “26,000” เมื่อ .* แต่ไฟล์ระบุ “25,470”/)
+  t.regex((await hr.get(preview.href)).text, /ทะเบียนแก้ไขเป็น “26,000” เมื่อ .* แต่ไฟล์ระบุ “25,470”/)
   await apply(preview)
   t.like(await file(), {...newer, phone: '042-111-111'})
   const applied = await apply(await choose(await send(older), 0))
@@ -89,7 +89,7 @@ test('an implausible salary in a workbook is asked about, and taken only if it i
   const salaries = async () => [(await file(1)).salary, (await file(2)).salary, (await file(3)).salary]
   const preview = await send(...rows)
   t.is(preview.reading.questions.length, 2)
-  t.regex(preview.apply.follows.join(), /คำถาม 2 ข้อ/)
+  t.regex(preview.apply.follows.join(), /คำถามที่ไม่ได้ตอบ 2 ข้อ/)
   await apply(preview)
   t.deepEqual(await salaries(), [2_547_000, null, 2_547_000])
   await apply(await choose(await send(...rows), 0))

@@ -243,7 +243,7 @@ test('the refused rows come back with their cells and the reasons beside them', 
   t.is(rows.length, 3)
   const cell = (row: readonly Cell[] | undefined, heading: string) => row?.[headings?.indexOf(heading) ?? -1] ?? null
   t.is(cell(first, 'เงินเดือน'), 'ตามวุฒิ')
-  t.regex(String(cell(first, 'เหตุผล – เงินเดือน')), /อ่านจำนวนเงินไม่ได้/)
+  t.regex(String(cell(first, 'เหตุผล – เงินเดือน')), /รูปแบบจำนวนเงินไม่ถูกต้อง/)
   t.is(cell(second, 'เหตุผล – เงินเดือน'), null)
   t.regex(String(cell(second, 'เหตุผล – นามสกุล')), /ไม่ได้กรอกนามสกุล/)
   t.is(cell(second, 'วุฒิการศึกษา'), '=1+1', 'a formula is text, here and everywhere')
@@ -287,7 +287,7 @@ test('what is no workbook is told so in the form, and nothing of it is kept', as
   const program = Buffer.concat([Buffer.from('MZ'), Buffer.alloc(200)])
   for (const [bytes, name, payload] of [
     [program, 'บุคลากร.xlsx', /ไม่ใช่สมุดงาน/],
-    [Buffer.alloc(0), 'ว่าง.xlsx', /ว่างเปล่า/],
+    [Buffer.alloc(0), 'ว่าง.xlsx', /ไฟล์นี้ไม่มีข้อมูล/],
     [Buffer.from('<html><table></table>'), 'บุคลากร.xls', /หน้าเว็บ/],
   ] as const) {
     const answer = await sendBytes(at.client, bytes, name)

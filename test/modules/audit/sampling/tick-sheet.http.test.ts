@@ -153,7 +153,7 @@ test('a concluded sample whose ledger is withdrawn gives no finding and leaves t
   await send(`${address}/withdrawal`, {reason: 'ส่งผิดไฟล์'})
   const refused = await send(`${path}/finding`)
   t.is(refused.status, 409)
-  t.regex(refused.text, /ชุดข้อมูลนี้ถอนแล้ว/)
+  t.regex(refused.text, /ชุดข้อมูลนี้ถูกถอนแล้ว/)
   t.deepEqual(await sampleBlocks(deps.db, engagementId), [])
 })
 

@@ -36,7 +36,7 @@ test('an empty cell neither passes nor erases, and an old file undoes nothing', 
   await tick({check2: 'fail'})
   t.is((await upload(rows.map((row, at) => (at < 2 ? {...row, [first]: 'ผ่าน'} : row)))).location, path)
   t.regex((await sheet()).lead, /ตรวจแล้ว 1 จาก 5/)
-  t.regex((await upload(rows.map((row) => ({...row, [second]: 'ผ่าน'})))).text, /บันทึกหลังส่งออก/)
+  t.regex((await upload(rows.map((row) => ({...row, [second]: 'ผ่าน'})))).text, /บันทึกผลที่ต่างออกไปในระบบหลังจากส่งออก/)
 })
 
 test('an unknown mark, a repeated row or the file of other checks saves nothing', async (t) => {
@@ -45,6 +45,6 @@ test('an unknown mark, a repeated row or the file of other checks saves nothing'
   const {text} = await upload([...filled, filled[1]!])
   for (const part of [/โปรดพิมพ์ ผ่าน/, /แถวนี้ซ้ำ/]) t.regex(text, part)
   await send(`${path}/setup`, {...setup, checks: `${setup.checks}\nจ่ายทันเวลา`})
-  t.regex((await upload(filled.slice(1))).text, /ไฟล์นี้ไม่ใช่ของตารางนี้/)
+  t.regex((await upload(filled.slice(1))).text, /ไฟล์นี้ไม่ได้ส่งออกจากตารางนี้/)
   t.regex((await sheet()).lead, /ตรวจแล้ว 0 จาก 5/)
 })

@@ -36,8 +36,8 @@ test('the yearly report counts what was paid in a tort case as returned', async 
 })
 
 for (const [how, payload] of [
-  ['withdraws', /ข้อตรวจพบของเรื่องนี้ถูกถอนแล้ว/],
-  ['amends', /ข้อตรวจพบของเรื่องนี้ไม่ระบุความเสียหายแล้ว/],
+  ['withdraws', /มีการถอนข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้แล้ว/],
+  ['amends', /ข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้ได้รับการแก้ไข และไม่ได้ระบุความเสียหาย/],
 ] as const)
   test(`a case says that its ground is gone when the unit ${how} the finding`, async (t) => {
     const office = await hearing(t)

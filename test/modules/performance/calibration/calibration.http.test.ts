@@ -37,13 +37,13 @@ test('HR sees which office is behind with what, and reminds those the forms wait
   t.is(waiting.items.length, 3)
   t.true(waiting.items.some(({waitsFor}: {waitsFor: string}) => waitsFor.endsWith('สมศรี บัญชีดี')))
 
-  t.notRegex((await head.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
+  t.notRegex((await head.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
   t.is((await clerk.post(`${round}/reminders/agree`)).status, 403)
   t.is((await hr.post(`${round}/reminders/acknowledge`)).status, 409)
   t.is((await hr.post(`${round}/reminders/tell`)).status, 404)
   await send(t, hr, `${round}/reminders/agree`)
-  t.regex((await head.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
-  t.notRegex((await official.client.get('/')).text, /ฝ่ายบุคคลเตือน/)
+  t.regex((await head.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
+  t.notRegex((await official.client.get('/')).text, /ตามที่ฝ่ายบุคคลแจ้งเตือน/)
   t.regex((await hr.get('/appraisal/progress')).text, /เตือนครั้งล่าสุด/)
 })
 

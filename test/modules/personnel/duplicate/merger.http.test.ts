@@ -109,11 +109,11 @@ test('a merger is refused, with what to do, where the files cannot be one', asyn
     .values({id: newId(), officialId: auditor.id, ...recorded})
     .execute()
   for (const [{id}, why] of [
-    [withAccount, /บัญชีผู้ใช้: มีทั้งสองแฟ้ม/],
+    [withAccount, /บัญชีผู้ใช้: ทั้งสองแฟ้มมีรายการนี้/],
     [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ต่างกันทั้งชื่อและวันเกิด/],
-    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งย้ายออกหรือพ้นจากราชการแล้ว/],
+    [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งระบุว่าผู้นี้ย้ายออกหรือพ้นจากราชการแล้ว/],
     [await officialIn(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
-    [auditor, /โปรดสลับให้เป็นแฟ้มที่คงไว้/],
+    [auditor, /โปรดเลือกคงแฟ้มนั้นไว้แทน/],
   ] as const) {
     t.false((await page(merger(official.id, id))).isPossible)
     const {status, text} = await confirm(hr, merger(official.id, id))

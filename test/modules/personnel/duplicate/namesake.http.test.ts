@@ -124,6 +124,6 @@ test('a workbook warns of a namesake in the register or in itself, and of a retu
   const said = report.warnings.map((warning) => JSON.stringify(warning))
   t.is(said.length, 3, said.join('\n'))
   t.regex(said[0] ?? '', /"row":2.*has left/)
-  t.regex(said[1] ?? '', /"row":3.*this name and birthday already/)
+  t.regex(said[1] ?? '', /"row":3.*this name and date of birth is already/)
   t.regex(said[2] ?? '', /"row":5.*Row 4 has/)
 })

@@ -97,7 +97,7 @@ for (const outcome of ['keep', 'returned'])
     const thing = o.deps.db.updateTable('submission').where('location', 'like', 'team %')
     for (const holder of [o.heir.id, 'somebody else']) {
       await thing.set({location: `team ${holder}`}).execute()
-      t.regex((await settle('returned')).text, /thing-team · .*งานนี้ยังไม่กลับมา/)
+      t.regex((await settle('returned')).text, /thing-team · .*ยังไม่ได้คืนงานนี้ให้/)
     }
     if (outcome === 'returned') await thing.set({location: `team ${o.desk.official.id}`}).execute()
     t.is((await settle(outcome)).status, 303)

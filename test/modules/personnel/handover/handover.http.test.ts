@@ -259,7 +259,7 @@ test('work that was not handed over is still asked for after a return', async (t
   t.is(await o.step(o.chief), 'arrange')
   await o.night('2027-08-01')
   t.deepEqual([await o.step(o.chief), await o.step(o.hr)], ['arrange', 'arrange'])
-  t.regex((await o.chief.get(o.path)).text, /บทบาทเดิมในระบบไม่กลับคืนเอง/)
+  t.regex((await o.chief.get(o.path)).text, /ระบบจะไม่คืนบทบาทเดิมให้โดยอัตโนมัติ/)
   await o.send(o.chief, {[`way-${(await o.rows(o.chief))[0]?.key}`]: 'stay'})
   t.is(await o.step(o.chief), undefined)
 })
