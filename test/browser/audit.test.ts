@@ -17,7 +17,7 @@ test.serial('the head of the audit unit finds a duty that must not be, and ends 
   t.regex(await law.first().innerText(), /ไม่เป็นไปตามเกณฑ์/)
   await page.getByRole('link', {name: 'สิ้นสุดหน้าที่'}).click()
   await heading(page, 'สิ้นสุดหน้าที่').waitFor()
-  await box(page, 'วันสุดท้ายของหน้าที่นี้').fill('14 ม.ค. 2570')
+  await box(page, 'วันสุดท้ายที่ปฏิบัติหน้าที่นี้').fill('14 ม.ค. 2570')
   await page.getByRole('button', {name: 'บันทึกวันสิ้นสุด'}).click()
   await page.getByText('บันทึกวันสิ้นสุดแล้ว').waitFor()
   await runJobs(deps)

@@ -30,7 +30,7 @@ test.serial(
     await page.getByText('กำลังส่งอีเมล').waitFor()
     t.like(await smtp.deliver(), [{rcpt: 'chair@example.go.th'}])
     await page.goto('/')
-    await page.getByRole('link', {name: 'ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง'}).click()
+    await page.getByRole('link', {name: 'ส่งหนังสืออีกครั้ง เนื่องจากครั้งก่อนส่งไม่สำเร็จ'}).click()
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
     const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))

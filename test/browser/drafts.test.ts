@@ -78,7 +78,7 @@ test.serial('the draft of a correction comes back, can be discarded, and overwri
   await correct()
   await page.goto(url)
   t.is(await proposal(page).inputValue(), 'ข้อเสนอที่แก้ค้างไว้')
-  await page.getByRole('button', {name: 'ไม่ใช้ข้อมูลที่ค้างไว้'}).click()
+  await page.getByRole('button', {name: 'ล้างข้อมูลที่กรอกค้างไว้'}).click()
   await restored(page).waitFor({state: 'detached'})
   t.is(await proposal(page).inputValue(), 'เห็นชอบตามที่เสนอ')
 

@@ -98,7 +98,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
   await press(health, '/sending')
   for (const agency of agencies) {
     await hr.goto('/')
-    await hr.getByRole('link', {name: 'ตรวจรายงานคำรับรอง'}).click()
+    await hr.getByRole('link', {name: 'ตรวจรายงานผลตามคำรับรอง'}).click()
     // the last one opens at once
     if (agency !== agencies.at(-1)) await hr.locator('#waiting a').first().click()
     await press(hr, '/verification')

@@ -69,7 +69,7 @@ test('an auditor drafts a finding from the ranking, explains two hits, updates t
   await click('ยกเลิกคำอธิบาย')
   await box(page, 'เหตุผลที่ยกเลิก').fill('ใบส่งของเป็นสำเนา')
   await check('ยกเลิกคำอธิบาย')
-  await click('ยืนยันยกเลิกคำอธิบาย', 'button')
+  await click('ยืนยันการยกเลิกคำอธิบาย', 'button')
   await page.getByText('ไม่นับ 1 รายการที่อธิบายแล้ว').waitFor()
   t.deepEqual(problems, [])
 })

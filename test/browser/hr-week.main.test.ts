@@ -94,7 +94,7 @@ test.serial('posts come from a workbook, and stand in the establishment table', 
   const buffer = Buffer.from(await writeWorkbook({sheet: 'ตำแหน่ง', headings, rows: cells}))
   const page = await as('hr')
   await page.goto('/personnel/positions')
-  await page.getByRole('link', {name: 'นำเข้าตำแหน่งจากไฟล์'}).click()
+  await page.getByRole('link', {name: 'นำเข้าข้อมูลตำแหน่งจากไฟล์'}).click()
   await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'ตำแหน่ง.xlsx', mimeType: workbookType, buffer})
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()
   await page.locator('summary', {hasText: 'นำเข้า 2 ตำแหน่ง'}).click()

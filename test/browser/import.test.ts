@@ -69,7 +69,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   await page.route('**/personnel/imports', (route) => route.fulfill(proxy), {times: 1})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByText('เครื่องแม่ข่ายตัวกลางไม่รับไฟล์เนื่องจากมีขนาดใหญ่เกินไป').waitFor()
-  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
 
   await tab(page, 'ทั้งหมด 420').waitFor()
   await tab(page, 'ใหม่ 390').waitFor()
@@ -87,7 +87,7 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   const buffer = Buffer.from(await fileOf([person(1), person(2)]))
   await page.goto('/personnel/imports')
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
-  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
   await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
@@ -109,7 +109,7 @@ test.serial(
     const send = async (page: Page) => {
       await page.goto('/personnel/imports')
       await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: workbookType, buffer})
-      await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอการสั่งนำเข้า')
+      await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
     }
     const first = await house().holding(cookie)
     await send(first)
@@ -127,7 +127,7 @@ test.serial(
     t.deepEqual(await tooWide(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
     // whoever forgets to have it read again gets that, not the rows of before
-    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'รอการสั่งนำเข้า')
+    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'พร้อมนำเข้า')
     await tab(page, 'ใหม่ 8').waitFor()
     await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
     const stored = house().deps.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')

@@ -41,7 +41,7 @@ test.serial('an official asks for leave on a phone and sees its days as he types
 
   const head = await house().holding(cookies.head)
   await head.goto('/')
-  await head.getByRole('link', {name: 'พิจารณาหรือบันทึกผลใบลา'}).click()
+  await head.getByRole('link', {name: 'พิจารณาใบลาหรือบันทึกผลการพิจารณา'}).click()
   await head.getByRole('radio', {name: 'อนุญาต', exact: true}).check()
   await head.getByRole('button', {name: 'บันทึกคำสั่ง'}).click()
 

@@ -32,14 +32,14 @@ test.serial('on phones, a reminded district gives a matter back and the right ag
 
   const district = await phoneOf(contact)
   await follow(district, 'ศูนย์ดำรงธรรมเตือน')
-  await follow(district, 'ส่งคืน ไม่อยู่ในอำนาจหน้าที่')
+  await follow(district, 'ส่งคืนเนื่องจากไม่อยู่ในอำนาจหน้าที่')
   await district.getByLabel('เหตุผลที่ส่งคืน').fill('เป็นที่ดินของรัฐ')
   await district.selectOption('select[name=agencyId]', land, {force: true})
   await send(district)
 
   const centre = await phoneOf(officer)
   await follow(centre, 'ส่งต่อเรื่องที่ถูกส่งคืน')
-  await follow(centre, 'ส่งต่อหน่วยงานที่ถูกต้อง')
+  await follow(centre, 'ส่งต่อให้หน่วยงานที่ถูกต้อง')
   await send(centre)
   await linkAt(new URL(centre.url()).pathname).sign()
 

@@ -67,7 +67,7 @@ test.serial('a secretary finds the overdue tasks of resolutions by agency within
 
 test.serial('an auditor finds the open findings and the money owed by agency within five clicks', async (t) => {
   const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => {
-    const menu = main.locator('.list-arrange', {hasText: 'นับและรวมยอดตาม'})
+    const menu = main.locator('.list-arrange', {hasText: 'นับจำนวนและรวมยอดแยกตาม'})
     return [menu.locator('summary'), linkNamed(menu, 'หน่วยรับตรวจ')]
   })
   t.regex((await countHeadings(page)).join(), /^หน่วยรับตรวจ,จำนวน,.*ค้าง/)

@@ -17,7 +17,7 @@ test.serial('an official confirms the address of his personnel file by the link,
   await deps.db.updateTable('official').set({email: 'Somchai@example.go.th'}).where('id', 'in', id).execute()
   const page = await house().as('official', {viewport})
   await page.goto('/')
-  await page.getByRole('link', {name: 'ตั้งอีเมลเพื่อรับการแจ้งเตือน'}).click()
+  await page.getByRole('link', {name: 'ตั้งค่าอีเมลเพื่อรับการแจ้งเตือน'}).click()
   await page.getByRole('button', {name: 'ส่งลิงก์ยืนยัน'}).click()
   await page.getByText('รอท่านยืนยัน somchai@example.go.th').waitFor()
   t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])

@@ -37,7 +37,7 @@ test.serial(
     await page.getByText('แต่ยังไม่มีข้อตรวจพบ').waitFor()
     t.deepEqual([...(await tooWide(page)), ...(await axe(page))], [])
     await follow('ข้อ 2 ลูกหนี้ส่งใช้เงินยืมเกินกำหนด')
-    await follow('ร่างข้อตรวจพบจากข้อนี้')
+    await follow('ร่างข้อตรวจพบจากความเสี่ยงข้อนี้')
     await page.locator('select[name=severity]').selectOption('สูง')
     await press('ร่างข้อตรวจพบ')
     t.regex(await page.locator('#matrix').innerText(), /ข้อ 2 ลูกหนี้.*ไม่มีประสิทธิผล/s)

@@ -76,11 +76,11 @@ test.serial('a villager’s matter is solved after one reminder and one wrong ag
   const district = await phoneOf(t, contact)
   await district.page.goto('/')
   await district.follow('รายงานผลตามที่ศูนย์ดำรงธรรมเตือน')
-  await district.follow('ส่งคืน ไม่อยู่ในอำนาจหน้าที่')
+  await district.follow('ส่งคืนเนื่องจากไม่อยู่ในอำนาจหน้าที่')
   await district.page.selectOption('select[name=agencyId]', land, {force: true})
   await district.send({words: 'ต้องรังวัดสอบเขต'})
   await centre.page.goto(path)
-  await centre.follow('ส่งต่อหน่วยงานที่ถูกต้อง')
+  await centre.follow('ส่งต่อให้หน่วยงานที่ถูกต้อง')
   await propose()
 
   const agency = await phoneOf(t, await as('centre-contact', land))

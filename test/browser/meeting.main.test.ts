@@ -17,7 +17,7 @@ async function add(page: Page, title: string, concerns = '') {
   await page.getByRole('link', {name: 'เพิ่มเรื่อง', exact: true}).nth(3).click()
   await page.getByLabel('เรื่อง', {exact: true}).fill(title)
   await page.getByLabel('ข้อเสนอให้ที่ประชุมพิจารณา').fill('เห็นชอบตามที่เสนอ')
-  await page.getByLabel('ผู้ที่เรื่องนี้เกี่ยวข้อง').fill(concerns)
+  await page.getByLabel('ผู้ที่เกี่ยวข้องกับเรื่องนี้').fill(concerns)
   await page.getByRole('button', {name: 'เพิ่มเรื่อง'}).click()
   await page.getByRole('navigation').getByRole('link', {name: /ครั้งที่/}).click()
 }
@@ -133,7 +133,7 @@ async function confirmAtTheNext(page: Page, minutes: string) {
     .waitFor()
   await page.goto(minutes)
   await page.getByRole('link', {name: 'บันทึกการรับรองรายงาน'}).click()
-  await page.getByLabel('ข้อแก้ไขตามมติที่ประชุม').fill('แก้คำผิดในเรื่องที่ 4.2')
+  await page.getByLabel('รายการแก้ไขตามมติที่ประชุม').fill('แก้คำผิดในเรื่องที่ 4.2')
   await page.getByRole('button', {name: 'บันทึกการรับรอง'}).click()
   await page.getByText('แก้คำผิดในเรื่องที่ 4.2').first().waitFor()
 }

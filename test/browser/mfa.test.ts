@@ -36,7 +36,7 @@ test.serial(
     const page = await visitor({viewport: {width: 375, height: 700}})
     await page.goto('/account/password')
     await signIn(page, accountName, password)
-    t.deepEqual(await problemsOf(page, 'ตั้งการยืนยันขั้นที่สอง'), [])
+    t.deepEqual(await problemsOf(page, 'ตั้งค่าการยืนยันขั้นที่สอง'), [])
     t.is(await page.getByText('เพิ่มพาสคีย์').count(), 0)
     await follow(page, 'เพิ่มแอปสร้างรหัส')
     t.deepEqual(await problemsOf(page, 'เพิ่มแอปสร้างรหัส'), [])
@@ -58,7 +58,7 @@ test.serial(
     await page.getByText('เหลืออีก 9 รหัส').waitFor()
 
     await admin.goto(`/accounts/${accountId}`)
-    await follow(admin, 'ล้างเมื่ออุปกรณ์สูญหาย')
+    await follow(admin, 'ล้างการยืนยัน (กรณีอุปกรณ์สูญหาย)')
     await admin.getByLabel('เหตุผล').fill('โทรศัพท์หาย')
     await press(admin, 'ล้างการยืนยันขั้นที่สอง')
     await admin.locator('.flash').waitFor()

@@ -119,7 +119,7 @@ async function tieToFile(admin: Page, name: string): Promise<void> {
 
 async function invite(admin: Page, role: string, name: string): Promise<Page> {
   await send(await open(admin, '/accounts', '/accounts/new'), {accountName: role, name})
-  const link = await admin.getByLabel('ลิงก์ใช้ครั้งเดียว').inputValue()
+  const link = await admin.getByLabel('ลิงก์แบบใช้ครั้งเดียว').inputValue()
   await grant(admin, name, role)
   const page = await newPerson()
   await page.goto(link)

@@ -97,7 +97,7 @@ test.serial('a changed number is tried, approved and in force from its day, with
     await head.goto('/compliance/look-back')
     await box(head, 'ผล ณ วันที่').fill(day)
     await press(head, 'แสดงผล')
-    await press(head, 'ตรวจวันดังกล่าวด้วยข้อมูลปัจจุบัน')
+    await press(head, 'ตรวจย้อนหลังด้วยข้อมูลปัจจุบัน')
     await runJobs(deps)
     await head.locator('#job .btn-primary').click()
     return head.locator('#results tr', {hasText: 'นายหายไป'}).count()

@@ -45,7 +45,7 @@ test.serial(
     const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await provinceUnit(deps.db)})
     const auditor = await holding(cookie, {viewport: {width: 375, height: 700}})
     await auditor.goto('/')
-    await auditor.getByRole('heading', {name: 'เริ่มใช้งานตรวจสอบภายใน'}).waitFor()
+    await auditor.getByRole('heading', {name: 'เริ่มใช้ระบบงานตรวจสอบภายใน'}).waitFor()
     t.deepEqual([await axe(auditor), await tooWide(auditor)], [[], []])
   },
 )
@@ -67,7 +67,7 @@ test.serial('whole offices get their slips in one form, and HR confirms their he
   const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await provinceUnit(deps.db)})
   const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
   await hr.goto('/')
-  await hr.getByRole('link', {name: 'ยืนยันบทบาทจากคำสั่งที่ลงนามแล้ว'}).click()
+  await hr.getByRole('link', {name: 'ยืนยันบทบาทตามคำสั่งที่ลงนามแล้ว'}).click()
   await hr.getByLabel('สมศรี').check()
   await hr.locator('[name="doneOn"]').fill('4/1/2560')
   await hr.getByLabel('เลขที่คำสั่ง').fill('12/2570')

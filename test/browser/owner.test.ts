@@ -34,7 +34,7 @@ test.serial('an official asks for a correction with evidence and for a certifica
   const own = await house().holding(cookies.owner)
   await own.goto('/')
   await follow(own, 'ประวัติของฉัน')
-  await follow(own, 'รับรองข้อมูล ขอแก้ไข และดูว่าใครเปิดดูแฟ้ม')
+  await follow(own, 'รับรองข้อมูล ขอแก้ไข และดูประวัติการเปิดดูแฟ้ม')
   await follow(own, 'ขอแก้ไขข้อมูล')
   await follow(own, 'ข้อมูลส่วนบุคคล ตำแหน่ง เงินเดือน หรือสถานะ')
   await box(own, 'นามสกุล').fill('ใจดียิ่ง')

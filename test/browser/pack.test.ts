@@ -29,7 +29,7 @@ async function add(page: Page, title: string, file: Awaited<ReturnType<typeof pd
   await page.getByLabel('เรื่อง', {exact: true}).fill(title)
   await page.getByLabel('ข้อเสนอให้ที่ประชุมพิจารณา').fill('เห็นชอบตามที่เสนอ')
   if (concerns) {
-    await page.getByLabel('ผู้ที่เรื่องนี้เกี่ยวข้อง').fill(concerns)
+    await page.getByLabel('ผู้ที่เกี่ยวข้องกับเรื่องนี้').fill(concerns)
     await page.getByRole('radio', {name: 'ลับ', exact: true}).check()
   }
   await page.getByRole('button', {name: 'เพิ่มเรื่อง'}).click()

@@ -181,9 +181,9 @@ test.serial(
     await chief.goto('/audit/plans')
     await link(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').click()
     await link(chief, 'แก้ไขแผนที่อนุมัติแล้ว').click()
-    await box(chief, 'สิ่งที่เปลี่ยนและเหตุผล').fill('เลื่อนงานไปไตรมาสสาม')
+    await box(chief, 'รายละเอียดการแก้ไขและเหตุผล').fill('เลื่อนงานไปไตรมาสสาม')
     await button(chief, 'เริ่มฉบับแก้ไข').click()
-    await chief.getByText('เริ่มฉบับแก้ไขแล้ว').waitFor()
+    await chief.getByText('สร้างร่างฉบับแก้ไขแล้ว').waitFor()
     const plan = new URL(chief.url()).pathname
     await propose(chief)
 

@@ -37,7 +37,7 @@ test.serial('HR sends a workbook of posts, sees which row is wrong, and has the 
   })
   const page = await house().holding(cookie)
   await page.goto('/personnel/positions')
-  await page.getByRole('link', {name: 'นำเข้าตำแหน่งจากไฟล์'}).click()
+  await page.getByRole('link', {name: 'นำเข้าข้อมูลตำแหน่งจากไฟล์'}).click()
   const file = {name: 'ตำแหน่ง.xlsx', mimeType: workbookType, buffer: Buffer.from(buffer)}
   await page.getByLabel('ไฟล์รายการ').setInputFiles(file)
   await page.getByRole('button', {name: 'ตรวจไฟล์'}).click()

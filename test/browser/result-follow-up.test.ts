@@ -14,7 +14,7 @@ test.serial('an assigned breach is found on Today, explained, and excepted by a 
   await page.getByRole('button', {name: 'บันทึกคำชี้แจง'}).click()
   await page.getByText('บันทึกคำชี้แจงแล้ว').waitFor()
   await openMenu(page)
-  await page.getByRole('link', {name: 'อนุมัติบนกระดาษ'}).click()
+  await page.getByRole('link', {name: 'ลงนามอนุมัติในเอกสาร'}).click()
   const typed = {evidence: 'หนังสือหารือกรม', untilOn: '31/3/2570', doneOn: '21/12/2569', signer: 'นายปลัด กระทรวง'}
   for (const [name, text] of Object.entries(typed)) await page.locator(`[name=${name}]`).fill(text)
   await page.locator('[name=scans]').setInputFiles({name: 'อนุมัติ.pdf', mimeType: 'application/pdf', buffer: samples.pdf})

@@ -89,7 +89,7 @@ test.serial('300 subjects are scored on a phone, page by page', async (t) => {
   t.deepEqual(await tooWide(page), [])
   await page.locator('.scoring-score').nth(495).tap()
   for (const digit of '12๓21') await page.keyboard.insertText(digit)
-  await page.getByRole('button', {name: 'บันทึกแล้วไปหน้าถัดไป'}).tap()
+  await page.getByRole('button', {name: 'บันทึกและไปหน้าถัดไป'}).tap()
   await page.getByRole('link', {name: 'กลับไปหน้าแรก'}).waitFor()
   await page.getByText('ประเมินแล้ว 1 จาก 300 เรื่อง').waitFor()
   t.regex(page.url(), /after=/)

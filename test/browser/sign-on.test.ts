@@ -70,8 +70,8 @@ test.serial(
     await follow(without, 'เข้าสู่ระบบด้วยรหัสผ่าน')
     await typePassword(without, 'เข้าสู่ระบบ')
     await without.locator('summary', {hasText: 'ยกเลิกการเชื่อม'}).click()
-    await press(without, 'ยืนยันยกเลิกการเชื่อม')
-    await isSound(without, 'ยกเลิกการเชื่อมแล้ว')
+    await press(without, 'ยืนยันการยกเลิกการเชื่อมบัญชี')
+    await isSound(without, 'ยกเลิกการเชื่อมบัญชีแล้ว')
 
     provider.trouble = null
     await follow(without, 'เชื่อมบัญชีกับ ThaiD')

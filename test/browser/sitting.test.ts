@@ -67,7 +67,7 @@ async function begin(page: Page, committeeId: string, letter: string, items: Ite
     if (vote) await page.getByLabel('ข้อเสนอให้ที่ประชุมพิจารณา').fill(`เห็นชอบ${title}ตามที่เสนอ`)
     if (hasFile) await page.locator('[type=file]').setInputFiles(file)
     if (concerns) {
-      await page.getByLabel('ผู้ที่เรื่องนี้เกี่ยวข้อง').fill(concerns)
+      await page.getByLabel('ผู้ที่เกี่ยวข้องกับเรื่องนี้').fill(concerns)
       await page.getByLabel('ลับ', {exact: true}).check()
     }
     await press(page, 'เพิ่มเรื่อง')

@@ -49,7 +49,7 @@ test.serial('without scripts a workbook is sent, looked at and put into effect',
   await page.getByRole('progressbar').waitFor()
   await runJobs(deps)
   await page.getByRole('link', {name: 'ดูความคืบหน้าล่าสุด'}).click()
-  await page.locator('.content-title').getByText('รอการสั่งนำเข้า').waitFor()
+  await page.locator('.content-title').getByText('พร้อมนำเข้า').waitFor()
   await page.getByRole('link', {name: 'ใหม่ 1', exact: true}).waitFor()
   await page.getByRole('link', {name: 'ไม่รับ 1', exact: true}).click()
   t.is(await page.locator('.problems q').innerText(), 'ตามวุฒิ')

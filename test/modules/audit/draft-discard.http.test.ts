@@ -58,7 +58,7 @@ test('a plan that was sent back is given up: its paper stays with who read it an
   await discarded(t, chief, plan, '/audit/plans')
   t.false(await waits())
   const kept = await read(governor, paper)
-  t.is(kept.badge.label, 'ส่งกลับแล้ว ไม่เสนออีก')
+  t.is(kept.badge.label, 'ถูกส่งกลับและไม่เสนอใหม่')
   t.regex(JSON.stringify(kept.document), /ตรวจสอบโครงการปรับปรุงถนน/)
   t.is((await governor.client.getJson(`${paper}?lang=en`)).json().badge.label, 'Returned, not resubmitted')
 })

@@ -249,7 +249,7 @@ test('an empty plan is not proposed, and an item of a closed agency keeps its pl
   await merge(office, agency, 'สำนักงานจังหวัดมุกดาหาร')
 
   const page = await read(chief, path)
-  t.like(page.matrix.rows[0], {agency, closed: {label: 'ยุบเลิกหรือรวมแล้ว'}})
+  t.like(page.matrix.rows[0], {agency, closed: {label: 'ยุบเลิกหรือยุบรวมแล้ว'}})
   t.deepEqual(page.notice.items, [
     {text: `เงินทดรองราชการ (${agency})`, href: `${path}/items/${page.matrix.rows[0].id}/edit`},
   ])
@@ -275,7 +275,7 @@ test('what was planned for an agency stays under its name when it is closed afte
   await decide(t, office, await propose(t, office, path), 'approve')
   await merge(office, agency, 'สำนักงานจังหวัดมุกดาหาร')
   const page = await read(chief, path)
-  t.like(page.matrix.rows[0], {agency, closed: {label: 'ยุบเลิกหรือรวมแล้ว'}})
+  t.like(page.matrix.rows[0], {agency, closed: {label: 'ยุบเลิกหรือยุบรวมแล้ว'}})
   t.is(page.notice, null)
 })
 

@@ -45,7 +45,7 @@ test('a duty the year has already is marked and not added twice, by whatever way
   const marked = async () => (await fields(auditor)).flatMap(({options}) => options).filter(({fixed}) => fixed)
   t.deepEqual(
     (await marked()).map(({value, help}) => [value, help]),
-    [['administration-10', 'อยู่ในปีนี้แล้ว']],
+    [['administration-10', 'เพิ่มในปีนี้แล้ว']],
   )
   t.regex((await auditor.client.get(`${page}?year=2571`)).text, /value="administration-10" checked disabled/)
   t.regex((await auditor.client.get(`${page}?year=2571&lang=en`)).text, /Already added for this year/)

@@ -142,7 +142,7 @@ test('who wrote a word of a programme never approves it, and with a colleague th
     `${base}/procedures/${row?.id}/edit`,
     procedure({what: 'เพิ่มการสังเกตการณ์', officialId: aideId, version: '1'}),
   )
-  t.like(await read(head, base), {state: {label: 'แก้ไขหลังลงนาม'}, notice: {title: 'แนวการตรวจสอบเปลี่ยนแปลงหลังจากลงนาม'}})
+  t.like(await read(head, base), {state: {label: 'แก้ไขหลังลงนาม'}, notice: {title: 'มีการแก้ไขแนวการตรวจสอบหลังจากลงนาม'}})
   await send(t, aide, `${base}/submission`)
   const both = await head.client.post(`${base}/review`, {content: '', note: ''})
   t.is(both.status, 409, 'now the head wrote some of it too')

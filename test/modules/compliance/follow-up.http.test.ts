@@ -33,7 +33,7 @@ type Row = {href: string; label: string; items?: Row[]}
 async function isOnToday(who: Client, path: string): Promise<boolean> {
   const {queue, later} = (await who.getJson('/')).json()
   const rows: Row[] = [...queue, ...(later?.rows ?? [])]
-  const breaches = ['แก้ไขให้เป็นไปตามเกณฑ์', 'ทบทวนงานตามแนวปฏิบัติ']
+  const breaches = ['แก้ไขให้เป็นไปตามเกณฑ์', 'ทบทวนงานที่ไม่เป็นไปตามแนวปฏิบัติ']
   return rows
     .flatMap((row) => [row, ...(row.items ?? [])])
     .some(({href, label}) => href === path && !breaches.includes(label))

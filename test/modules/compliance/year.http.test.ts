@@ -97,7 +97,7 @@ test('a past year is told as its last day left it, with what was found and put r
     ['นายสมชาย ผิดวัน', 'นายสมชาย ลาออก'],
   )
   t.true(page.rules.every(({counts}: Tally) => counts.every(({href}) => href === null)))
-  t.like(page.notice, {title: 'เก็บผลไม่ครบทั้งปี'})
+  t.like(page.notice, {title: 'มีผลการตรวจไม่ครบทั้งปี'})
 })
 
 test('the current year is told as of today; who left was not put right, and what was wrong for no day never was', async (t) => {

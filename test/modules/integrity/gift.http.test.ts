@@ -158,7 +158,7 @@ test('nobody decides his own gift, and the governor’s goes to the ministry', a
   const {page, send} = await report(governor)
   t.is((await send(governor, 'decision', answer)).status, 403)
   t.is((await send(officer, 'paper-decision', answer)).status, 409)
-  t.true(await asks(officer, 'เสนอรายงานของขวัญต่อกระทรวง'))
+  t.true(await asks(officer, 'เสนอรายงานการรับของขวัญต่อกระทรวง'))
   await send(officer, 'sending', {sentUpTo: answer.decidedByName, sentUpLetter: 'มห 0017/1', sentUpOn: '15/1/2570'})
   t.deepEqual(refusedAt(await send(officer, 'paper-decision', {...answer, decidedByName: governor.name})), [
     'decidedByName',

@@ -89,7 +89,7 @@ test('a reader by order reads, changes nothing, and is out after his last day', 
   t.is(peopleOf(await page()).duties.length, 1)
   await planGuard(deps)
   await runJobs(deps)
-  t.like((await page()).history[0], {what: 'พ้นหน้าที่ในแฟ้ม'})
+  t.like((await page()).history[0], {what: 'พ้นจากหน้าที่ในเรื่องร้องเรียน'})
 })
 
 test('whoever steps back, or is barred by what he does, is led away and told', async (t) => {

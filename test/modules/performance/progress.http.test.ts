@@ -129,7 +129,7 @@ test('a change that one side does not sign can be put right or given up', async 
   t.is((await hr.client.post(href, {...indicators[0], version: '2'})).status, 409, 'it is frozen while it is up')
   t.is((await sign(office, head, paper, {outcome: 'decline', words: 'สูงเกินไป'})).status, 303)
   const page = await pageOf(hr, path)
-  t.is(page.returned.title, 'คู่ลงนามฝ่ายหนึ่งไม่ลงนาม')
+  t.is(page.returned.title, 'คู่ลงนามฝ่ายหนึ่งปฏิเสธการลงนาม')
   await sent(t, hr.client, page.change.withdrawal.action, {version: String(page.change.withdrawal.form.version)})
   t.is((await pageOf(hr, path)).change, null)
   t.is((await pageOf(hr, path)).badge.label, 'ลงนามครบแล้ว')

@@ -12,7 +12,7 @@ test('a new installation tells its administrator all that is left to do, until i
   t.deepEqual(await next(), [
     'กรอกข้อมูลเริ่มต้นของสำนักงาน',
     'คัดลอกไฟล์กุญแจเข้ารหัสเก็บไว้อีกที่หนึ่ง',
-    'กำหนดการสำรองข้อมูล',
+    'ตั้งค่าการสำรองข้อมูล',
     'สร้างหน่วยงานของจังหวัด',
   ])
   const {units} = await seededUnits(deps)
@@ -23,6 +23,6 @@ test('a new installation tells its administrator all that is left to do, until i
   const named = {value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'เริ่มใช้งาน'}
   t.is((await admin.post('/settings/office.name', named)).status, 303)
   t.is((await admin.post('/health/key')).status, 303)
-  t.deepEqual(await next(), ['กำหนดการสำรองข้อมูล'])
+  t.deepEqual(await next(), ['ตั้งค่าการสำรองข้อมูล'])
   t.true((await next(hr)).includes('นำเข้าไฟล์บุคลากรที่มีอยู่'))
 })

@@ -74,7 +74,7 @@ test('his lists hold what was opened to him, and nothing beside it', async (t) =
   t.deepEqual(hrefs(await read(outsider, '/audit/quality/assessments')), [assessment])
   const list = await read(outsider, '/audit/engagements?year=2569')
   t.deepEqual(hrefs(list), sampled.map((id) => `/audit/engagements/${id}`).sort())
-  t.is(list.lead, 'งานตรวจสอบที่เปิดให้ท่านดู')
+  t.is(list.lead, 'งานตรวจสอบที่ท่านมีสิทธิ์ดู')
   const page = await read(outsider, `/audit/engagements/${sampled[0]}`)
   for (const {href} of page.rooms) t.is((await outsider.client.get(href)).status, 200, href)
   for (const shown of ['/', assessment, `${assessment}/sample`, '/audit/quality/standards'])

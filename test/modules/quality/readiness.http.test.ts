@@ -165,7 +165,7 @@ test.serial('what no record can show a person adds, and may withdraw with a reas
   const form = '/audit/quality/standards/7.2/evidence/new'
   t.like((await chief.getJson(form)).json(), {
     title: 'เพิ่มหลักฐานของมาตรฐาน 7.2 คุณสมบัติของหัวหน้าหน่วยงานตรวจสอบภายใน',
-    lead: 'แนบคำสั่งแต่งตั้งและคุณสมบัติของหัวหน้าหน่วยตรวจสอบภายใน',
+    lead: 'แนบคำสั่งแต่งตั้งและหลักฐานแสดงคุณสมบัติของหัวหน้าหน่วยตรวจสอบภายใน',
   })
   const wrong = await chief.post(form, {conforms: '', words: ' ', fromDay: '32/1/2570', toDay: ''})
   t.is(wrong.status, 422)

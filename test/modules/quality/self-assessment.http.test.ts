@@ -48,7 +48,7 @@ test('the unit assesses itself, states its verdict, plans what lacks, and report
   await send(t, governor, `${again}/signature`, takenNote)
   t.is((await read(governor, again)).badge.label, 'รับทราบแล้ว')
   t.is((await read(governor, own)).badge.label, 'รายงานแล้ว')
-  const unplanned = {label: 'มอบหมายข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
+  const unplanned = {label: 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
   t.true((await read(chief, '/')).awaits.some(isLike(unplanned)))
   t.like(await read(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
   t.regex((await read(chief, own)).lead, /โปรดระบุผู้รับผิดชอบ/)

@@ -8,7 +8,7 @@ test('a deputy does not sign the paper he proposed himself, in his own office or
   const paper = await office.proposed({by: deputy, route: 'deputy'})
   const page = await read(deputy, paper)
   t.is(page.sign, null)
-  t.is(page.steps[0].badge.label, 'ข้าม ไม่มีผู้ลงนามได้ในขณะนั้น', 'no other deputy could give an opinion')
+  t.is(page.steps[0].badge.label, 'ข้ามขั้นตอนนี้ เนื่องจากขณะนั้นไม่มีผู้ที่ลงนามได้', 'no other deputy could give an opinion')
   t.is((await read(deputy, '/decisions')).total, 0)
   const answer = await sign(office, deputy, paper, {outcome: 'approve'})
   t.is(answer.status, 403)

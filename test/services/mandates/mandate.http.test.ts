@@ -140,7 +140,7 @@ test('an order for several agencies, within the office only', async (t) => {
   t.is(made.status, 303)
   const page = await read(governor, made.location ?? '')
   const fact = (label: string) => page.facts.find((each: {label: string}) => each.label === label)?.value
-  t.is(fact('หน่วยงานของเรื่อง'), `${treasury}, ${agriculture}`)
+  t.is(fact('หน่วยงานที่คำสั่งครอบคลุม'), `${treasury}, ${agriculture}`)
   const beyond = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [id(treasury)]})
   const refused = await governor.client.post('/mandates', beyond)
   t.is(refused.status, 422)

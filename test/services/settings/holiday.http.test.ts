@@ -36,7 +36,7 @@ test('a holiday is taken out with a reason and put back', async (t) => {
   const page = (await client.getJson(path)).json()
   t.deepEqual(
     page.history.map((event: {what: string}) => event.what),
-    ['นำกลับเป็นวันหยุด', 'นำออกจากวันหยุด'],
+    ['กำหนดเป็นวันหยุดตามเดิม', 'นำออกจากรายการวันหยุด'],
   )
 })
 

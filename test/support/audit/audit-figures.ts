@@ -96,8 +96,8 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
     },
     tortOwed: {
       list: sum((await itemsAt<{outstanding: number}>(chief, '/audit/torts')).map((it) => it.outstanding / 100)),
-      followUp: after(followUp, 'รวมคงค้างทางละเมิด'),
-      ...inBoth('รวมคงค้างทางละเมิด'),
+      followUp: after(followUp, 'ยอดค้างชดใช้รวม'),
+      ...inBoth('ยอดค้างชดใช้รวม'),
     },
     tortBeyondFindings: {followUp: after(followUp, 'นอกเงินค้างส่งคืน'), ...inBoth('นอกเงินค้างส่งคืน')},
     audits: {
