@@ -98,7 +98,7 @@ test('a message formats the values it names', (t) => {
   t.is(translator('en')('list.exportCount', {count: 1234}), 'Export 1,234 rows to Excel')
   t.is(translator('en')('list.exportCount', {count: 1}), 'Export 1 row to Excel')
   t.is(translator('th')('list.exportCount', {count: 1234}), 'ส่งออก 1,234 รายการเป็นไฟล์ Excel')
-  t.is(translator('th')('list.remove', {label: '<b>'}), 'เอาตัวกรอง <b> ออก')
+  t.is(translator('th')('list.remove', {label: '<b>'}), 'นำตัวกรอง <b> ออก')
 })
 
 test('an English noun that follows the number 1 is singular', (t) => {
