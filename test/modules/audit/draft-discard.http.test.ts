@@ -79,7 +79,7 @@ test('what was proposed meanwhile, or approved, is not discarded, and the reason
   await send(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่ม'})
   await discarded(t, chief, plan, plan)
   t.like(await read(chief, plan), {badge: {label: 'อนุมัติแล้ว'}, editions: {length: 1}, items: {length: 1}})
-  t.regex(JSON.stringify((await read(chief, plan)).history), /ลบร่างฉบับแก้ไขของแผน/)
+  t.regex(JSON.stringify((await read(chief, plan)).history), /ลบร่างแผนฉบับแก้ไข/)
   await send(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่มอีกครั้ง'})
 })
 

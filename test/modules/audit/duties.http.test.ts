@@ -99,8 +99,8 @@ test('the audits left of a plan stand on Today as its year ends, and afterwards'
   for (const day of ['2028-07-15', '2028-09-15', '2028-10-15']) {
     Object.assign(deps.clock, clockOn(day))
     await checkAll(deps)
-    shown.push((await chief.client.get('/')).text.includes('ตรวจเรื่องที่เหลือตามแผน'))
+    shown.push((await chief.client.get('/')).text.includes('ปฏิบัติงานตรวจสอบที่เหลือตามแผน'))
   }
   t.deepEqual(shown, [false, true, true])
-  t.notRegex((await governor.client.get('/')).text, /ตรวจเรื่องที่เหลือตามแผน/)
+  t.notRegex((await governor.client.get('/')).text, /ปฏิบัติงานตรวจสอบที่เหลือตามแผน/)
 })

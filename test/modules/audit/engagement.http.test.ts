@@ -44,7 +44,7 @@ test('each gate lists what still stands before it, with the way there, and a ste
     version: '1',
   })
   t.is(early.status, 409)
-  t.regex(problemsOf(early.text), /ยังทำขั้นนี้ไม่ได้: ยังไม่ได้กำหนดขอบเขต/)
+  t.regex(problemsOf(early.text), /ยังดำเนินการขั้นตอนนี้ไม่ได้: ยังไม่ได้กำหนดขอบเขต/)
   t.regex(early.text, /value="มห 0017\.6\/12"/, 'what was typed stays')
   const skipped = await chief.client.post(`${engagement}/start`, {onDay: '10/1/2570', version: '1'})
   t.is(skipped.status, 409)

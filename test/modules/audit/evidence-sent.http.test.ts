@@ -39,7 +39,7 @@ test('what the agency sent becomes evidence where it is, with its origin and has
   await send(t, auditor, form, {sent})
   const {evidence} = await read(auditor, paper)
   t.is(evidence[0].sha256, hash('sha256', sentFile('สัญญา.txt').bytes))
-  t.regex(evidence[0].origin, /^มาตามคำขอเอกสาร “สัญญาจ้าง” ส่งโดย ผู้ประสานงาน เมื่อ/)
+  t.regex(evidence[0].origin, /^ได้รับตามคำขอเอกสาร “สัญญาจ้าง” ส่งโดย ผู้ประสานงาน เมื่อ/)
   t.regex(await textOf(auditor, `${paper}/print`), /มากับคำชี้แจงข้อตรวจพบ “เรื่องหนึ่ง”.*มากับรายงานความคืบหน้า/)
   t.deepEqual(await offered(form), [])
   t.regex(problemsOf((await auditor.client.post(form, {sent})).text), /แนบอยู่แล้วในกระดาษทำการ A-1/)

@@ -262,7 +262,7 @@ test('an empty plan is not proposed, and an item of a closed agency keeps its pl
   t.is(again.status, 422, 'nothing new is planned there')
 
   const {edit} = page.matrix.rows[0]
-  t.regex((await auditor.client.get(edit)).text, new RegExp(`selected>${agency} \\(ยุบเลิกหรือรวมแล้ว\\)`))
+  t.regex((await auditor.client.get(edit)).text, new RegExp(`selected>${agency} \\(ยุบเลิกหรือยุบรวมแล้ว\\)`))
   t.is((await auditor.client.post(edit.replace('/edit', ''), {...item(office), version: '1'})).status, 303)
   await propose(t, office, path)
 })

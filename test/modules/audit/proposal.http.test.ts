@@ -151,7 +151,7 @@ test('what does not fit says why, and a wrong day stands at its field', async (t
   const from = (day: string) => read(chief, `${proposalYear}&from=${day}&month=x&by=x`)
   const late = await from('27/12/2570')
   t.is(late.items[0].personDays + late.unfit[0].missing, 30)
-  t.regex(late.unfit[0].reasons[0], /ไม่เหลือวันว่าง/)
+  t.regex(late.unfit[0].reasons[0], /ไม่มีวันว่างเหลือ/)
   t.regex((await from('1/1/2571')).unfit[0].reasons[0], /ไม่มีวันทำการเหลือ/)
   for (const day of ['31/2/2571', '1/10/2571'])
     t.like((await from(day)).anew.form, {fields: {from: {value: day}}, errors: {length: 1}})

@@ -156,8 +156,11 @@ test('last year stands beside the scores, and what others found raises the sugge
     transact(deps, chief.caller, async (tx) =>
       findings.change(tx, await findings.locked(tx, idIn(found), null), changes),
     )
-  t.regex((await rowOf(chief, copy, 2572)).track, /ข้อตรวจพบของหน่วยตรวจอื่นในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
-  t.regex((await rowOf(chief, well, 2572)).track, /ข้อตรวจพบของหน่วยตรวจอื่นในทุกเรื่องของหน่วยงาน 1 ข้อ \(250,000 บาท\)$/)
+  t.regex((await rowOf(chief, copy, 2572)).track, /ข้อตรวจพบของหน่วยงานตรวจสอบอื่นในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
+  t.regex(
+    (await rowOf(chief, well, 2572)).track,
+    /ข้อตรวจพบของหน่วยงานตรวจสอบอื่น รวมทุกเรื่องของหน่วยรับตรวจ 1 ข้อ \(250,000 บาท\)$/,
+  )
   t.deepEqual(await Promise.all([copy, well, land].map(suggested)), ['3 3 3 3 3', '3 3 2 3 3', '– 2 1 1 –'])
   t.like((await read(chief, `/audit/universe/${copy}`)).others, [{href: found, money: '250,000'}])
   t.regex((await chief.client.get(`/audit/universe/${copy}/risk`)).text, /250,000 บาท/)

@@ -107,10 +107,10 @@ test('a notice without audit days, or with days that have passed, is asked back 
   t.regex(late.text, /เป็นวันก่อนวันที่ของหนังสือ/)
   t.deepEqual((await read(chief, engagement)).next.links, [], 'the notice is not offered a second time')
   const alone = await open(chief, `${engagement}/notice`)
-  t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /ยังไม่มีวันเข้าตรวจ/)
+  t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /งานนี้ยังไม่ได้กำหนดวันเข้าตรวจ/)
   const form = await open(chief, `${engagement}/preparation`)
   const {text} = await form.post({letter: 'มห 1', confirmed: 'none'})
-  t.regex(text, /ยังไม่มีวันเข้าตรวจ/)
+  t.regex(text, /งานนี้ยังไม่ได้กำหนดวันเข้าตรวจ/)
   const [, confirmed = ''] = /name="confirmed" value="(\w+)"/.exec(text) ?? []
   t.is((await form.post({letter: 'มห 1', confirmed})).status, 303)
 })

@@ -38,7 +38,7 @@ for (const duty of [followUp, report, delay]) {
     t.is(await states(), 'open open met met due')
     const {location} = (await answer(1, deadline(1))) as {location: string}
     t.is(await states(), 'met open met met due')
-    t.true((await owner.get(location)).text.includes('วันเริ่มนับของรอบที่ดำเนินการ'), 'the history names the round')
+    t.regex((await owner.get(location)).text, /วันเริ่มนับเวลาของรอบที่(ดำเนินการ|เกี่ยวข้อง)/, 'the history names the round')
   })
 
   test(`${duty.rule}: the form asks for the round only while several rounds are unanswered`, async (t) => {

@@ -48,7 +48,7 @@ test('to confirm a duty makes no law of its number, until a text gives that too'
   t.regex((await model(change)).lines.join(), /“2” ไม่ได้ยืนยันจากตัวบท/)
   await approve(change)
   t.is(await today(), 'missed')
-  t.regex((await hr.get(path)).text, /facts-note">ไม่ได้ยืนยันจากตัวบท/)
+  t.regex((await hr.get(path)).text, /facts-note">เป็นตัวเลขของสำนักงาน ซึ่งไม่ได้ยืนยันกับตัวบท/)
   await approve(await save(`${path}/numbers`, {'number-days': '3', fromDay: '10/1/2570', reason: 'ฉบับใหม่'}))
   t.is(await today(), 'missed', 'the matter began under the earlier number')
   t.like((await model(path)).versions, [{parameters: [{unconfirmed: false}]}, {parameters: [{unconfirmed: true}]}])

@@ -67,7 +67,7 @@ test('what is missed is counted and listed apart from breaches', async (t) => {
   t.like(await list(second.href), {total: 1, items: [{record: {label: 'นายห้าเดือน ทดสอบ'}}]})
   t.deepEqual(labels(overview.breaches), ['นายเจ็ดเดือน ทดสอบ'])
   t.like((await list('/compliance/years/2570')).changes[0], {count: 1, lines: [{label: 'นายเจ็ดเดือน ทดสอบ'}]})
-  t.regex((await hr.get('/')).text, /ทบทวนงานตามแนวปฏิบัติ/)
+  t.regex((await hr.get('/')).text, /ทบทวนงานที่ไม่เป็นไปตามแนวปฏิบัติ/)
   for (const path of ['/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
     const {text} = await hr.get(path)
     t.true(text.includes(missed), path)

@@ -69,7 +69,7 @@ quick(test)('the governor finds nothing of a matter that concerns him, which the
   const lists = ['/damrongtham', '/damrongtham/matters', '/damrongtham/matters?q=1/2570', '/search?q=ผู้รับเหมา']
   const history = `/trail?subject=Matter&subjectId=${matter.id}`
   t.regex((await chief.get(history)).text, /ปิดกั้นผู้เกี่ยวข้องไม่ให้เข้าถึงเรื่อง/)
-  t.notRegex((await governor.get(history)).text, /1\/2570|ผู้ที่ไม่ให้เห็นเรื่อง/)
+  t.notRegex((await governor.get(history)).text, /1\/2570|ผู้ที่ไม่มีสิทธิ์เห็นเรื่อง/)
   for (const page of lists) t.true((await chief.get(encodeURI(page))).text.includes(matter.id), page)
   for (const page of [...lists, '/trail', '/', '/monday', '/compliance/results'])
     t.false((await governor.get(encodeURI(page))).text.includes(matter.id), page)

@@ -62,7 +62,7 @@ test('a month before the first matter is not known, and cannot be reported as em
   const {officer} = await office(t)
   const november = (end = '') => `/damrongtham/reports${end}?month=2026-11`
   for (const end of ['', '/memo']) {
-    t.regex(await sheetOf(officer, november(end)), /1 ธ\.ค\. 2569 จึงไม่ทราบจำนวน/)
+    t.regex(await sheetOf(officer, november(end)), /1 ธ\.ค\. 2569 จึงไม่มีตัวเลข/)
     t.notRegex(await sheetOf(officer, november(end)), /รับใหม่ 0/)
   }
   t.is((await officer.postJson(november('/sending'), {})).status, 409)
@@ -155,7 +155,7 @@ test('reminders from before the upgrade are kept without a number, and say that 
   const officer = (await serve(t, deps)).as((await person(deps, {roles: ['centre-officer'], unitId})).cookie)
   t.regex(
     (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
-    /ระบบไม่มีเลขที่ของหนังสือฉบับนี้/,
+    /ออกก่อนที่ระบบจะเริ่มออกเลขที่ให้/,
   )
   t.regex((await officer.get(december())).text, /ระบบไม่มีบันทึกการส่งรายงานของงวดนี้/)
   const sent = await db.selectFrom('agreementReport').select('id').where('sentOn', 'is not', null).execute()

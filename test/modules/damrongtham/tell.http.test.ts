@@ -90,5 +90,5 @@ test('he reads why it was not solved and where to go, answers once, and the cent
   t.is((await visitor.postJson('/tell/follow/words', {reference, words: 'อีก'})).status, 409)
   t.regex((await head.get('/')).text, /อ่านและตอบข้อความของผู้ร้อง/)
   await take(matter, 'noting', {words: 'โทรอธิบายแล้ว'})
-  t.notRegex((await head.get('/')).text, /อ่านและบันทึกตอบ/)
+  t.notRegex((await head.get('/')).text, /อ่านและตอบข้อความของผู้ร้อง/)
 })

@@ -102,7 +102,7 @@ test('HR may propose against the table with a reason, is warned of what changes,
   t.is((await (await as({roles: ['agency-hr-clerk'], unitId: treasury})).post(list('reach'), {ids})).status, 403)
   await hr.post(list('reach'), {ids})
   await correct(hr, official.id, {status: 'พักราชการ', statusManner: 'change', statusSince: '10/1/2570'})
-  t.regex((await hr.get(list('proposed'))).text, /ไม่เข้าเกณฑ์เสนอขอชั้นใดแล้ว · อยู่ระหว่างพักราชการ/)
+  t.regex((await hr.get(list('proposed'))).text, /ไม่เข้าเกณฑ์เสนอขอชั้นตรานี้แล้ว · อยู่ระหว่างพักราชการ/)
   t.is((await hr.post(list('proposed'), {ids, step: 'drop', whyDropped: 'พักราชการ'})).status, 303)
   t.is((await hr.post(list('dropped'), {ids})).status, 303)
   t.like((await page(list('not'))).items, [{id: ids}])

@@ -87,7 +87,7 @@ test('a closed year goes with all it holds; its row says so, and nothing opens i
   t.deepEqual(await rowsWith(deps, other), neighbour)
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)
-  t.regex(text, /จริยธรรม ปีงบประมาณ 2568[\s\S]*ถูกทำลายตามบัญชี.*16 ม.ค. 2580[\s\S]*ทำลายตามบัญชีที่อนุมัติ/)
+  t.regex(text, /จริยธรรม ปีงบประมาณ 2568[\s\S]*ถูกทำลายตามบัญชี.*16 ม.ค. 2580[\s\S]*ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
   t.deepEqual(await htmlProblems(text), [])
   t.not((await nobody.get(year.address)).status, 200)
   for (const page of [`${year.address}/print`, `${year.address}/reopening`, `${year.at}/report`, year.item.address])

@@ -192,7 +192,7 @@ test('a live page follows the records until its year is closed', async (t) => {
   const {address: path} = await duty.item('ก')
   const read = async (more = '') => (await hr.get((await pageOf(hr, path)).evidence[0].href + more)).text
   live.blocks = null
-  t.regex((await move('closing')).json().error.fields[''], /ยังไม่เสร็จ: ข .*รายการ ก: หน้า/)
+  t.regex((await move('closing')).json().error.fields[''], /รายการ ข ยังไม่แล้วเสร็จ .*รายการ ก: หน้า/)
   live.blocks = [{text: 'ข้าราชการ 11 คน'}]
   const other = await duty.item('ข')
   await hr.postJson(`${other.address}/waiver`, {version: other.version, reason: 'ไม่มีงบประมาณ'})
@@ -238,7 +238,7 @@ test('an item waits for its owner, and for its keeper when it is late, has no ow
   const late = async () => (await pageOf(hr, '/duties/late')).items.map(({owner}: {owner: string}) => owner)
   t.is((await late()).length, 2)
   await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: head.accountId})
-  t.regex((await head.get('/')).text, /ดำเนินการรายการ ข.*รายงาน.*href="\/duties\/calendar"/s)
+  t.regex((await head.get('/')).text, /ดำเนินการตามรายการ ข.*รายงาน.*href="\/duties\/calendar"/s)
   t.is((await pageOf(head, '/')).panels[0].model.months.length, 12)
   t.is((await late()).length, 1)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()

@@ -31,7 +31,7 @@ test('a lone head of HR enters a case of September in January, without a breach'
   const page = (await hr.getJson(path)).json()
   t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-21', paper: null, fromPaper: {signer}}]})
   t.notRegex(JSON.stringify([page.panels[0].model.lines, page.sections]), /"(breached|overdue|late)"/)
-  t.regex((await hr.get(path)).text, /บันทึกจากกระดาษเมื่อ/)
+  t.regex((await hr.get(path)).text, /บันทึกจากเอกสารกระดาษเมื่อ/)
 })
 
 test('clocks and the register count from the day on the paper, whose scan is sealed', async (t) => {

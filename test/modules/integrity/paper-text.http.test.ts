@@ -54,7 +54,7 @@ once('the chair asks for more time, and the order on an objection omits its own 
   await send('objection-decided', {objection: (await latest('objection')).id, outcome: 'refused', words: 'ไม่พบคดี'})
   await acceptsEarlierText(t, deps, /"ไม่มีคำชี้แจง"}/, '$&,{"label":"ต้องสั่งภายในวันที่","value":"30 มกราคม พ.ศ. 2570"}')
   await sign()
-  t.notRegex(await paper('objection-decided'), /ต้องสั่งภายใน/)
+  t.notRegex(await paper('objection-decided'), /ต้องสั่ง(คำคัดค้าน)?ภายใน/)
 })
 
 once('a suspension states one criminal ground, and a program may still send the value for both', async (t) => {

@@ -204,7 +204,7 @@ test('a suspension needs a case and a ground, and another docket neither repeats
   t.deepEqual(refusedAt(await one.send('suspended', {...suspension, cause: 'serious'})), ['cause'])
   t.deepEqual(refusedAt(await one.send('suspended', {...suspension, ground: 'other'})), ['otherGround'])
   await one.take('suspended', suspension)
-  t.regex((await other.send('suspended', suspension)).text, /พักราชการอยู่แล้ว/)
+  t.regex((await other.send('suspended', suspension)).text, /พักราชการ” อยู่แล้ว/)
   await other.take('discharged', innocent)
   t.is((await file()).status, suspended)
 })

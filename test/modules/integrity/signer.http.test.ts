@@ -84,7 +84,7 @@ test('moving the receipt to before the start of records raises an alert, and mov
     t.is((await hr.client.post(`${path}/correction`, {...shown, receivedOn, reason: 'พิมพ์ผิด'})).status, 303)
     t.is((await alertTexts(auditor.client)).length, alerts)
   }
-  t.regex((await alertTexts(auditor.client)).join(), /วันรับเรื่อง/)
+  t.regex((await alertTexts(auditor.client)).join(), /แก้ไขวันที่รับเรื่อง/)
 })
 
 test('a dismissal that is signed by pen on its route needs its scan, counts at once and raises one alert', async (t) => {

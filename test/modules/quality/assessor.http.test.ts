@@ -64,7 +64,10 @@ test('whoever is chosen is independent, qualified, has an account of his own fro
   t.regex(problemsOf((await choose(id, {accountName: 'nobody'})).text), /ไม่พบบัญชีที่ใช้งานอยู่ตามชื่อผู้ใช้นี้/)
   t.regex(problemsOf((await choose(id, {accountName: await accountNameOf(auditor)})).text), /ของบุคลากรในจังหวัด/)
   t.regex(problemsOf((await choose(id, {accountName, toDay: '16/1/2571'})).text), /ไม่เกิน 12 เดือน/)
-  t.regex(problemsOf((await choose(id, {accountName, fromDay: '1/1/2570', toDay: '14/1/2570'})).text), /ผ่านไปแล้ว/)
+  t.regex(
+    problemsOf((await choose(id, {accountName, fromDay: '1/1/2570', toDay: '14/1/2570'})).text),
+    /วันสิ้นสุดที่ระบุผ่านมาแล้ว/,
+  )
   t.is((await auditor.client.post(`${assessment}/assessors`, selected(id, {accountName}))).status, 403)
   t.is((await choose(id, {accountName})).status, 303)
   t.regex(problemsOf((await choose(id, {accountName})).text), /ได้รับเลือกไว้แล้ว.*มีหัวหน้าคณะ.*ใช้บัญชีนี้อยู่/)

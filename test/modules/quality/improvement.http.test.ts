@@ -152,7 +152,7 @@ test('an improvement whose owner has left is to be planned again, and the next p
   const {deps, chief, auditor, action, assess} = await improving(t)
   const ownerId = auditor.caller.actor.officialId ?? ''
   await plan(t, chief, action, ownerId)
-  const waits = async () => (await chief.client.get('/')).text.includes('มอบหมายข้อปรับปรุงคุณภาพ')
+  const waits = async () => (await chief.client.get('/')).text.includes('มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ')
   t.false(await waits())
   await retires(deps, auditor, '2027-01-15')
   t.true(await waits())

@@ -164,7 +164,7 @@ test.serial('what no record can show a person adds, and may withdraw with a reas
   const {chief, governor} = house
   const form = '/audit/quality/standards/7.2/evidence/new'
   t.like((await chief.getJson(form)).json(), {
-    title: 'เพิ่มหลักฐานของมาตรฐาน 7.2 คุณสมบัติของหัวหน้าหน่วยงานตรวจสอบภายใน',
+    title: 'เพิ่มหลักฐานสำหรับมาตรฐาน 7.2 คุณสมบัติของหัวหน้าหน่วยงานตรวจสอบภายใน',
     lead: 'แนบคำสั่งแต่งตั้งและหลักฐานแสดงคุณสมบัติของหัวหน้าหน่วยตรวจสอบภายใน',
   })
   const wrong = await chief.post(form, {conforms: '', words: ' ', fromDay: '32/1/2570', toDay: ''})
@@ -210,7 +210,7 @@ test.serial('what is lacking is told once, however many standards ask for it', a
   const later = (await serve(t, {...house.deps, clock: clockOn('2027-10-01')})).as(house.chief.cookie)
   const {todo} = (await later.getJson('/audit/quality')).json()
   const review = todo.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')
-  t.is(review.note, 'ยังไม่ครบ 1 จาก 1 รายการ · เกี่ยวกับ 2 มาตรฐาน')
+  t.is(review.note, 'ยังไม่ครบ 1 จาก 1 รายการ · เกี่ยวข้องกับมาตรฐาน 2 ข้อ')
   t.is(review.href, '/audit/quality/standards/1000', 'by the standards the page is arranged by')
   const {todo: global} = (await later.getJson('/audit/quality?edition=global-2024')).json()
   const same = global.find(({label}: {label: string}) => label === 'ทบทวนกฎบัตรภายในกำหนด')

@@ -212,7 +212,7 @@ test('a proposal cannot predate the conclusion, and a refused date names the ste
   )
   const version = String((await read(chief, `${page}/dates`)).form.version)
   const refused = await chief.client.post(`${page}/dates`, {completedOn: '2/7/2569', reason: 'พิมพ์ผิด', version})
-  t.regex(problemsOf(refused.text), /ไม่เกินวันที่รายงานผู้ว่าราชการจังหวัด/)
+  t.regex(problemsOf(refused.text), /ไม่เกินวันที่รายงานต่อผู้ว่าราชการจังหวัด/)
 })
 
 test('this year’s report can be recorded as noted on paper and corrected, even after a recalled proposal', async (t) => {

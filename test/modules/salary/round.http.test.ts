@@ -47,7 +47,7 @@ test('what is not recorded is asked for, a head is settled elsewhere, and nothin
   const answers = {isHere: 'yes', score: '80', leaveDays: '23', unexcusedAbsenceDays: '0'}
   const {href} = await row('เอก')
   await save(`${href}/answers`, {...answers, penaltyAboveProbation: 'no'})
-  t.like(await row('เอก'), {verdict: 'unanswered', why: 'ยังไม่ได้ยืนยันเรื่องคำพิพากษา'})
+  t.like(await row('เอก'), {verdict: 'unanswered', why: 'ยังไม่ได้ยืนยันว่าต้องคำพิพากษาในคดีอาญาหรือไม่'})
   await save(`${href}/answers`, {criminalSentence: 'no'})
   t.like(await row('เอก'), {verdict: 'eligible', grade: 'ดีมาก'})
   await save(`${href}/answers`, {leaveDays: '23.5'})
@@ -132,7 +132,7 @@ test('percentages are tried out without being saved, and 9.80 baht over the budg
   t.like((await model(hr, pool)).totals, {used: 0, withoutRate: 5})
   const refused = await typeOver(hr, pool, {...fitting, ...over})
   t.is(refused.status, 422)
-  t.regex(refused.text, /เกินวงเงิน 4,300\.20 บาท อยู่ 9\.80 บาท[\s\S]*value="3\.6"/)
+  t.regex(refused.text, /เกินวงเงินอยู่ 9\.80 บาท \(วงเงิน 4,300\.20 บาท\)[\s\S]*value="3\.6"/)
   t.deepEqual(await htmlProblems(refused.text), [])
   t.is((await typeOver(hr, pool, {'rate-ทั่วไป-ดี': '6.01'})).status, 422)
   await save(pool, fitting)

@@ -30,7 +30,7 @@ test('a workbook with wrong rows records no score and names each row', async (t)
   const {round, row} = await begin()
   const wrong = [
     ['เอก ทดสอบ,80', 'มากกว่าหนึ่งแถว'],
-    ['ไม่มี ตัวตน,80', 'ไม่พบผู้นี้ในรอบนี้'],
+    ['ไม่มี ตัวตน,80', 'ไม่พบชื่อนี้ในรอบ'],
     ['โท ทดสอบ,100.5', '100'],
   ] as const
   const {status, text} = await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,90', ...wrong.map(([row]) => row))
@@ -92,7 +92,7 @@ test('a released score is not overruled in the salary round while the appraisal 
   const {hr, as, answered} = await salaryOffice(t)
   const {round} = await answered()
   await (await as({roles: ['administrator']})).post('/settings/modules.off', {value: 'performance', reason: 'ไม่ใช้'})
-  t.regex((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,76')).text, /แจ้งผลไว้ 75/)
+  t.regex((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,76')).text, /ผลที่แจ้งไว้ในรอบการประเมินคือ 75/)
   t.is((await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'ตรี ทดสอบ,75')).status, 303)
 })
 
