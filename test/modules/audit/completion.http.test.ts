@@ -64,7 +64,7 @@ test('the head returns a completion with a reason that his own people see and th
       t.is(status, 200, page)
       const text = all.replaceAll(/<option.*?<\/option>/g, '')
       t.false(text.includes(reason), page)
-      t.false(text.includes('ส่งผลการแก้ไขกลับ'), page)
+      t.notRegex(text, /ส่งผลการแก้ไขกลับ|ส่งรายงานผลการแก้ไขกลับ|ส่งกลับรายงานผลการแก้ไข/, page)
     }
   t.is((await head.client.get(way)).status, 409)
   await send(t, contact, `${agency}/progress`, done)
@@ -76,7 +76,7 @@ test('the head returns a completion with a reason that his own people see and th
 test('a finding that waits for the head is still overdue', async (t) => {
   const {contact, deps, finding} = await reported(t)
   await past(deps, (db) => db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute())
-  t.true((await contact.client.getJson('/')).text.includes('การแก้ไขข้อตรวจพบที่เกินกำหนด'))
+  t.true((await contact.client.getJson('/')).text.includes('ข้อตรวจพบที่เกินกำหนดแก้ไข'))
   t.true((await read(contact, '/audits')).findings[0].late)
 })
 
@@ -88,7 +88,7 @@ test('an agency without a head is told who can go on, and an auditor verifies wi
   t.false(await headed(id('จังหวัดมุกดาหาร')))
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', head.accountId).execute()
   t.false(await headed())
-  t.regex((await contact.client.get(agency)).text, /หัวหน้าหน่วยงาน ซึ่งยังไม่มีบัญชีผู้ใช้/)
+  t.regex((await contact.client.get(agency)).text, /หัวหน้าหน่วยงานต้องยืนยันผลการแก้ไข แต่ยังไม่มีบัญชีผู้ใช้/)
   const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจครบ', returned: '', ...(await version())}
   const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
   t.is((await auditor.client.upload(`${audit}/verification`, seen, evidence)).status, 303)

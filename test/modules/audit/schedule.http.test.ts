@@ -99,11 +99,11 @@ test('leave, another engagement, too many days and other months are warned of, a
   const warned = await post({})
   t.is(warned.status, 422)
   const text = problemsOf(warned.text)
-  for (const each of [/ไม่อยู่ในช่วงนี้ ตั้งแต่ 8 พ\.ย\./, /มีงาน “ตรวจสอบ/, /มีวันทำการเพียง 22 วัน/, /เดือน พ\.ย\. เหลือวันทำการ/])
+  for (const each of [/ไม่อยู่ปฏิบัติงานตั้งแต่ 8 พ\.ย\./, /มีงาน “ตรวจสอบ/, /มีวันทำการเพียง 22 วัน/, /เดือน พ\.ย\. เหลือวันทำการ/])
     t.regex(text, each)
   const accept = ['leave', 'engagement', 'tooManyDays', 'capacity']
   t.is((await post({accept: ['leave'], reason: 'เร่งด่วน'})).status, 422, 'each is to be accepted')
-  t.regex(problemsOf((await post({accept})).text), /เหตุผลที่จัดตามนี้/)
+  t.regex(problemsOf((await post({accept})).text), /เหตุผลที่ยืนยันช่วงเวลานี้/)
   t.is((await post({accept, reason: 'ผู้ว่าราชการจังหวัดเร่ง'})).status, 303)
   const shown = await slotsShown(chief)
   const placed = shown.find(({title}) => title === 'ตรวจสอบกรณีร้องเรียน')

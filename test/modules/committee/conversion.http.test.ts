@@ -50,7 +50,7 @@ withShell('a file waits as long as its part of LibreOffice is missing, and membe
   t.regex((await pagesAt(member.client, pack)).join(), /จัดทำครั้งที่ 2.*ยังแปลงไม่เสร็จ\sแนบอยู่ในไฟล์นี้/s)
   await retry(deps)
   t.regex((await pagesAt(member.client, pack)).join(), /จัดทำครั้งที่ 3.*ยอดรวม/s)
-  t.regex((await model(member.client, meeting)).unseen.items.at(-1).text, /ระบบแปลงเอกสาร/)
+  t.regex((await model(member.client, meeting)).unseen.items.at(-1).text, /ระบบแปลงไฟล์เอกสาร/)
   t.is((await model(member.client, '/search?q=ยอดรวม')).groups.length, 1)
 })
 

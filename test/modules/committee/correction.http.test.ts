@@ -33,7 +33,7 @@ test('what was recorded in the room is corrected with a reason, also in minutes 
   t.deepEqual(await htmlProblems(form.text), [])
   t.regex(
     problemsIn((await secretary.post(record, {...real, came, ended: '07:00'})).text),
-    /เวลาเลิกประชุมต้องเป็นเวลาหลังจากเริ่มประชุม/,
+    /เวลาเลิกประชุมต้องอยู่หลังเวลาเริ่มประชุม/,
   )
   t.regex(problemsIn((await secretary.post(record, {...real, came: came.slice(0, 1)})).text), /องค์ประชุม/)
   t.regex(problemsIn((await secretary.post(record, {...real, came, reason: ''})).text), /เหตุผล/)

@@ -23,7 +23,7 @@ test('the history of a meeting tells every field that was changed, as people kno
     'ประชุมผ่านสื่ออิเล็กทรอนิกส์: ไม่ใช่ → ใช่',
     'วันที่: 25 มกราคม พ.ศ. 2570 → 26 มกราคม พ.ศ. 2570',
     'สถานที่: ห้องเดิม → null',
-    'สิ่งที่จัดไว้แล้ว: null → ลงคะแนนได้ทั้งเปิดเผยและลับ',
+    'มาตรการที่จัดเตรียมไว้แล้ว: null → ลงคะแนนได้ทั้งเปิดเผยและลับ',
     'เวลา: 09:30 → 13:00',
   ])
 })
@@ -34,7 +34,7 @@ test('whom an item concerns and what was said stand in its history for whoever k
   const changed = matter({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
   await send(t, secretary, `${item}/edit`, changed)
   const secrecy = 'ชั้นความลับ: ปกติ → ลับ'
-  const concerned = 'ผู้ที่เรื่องนี้เกี่ยวข้อง: null → นายคนนอก ไกลบ้าน'
+  const concerned = 'ผู้ที่เกี่ยวข้องกับเรื่องนี้: null → นายคนนอก ไกลบ้าน'
   t.deepEqual(await latest(secretary, 'AgendaItem', item), [secrecy, concerned])
   t.deepEqual(await latest(members[2]?.client ?? secretary, 'AgendaItem', item), [secrecy])
 })

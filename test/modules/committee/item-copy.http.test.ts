@@ -23,7 +23,7 @@ test('copies of secret papers are numbered, given to members and asked back once
   t.false((await secretary.get(copies)).text.includes(concerned.id), 'who is out of it gets none')
   const refused = await secretary.post(copies, {memberIds: [chair.id, concerned.id], givenOn: '16/1/2570'})
   t.is(refused.status, 422)
-  t.regex(refused.text, /ผู้รับบางคนที่เลือกไม่ได้ร่วมพิจารณาเรื่องนี้/)
+  t.regex(refused.text, /ผู้รับที่เลือกบางคนไม่ได้ร่วมพิจารณาเรื่องนี้/)
   t.regex(refused.text, /วันที่ต้องไม่เกินวันนี้/)
   t.is((await secretary.post(copies, {givenOn: ''})).status, 422)
   t.is((await secretary.post(copies, {memberIds: [chair.id, vice.id], givenOn: '14/1/2570'})).status, 303)

@@ -161,7 +161,7 @@ test('a damaged paper stops neither carrying nor encrypting, and does not pass f
   await send(t, secretary, `${item}/edit`, matter({secrecy: 'secret', version: '1'}))
   const [carried = ''] = (await putOff(t, secretary, meeting, plan(committeeId, '20/2/2570'))).items
   t.deepEqual(await namesOf(secretary, carried), ['ดี.pdf'])
-  t.regex(await wholeHistory(secretary, carried), /ไม่ได้นำมาด้วย/)
+  t.regex(await wholeHistory(secretary, carried), /ไม่ได้คัดลอกไฟล์แนบจากเรื่องเดิม/)
 })
 
 async function offeredOrder(t: ExecutionContext, fields: Record<string, string>) {

@@ -45,7 +45,7 @@ test('where the secretary is no member, the preview says that he does not vote',
     headings,
     'หัวหน้าสำนักงานจังหวัด,อนุกรรมการและเลขานุการ',
   ])
-  t.regex(html, /ไม่ออกเสียง/)
+  t.regex(html, /ไม่มีสิทธิออกเสียง/)
 })
 
 test('a vice-chair is seated as a member where there is no such seat, and the preview says so', async (t) => {

@@ -16,7 +16,7 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
   t.is((await read(`${vote}?way=show`)).form.fields.text.label, 'ข้อเสนอที่นำมาลงคะแนน')
   t.regex((await secretary.post(vote, {...lost, text: decision})).text, /มีความหมายตรงกันข้าม/)
   const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motion}`, instead: decision}
-  t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ข้อเสนอผ่านตามคะแนนนี้/)
+  t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ผลคะแนนที่ระบุแสดงว่าข้อเสนอผ่าน/)
   t.regex((await secretary.post(vote, {...assent, text: 'เห็นชอบร่างประกาศ พ.ศ. …', confirmed: 'none'})).text, /จะพิมพ์ว่า/)
   const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}[^]{1,200}และมีมติว่า ${decision}`)
   const asked = (await secretary.post(vote, {...typed, confirmed: 'none'})).text
@@ -41,12 +41,12 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
 
   const wrong = {...lost, text: decision, reason: 'พิมพ์ผิด', version: await versionOf(`${item}/vote`)}
   t.regex((await secretary.post(`${item}/vote`, wrong)).text, /มีความหมายตรงกันข้าม/)
-  t.notRegex((await secretary.get(letter)).text, /หลังออกหนังสือนี้/)
+  t.notRegex((await secretary.get(letter)).text, /หนังสือนี้ไม่เป็นปัจจุบันแล้ว/)
   await edit(`${item}/vote`, {...lost, text: motion, instead: 'ให้รอปีหน้า'})
   t.is((await read('/resolutions?q=รอปีหน้า')).items.length, 1)
   const issued = (await secretary.get(letter)).text
   t.regex(issued, printed)
-  t.regex(issued, /หลังออกหนังสือนี้/)
+  t.regex(issued, /หนังสือนี้ไม่เป็นปัจจุบันแล้ว/)
 })
 
 test('only what the meeting resolved is minuted as a resolution, and a lost quorum is stated', async (t) => {
@@ -102,7 +102,7 @@ test('minutes tell proposals, who presided, the order, who left when, guests and
   const record = `${meeting}/record`
   const hours = {opened: '09:00', ended: '09:40', came, presiderId: came[4] ?? ''}
   const absent = {...hours, came: came.slice(0, 4), reason: 'พิมพ์ผิด', version: await versionOf(record)}
-  t.regex((await secretary.post(record, absent)).text, /เลือกจากกรรมการที่อยู่ในห้อง/)
+  t.regex((await secretary.post(record, absent)).text, /โปรดเลือกกรรมการที่อยู่ในห้องประชุม/)
   await edit(record, hours)
   t.is((await minutes()).present[0], present[0])
   t.regex(JSON.stringify((await minutes()).parts), /สำหรับเรื่องนี้: นางชูใจ.*สำหรับเรื่องนี้: นางสาวมาลี/)

@@ -114,7 +114,8 @@ test('an outdated letter is marked on its item, its email form and Today, until 
   await post(`/resolutions/${id}/letters`, letter)
   const letterId = await idOf('resolutionLetter')
   const pages = [item, `/dispatch/Resolution/${id}/${letterId}`, '/']
-  const warned = async () => (await Promise.all(pages.map(html))).map((text) => text.includes('หลังออกหนังสือ'))
+  const warned = async () =>
+    (await Promise.all(pages.map(html))).map((text) => /หลังออกหนังสือ|แก้ไขหนังสือแจ้งมติให้ตรงกับมติ/.test(text))
   await edit(`${item}/vote`, lost)
   t.deepEqual(await warned(), [true, true, true])
   await edit(`/resolutions/${id}/letters/${letterId}`, letter)

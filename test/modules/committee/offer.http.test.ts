@@ -130,7 +130,7 @@ test('a draft order before a committee: who is in it leaves the room, and its pa
     .executeTakeFirstOrThrow()
   const refused = await secretary.post(`${item}/vote/withdrawal`, {reason: 'ผิดเรื่อง', version: String(decided.version)})
   t.is(refused.status, 409, 'the vote that an order cites is not withdrawn')
-  t.regex(refused.text, /มีคำสั่งอ้างมตินี้/)
+  t.regex(refused.text, /มีคำสั่งที่อ้างถึงมตินี้/)
 })
 
 test('an office’s agreement before a committee: HR puts it there, one person’s own never', async (t) => {

@@ -123,7 +123,7 @@ test('a cancellation is taken back and members are asked again, unless a later m
   t.regex(await refusal(meeting), /โปรดบันทึกผลในการประชุมครั้งนั้น/)
   await reopen(next)
   await post(`${await firstItem(next)}/opening`)
-  t.regex(await refusal(meeting), /ขึ้นพิจารณาแล้ว/)
+  t.regex(await refusal(meeting), /เรื่องที่เลื่อนไว้ได้นำเข้าพิจารณา/)
 })
 
 test('a recusal is typed after the vote, once the vote no longer counts the member', async (t) => {

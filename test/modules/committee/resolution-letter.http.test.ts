@@ -39,7 +39,7 @@ test('a letter tells a resolution in its own words to whom it names or charges, 
   const early = await secretary.post(letters, {...input, letter: 'มห 0017.2/55', sentOn: '14/1/2570'})
   t.is(early.status, 422)
   t.regex(problemsIn(early.text), /ต้องเป็นวันเดียวกับหรือหลังวันที่มีมติ/)
-  t.regex(problemsIn((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /ใส่วันที่ของหนังสือด้วย/)
+  t.regex(problemsIn((await secretary.post(letters, {...input, letter: 'มห 1'})).text), /โปรดระบุวันที่ของหนังสือด้วย/)
   await send(t, secretary, letters, input)
   const {letters: written, untold: left} = await panel()
   t.is(left.length, 1)

@@ -61,7 +61,7 @@ test('every reader of a verified score is warned of an agency’s correction, un
   ]
   async function assertWarned(expected: boolean) {
     for (const page of pages) t.is(outdated.test(await html(governor, page)), expected, page)
-    t.is(/แก้รายงานคำรับรอง/.test(await html(hr, '/')), expected)
+    t.is(/แก้ไขรายงานผลตามคำรับรอง/.test(await html(hr, '/')), expected)
   }
   await assertWarned(false)
   await correct('15')

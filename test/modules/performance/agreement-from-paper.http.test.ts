@@ -28,7 +28,7 @@ test('an agreement signed in October counts from October, and says who recorded 
   t.like(await row(), {state: 'signed', makerSignedOn: '2026-10-12', signedOn: '2026-10-15'})
   t.is((await pageOf(hr, path)).reports.length, 3)
   const {text} = await head.client.get(path)
-  t.regex(text, /บันทึกจากกระดาษเมื่อ 25 ม\.ค\. 2570 โดย ฝ่ายบุคคล/)
+  t.regex(text, /บันทึกจากเอกสารกระดาษเมื่อ 25 ม\.ค\. 2570 โดย ฝ่ายบุคคล/)
   t.regex(text, /คำรับรอง\.pdf/)
   const [{id}] = (await pageOf(hr, path)).files
   t.is(text.split(`href="/files/${id}"`).length - 1, 1, 'the scan is shown once')
@@ -98,7 +98,7 @@ test('its request leads back to the mark, so that no mark is left on an unsigned
   const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   const step = await deps.db.selectFrom('decisionStep').select('id').orderBy('place', 'desc').executeTakeFirstOrThrow()
   const fields = {stepId: step.id, reason: 'บันทึกผิด', version: String(version)}
-  t.regex((await hr.client.post(`/decisions/${id}/mistake`, fields)).text, /โปรดแก้ไขหรือถอนที่กล่อง/)
+  t.regex((await hr.client.post(`/decisions/${id}/mistake`, fields)).text, /โปรดแก้ไขหรือถอนรายการในส่วน/)
 })
 
 test('a wrong scan is replaced, with a reason', async (t) => {
@@ -117,7 +117,7 @@ test('an outside signature that was recorded from paper is corrected at its mark
   const {deps, hr, path, record} = await drafted(t)
   await record()
   await deps.db.updateTable('agreement').set({framework: 'ministry'}).execute()
-  t.regex((await hr.client.get(`${path}/signature/correction`)).text, /โปรดแก้ไขที่รายการนั้น/)
+  t.regex((await hr.client.get(`${path}/signature/correction`)).text, /โปรดแก้ไขรายการนั้นในหน้าคำรับรอง/)
 })
 
 test('the first signature is corrected while a change is on its way and after it, and the change keeps its own', async (t) => {

@@ -113,7 +113,7 @@ test('HR names who assesses a group, and its people follow; two who would assess
   await moved(deps, colleague.id, id(culture), '2026-10-01')
   const refused = await hr.post('/appraisal/assessors', {...circle, assessor: 'วีระ ขยันยิ่ง'})
   t.is(refused.status, 422)
-  t.regex(refused.text, /เป็นผู้ประเมินของกันและกัน/)
+  t.regex(refused.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
   t.regex(refused.text, /value="วีระ ขยันยิ่ง"/)
   await send(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
 })

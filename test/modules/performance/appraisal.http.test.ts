@@ -174,7 +174,7 @@ test('HR names another assessor, never the official himself nor one whom he asse
   t.is((await formOf(deps, official.id)).form.reviewerId, head.id)
   const circle = await assign(await formOf(deps, colleague.id), 'วีระ ขยันยิ่ง')
   t.is(circle.status, 422)
-  t.regex(circle.text, /วนกัน/)
+  t.regex(circle.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
 })
 
 test('a superior agrees to a page of results at once, but not to one that was scored anew since he saw it', async (t) => {
@@ -218,7 +218,7 @@ quick(test)(
     const refused = {signed: 'no', on: '5/4/2570'}
     const unseen = await head.client.post(`${path}/paper`, {...refused, version: '1'})
     t.is(unseen.status, 422)
-    t.regex(unseen.text, /ระบุพยาน/)
+    t.regex(unseen.text, /ระบุชื่อพยาน/)
     await sendNow(t, head.client, `${path}/paper`, {...refused, witness: 'นางสาวมาลี รักไทย'})
     const grievance = {reason: 'ไม่ได้นำงานที่ได้รับมอบหมายเพิ่มมาคิดคะแนน', filedWith: 'ผู้ว่าราชการจังหวัด', filedOn: '5/4/2570'}
     await send(t, official.client, `${path}/grievances`, grievance)
@@ -274,7 +274,7 @@ test('what superiors signed on paper is written down by HR, and the page says wh
   t.like(review, {who: 'ผู้ว่าราชการจังหวัด', on: '2027-04-02', reason: 'ควรได้มากกว่านี้'})
   t.regex(review.note, /ลงนามบนกระดาษ บันทึกโดย/)
   t.regex((await hr.getJson(path)).json().shares[0].recorded, /ลงนามบนกระดาษ บันทึกโดย/)
-  t.regex((await hr.get(path)).text, /บันทึกคะแนนจากกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงบนกระดาษ/)
+  t.regex((await hr.get(path)).text, /บันทึกคะแนนจากแบบประเมินฉบับกระดาษ[\s\S]*บันทึกตัวชี้วัดที่ตกลงกันไว้เป็นเอกสาร/)
   t.regex((await hr.get(`${path}/print`)).text, /ผู้ว่าราชการจังหวัด มีความเห็นต่าง 2 เมษายน/)
 
   const other = await formOf(deps, colleague.id)

@@ -127,7 +127,7 @@ test('the Monday page has the late reports and the weak indicators, each on its 
   const governor = await as({roles: ['governor']})
   t.like((await governor.getJson('/monday')).json().parts, [
     {count: 0},
-    {count: 1, items: [{label: 'รายงานตามคำรับรอง: สำนักงานเกษตรจังหวัดมุกดาหาร'}]},
+    {count: 1, items: [{label: 'รายงานผลตามคำรับรอง: สำนักงานเกษตรจังหวัดมุกดาหาร'}]},
     {count: 2, items: [{label: 'ตัวชี้วัดที่ต่ำกว่าระดับกลางหรือไม่มีข้อมูล', note: '2 ตัวชี้วัด ตามรายงานรอบ 3 เดือน'}]},
   ])
 })

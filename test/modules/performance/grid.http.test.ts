@@ -76,7 +76,7 @@ test('824 for a percentage, or ten times the last period’s value, is asked bac
   t.is((await postGrid(clerk, report, {note1: 'รวมเงินกันเหลื่อมปี'})).status, 303, 'it was asked about already')
   t.is((await postGrid(clerk, report, {value1: '100'})).status, 303)
   const next = `${path}/reports/9`
-  t.regex((await postGrid(clerk, next, {value2: '220'})).text, /ตั้งแต่สิบเท่าขึ้นไปของผลรอบ 6 เดือน \(22\)/)
+  t.regex((await postGrid(clerk, next, {value2: '220'})).text, /อย่างน้อยสิบเท่าของผลรอบ 6 เดือน \(22\)/)
   t.regex((await postGrid(clerk, next, {value2: '2.2'})).text, /หนึ่งในสิบ/)
   t.is((await postGrid(clerk, next, {value2: '219'})).status, 303)
   const [{href}] = (await pageOf(clerk, path)).indicators

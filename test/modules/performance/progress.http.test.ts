@@ -13,7 +13,7 @@ test('progress is reported with evidence, scored between the levels, and sent as
   const office = await agreementOffice(t, april)
   const {head, clerk, hr, governor, deps} = office
   const path = await office.signed()
-  t.regex((await clerk.client.get('/')).text, /ส่งรายงานคำรับรอง/)
+  t.regex((await clerk.client.get('/')).text, /ส่งรายงานผลตามคำรับรอง/)
   const [first, second, third] = (await pageOf(clerk, path)).indicators.map(({href}: {href: string}) => href)
   const file = {field: 'evidence', name: 'รายงาน GFMIS.pdf', bytes: samples.pdf}
   t.is((await clerk.client.upload(`${first}/results/6`, {value: '82', note: '', version: '0'}, file)).status, 303)
@@ -24,8 +24,8 @@ test('progress is reported with evidence, scored between the levels, and sent as
   t.regex(partly.partly, /75\.5/)
   const early = await head.client.post(`${report}/sending`, {version: '1'})
   t.is(early.status, 422)
-  t.regex(early.text, /ตัวชี้วัดที่ 3 ยังไม่รายงานผล/)
-  t.regex(early.text, /ยังไม่ได้เขียนผลการดำเนินงาน/)
+  t.regex(early.text, /ยังไม่ได้รายงานผลของตัวชี้วัดที่ 3/)
+  t.regex(early.text, /ยังไม่ได้กรอกผลการดำเนินงาน/)
   const nothing = await clerk.client.post(`${third}/results/6`, {version: '0'})
   t.is(nothing.status, 422)
   t.regex(nothing.text, /หากไม่มีข้อมูล โปรดระบุเหตุผล/)

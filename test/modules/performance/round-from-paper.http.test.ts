@@ -14,7 +14,7 @@ test('a round that was announced on paper in time is never shown as late', async
   t.is((await official.client.getJson(path)).json().late, null)
   t.regex((await official.client.get(`${path}/print`)).text, /25 กันยายน/)
   const {text} = await hr.get(path)
-  t.regex(text, /บันทึกจากกระดาษเมื่อ 20 พ\.ค\. 2570/)
+  t.regex(text, /บันทึกจากเอกสารกระดาษเมื่อ 20 พ\.ค\. 2570/)
   t.deepEqual(await htmlProblems(text), [])
   t.is((await announce({version: String((await row()).version)})).status, 409)
 })
@@ -33,5 +33,5 @@ test('an announcement is corrected at any time, and withdrawn until the round ha
   const right = {...announced, doneOn: '5/10/2569', reason: 'พิมพ์ผิด'}
   t.is((await sendWithScan(hr, correct, {...right, paperNumber: ''}, [])).status, 422)
   t.is((await sendWithScan(hr, correct, right, [])).status, 303)
-  t.regex((await hr.getJson(path)).json().late.title, /หลังเริ่มรอบ 4 วัน/)
+  t.regex((await hr.getJson(path)).json().late.title, /หลังจากเริ่มรอบแล้ว 4 วัน/)
 })

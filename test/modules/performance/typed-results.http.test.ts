@@ -38,7 +38,7 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
   }
   async function assertWarned(expected: boolean) {
     t.is(outdated.test(await html(governor, dashboard)), expected)
-    t.is(/แก้รายงานคำรับรอง/.test(await html(hr, '/')), expected)
+    t.is(/แก้ไขรายงานผลตามคำรับรอง/.test(await html(hr, '/')), expected)
   }
   return {...office, top, report, indicator, reopen, agencySends, assertWarned}
 }
@@ -106,8 +106,11 @@ test('the forms for results offer nothing that the signed way refuses', async (t
 test('a report that its own sender verified says so', async (t) => {
   const {governor, top, report, indicator} = await verifiedFirst(t, 2)
   for (const page of [top, report, `${report}/print`, indicator, dashboard, `${dashboard}/print`, '/overview'])
-    t.regex(await html(governor, page), /ผู้บันทึกตรวจเอง/, page)
-  t.regex(await partOf(await download(governor, `${dashboard}/export.xlsx`), 'xl/worksheets/sheet1.xml'), /ตรวจเอง/)
+    t.regex(await html(governor, page), /ตรวจโดยผู้บันทึกเอง|ผู้บันทึกตรวจเอง/, page)
+  t.regex(
+    await partOf(await download(governor, `${dashboard}/export.xlsx`), 'xl/worksheets/sheet1.xml'),
+    /ตรวจโดยผู้บันทึกเอง/,
+  )
 })
 
 test('putting off a reported result is asked back, and the score says what it leaves out', async (t) => {
@@ -125,7 +128,7 @@ test('putting off a reported result is asked back, and the score says what it le
   t.regex(asked.text, question)
   await asked.again()
   await send(clerk, report)
-  const leftOut = /ไม่รวมน้ำหนัก 24\.5/
+  const leftOut = /ไม่รวมตัวชี้วัดที่รอวัดผล \(น้ำหนัก 24\.5/
   for (const page of ['/agreements', path, dashboard]) t.regex(await html(governor, page), leftOut, page)
   t.regex(await html(governor, path), /2 จาก 3 ตัว/)
   t.regex(await inWord(governor, report), /รอวัดผล.*ตัวชี้วัดที่ 3: ยังไม่ถึงกำหนดวัดผล · สิงหาคม/)

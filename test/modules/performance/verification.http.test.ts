@@ -49,7 +49,7 @@ test('a report is a draft, is sent, and is then verified or returned by HR', asy
   const report = await signedOnPaper(await measured())
   const state = async () => (await pageOf(clerk, report)).state
   const source = async () => (await pageOf(governor, '/agreements/dashboard')).shown.source
-  const waits = async () => (await hr.client.get('/')).text.includes('ตรวจรายงานคำรับรอง')
+  const waits = async () => (await hr.client.get('/')).text.includes('ตรวจรายงานผลตามคำรับรอง')
   await postGrid(clerk, report, complete)
   t.deepEqual([await state(), await step(hr, report, 'verification'), await waits()], ['draft', 409, false])
   await send(clerk, report)

@@ -87,7 +87,7 @@ test.serial('a ledger waits for its answers, is read again with them, and can be
   await runJobs(deps)
   t.is(await stored(), 3)
   const late = await client.post(`${path}/confirmation`, {version: seen, differenceReason: 'ไม่มียอดคุม'})
-  t.regex(late.text, /ระบบอ่านไฟล์นี้ใหม่/)
+  t.regex(late.text, /ระบบอ่านไฟล์นี้อีกครั้ง/)
 
   t.is((await client.post(`${path}/removal`, {})).status, 303)
   t.is((await client.get(path)).status, 404)

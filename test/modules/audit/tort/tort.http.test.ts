@@ -209,7 +209,7 @@ test('only the head closes a case early, and withdrawing the closing opens it ag
 test("time limits are the office's own, and the page says so", async (t) => {
   const {auditor, staff, tort, ruled} = await damaged(t)
   await ruled()
-  t.like((await read(auditor, tort)).next, {dueOn: '2026-12-11', why: 'นับ 7 วัน ตามค่าที่สำนักงานกำหนดเอง'})
+  t.like((await read(auditor, tort)).next, {dueOn: '2026-12-11', why: 'ระยะเวลา 7 วัน ตามที่สำนักงานกำหนดเอง'})
   const admin = await staff('administrator', 'ผู้ดูแล')
   await send(t, admin, '/settings/audit.tort.sendingDays', {value: '50', reason: 'นิติกรแจ้ง'})
   await send(t, admin, '/settings/audit.tort.rulingYears', {value: '3', reason: 'นิติกรแจ้ง'})

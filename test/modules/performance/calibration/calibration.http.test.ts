@@ -20,7 +20,7 @@ test('HR sees which office is behind with what, and reminds those the forms wait
   t.regex(page.lead, /รอบที่ 1/, 'the round whose results are awaited, not the one that has just begun')
   const [agree] = page.tiles
   t.is(agree.value, '4')
-  t.regex(agree.note, /เกินมา/)
+  t.regex(agree.note, /เกินกำหนดแล้ว/)
   t.deepEqual(
     page.items.map(({total, steps}: {total: number; steps: {count: number}[]}) => [total, steps[0]?.count]),
     [
