@@ -58,7 +58,7 @@ test('contracts run out by their last day: six months ahead to the day, and thos
   t.deepEqual(names((await hr.getJson(`${path}?tab=later`)).json()), ['ถัดไป'])
   t.deepEqual(names((await hr.getJson(`${path}?tab=none`)).json()), ['ไม่มี'])
   t.regex((await hr.get(path)).text, /1\/2566/)
-  t.regex((await hr.get('/')).text, /ใกล้หรือครบกำหนด/)
+  t.regex((await hr.get('/')).text, /ใกล้ครบหรือครบกำหนดแล้ว/)
 })
 
 test('a later contract is the renewal; an order on its way is named', async (t) => {

@@ -166,7 +166,7 @@ test('a renewed contract may end no later than one that is typed into the file',
   const {id: officialId} = await officialIn(deps, 2, treasury, employee)
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'renew'})).location ?? ''
   await hr.post(`${order}/lines`, {officialId, untilOn: '30/9/2583'})
-  t.regex((await page(order)).notice.items[0].text, /ในอนาคตเกินกว่าหกปี/)
+  t.regex((await page(order)).notice.items[0].text, /ล่วงหน้าเกินหกปี/)
   t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 422)
 })
 

@@ -140,7 +140,7 @@ test('an ended interest goes out of the history that it shares with the others o
   t.regex((await head.get(`/integrity/interests/officials/${ids[0]}`)).text, /ตรงดี/)
   await offers('interest', ids)
   await goes('interest')
-  t.regex((await who.get(page)).text, /ทำลายตามบัญชีที่อนุมัติ/)
+  t.regex((await who.get(page)).text, /ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
 })
 
 test('the reason for which a held interest ended stays when another one like it goes', async (t) => {

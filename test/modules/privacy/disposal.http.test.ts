@@ -111,7 +111,7 @@ test('a matter goes with its letters, files and those joined to it; the trail ve
 
   for (const path of [one.address, joined.address]) {
     const {text} = await head.get(path)
-    t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580[\s\S]*ทำลายตามบัญชีที่อนุมัติ/)
+    t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580[\s\S]*ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
     t.deepEqual(await htmlProblems(text), [])
   }
   t.regex((await head.get('/damrongtham/matters')).text, /\(ทำลายแล้ว\)/)

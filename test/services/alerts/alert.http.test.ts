@@ -33,7 +33,7 @@ test('an alert stays until an overseer acknowledges it who neither caused it nor
   const {hr, auditor, chief, raise} = await office(t)
   await raise('Setting')
   t.deepEqual(await alertTexts(auditor.client), ['ลงนามโดย <ก>, ไม่มีข้อมูล'])
-  t.regex((await auditor.client.get('/')).text, /ตรวจสอบการดำเนินการโดยบุคคลเดียว/)
+  t.regex((await auditor.client.get('/')).text, /ตรวจสอบรายการที่มีผู้ดำเนินการโดยลำพัง/)
   const ids = String((await openAlerts(auditor.client))[0]?.id)
 
   for (const {client} of [hr, chief]) t.is((await client.postJson('/alerts', {ids})).status, 409)
@@ -41,7 +41,7 @@ test('an alert stays until an overseer acknowledges it who neither caused it nor
   t.is((await auditor.client.post('/alerts', {ids})).status, 303)
 
   t.deepEqual(await openAlerts(hr.client), [])
-  t.notRegex((await auditor.client.get('/')).text, /ตรวจสอบการดำเนินการโดยบุคคลเดียว/)
+  t.notRegex((await auditor.client.get('/')).text, /ตรวจสอบรายการที่มีผู้ดำเนินการโดยลำพัง/)
   t.true((await hr.client.get('/alerts?show=acknowledged')).text.includes(`${auditor.caller.actor.name} รับทราบเมื่อ`))
 })
 

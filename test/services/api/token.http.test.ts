@@ -214,7 +214,7 @@ test('a token from the command line stands before its owner until he has seen it
   const {id} = await transact(deps, await consoleCaller(deps), (tx) =>
     makeToken(tx, deps, hr.accountId, {...usualToken, access: 'read'}),
   )
-  const isTold = async () => (await hr.get('/')).text.includes('ตรวจโทเค็นที่มีผู้สร้างในนามของท่าน')
+  const isTold = async () => (await hr.get('/')).text.includes('ตรวจสอบโทเค็นที่ผู้อื่นสร้างในนามของท่าน')
   t.is((await admin.post(`/account/tokens/${id}/revocation`)).status, 303)
   t.is((await admin.post(`/account/tokens/${id}/acknowledgement`)).status, 403)
   t.true(await isTold())

@@ -164,7 +164,7 @@ test('a signature recorded wrongly is taken back with a reason, but never one be
   t.is((await takeBack(1)).status, 403)
   await office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'})
   t.is((await takeBack(1)).status, 422)
-  t.regex((await takeBack(3)).text, /มีผลกับต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
+  t.regex((await takeBack(3)).text, /มีผลต่อข้อมูลต้นเรื่องแล้ว/, 'a purchase cannot be opened again')
 })
 
 test('the governor of the register is suggested as the signer of an order that gives a role', async (t) => {

@@ -68,6 +68,6 @@ test('what would be sent back to an office where nobody can sign any more is ref
   await office.deps.db.deleteFrom('roleGrant').where('accountId', '=', deputy.accountId).execute()
   const answer = await sign(office, office.governor, paper, {outcome: 'return', returnTo: '1', words: 'ทบทวน'})
   t.is(answer.status, 422)
-  t.regex(answer.text, /ไม่มีผู้ลงนามในตำแหน่งดังกล่าวได้/)
+  t.regex(answer.text, /ไม่มีผู้ใดในตำแหน่งดังกล่าวที่ลงนามได้/)
   t.is((await read(office.governor, '/decisions')).total, 1, 'nothing happened')
 })

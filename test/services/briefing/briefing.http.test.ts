@@ -164,7 +164,7 @@ test('on Monday morning who asked for it gets the numbers and a link, once', asy
   await officer.as(other.cookie).post('/monday/mail', {monday: 'off'})
   t.is((await officer.post('/monday/mail', {monday: 'on'})).status, 404)
   on('2027-03-01')
-  t.regex((await officer.as(asks.cookie).get('/monday/print')).text, /เรื่องศูนย์ดำรงธรรม: .*ดอนตาล/)
+  t.regex((await officer.as(asks.cookie).get('/monday/print')).text, /เรื่องของศูนย์ดำรงธรรม: .*ดอนตาล/)
   async function at(day: string, instant: string, plans = true) {
     Object.assign(on(day), {now: () => instant})
     if (plans) await planJob(deps.db, {kind: 'monday.mail', runAt: instant})

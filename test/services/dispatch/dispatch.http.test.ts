@@ -115,11 +115,11 @@ test('the letters of an audit reach the agency, and the distribution list holds 
     listed.map(({paper, recipient}) => [paper, recipient]),
     [['notice', people.contact.caller.actor.name]],
   )
-  t.regex((await auditor.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
-  t.notRegex((await people.chief.client.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
+  t.regex((await auditor.get('/')).text, /ส่งหนังสืออีกครั้ง เนื่องจากครั้งก่อนส่งไม่สำเร็จ/)
+  t.notRegex((await people.chief.client.get('/')).text, /ส่งหนังสืออีกครั้ง เนื่องจากครั้งก่อนส่งไม่สำเร็จ/)
   t.deepEqual((await offered(auditor, href)).accounts, [], 'who has it is not ticked again')
   await mail(t, auditor, href, 'right@example.go.th')
-  t.notRegex((await auditor.get('/')).text, /ส่งหนังสือที่ส่งไม่สำเร็จอีกครั้ง/)
+  t.notRegex((await auditor.get('/')).text, /ส่งหนังสืออีกครั้ง เนื่องจากครั้งก่อนส่งไม่สำเร็จ/)
 
   for (const paper of papers.slice(1)) await mail(t, auditor, paper.href)
   smtp.mode = 'down'
@@ -210,8 +210,8 @@ test('a secret item is in no invitation, no minutes and no letter that go by mai
   t.like(await papersOn(secretary, meeting), [{href: null}, undefined], 'a draft does not go')
   await send(t, secretary, `${meeting}/minutes/sending`)
   const minutes = await sent(1)
-  t.regex(await textOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*เรื่องที่ 4.3 ไม่ได้ส่งมา/)
-  for (const got of [minutes.piti, minutes.outside]) t.regex(await textOf(got), /เรื่องที่ 4.2, 4.3 ไม่ได้ส่งมา/)
+  t.regex(await textOf(minutes.chair), /เรื่องของนายปิติ[\s\S]*ไม่รวมเรื่องที่ 4.3/)
+  for (const got of [minutes.piti, minutes.outside]) t.regex(await textOf(got), /ไม่รวมเรื่องที่ 4.2, 4.3/)
   for (const got of [invited, minutes].flatMap(Object.values)) t.notRegex(await textOf(got), /ลงโทษทางวินัย/)
 
   const resolutions = await deps.db.selectFrom('resolution').select('id').orderBy('id').execute()

@@ -148,7 +148,7 @@ test('a test mail tells the administrator what the server said', async (t) => {
   minutesLater(deps, 2)
   t.is((await smtp.deliver()).length, 1)
   const page = await admin.get('/health/mail')
-  t.regex(page.text, /เซิร์ฟเวอร์รับอีเมลถึง it@example/)
+  t.regex(page.text, /เซิร์ฟเวอร์อีเมลรับอีเมลที่ส่งถึง it@example/)
   t.notRegex(page.text, /p@ss/)
   t.is((await admin.get('/account/mail/inbox')).status, 404)
 })

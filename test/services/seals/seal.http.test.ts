@@ -32,7 +32,7 @@ test('the Chief records whom the governor named, who gets one seal a day and is 
   t.is((await admin.post(add, named)).status, 403)
   t.regex((await chief.post(add, {...named, namedOn: '16/1/2570'})).text, /href="#f-namedIn".*href="#f-namedOn"/s)
   t.is((await chief.post(add, {...named, namedIn: 'มห 0017/12'})).status, 303)
-  t.regex((await governor.post(add, named)).text, /เป็นผู้รับอยู่แล้ว/)
+  t.regex((await governor.post(add, named)).text, /อยู่ในรายชื่อผู้รับแล้ว/)
 
   const [mail, ...more] = [...(await night()), ...(await night())]
   t.deepEqual([mail?.rcpt, more], [named.address, []])
@@ -44,7 +44,7 @@ test('the Chief records whom the governor named, who gets one seal a day and is 
   t.is(verification.tone, 'good')
   t.is((await admin.post(recipients[0].remove, {reason: 'ไม่ต้องการ'})).status, 403)
   await chief.post(recipients[0].remove, {reason: 'ย้ายหน่วยงาน'})
-  t.regex((await smtp.deliver())[0]?.text ?? '', /ให้เลิกส่งตราผนึก/)
+  t.regex((await smtp.deliver())[0]?.text ?? '', /ได้ยกเลิกการส่งตราผนึก/)
   t.is((await admin.getJson('/trail?subject=SealRecipient')).json().items.length, 2)
 })
 
@@ -60,7 +60,7 @@ onceOf(test)('an altered trail shows on the page, in the night’s mail and as a
   const {location} = await verify(seal)
   await runJobs(deps)
   t.regex((await governor.get(location ?? '')).text, /พบข้อมูลไม่ตรงกัน 1 รายการ/)
-  t.regex((await governor.get('/seals')).text, /\w{26}: เหตุการณ์ถูกแก้หลังผนึก/)
+  t.regex((await governor.get('/seals')).text, /\w{26}: เหตุการณ์ถูกแก้ไขหลังจากผนึกแล้ว/)
   t.regex((await night())[0]?.subject ?? '', /ไม่ตรงกับตราผนึก/)
   t.deepEqual(await deps.db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [
     {kind: 'trail.mail-seal'},

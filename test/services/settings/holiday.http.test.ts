@@ -10,7 +10,7 @@ test('everybody signed in sees the holidays; the head of HR and the administrato
   const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
   t.is(seen.year, 2570)
-  t.is(seen.warning.title, 'ตารางวันหยุดปี พ.ศ. 2570 ยังไม่ยืนยัน')
+  t.is(seen.warning.title, 'ตารางวันหยุดปี พ.ศ. 2570 ยังไม่ได้รับการยืนยัน')
   t.false(seen.can.change)
   const fields = {day: '5 มี.ค. 2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'}
   t.is((await client.as(official.cookie).post('/settings/holidays', fields)).status, 403)

@@ -73,7 +73,7 @@ test('two files become one: history, order, document and account follow, and the
   t.is((await himself.get(`${officials}/${official.id}`)).status, 200)
   t.is((await hr.get(`${officials}/${other.id}`)).location, `${officials}/${official.id}`)
   t.is((await (await as({roles: ['administrator']})).get(`${officials}/${other.id}`)).status, 404)
-  t.regex((await hr.get(`${officials}/former/${other.id}`)).text, /ปิดแฟ้มประวัติ.*เปลี่ยนตามคำสั่ง/s)
+  t.regex((await hr.get(`${officials}/former/${other.id}`)).text, /ปิดแฟ้มประวัติ.*ปรับข้อมูลตามคำสั่ง/s)
   t.deepEqual((await trail()).slice(0, before.length), before)
   t.like(await verifyTrail(deps), {problems: []})
 

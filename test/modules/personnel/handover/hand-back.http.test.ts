@@ -108,12 +108,12 @@ for (const outcome of ['keep', 'returned'])
 
 test('the first day of a seat by post is told as the post’s, not its holder’s', async (t) => {
   const {secretary, committee} = await cancelled(t)
-  t.notRegex((await secretary.client.get(committee)).text, /ตำแหน่งนี้อยู่ในคณะ/)
+  t.notRegex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
   await send(t, secretary, `${committee}/members`, {
     way: 'post',
     capacity: 'chair',
     positionId: 'governor',
     fromDay: '5/1/2570',
   })
-  t.regex((await secretary.client.get(committee)).text, /ตำแหน่งนี้อยู่ในคณะ/)
+  t.regex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
 })

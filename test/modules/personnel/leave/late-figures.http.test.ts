@@ -70,9 +70,9 @@ test('the preview names its half-year, what becomes of people left out, and doub
   await paper('sick', '2/11/2569')
   const html = async (days: number) =>
     (await previewOf(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', `สมชาย ใจดี,${days}`])).html
-  t.regex(await html(1), /1 ต.ค. 2569 – 31 มี.ค. 2570.*ระบบจะนับยอดเป็น 0/)
-  t.notRegex(await html(1), /แต่ใบลารวมได้|มากกว่าวันทำการ/)
-  t.regex(await html(0), /ส่งยอด 0 แต่ใบลารวมได้ 1/)
+  t.regex(await html(1), /1 ต.ค. 2569 – 31 มี.ค. 2570.*จะมียอดเป็น 0/)
+  t.notRegex(await html(1), /แต่ยอดตามใบลารวมได้|มากกว่าวันทำการ/)
+  t.regex(await html(0), /ส่งยอด 0 แต่ยอดตามใบลารวมได้ 1/)
   t.regex(await html(180), /180 วัน ซึ่งมากกว่าวันทำการ/)
 })
 
@@ -93,7 +93,7 @@ test('later forms that could pass the limit hold up the line until the total is 
   t.is(await verdict(), 'unanswered')
   for (const path of [total, (await row('เอก')).href])
     t.regex((await hr.get(path)).text, /ยอด 20 แล้ว มียอดตามใบลาเพิ่มอีก 4/)
-  t.regex((await previewOf(hr, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', 'เอก ทดสอบ,20'])).html, /ภายหลังอีก 4/)
+  t.regex((await previewOf(hr, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', 'เอก ทดสอบ,20'])).html, /บันทึกภายหลัง \(4\)/)
   await save(total)
   t.is(await verdict(), 'eligible')
 })

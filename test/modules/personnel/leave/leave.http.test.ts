@@ -108,7 +108,7 @@ test('who entered on 2 November has no vacation on 30 April, and 9 days left aft
   await ask(t, self, {kind: 'vacation', from: '3/5/2570'})
   t.like(await balance(self, id, 'vacation'), {left: 9, isWhole: true})
   t.like(await balance(self, id, 'personal'), {days: 15})
-  await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /วันเดียวกับหรือหลังวันบรรจุ/)
+  await refused(t, post(self, `${base}/new`, {...flu, from: '30/10/2569', to: ''}), 'from', /ต้องไม่อยู่ก่อนวันบรรจุ/)
 })
 
 test('4.5 days of illness leave 55.5 paid, and maternity from 11 January ends on 10 April', async (t) => {
@@ -179,7 +179,7 @@ test('the head approves up to his days in a row, the governor more, and nobody h
   const waiting = async (client: Client) =>
     (await read(client, base)).others.waiting.map((it: {href: string}) => it.href)
   t.deepEqual([await waiting(head), await waiting(governor), (await waiting(clerk)).length], [[thirty], [more], 3])
-  t.regex((await head.get('/')).text, /พิจารณาหรือบันทึกผลใบลา/)
+  t.regex((await head.get('/')).text, /พิจารณาใบลาหรือบันทึกผลการพิจารณา/)
   t.is((await send(self, thirty, 'decision', approve)).status, 403)
   t.is((await send(head, more, 'decision', approve)).status, 403)
   t.is((await send(governor, beyond, 'decision', approve)).status, 403)
@@ -262,7 +262,7 @@ test('approved leave holds until its shortening or cancellation is approved', as
   await send(head, at, 'decision', {outcome: 'approve'})
   const cancel = (cancelFrom: string, more = {}) =>
     send(self, at, 'cancellation', {cancelFrom, remark: 'มีงานด่วน', ...more})
-  for (const day of ['8/4/2570', '20/4/2570']) await refused(t, cancel(day), 'cancelFrom', /ต้องอยู่ในช่วงที่ลา/)
+  for (const day of ['8/4/2570', '20/4/2570']) await refused(t, cancel(day), 'cancelFrom', /ต้องอยู่ในช่วงวันลา/)
   t.like((await cancel('12/4/2570')).json(), {state: 'approved', daysCounted: 4})
   t.like((await send(head, at, 'decision', {outcome: 'refuse', remark: 'ไม่จำเป็น'})).json(), {
     daysCounted: 4,

@@ -78,7 +78,7 @@ test('an agency states that its record is complete once nothing waits, and can t
   await head.post(`/personnel/leave/${waiting}/decision`, {outcome: 'approve', version: '1'})
   t.is((await state({unitId: province})).status, 422)
   t.is((await state({withdraw: 'yes'})).status, 422)
-  t.regex((await state({}, leaveTotalsPath('2027-04-01'))).text, /ยังไม่เริ่ม/)
+  t.regex((await state({}, leaveTotalsPath('2027-04-01'))).text, /ยังไม่ถึงวันเริ่มต้นของรอบ/)
   t.is((await head.post(`${winter}/statement`, {unitId: treasury})).status, 403)
   t.is((await state()).status, 303)
   t.is((await state()).status, 422)

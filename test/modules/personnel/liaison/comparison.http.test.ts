@@ -127,8 +127,8 @@ test('nothing is corrected while one of the ticked files refuses it, or has chan
   await correct(hr, other.id, {surname: 'ใจกล้า'})
   const {status, text} = await decide(at, {right: 'theirs'})
   t.is(status, 422)
-  t.regex(text, /ใจดี: ข้อมูลในทะเบียนมีการเปลี่ยนแปลงหลังการเทียบ/)
-  t.regex(text, /เลขที่ตำแหน่ง: ต้องมีข้อมูลนี้ แต่ไม่มีในไฟล์[^$]+ระบบเพิ่ม .+ จากไฟล์นี้ไม่ได้/)
+  t.regex(text, /ใจดี: ข้อมูลในทะเบียนเปลี่ยนไปหลังการเทียบ/)
+  t.regex(text, /เลขที่ตำแหน่ง: ไม่พบข้อมูลที่จำเป็นนี้ในไฟล์[^$]+ระบบเพิ่ม .+ จากไฟล์นี้ไม่ได้/)
   t.is((await file())?.surname, official.surname)
 })
 

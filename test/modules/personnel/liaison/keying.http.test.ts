@@ -39,7 +39,7 @@ test('a letter stands in the work of HR until somebody has answered it', async (
   const letter = {number: 'ว 2', title: 'สำรวจกำลังคน', datedOn: '5/1/2570'}
   t.regex((await send(`${letters}/new`, {...letter, title: '', dueOn: '4/1/2570'})).text, /#f-title.*#f-dueOn/s)
   const at = (await send(`${letters}/new`, {...letter, dueOn: '14/1/2570'})).location ?? ''
-  t.regex((await send(`${letters}/new`, letter)).text, /ลงรับไว้แล้ว/)
+  t.regex((await send(`${letters}/new`, letter)).text, /ลงรับหนังสือที่มีเลขที่และวันที่นี้ไว้แล้ว/)
   t.is((await send(`${at}/change`, {...letter, dueOn: '13/1/2570', version: '1'})).status, 303)
   t.regex((await hr.get('/')).text, /ว 2 สำรวจกำลังคน/)
   t.is((await page(at)).state.label, 'เลยกำหนดตอบ')
@@ -49,7 +49,7 @@ test('a letter stands in the work of HR until somebody has answered it', async (
   t.is((await hr.post(`${at}/answer`, {...answer, answeredOn: '16/1/2570'})).status, 422)
   t.is((await hr.post(`${at}/answer`, answer)).status, 303)
   t.is((await hr.post(`${at}/answer`, answer)).status, 409)
-  t.regex((await chief.get(letters)).text, /นางสุดา 15 ม.ค. 2570.*ตอบแล้วหลังกำหนด/s)
+  t.regex((await chief.get(letters)).text, /นางสุดา 15 ม.ค. 2570.*ตอบแล้ว \(เกินกำหนด\)/s)
   t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
 })
 

@@ -98,14 +98,14 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   t.is((await deps.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-10')
   const {items} = await undone()
   t.is(items.length, 1)
-  t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร เดิม ผู้มีหน้าที่/)
+  t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร คนเดิมคือ ผู้มีหน้าที่/)
   const tiles = (await admin.client.getJson('/')).json()
-  t.regex(JSON.stringify(tiles), /หาผู้รับช่วงบทบาท/)
+  t.regex(JSON.stringify(tiles), /หาผู้รับหน้าที่ต่อในบทบาทที่ว่าง/)
   const office = `/personnel/units/${id(treasury)}`
   t.true((await head.client.get('/')).text.includes(`href="${office}"`), 'his own office, and nothing of the accounts')
-  t.regex((await head.client.get(office)).text, /หน้าที่ที่ยังไม่มีผู้รับช่วง[\s\S]*เดิม ผู้มีหน้าที่/)
+  t.regex((await head.client.get(office)).text, /บทบาทที่ยังไม่มีผู้รับหน้าที่ต่อ[\s\S]*คนเดิมคือ ผู้มีหน้าที่/)
   await staff('agency-hr-clerk', 'ผู้รับช่วง', {unitId: id(treasury)})
-  t.notRegex((await head.client.get(office)).text, /ยังไม่มีผู้รับช่วง/)
+  t.notRegex((await head.client.get(office)).text, /ยังไม่มีผู้รับหน้าที่ต่อ/)
   t.is(await undone(), null)
 })
 

@@ -37,7 +37,7 @@ async function issued(t: ExecutionContext) {
   const numbered = {manner: 'next', signedByName: 'นายก', signedByPost: 'ผู้ว่าราชการจังหวัด', version: String(version)}
   const early = await hr.post(`${order}/issue`, {...numbered, orderedOn: '8/1/2570'})
   t.is(early.status, 422)
-  t.regex(early.text, /เป็นวันก่อนได้รับอนุมัติ \(15 มกราคม/)
+  t.regex(early.text, /อยู่ก่อนวันที่ได้รับอนุมัติ \(15 มกราคม/)
   t.is((await hr.post(`${order}/issue`, {...numbered, orderedOn: '15/1/2570'})).status, 303)
   return {deps, hr, governor, deputy, officials, print: `${order}/print`, unitId: id(office)}
 }

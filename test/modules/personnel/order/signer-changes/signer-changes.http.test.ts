@@ -153,7 +153,7 @@ test('every request prints the memorandum that was signed, also after two rounds
     t.deepEqual(await page(`${path}/print`), {...signed, isChangedBySigner: true})
     t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขเอกสารด้วยลายมือ/s)
     const {text} = await hr.get(path)
-    t.notRegex(text, /เรียกคืน/)
+    t.notRegex(text, /เรียก(เรื่อง)?คืน/)
     t.deepEqual(await htmlProblems(text), [])
   }
   t.notRegex((await hr.get('/decisions/proposed')).text, /เรียกคืนแล้ว/)
